@@ -25,10 +25,17 @@ enum ByteSearch {
     guard let base = text.baseAddress, from >= 0, to <= text.count else { return nil }
     var place = from
     while place + literal.count <= to {
-      let room = to - place - literal.count + 1
-      guard let found = memchr(base + place, Int32(first), room) else { return nil }
-      if memcmp(found, literal, literal.count) == 0 { return UnsafeRawPointer(found) - base }
-      place = UnsafeRawPointer(found) - base + 1
+      if text[place] != first {
+        let room = to - place - literal.count + 1
+        guard let found = memchr(base + place, Int32(first), room) else { return nil }
+        place = UnsafeRawPointer(found) - base
+      }
+      if text[place + literal.count - 1] == literal.last,
+        memcmp(base + place, literal, literal.count) == 0
+      {
+        return place
+      }
+      place += 1
     }
     return nil
   }

@@ -43,6 +43,7 @@ final class LiteralGroup: Sendable {
 
   private static let windowBits: UInt64 = 16
   private static let bucketBits: UInt64 = 12
+  private static let slotsPerGram = 16
   /// Above this number longer grams pay for their smaller stride.
   private static let manyLiterals = 150
 
@@ -59,8 +60,10 @@ final class LiteralGroup: Sendable {
     stride = width - gram + 1
     gramMask = ~0 >> UInt64(64 - 8 * gram)
     windowMask = ~0 >> UInt64(64 - 8 * width)
-    // Short grams are few, and a small filter stays in the nearest cache.
-    let filterBits: UInt64 = literals.count > 32 && width == 8 ? 18 : 14
+    // As small as leaves most slots empty: records are searched between other work, and a large
+    // filter is out of the cache each time.
+    let slots = literals.count * stride * Self.slotsPerGram
+    let filterBits = UInt64(min(18, max(11, Int.bitWidth - slots.leadingZeroBitCount)))
     gramShift = 64 - filterBits
     var compiler = WindowChoice(
       width: width, stride: stride, gramMask: gramMask, gramShift: gramShift,
@@ -203,6 +206,10 @@ extension LiteralGroup {
     if place + 8 <= text.count {
       return UInt64(
         littleEndian: text.loadUnaligned(fromByteOffset: place, as: UInt64.self))
+    }
+    if text.count >= 8 {
+      let last = text.loadUnaligned(fromByteOffset: text.count - 8, as: UInt64.self)
+      return UInt64(littleEndian: last) >> (8 * (place + 8 - text.count))
     }
     var word: UInt64 = 0
     var shift: UInt64 = 0

@@ -87,7 +87,7 @@ struct TemplateSearch {
     let kind = template.placeholders[index].kind
     let isBounded = kind.longest != nil
     let key = place * template.placeholders.count + index
-    if isBounded, failedAlone.contains(key) { return nil }
+    if isBounded, !failedAlone.isEmpty, failedAlone.contains(key) { return nil }
     let limit = endOfRun(kind, from: place)
     let isLast = index == template.placeholders.count - 1
     let end =

@@ -43,10 +43,8 @@ struct LastWords: Sendable {
       }
       (heard[place].frame, heard[place].kind) = (frame, kind)
     }
-    heard[place].written.removeAll(keepingCapacity: true)
-    heard[place].written.append(contentsOf: written.prefix(Self.longest))
-    heard[place].said.removeAll(keepingCapacity: true)
-    heard[place].said.append(contentsOf: said.prefix(Self.longest))
+    heard[place].written.overwrite(with: written, limit: Self.longest)
+    heard[place].said.overwrite(with: said, limit: Self.longest)
   }
 
   /// The last ones, in the order of the log.
@@ -77,5 +75,16 @@ struct LastWords: Sendable {
 
   private static func last(_ lines: [SpokenLine], _ most: Int) -> [SpokenLine] {
     lines.sorted { $0.last < $1.last }.suffix(most).sorted { $0.first < $1.first }
+  }
+}
+
+extension [UInt8] {
+  /// Becomes the front of a text, in the memory that it has.
+  fileprivate mutating func overwrite(with text: UnsafeRawBufferPointer, limit: Int) {
+    removeAll(keepingCapacity: true)
+    // Not a slice, which would be copied byte by byte.
+    append(
+      contentsOf: UnsafeRawBufferPointer(
+        start: text.baseAddress, count: Swift.min(limit, text.count)))
   }
 }

@@ -7,27 +7,48 @@ final class FieldTable {
   private let decoded = ByteStore(capacity: 4096)
   /// For each field that was decoded: its number and where its text stands in `decoded`.
   @exclusivity(unchecked) private var decodedFields: [(field: Int, start: Int, end: Int)] = []
+  /// A bit for the first letter and length of each name, from the first lookup on: most lookups
+  /// are for fields that the record does not have.
+  @exclusivity(unchecked) private var initials: UInt64 = 0
 
   /// Forgets the fields and starts on a new text.
   func begin(_ text: ByteText) {
     self.text = text
     ranges.removeAll(keepingCapacity: true)
+    initials = 0
+    guard !decodedFields.isEmpty else { return }
     decodedFields.removeAll(keepingCapacity: true)
     decoded.removeAll()
   }
+
+  /// Whether the table still has the fields of these very bytes.
+  func isOf(_ other: ByteText) -> Bool { text.range(of: other) == 0..<text.count }
 
   var count: Int { ranges.count }
 
   /// The number of the field with a name; its first one, where a name is repeated.
   func index(of name: StaticString) -> Int? {
-    let length = name.utf8CodeUnitCount
-    for index in ranges.indices {
-      let start = ranges[index].nameStart
-      if Int(ranges[index].nameEnd &- start) == length, text.hasPrefix(name, at: Int(start)) {
-        return index
-      }
+    index(of: UnsafeRawBufferPointer(start: name.utf8Start, count: name.utf8CodeUnitCount))
+  }
+
+  @inline(__always)
+  func index(of name: UnsafeRawBufferPointer) -> Int? {
+    if initials == 0 { collectInitials() }
+    guard let first = name.first, initials & Self.bit(first, name.count) != 0 else { return nil }
+    return ranges.firstIndex {
+      Int($0.nameEnd &- $0.nameStart) == name.count && text.byte(Int($0.nameStart)) == first
+        && text.holds(name, at: Int($0.nameStart))
     }
-    return nil
+  }
+
+  private func collectInitials() {
+    initials = ranges.reduce(0) {
+      $0 | Self.bit(text.byte(Int($1.nameStart)), Int($1.nameEnd &- $1.nameStart))
+    }
+  }
+
+  private static func bit(_ first: UInt8, _ length: Int) -> UInt64 {
+    1 &<< (Int(first) &* 7 &+ length)
   }
 
   func name(_ index: Int) -> ByteText {

@@ -10,8 +10,9 @@ import Darwin
 ///
 /// The one place that wraps an unsafe buffer: every access is bounds-checked, and nothing may keep
 /// a `ByteText` after the call that lent it. Copy with `string` what has to stay.
+@usableFromInline
 package struct ByteText {
-  private let base: UnsafeRawBufferPointer
+  @usableFromInline let base: UnsafeRawBufferPointer
 
   /// Lends a buffer; the caller keeps it alive for as long as the text is used.
   package init(_ base: UnsafeRawBufferPointer) {
@@ -42,6 +43,7 @@ package struct ByteText {
   }
 
   /// Calls `body` with the bytes, for code that needs whole words at a time.
+  @inlinable
   package func withBytes<Result>(_ body: (UnsafeRawBufferPointer) -> Result) -> Result {
     body(base)
   }

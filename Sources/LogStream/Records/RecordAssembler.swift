@@ -109,6 +109,7 @@ final class RecordAssembler {
     guard let origin = container.origin else { return }
     container.origin = nil
     emitText(container, origin, body)
+    guard !container.held.isEmpty else { return }
     let held = container.held.filter { !$0.isBlank }
     container.held.removeAll(keepingCapacity: true)
     guard !held.isEmpty else { return }
@@ -151,8 +152,10 @@ final class RecordAssembler {
     guard JSONObjectScanner.scan(text, into: &fields.ranges) else { return false }
     if container.origin != nil {
       flush(container, body)
-      fields.begin(text)
-      _ = JSONObjectScanner.scan(text, into: &fields.ranges)
+      if !fields.isOf(text) {
+        fields.begin(text)
+        _ = JSONObjectScanner.scan(text, into: &fields.ranges)
+      }
     }
     var level: Level?
     var time: Int64?
@@ -198,9 +201,8 @@ final class RecordAssembler {
   }
 
   private func emit(
-    _ record: Record, _ origin: LineOrigin, application: Int64?, _ body: (Record) -> Void
+    _ record: consuming Record, _ origin: LineOrigin, application: Int64?, _ body: (Record) -> Void
   ) {
-    var record = record
     record.file = origin.file
     record.level = record.level ?? origin.level
     record.applicationTime = application

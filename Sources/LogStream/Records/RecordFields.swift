@@ -15,46 +15,31 @@ package struct RecordFields {
     }
   }
 
-  private let list: [Field]
+  /// The reader's table, which decodes fields on first use; nil for plain text.
   private let table: FieldTable?
 
-  package init(_ list: [Field] = []) {
-    self.list = list
-    table = nil
-  }
+  package init() { table = nil }
 
-  /// The fields of a reader's table, which decodes them on first use.
-  init(_ table: FieldTable) {
-    list = []
-    self.table = table
-  }
+  init(_ table: FieldTable) { self.table = table }
 
-  package var isEmpty: Bool { table.map { $0.count == 0 } ?? list.isEmpty }
+  package var isEmpty: Bool { table?.count ?? 0 == 0 }
 
   /// All fields in the order of the record.
   package var all: [Field] {
-    guard let table else { return list }
+    guard let table else { return [] }
     return (0..<table.count).map { Field(name: table.name($0), value: table.value($0)) }
   }
 
   /// The value of a field that is known beforehand, or nil: the cheapest lookup.
   package subscript(name: StaticString) -> ByteText? {
-    if let table { return table.index(of: name).map { table.value($0) } }
-    return list.first { $0.name.equals(name) }?.value
+    guard let table, let index = table.index(of: name) else { return nil }
+    return table.value(index)
   }
 
   /// The value of a field, or nil.
   package func value(_ name: String) -> ByteText? {
+    guard let table else { return nil }
     var name = name
-    return name.withUTF8 { wanted in
-      let wanted = ByteText(UnsafeRawBufferPointer(wanted))
-      if let table {
-        for index in 0..<table.count where table.name(index).equals(wanted) {
-          return table.value(index)
-        }
-        return nil
-      }
-      return list.first { $0.name.equals(wanted) }?.value
-    }
+    return name.withUTF8 { table.index(of: UnsafeRawBufferPointer($0)) }.map(table.value)
   }
 }
