@@ -65,14 +65,22 @@ package final class RangeSource: ByteSource {
     guard bound > 0, bound < size else { return max(0, min(bound, size)) }
     let source = try DescriptorSource(path: path)
     // The line before the edge is looked at, too.
-    let begin = max(0, bound - (1 << 15))
+    var begin = max(0, bound - (1 << 15))
     try source.seek(to: begin)
     var bytes: [UInt8] = []
-    while bytes.count < longestMove {
+    while begin + bytes.count - bound < longestMove {
       let more = try source.bytes(limit: step)
       bytes += more
       if let place = edge(bytes, from: bound - begin, division) { return begin + place }
       if more.isEmpty { return size }
+      // Only the last whole line is needed again: a log without headers has no edge at all.
+      let newline = UInt8(ascii: "\n")
+      if more.contains(newline), let end = bytes.lastIndex(of: newline),
+        let before = bytes[..<end].lastIndex(of: newline)
+      {
+        bytes.removeSubrange(...before)
+        begin += before + 1
+      }
     }
     throw .refused(path: path, reason: "no record begins within 64 MiB of byte \(bound)")
   }
@@ -83,11 +91,10 @@ package final class RangeSource: ByteSource {
   ) -> Int? {
     bytes.withUnsafeBytes { buffer in
       let text = ByteText(buffer)
-      var newline = text[0..<max(0, place - 1)].lastIndex(of: UInt8(ascii: "\n"))
+      let newline = text[0..<max(0, place - 1)].lastIndex(of: UInt8(ascii: "\n"))
       var before = newline.map { $0 + 1 } ?? 0
       while let end = text.firstIndex(of: UInt8(ascii: "\n"), from: before) {
         let start = end + 1
-        newline = end
         guard let next = text.firstIndex(of: UInt8(ascii: "\n"), from: start) else { return nil }
         if start >= place, division.isBetween(text[before..<end], text[start..<next]) {
           return start
