@@ -42,6 +42,9 @@ final class RecordAssembler {
       if container.origin != nil { acceptBlank(text, origin, container, body) }
       return
     }
+    if first == UInt8(ascii: " "), let line = Self.indentedRecord(text) {
+      return accept(line, origin, of: container, body)
+    }
     let header =
       switch first {
       case UInt8(ascii: " "), UInt8(ascii: "\t"): TextHeader()
@@ -71,6 +74,14 @@ final class RecordAssembler {
         container.begin(text, origin, header)
       }
     }
+  }
+
+  /// Some programs indent their whole log: a line with a date and a level continues nothing.
+  private static func indentedRecord(_ text: ByteText) -> ByteText? {
+    let line = text.dropping(text.skippingBlanks(from: 0))
+    guard line.byte(0).isDigit else { return nil }
+    let header = TextHeader.parse(line)
+    return header.time != nil && header.level != nil ? line : nil
   }
 
   private func keepStart(_ text: ByteText, of container: ContainerLines) {
