@@ -1,7 +1,5 @@
 product: alembic
 images: [python]
-ready:
-  - 'Running upgrade {} ->'
 refuses:
   - says: "Can't locate revision identified by '{revision}'"
     class: data-version

@@ -1,7 +1,5 @@
 product: apisix
 images: [apache/apisix, bitnami/apisix]
-ready:
-  - 'new plugins: {{"'
 refuses:
   - says: 'all etcd nodes are unavailable'
     class: connection-refused

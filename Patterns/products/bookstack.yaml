@@ -1,8 +1,5 @@
 product: bookstack
 images: [lscr.io/linuxserver/bookstack, linuxserver/bookstack, solidnerd/bookstack]
-ready:
-  - '*** Starting Async Action Queue ***'
-  - '[ls.io-init] done.'
 refuses:
   - says: 'The application key is missing, halting init!'
     class: setting-missing

@@ -2,7 +2,6 @@ product: caddy
 images: [caddy, lucaslorentz/caddy-docker-proxy, slothcroissant/caddy-cloudflaredns]
 ready:
   - 'serving initial configuration'
-  - 'autosaved config'
 refuses:
   - says: 'adapting config using caddyfile: {file}:{line}:'
     class: setting-invalid

@@ -1,7 +1,6 @@
 product: chroma
 images: [chromadb/chroma, ghcr.io/chroma-core/chroma]
 ready:
-  - 'Saving data to:'
   - 'Uvicorn running on http'
   - 'Application startup complete.'
 refuses:

@@ -29,6 +29,8 @@ refuses:
     fix: 'Remove network_mode: host, or change the port.'
     source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
 harmless:
+  - says: 'memberlist: Received invalid msgType'
+    why: A scanner, or a client of another protocol.
   - says: "==> Found address '{}' for interface '{}', setting bind option..."
     why: Information.
 data:

@@ -2,7 +2,6 @@ product: dify
 images: [langgenius/dify-api, langgenius/dify-web, langgenius/dify-plugin-daemon, langgenius/dify-sandbox]
 ready:
   - 'Listening at: http://0.0.0.0:5001 ({})'
-  - 'dify plugin db initialized'
 refuses:
   - says:
       - 'validation error for DifyConfig'

@@ -2,7 +2,6 @@ product: erpnext
 images: [frappe/erpnext, frappe/bench]
 ready:
   - '[INFO] Listening at: http'
-  - 'Booting Gunicorn with'
 refuses:
   - says: 'could not find sites/common_site_config.json with required keys'
     class: not-ready-yet

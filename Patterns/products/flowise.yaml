@@ -2,7 +2,6 @@ product: flowise
 images: [flowiseai/flowise]
 ready:
   - 'Flowise Server is listening at'
-  - 'Data Source initialized successfully'
 refuses:
   - says: 'Error during Data Source initialization{cause}'
     class: connection-refused

@@ -1,7 +1,5 @@
 product: frigate
 images: [ghcr.io/blakeblackshear/frigate, blakeblackshear/frigate]
-ready:
-  - 'Starting Frigate ({})'
 refuses:
   - says: '***    Your config file is not valid!'
     class: setting-invalid

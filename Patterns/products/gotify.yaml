@@ -2,7 +2,6 @@ product: gotify
 images: [gotify/server, ghcr.io/gotify/server]
 ready:
   - 'Started listening for plain connection on'
-  - 'connection_type="plain connection"'
 refuses:
   - says: 'Cannot initialize database error={cause}'
     class: connection-refused

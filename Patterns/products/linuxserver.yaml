@@ -1,8 +1,5 @@
 product: linuxserver
 images: ['lscr.io/linuxserver/{app}', 'ghcr.io/linuxserver/{app}', 'linuxserver/{app}']
-ready:
-  - '[custom-init] No custom files found, skipping...'
-  - '[ls.io-init] done.'
 refuses:
   - says: "/run belongs to uid {} instead of {}, has insecure and/or unworkable permissions, and we're lacking the privileges to fix it."
     class: path-not-permitted

@@ -49,6 +49,12 @@ refuses:
     means: The client searches an index that was not made yet.
     fix: Fill it first.
     source: meilisearch/meilisearch crates/index-scheduler/src/error.rs @5cb2f2e9
+  - says: 'You must provide a master key to secure your instance in a production environment.'
+    class: setting-missing
+    object: MEILI_MASTER_KEY
+    means: In production it does not start without a master key.
+    fix: Set MEILI_MASTER_KEY to a secret of at least 16 bytes.
+    source: output of Meilisearch 1.5.1
 harmless:
   - says: 'No master key was found. The server will accept unidentified requests.'
     why: A test system.

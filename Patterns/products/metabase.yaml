@@ -2,7 +2,6 @@ product: metabase
 images: [metabase/metabase]
 ready:
   - 'Metabase Initialization COMPLETE'
-  - 'Database Migrations Current ...'
 refuses:
   - says: 'Unable to connect to Metabase {type} DB.'
     class: connection-refused

@@ -101,7 +101,21 @@ refuses:
     means: No server of the set is the primary at the moment.
     fix: Look at rs.status() and start the missing members; most of them must run.
     source: seen in public reports
+  - says: 'NonExistentPath: Data directory {path} not found.'
+    class: file-missing
+    object: '{path}'
+    means: The folder that --dbpath or storage.dbPath names is not in the container.
+    fix: Mount the volume with the data at {path}, or set the option to the path where it is mounted.
+    source: output of MongoDB 8.3.7
+  - says: 'Collection [local.oplog.rs] not found'
+    class: cluster-membership
+    object: replSet
+    means: The server was started as a member of a replica set, but belongs to none yet. It accepts no writes.
+    fix: For a new replica set, run rs.initiate() on one member only. If the set exists, add this server with rs.add() on its primary.
+    source: output of MongoDB 8.3.7
 harmless:
+  - says: 'Sessions collection is not set up; waiting until next sessions'
+    why: It is created a little after the first start.
   - says: "initdb logs cannot write to '{}', so they are in '{}' instead"
     why: The first start writes its log to a file.
   - says: 'MongoDB init process complete; ready for start up.'

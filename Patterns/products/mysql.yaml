@@ -17,7 +17,7 @@ refuses:
     source: docker-library/mysql 8.4/docker-entrypoint.sh @7f30fdb0
   - says: "unknown variable '{option}={value}'."
     class: setting-invalid
-    object: default-authentication-plugin
+    object: '{option}'
     means: An option on the command line or in a .cnf file is not known to this version; default-authentication-plugin left with 8.4, query_cache and NO_AUTO_CREATE_USER with 8.0.
     fix: 'Remove the option from command: or the config; on 8.4 use --mysql-native-password=ON when old clients need that plugin.'
     source: shyim/shopware-docker#185

@@ -1,7 +1,6 @@
 product: netbox
 images: [netboxcommunity/netbox]
 ready:
-  - '✅ Initialisation is done.'
   - 'Unit configuration loaded successfully'
 refuses:
   - says: 'or more for the DB to become ready'

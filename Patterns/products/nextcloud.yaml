@@ -1,10 +1,9 @@
 product: nextcloud
 images: [nextcloud, lscr.io/linuxserver/nextcloud, linuxserver/nextcloud]
 ready:
-  - 'Initializing finished'
   - 'ready to handle connections'
   - 'resuming normal operations'
-  - "AH00094: Command line: 'apache2 -D FOREGROUND'"
+  - 'AH00094: Command line: ''apache2 -D FOREGROUND'''
 refuses:
   - says: "Can't start Nextcloud because the version of the data ({installed}) is higher than the docker image version ({image})"
     class: data-version

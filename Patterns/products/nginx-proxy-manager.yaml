@@ -1,7 +1,5 @@
 product: nginx-proxy-manager
 images: [jc21/nginx-proxy-manager, jlesage/nginx-proxy-manager, zoeyvid/npmplus]
-ready:
-  - 'Starting nginx ...'
 refuses:
   - says: '/data is not mounted! Check your docker configuration.'
     class: file-missing

@@ -195,6 +195,12 @@ refuses:
     means: The key does not belong to the certificate.
     fix: Use the key and the certificate that were made together.
     source: nginx/nginx src @3f6f7824
+  - says: 'rewrite or internal redirection cycle while internally redirecting to "{page}"'
+    class: file-missing
+    object: '{page}'
+    means: The page that try_files or error_page falls back to is not below the root; visitors see 500.
+    fix: Check that the files of the site are in the folder that root names.
+    source: output of nginx 1.22
 harmless:
   - says: 'open() "{path}" failed (2: No such file or directory), client: {client}'
     why: Somebody asked for a page that is not there.

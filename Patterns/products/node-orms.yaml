@@ -1,8 +1,5 @@
 product: node-orms
 images: [node]
-ready:
-  - 'Already up to date'
-  - 'No migrations are pending'
 refuses:
   - says: 'Migration table is already locked'
     class: data-locked

@@ -1,7 +1,5 @@
 product: owncloud
 images: [owncloud/server, owncloud]
-ready:
-  - 'Starting apache daemon...'
 refuses:
   - says: "Database didn't come up in time!"
     class: connection-refused

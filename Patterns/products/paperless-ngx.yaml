@@ -1,7 +1,5 @@
 product: paperless-ngx
 images: [ghcr.io/paperless-ngx/paperless-ngx, paperlessngx/paperless-ngx]
-ready:
-  - 'paperless-ngx docker container init completed in {} seconds'
 refuses:
   - says: 'Failed to connect to redis using environment variable PAPERLESS_REDIS.'
     class: connection-refused

@@ -1,7 +1,5 @@
 product: passbolt
 images: [passbolt/passbolt]
-ready:
-  - 'Enjoy! ☮'
 refuses:
   - says: 'timeout occurred after waiting {seconds} seconds for {address}'
     class: peer-unreachable

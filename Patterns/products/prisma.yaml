@@ -2,7 +2,6 @@ product: prisma
 images: [node]
 ready:
   - 'All migrations have been successfully applied.'
-  - 'No pending migrations to apply.'
 refuses:
   - says: "P1001: Can't reach database server at {host}:{port}"
     class: connection-refused

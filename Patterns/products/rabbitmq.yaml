@@ -125,6 +125,8 @@ refuses:
     fix: Correct the line that the messages before name; keys of the old Erlang form belong into advanced.config.
     source: seen in public reports
 harmless:
+  - says: 'client did not start with AMQP protocol header'
+    why: A scanner, or a client of another protocol.
   - says: 'closing AMQP connection'
     why: A client went without a goodbye, often a health check on the port; only a sign of trouble if that client complains.
   - says: 'resource limit alarm cleared on node'

@@ -2,7 +2,6 @@ product: sabnzbd
 images: [lscr.io/linuxserver/sabnzbd, linuxserver/sabnzbd, ghcr.io/hotio/sabnzbd]
 ready:
   - 'Serving on http'
-  - '[ls.io-init] done.'
 refuses:
   - says: 'Refused connection with hostname "{host}" from:'
     class: refused-by-policy

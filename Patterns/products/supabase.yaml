@@ -2,7 +2,6 @@ product: supabase
 images: [supabase/postgres, supabase/gotrue, postgrest/postgrest, supabase/realtime, supabase/storage-api, supabase/studio, supabase/edge-runtime]
 ready:
   - 'GoTrue API started on:'
-  - 'Successfully connected to'
   - 'Started Successfully'
 refuses:
   - says: '(invalid_schema_name) no schema has been selected to create in'

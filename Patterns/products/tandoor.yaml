@@ -1,7 +1,5 @@
 product: tandoor
 images: [vabene1111/recipes, ghcr.io/tandoorrecipes/recipes, tandoorrecipes/recipes]
-ready:
-  - 'Starting gunicorn'
 refuses:
   - says: "The environment variable 'SECRET_KEY' (or 'SECRET_KEY_FILE' that points to an existing file) is not set but REQUIRED for running Tandoor!"
     class: setting-missing

@@ -117,6 +117,18 @@ refuses:
     means: Another server or a redirect answers in place of this one.
     fix: Check that the DNS name points to this machine and that port 80 arrives at this container.
     source: letsencrypt/boulder
+  - says: 'error adding file watcher: no such file or directory'
+    class: file-missing
+    object: providers.file
+    means: The file or folder of the file provider is not in the container, so its routes are missing.
+    fix: Mount it, or correct providers.file.filename or providers.file.directory.
+    source: output of Traefik 3.7.1
+  - says: 'the service "{name}" does not exist'
+    class: setting-invalid
+    object: '{name}'
+    means: A router names a service that its provider does not define; visitors see 404.
+    fix: Define the service, or correct its name in the router.
+    source: output of Traefik 3.7.1
 harmless:
   - says: 'Traefik can reject some encoded characters in the request path.'
     why: Hint on a default of newer versions.

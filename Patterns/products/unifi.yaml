@@ -1,7 +1,5 @@
 product: unifi
 images: [lscr.io/linuxserver/unifi-network-application, linuxserver/unifi-network-application]
-ready:
-  - '[ls.io-init] done.'
 refuses:
   - says: '*** Defined MONGO_HOST {host} is not reachable, cannot proceed. ***'
     class: connection-refused

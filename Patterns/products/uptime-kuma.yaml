@@ -2,7 +2,6 @@ product: uptime-kuma
 images: [louislam/uptime-kuma, ghcr.io/louislam/uptime-kuma]
 ready:
   - 'Listening on:'
-  - 'Connected to the database'
 refuses:
   - says: 'Failed to prepare your database: {cause}'
     class: data-damaged

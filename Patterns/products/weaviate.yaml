@@ -2,7 +2,6 @@ product: weaviate
 images: [semitechnologies/weaviate, cr.weaviate.io/semitechnologies/weaviate, weaviate/weaviate]
 ready:
   - 'Serving weaviate at {address}'
-  - 'pipelining replication'
 harmless:
   - says: 'prop len tracker file {path} does not exist, creating new tracker'
     why: A new shard makes its file.

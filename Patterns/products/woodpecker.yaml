@@ -1,7 +1,6 @@
 product: woodpecker
 images: [woodpeckerci/woodpecker-server, woodpeckerci/woodpecker-agent]
 ready:
-  - "starting Woodpecker server with version '{}'"
   - 'starting http server ...'
   - 'starting Woodpecker agent'
 refuses:

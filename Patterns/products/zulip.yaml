@@ -1,7 +1,5 @@
 product: zulip
 images: [ghcr.io/zulip/zulip-server, zulip/docker-zulip]
-ready:
-  - '=== Begin Run Phase ==='
 refuses:
   - says: 'Could not connect to database server. Exiting.'
     class: connection-refused

@@ -34,6 +34,7 @@ says:
   - 'no such host'
   - 'non-existing domain'
   - 'dial tcp: lookup {host}'
+  - 'lookup {host}: i/o timeout'
   - 'socket.gaierror'
   - '[Errno -3] Try again'
   - 'UnresolvedAddressException'

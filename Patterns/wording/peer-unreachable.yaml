@@ -13,7 +13,6 @@ says:
   - 'dial tcp {ip}:{port}: i/o timeout'
   - '(Client.Timeout exceeded while awaiting headers)'
   - 'net/http: TLS handshake timeout'
-  - 'lookup {host}: i/o timeout'
   - 'Connection to {host} timed out. (connect timeout={})'
   - 'Max retries exceeded with url: {path} (Caused by {cause})'
   - 'java.net.SocketTimeoutException: Connect timed out'

@@ -3,7 +3,6 @@ title: The program serves
 says:
   - 'ready to accept connections'
   - 'ready for connections'
-  - 'Waiting for connections'
   - 'Server startup complete'
   - 'Kafka Server started'
   - 'ready to serve client requests'
