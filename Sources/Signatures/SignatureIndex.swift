@@ -1,4 +1,6 @@
+package import Failures
 import LogStream
+package import YAML
 
 /// Signatures compiled for matching.
 ///
@@ -17,13 +19,16 @@ package final class SignatureIndex: Sendable {
   private let texts: TemplateIndex
   /// Finds the lines that may matter in blocks of lines.
   package let prefilter: SignaturePrefilter
+  /// The wordings of products, for which lines are kept too.
+  package let phrases: Deferred<KnownPhrases>
 
   /// Compiles signatures.
-  package init(_ signatures: [Signature]) {
+  package init(_ signatures: [Signature], phrases: Deferred<KnownPhrases> = Deferred { .none }) {
+    self.phrases = phrases
     entries = signatures.map { CompiledSignature($0) }
     messages = TemplateIndex(signatures, .message)
     texts = TemplateIndex(signatures, .text)
-    prefilter = SignaturePrefilter(signatures)
+    prefilter = SignaturePrefilter(signatures, phrases: phrases)
   }
 
   /// The templates some literal of which stands where they are searched, each once, in no set order.

@@ -1,17 +1,21 @@
+package import Failures
 package import LogStream
-import YAML
+package import YAML
 
-/// Marks the places of a block at which the literal of some signature stands, or a word of failure.
+/// Marks the places of a block at which the literal of some signature stands, a known wording or a word
+/// of failure, in small or capital letters.
 ///
 /// It has no literals of signatures that a record has to be loud for, since the words find such lines, nor
 /// of those for lines of `debug` and below only, which would have most of a healthy log read.
 package struct SignaturePrefilter: Prefilter {
   /// Found out when the first block comes: a short log needs none of it.
   private let all: Deferred<[[UInt8]]>
+  private let phrases: Deferred<KnownPhrases>
   /// Made for one log.
   private var scanner: LiteralScanner?
 
-  package init(_ signatures: [Signature]) {
+  package init(_ signatures: [Signature], phrases: Deferred<KnownPhrases> = Deferred { .none }) {
+    self.phrases = phrases
     all = Deferred {
       let found = signatures.filter(Self.isLookedFor).flatMap { signature in
         (signature.match + (signature.sequence?.templates ?? []))
@@ -25,13 +29,17 @@ package struct SignaturePrefilter: Prefilter {
   package var literals: [[UInt8]] { all.value }
 
   package mutating func mark(_ block: ByteText, in places: inout MarkedPlaces) {
-    block.withBytes { bytes in
+    block.withBytes(SpeechMarks.fold).withUnsafeBytes { bytes in
       // A literal is looked for by a part of it that is rare in this log.
-      let scanner = self.scanner ?? LiteralScanner(literals, frequency: GramFrequency(of: bytes))
+      let scanner = self.scanner ?? LiteralScanner(folded, frequency: GramFrequency(of: bytes))
       self.scanner = scanner
       scanner.scan(bytes) { places.insert($0.offset) }
-      FailureWords.scanner.scan(bytes) { places.insert($0.offset) }
     }
+  }
+
+  private var folded: [[UInt8]] {
+    (literals + FailureWords.all).map { $0.withUnsafeBytes(SpeechMarks.fold) }
+      + phrases.value.literals
   }
 
   private static func isLookedFor(_ signature: Signature) -> Bool {

@@ -25,6 +25,8 @@ enum Speech {
       list("ready", says: "'ready to serve'", words: "listening on"),
     ])
 
+  private static let phrases = KnownPhrases(knowledge)
+
   private static func list(_ name: String, says: String, words: String) -> KnowledgeFile {
     KnowledgeFile(
       path: "\(name).yaml",
@@ -44,7 +46,8 @@ enum Speech {
     Array(line.utf8).withUnsafeBytes { text in
       tally.take(
         FailureTally.Spoken(
-          text: text, message: text, loudness: loudness, source: "a.log", line: number))
+          text: text, message: text, loudness: loudness, source: "a.log", line: number),
+        known: phrases)
     }
   }
 }

@@ -32,7 +32,7 @@ struct SignaturePrefilterTests {
       #"{"level":"info","msg":"x","err":"y"}"#,
       #"{"level":"info","msg":"Connection refused"}"#,
       #"{"msg":"connect ECONNREFUSED 10.0.0.1:80"}"#,
-      #"{"level":"info","msg":"No such file"}"#,
+      #"{"level":"info","msg":"No such file"}"#, #"{"level":"info","msg":"Not_Found"}"#,
       #"{"level":"info","msg":"web exited with code 1"}"#,
     ])
   func told(line: String) throws {
@@ -42,7 +42,7 @@ struct SignaturePrefilterTests {
   @Test(
     "not the others",
     arguments: [
-      #"{"level":"info","msg":"a usual event"}"#,
+      #"{"level":"info","msg":"a usual event"}"#, #"{"msg":"GET /reports HTTP/1.1"}"#,
       #"{"level":"debug","msg":"a detail of the program"}"#,
     ])
   func left(line: String) throws {

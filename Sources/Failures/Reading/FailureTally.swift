@@ -99,7 +99,8 @@ package struct FailureTally: Codable, Sendable {
   }
 
   /// Takes a record; `reasons` are what the error fields of a structured one say.
-  package mutating func take(_ record: Spoken, reasons: [String] = []) {
+  package mutating func take(_ record: Spoken, reasons: [String] = [], known: KnownPhrases = .none)
+  {
     records += 1
     // Some servers write the reason of their end at the level of a note.
     let loudness = record.loudness == .quiet && !reasons.isEmpty ? .unknown : record.loudness
@@ -111,7 +112,7 @@ package struct FailureTally: Codable, Sendable {
     let frame = frame(record, loudness)
     // Of a note only the message counts: names of fields and loggers hold words like `error` too.
     let words = loudness == .quiet && !record.message.isEmpty ? record.message : record.text
-    let mark = loudness >= .warning ? .failure : SpeechMarks.found(in: words)
+    let mark = loudness >= .warning ? .failure : known.mark(in: words)
     guard mark != .failure else { return keepFailure(record, reasons, frame) }
     func keep(in lines: inout LastWords) {
       lines.hear(

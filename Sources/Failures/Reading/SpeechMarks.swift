@@ -21,15 +21,22 @@ package enum SpeechMarks {
   /// In lines that tell that a program serves.
   package static let ready = [
     "ready", "listen", "serving", "accept", "startup", "running on", "running at",
-    "waiting for connections", "normal operations", "worker process", "launched",
+    "launched",
   ]
 
-  /// In such lines of some programs, but also in many of their everyday work.
-  package static let activity = [
-    "start", "running", "available", "accessible", "initiali", "complet", "success", "loaded",
-    "boot", "up to date", "enabled", "active", "registered", "port", "spawned",
-    "operational", "healthy", "synced", "browse to", "process up", "dashboard", "http",
-  ]
+  /// In the lines with which a program starts.
+  package static let start = ["starting", "started", "boot", "initiali"]
+
+  /// In lines that say where a program serves, but also in too many others to search a long log for.
+  static let activity = ["start", "running", "available", "port", "http:", "https:"]
+
+  /// Copies a text in the spelling in which marks are compared: small letters, blanks for `-` and `_`.
+  package static func fold(_ text: UnsafeRawBufferPointer) -> [UInt8] {
+    Array(unsafeUninitializedCapacity: text.count) { folded, count in
+      for place in 0..<text.count { folded.initializeElement(at: place, to: text[place].folded) }
+      count = text.count
+    }
+  }
 
   /// What a text may tell.
   enum Mark {
@@ -50,9 +57,7 @@ package enum SpeechMarks {
         let group = starts[slot(start.loadUnaligned(fromByteOffset: at, as: UInt32.self))]
         guard group != 0 else { continue }
         for (word, mark) in table.groups[Int(group) - 1]
-        where at + word.count <= end
-          && word.indices.allSatisfy({ text[at + $0].folded == word[$0] })
-        {
+        where text.holds(word, at: at) {
           if mark == .failure { return mark }
           if found != .ready { found = mark }
         }
@@ -77,7 +82,7 @@ package enum SpeechMarks {
     init() {
       for word in failure { add(word, .failure) }
       for word in ready { add(word, .ready) }
-      for word in activity { add(word, .activity) }
+      for word in start + activity { add(word, .activity) }
     }
 
     private mutating func add(_ word: String, _ mark: Mark) {

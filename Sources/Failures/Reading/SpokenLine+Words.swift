@@ -16,7 +16,9 @@ extension SpokenLine {
     line.written = Self.telling(
       text.firstLine.bounded(min(longest, Self.longestWritten), joint: " … "))
     // Some write the reason into a field of its own.
-    let isTold = !reasons.isEmpty || SpeechMarks.found(in: message) == .failure
+    let isTold =
+      !reasons.isEmpty || loudness == .quiet && !message.isEmpty
+      || SpeechMarks.found(in: message) == .failure
     line.said = (isTold ? message : text).bounded(longest)
     for reason in reasons where !line.said.contains(reason) {
       line.said += ": " + String(reason.prefix(longest))
@@ -29,6 +31,13 @@ extension UnsafeRawBufferPointer {
   var firstLine: UnsafeRawBufferPointer {
     guard let start = baseAddress, let end = memchr(start, 0x0A, count) else { return self }
     return UnsafeRawBufferPointer(start: start, count: UnsafeRawPointer(end) - start)
+  }
+
+  /// Whether folded bytes stand at a place, in any spelling.
+  @inline(__always)
+  func holds(_ folded: [UInt8], at place: Int) -> Bool {
+    place + folded.count <= count
+      && folded.indices.allSatisfy { self[place + $0].folded == folded[$0] }
   }
 
   /// The front and the end of a long text: a trace names its cause in its last lines.

@@ -59,6 +59,7 @@ final class LineFilter {
       if mayFollow {
         if !isIndented { container.filtering.following -= 1 }
         read(line)
+        if container.isPlainLine { container.filtering.following = 0 }
         return
       }
       intake.settle(container, body)

@@ -77,6 +77,9 @@ final class ContainerLines {
   /// Whether a piece of a line waits for the rest.
   var hasPieces: Bool { outputPieces.origin != nil || errorPieces.origin != nil }
 
+  /// Whether the waiting record is one line that opens no trace.
+  var isPlainLine: Bool { lineCount == 1 && trace == .none && held.isEmpty }
+
   var context: TraceContext {
     TraceContext(
       state: trace, indent: indent, hasHeader: header.isPresent, level: header.level,

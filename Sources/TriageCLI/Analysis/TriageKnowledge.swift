@@ -12,7 +12,7 @@ struct TriageKnowledge {
   let library: SignatureLibrary
   /// The causes, which are read when something was found that they may explain.
   let causes: Deferred<CauseLibrary>
-  /// How programs word their failures, read when a log has one.
+  /// How programs word their failures, read when there is a log.
   let failures: Deferred<FailureKnowledge>
   /// The signatures, compiled.
   let index: SignatureIndex
@@ -47,8 +47,9 @@ struct TriageKnowledge {
     self.library = library
     self.readings = readings
     causes = Deferred { CauseLibrary(readings.value.compactMap { try? $0.get() }) }
-    failures = Deferred { Self.failures(library.speechFiles) }
-    index = SignatureIndex(library.signatures)
+    let failures = Deferred { Self.failures(library.speechFiles) }
+    self.failures = failures
+    index = SignatureIndex(library.signatures, phrases: Deferred { KnownPhrases(failures.value) })
     // What is wrong with the user's own files is told whatever is found.
     if !sources.added.isEmpty { _ = causes.value }
   }
