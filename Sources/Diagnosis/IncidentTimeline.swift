@@ -73,6 +73,8 @@ struct IncidentTimeline {
     let own = Set(causes.flatMap(\.supporting))
     let brought = causes.flatMap { patterns(below: $0) }.map(Pattern.init)
     let past = Set(recovered.flatMap(\.evidence))
+    let lines = base.findings.all.filter { own.contains($0.id) && $0.id.hasPrefix("failure/") }
+    let decisive = Dictionary(grouping: lines, by: \.subject).mapValues { $0.flatMap(\.samples) }
     let all = base.findings.all.compactMap { finding -> TimelineEntry? in
       guard let first = finding.first else { return nil }
       let role: TimelineEntry.Role
@@ -82,6 +84,10 @@ struct IncidentTimeline {
         role = .episode
       } else if finding.severity >= .warning, brought.contains(where: { $0.matches(finding.id) }) {
         role = .consequence
+      } else if let shared = decisive[finding.subject].flatMap({
+        Self.role(of: finding, beside: $0)
+      }) {
+        role = shared
       } else if finding.severity == .error, !finding.id.hasPrefix("failure/") {
         // What a known cause accounts for needs no second entry by its general kind.
         let isOver = observations.ended[finding.id]?.contains { $0.subject == finding.subject }
@@ -100,6 +106,20 @@ struct IncidentTimeline {
     let others = ordered.filter { $0.role == .consequence || $0.role == .other }
     return (cited + others).prefix(Self.mostEntries).sorted(by: Self.isEarlier)
   }
+
+  /// What an error is to the decisive lines of its service: one of them, or the end that follows.
+  private static func role(of finding: Finding, beside lines: [Evidence]) -> TimelineEntry.Role? {
+    guard finding.severity == .error else { return nil }
+    if ends.contains(finding.id) { return .consequence }
+    let isSameLine = finding.samples.contains { sample in
+      lines.contains { $0.source == sample.source && $0.line == sample.line }
+    }
+    return isSameLine ? .cause : nil
+  }
+
+  private static let ends: Set = [
+    "container/crashes", "container/exited-nonzero", "container/restart-loop",
+  ]
 
   /// Loud lines that a good run did not write and that no signature knows.
   private var novelEntries: [TimelineEntry] {

@@ -17,7 +17,8 @@ struct ConnectionSurvey {
   ) {
     self.records = records
     names = Set(services + speakers)
-    isStackKnown = !records.inspections.isEmpty || !services.isEmpty
+    // People attach `docker inspect` of the one container that fails.
+    isStackKnown = records.inspections.values.count > 1 || !services.isEmpty
     var listening: [String: [PeerEndpoint]] = [:]
     var since: [String: Timestamp] = [:]
     for finding in findings {

@@ -35,14 +35,15 @@ struct IncidentSteps {
     var steps: [Step] = []
     var places: [String: Int] = [:]
     for entry in timeline {
-      if let place = places[entry.finding] {
+      let key = "\(entry.finding) \(entry.role)"
+      if let place = places[key] {
         let (sum, isTooMuch) = steps[place].count.addingReportingOverflow(entry.count)
         steps[place].count = isTooMuch ? .max : sum
         if let subject = entry.subject, !steps[place].subjects.contains(subject) {
           steps[place].subjects.append(subject)
         }
       } else {
-        places[entry.finding] = steps.count
+        places[key] = steps.count
         steps.append(
           Step(
             first: entry.first, title: entry.title, subjects: [entry.subject].compactMap { $0 },
