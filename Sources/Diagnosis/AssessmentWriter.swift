@@ -87,7 +87,8 @@ struct AssessmentWriter {
       let tail =
         risks.isEmpty
         ? "" : " \(risks.count) setting\(risks.count == 1 ? " is a risk" : "s are risks")."
-      return "Nothing is broken in what was looked at.\(tail)"
+      return
+        "Nothing is broken in what was looked at.\(UnexplainedErrors(base: base).reservation)\(tail)"
     case .unknown:
       if let first = causes.first {
         return isGuess(first)

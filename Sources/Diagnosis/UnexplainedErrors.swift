@@ -33,6 +33,15 @@ struct UnexplainedErrors {
     }
   }
 
+  /// For a healthy verdict: a sentence about a log that has too few of them to count, but ends with one.
+  var reservation: String {
+    let ending = base.logs.first {
+      $0.unexplainedErrors > 0 && $0.records - $0.lastUnexplainedError <= 1
+    }
+    return ending.map { " But the log of \($0.service) ends with an error; --verbose shows it." }
+      ?? ""
+  }
+
   /// A sentence about them; empty for none.
   var sentence: String {
     guard !logs.isEmpty else { return "" }

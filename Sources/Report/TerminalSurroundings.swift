@@ -35,7 +35,13 @@ extension TerminalSheet {
   func alsoSeen(on page: inout TerminalPage) {
     guard isVerbose || assessment.verdict != .healthy else { return }
     let cited = report.citedFindings
+    let places = Set(groups.filter { cited.contains($0.id) }.flatMap(\.samples).map(\.location))
+    func isOfCause(_ lines: [Evidence]) -> Bool {
+      lines.allSatisfy { places.contains($0.location) }
+    }
     let others = groups.filter { !cited.contains($0.id) && (isVerbose || $0.severity >= .warning) }
+      // A guess adds nothing to a cause that rests on the same lines.
+      .filter { isVerbose || !$0.id.hasPrefix("failure/perhaps/") || !isOfCause($0.samples) }
       .sorted { $0.severity > $1.severity }
     guard !others.isEmpty else { return }
     page.line("ALSO SEEN", .strong)

@@ -7,21 +7,31 @@ import Testing
 @Suite struct StuckProgramTests {
   private static let ready = "Server listening on 0.0.0.0:80"
   private static let broken = "sqlite3.OperationalError: no such table: orders"
+  private static let refused = "ERROR dial tcp 10.0.0.7:81: connect: connection refused"
+  private static let retries = Array(
+    repeating: "WARN dial tcp 10.0.0.7:81: connect: connection refused", count: 8)
+  private static let work = Array(repeating: "job done", count: 8)
   private static let waits = Array(repeating: "Waiting for database at db:5432...", count: 4)
 
   private static func isHealthy(
     _ lines: [String], started: String = "10:00", health: String = ""
   ) throws -> Bool {
+    try report(lines, started: started, health: health).hasPrefix("HEALTHY")
+  }
+
+  private static func report(
+    _ lines: [String], started: String = "10:00", health: String = "", image: String = "shop"
+  ) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("app.log", lines.map { "2026-01-01T10:01:00.000000000Z \($0)\n" }.joined())
     try folder.write(
       "inspect.json",
       """
-      [{"Id":"a","Name":"/app","HostConfig":{},"Config":{"Image":"shop"},
+      [{"Id":"a","Name":"/app","HostConfig":{},"Config":{"Image":"\(image)"},
       "State":{"Status":"running","Running":true,"StartedAt":"2026-01-01T\(started):00Z"\(health)}}]
       """)
     return withExtendedLifetime(folder) {
-      AnalyzeCommand.run(arguments: [folder.path]).output.hasPrefix("HEALTHY")
+      AnalyzeCommand.run(arguments: [folder.path]).output
     }
   }
 
@@ -32,6 +42,8 @@ import Testing
     ["Traceback (most recent call last):", "  File \"a.py\", line 1, in f", broken],
     ["start", broken, "start", broken, "start", broken, "start"],
     [ready, "[nodemon] app crashed - waiting for file changes before starting..."],
+    [ready, refused, refused], [ready] + retries,
+    [ready, "FATAL listen tcp :81: bind: address already in use"],
   ])
   func aProgramThatIsStuckIsNotHealthy(lines: [String]) throws {
     #expect(try !Self.isHealthy(lines))
@@ -39,11 +51,33 @@ import Testing
 
   @Test(arguments: [
     ["FATAL: zork blorb", ready], waits + ["connected"], [ready, "ERROR: zork blorb"],
-    ["ERROR: zork blorb", "job done"],
+    ["ERROR: zork blorb", "job done"], [ready, refused], [ready, refused, refused] + work,
+    [ready] + retries + work,
     ["rm: cannot remove '/run/app.pid': No such file or directory", "Starting worker"],
   ])
   func oneThatWentOnIs(lines: [String]) throws {
     #expect(try Self.isHealthy(lines))
+  }
+
+  @Test(arguments: [
+    ("duplicate key value violates unique constraint", true), ("zork blorb", false),
+  ])
+  func aProductsNoiseMayFillItsLog(error: String, isHealthy: Bool) throws {
+    let lines = ["ERROR:  \(error)", "DETAIL:  Key (a)=(1) already exists."]
+      .map { "2026-01-01 10:01:00.000 UTC [7] " + $0 }
+    let report = try Self.report([Self.ready] + (1...8).flatMap { _ in lines }, image: "postgres")
+    #expect(report.hasPrefix("HEALTHY") == isHealthy)
+  }
+
+  @Test(arguments: [([], true), (work, false)])
+  func aLastErrorIsMentioned(behind: [String], isMentioned: Bool) throws {
+    let report = try Self.report([Self.ready, #"{"level":"error","msg":"zork"}"#] + behind)
+    #expect(report.contains("--verbose") == isMentioned)
+  }
+
+  @Test(arguments: [("ENOTFOUND", true), ("PageNotFound", false)])
+  func aWordingDoesNotBeginWithinAName(code: String, isNamed: Bool) throws {
+    #expect(try Self.report(["FATAL: zork \(code)"]).contains("name-not-resolved") == isNamed)
   }
 
   @Test func wordsOfAnEarlierRunDoNotCount() throws {

@@ -51,6 +51,8 @@ struct FailureRelations {
     let words = failure.words
     if !failure.hasEnded, let answer = answer(to: failure, words) {
       failure.isPassing = true
+      // A server that got no request since its peer is back has nothing more to say.
+      if failure.isInDoubt, ready[failure.service] != nil { failure.isSettled = true }
       // It went on without a complaint once its peer was there; a wrong name is not cured by that.
       if failure.line.failureClass != .nameNotResolved, let peace = failure.inPeaceUntil,
         let served = answer.lastTime, peace > served

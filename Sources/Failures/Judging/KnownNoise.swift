@@ -27,6 +27,13 @@ extension FailureCourse {
         return !finding.samples.allSatisfy { knowledge.isNoise($0.text, of: own) }
       })
   }
+
+  /// Whether a service logs errors, and its own product is known to write them all while it is well.
+  package static func logsOnlyNoise(_ speech: ServiceSpeech, knowledge: FailureKnowledge) -> Bool {
+    let own = knowledge.products(of: speech)
+    let errors = speech.tally.suspects.filter { $0.loudness >= .error }
+    return !errors.isEmpty && errors.allSatisfy { knowledge.isNoise($0.said, of: own) }
+  }
 }
 
 extension FailureKnowledge {

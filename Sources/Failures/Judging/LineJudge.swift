@@ -26,15 +26,18 @@ struct LineJudge {
     let lines = spoken.said.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
       .filter { $0.offset < 200 && $0.element.contains { !$0.isWhitespace } }
     guard !lines.isEmpty else { return [judge(Substring(spoken.written), offset: 0, of: spoken)] }
-    return lines.map { judge($0.element, offset: $0.offset, of: spoken) }
+    let judged = lines.map { judge($0.element, offset: $0.offset, of: spoken) }
+    return judged[0].isHarmless ? judged.filter { !Self.isDetail($0.said[...]) } : judged
+  }
+
+  private static func isDetail(_ line: Substring) -> Bool {
+    line.hasPrefix("DETAIL:") || line.hasPrefix("HINT:")
   }
 
   /// Adds to the chosen line what the rest of its record tells.
   private func completed(_ line: JudgedLine) -> JudgedLine {
     var (judged, spoken) = (line, line.spoken)
-    let details = spoken.said.split(separator: "\n").filter {
-      $0.hasPrefix("DETAIL:") || $0.hasPrefix("HINT:")
-    }
+    let details = spoken.said.split(separator: "\n").filter(Self.isDetail)
     if !details.isEmpty {
       if judged.ground < .wording,
         let known = details.lazy.map({ judge($0, offset: 0, of: spoken) })
@@ -226,6 +229,8 @@ extension LineJudge {
       let reason = text.startOfReason
       let isShared = Self.isShared(matches.map { knowledge.meanings[$0.number] }, knowledge)
       for (number, wording, match) in matches {
+        // `ENOTFOUND` does not stand in `NamespaceNotFound`.
+        if text.endsCamelWord(at: match.range.lowerBound) { continue }
         let letters = wording.weight
         var leavesReason = wording.leavesReason || match.range.upperBound <= reason
         func add(
@@ -350,7 +355,15 @@ extension LineJudge {
     ) -> [String] {
       guard var object = refusal.object else { return [] }
       for value in match.values { object = object.replacing("{\(value.name)}", with: value.text) }
-      return object.contains("{") ? [] : [object]
+      guard !object.contains("{") else { return [] }
+      // The product's usual folder is not meant where the line names another one.
+      let paths = match.values.flatMap { NamedObjects.all(in: $0.text) }.filter {
+        $0.hasPrefix("/")
+      }
+      let isElsewhere =
+        object.hasPrefix("/") && !paths.isEmpty
+        && !paths.contains { $0.hasPrefix(object) || object.hasPrefix($0) }
+      return isElsewhere ? [] : [object]
     }
   }
 }

@@ -42,14 +42,20 @@ struct LogCourse {
 
   /// What it says went wrong, also if that is over.
   var failure: ServiceFailure? {
-    guard let best else { return nil }
+    let isRunning = speech.state == .running && !isBroken
+    let doubt =
+      isRunning ? lines.first(where: StuckProgram(speech: speech, ready: ready).mayShow) : nil
+    guard let best = doubt ?? best else { return nil }
     var line = judge.classified(best)
+    // Of a server that may be working, a guess from similar messages is mostly wrong.
+    if doubt != nil, ready != nil, line.ground == .likeness {
+      (line.failureClass, line.ground, line.example) = (nil, .none, nil)
+    }
     let naming = line.objects.isEmpty ? LineChoice.naming(before: best, in: lines) : nil
     line.objects += naming?.objects ?? []
-    let isRunning = speech.state == .running && !isBroken
-    let isInDoubt = isRunning && StuckProgram(speech: speech, ready: ready).mayShow(best)
+    let isInDoubt = doubt != nil
     return ServiceFailure(
-      service: speech.service, line: line, others: LineChoice.near(lines, first: naming),
+      service: speech.service, line: line, others: LineChoice.near([best] + lines, first: naming),
       isSettled: isOver(best) || speech.state == .healthy || isRunning && !isInDoubt,
       isPassing: isPassing(best), hasEnded: hasEnded, isStuck: isStuck, isInDoubt: isInDoubt,
       isIncidental: isIncidental(best), isToldByEngine: speech.state == .troubled,

@@ -49,10 +49,10 @@ enum NamedObjects {
     return found
   }
 
-  /// One word, or a short name with blanks.
+  /// One word, or a short name with blanks that is no request line.
   private static func isName(_ text: Substring) -> Bool {
     !text.isEmpty && text.count <= 80 && !text.contains { "{}[]=".contains($0) }
-      && text.count(where: \.isWhitespace) <= 2
+      && text.count(where: \.isWhitespace) <= 2 && !text.contains(" HTTP/")
       && text.contains { $0.isLetter || $0.isNumber }
   }
 

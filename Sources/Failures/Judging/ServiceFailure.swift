@@ -51,7 +51,7 @@ package struct ServiceFailure: Sendable {
   /// Whether its last words show that it does not work, also if its container runs.
   var isStuck = false
   /// Whether its container runs, and its last words leave open whether it works.
-  var isInDoubt = false
+  package var isInDoubt = false
   /// Whether it is only the most alarming line of a program that works on: no fault is made of it.
   var isIncidental = false
   /// Whether the engine tells of its trouble too.

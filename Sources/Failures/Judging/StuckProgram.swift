@@ -19,8 +19,7 @@ struct StuckProgram {
   /// How the messages of tools begin that start scripts run before the program.
   private static let chores = [
     "rm", "rmdir", "mkdir", "ln", "mv", "cp", "touch", "chown", "chmod", "chgrp", "cat", "ls",
-    "grep",
-    "find", "sed", "useradd", "usermod", "groupadd", "adduser", "addgroup", "sysctl",
+    "grep", "find", "sed", "useradd", "usermod", "groupadd", "adduser", "addgroup", "sysctl",
   ].map { $0 + ": " }
   /// Faults that do not end with the request that met them.
   private static let lasting: Set<FailureClass?> = [
@@ -38,12 +37,10 @@ struct StuckProgram {
 
   /// Whether a line among its last words leaves open whether it works.
   func mayShow(_ line: JudgedLine) -> Bool {
-    guard isCurrent(line), recordsSince(line) < Self.last, !line.spoken.isHarmless else {
-      return false
-    }
-    guard isOfStart(line) else {
-      return line.isLoud && line.isKnown && Self.lasting.contains(line.failureClass)
-    }
+    guard isCurrent(line), recordsSince(line) < Self.last else { return false }
+    if keepsFailing(line) { return true }
+    guard !line.spoken.isHarmless else { return false }
+    guard isOfStart(line) else { return isGrave(line) }
     let hasNoLevel = line.loudness == .unknown && line.level == 0
     // Servers refuse a client again and again, and some call that fatal.
     let isRefusal = line.isOfClient && (line.count > 1 || line.isFatal)
@@ -51,6 +48,26 @@ struct StuckProgram {
       return false
     }
     return recordsSince(line) == 0 || line.failureClass != nil && !line.isOfOthers
+  }
+
+  /// Whether a failure comes back until the log ends, as a proxy's does without its upstream.
+  private func keepsFailing(_ line: JudgedLine) -> Bool {
+    // To a signature one refused connection is no trouble; it cannot tell that none succeeds.
+    guard line.count > 1, !line.spoken.isHarmless || line.isAboutPeers else { return false }
+    // A server that turns a client away works, unless its product file calls the line a fault.
+    if line.isOfClient, line.ground != .refusal || line.isFatal || line.spoken.isSteady {
+      return false
+    }
+    let fillsLog = line.count >= Self.last && line.last - line.first < line.count * Self.last
+    guard line.isLoud else { return fillsLog && line.isKnown && line.isAboutPeers }
+    return fillsLog || line.isKnown && (line.count >= Self.fewestRepeats || recordsSince(line) <= 1)
+  }
+
+  /// Whether one such line is enough to doubt a program that was ready.
+  private func isGrave(_ line: JudgedLine) -> Bool {
+    guard line.isLoud, line.isKnown, !line.isOfClient else { return false }
+    let isOfSetup = line.ground == .refusal && line.first < Self.longestStart && !line.isAboutPeers
+    return line.isFatal || isOfSetup || Self.lasting.contains(line.failureClass)
   }
 
   private func stopsStart(_ line: JudgedLine) -> Bool {

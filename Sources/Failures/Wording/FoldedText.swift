@@ -47,6 +47,13 @@ struct FoldedText {
     place == 0 || !(folded[place - 1].isLetter && folded[place].isLetter)
   }
 
+  /// Whether a place is the last letter of a word in a name like `PageNotFound`.
+  func endsCamelWord(at place: Int) -> Bool {
+    guard place + 1 < original.count, !beginsWord(at: place) else { return false }
+    let isSmall = { (at: Int) in original[at] == folded[at] }
+    return isSmall(place) && folded[place + 1].isLetter && !isSmall(place + 1)
+  }
+
   /// Whether no word follows a place.
   func endsWords(at place: Int) -> Bool { !folded[place...].contains(where: \.isLetter) }
 

@@ -1,21 +1,26 @@
 import Compose
 import Diagnosis
+import Failures
 import Findings
 
 extension TriageConclusion {
   /// The lines to show first, with what the compose file says of them.
   static func decisive(
-    _ chosen: [DecisiveLine], for assessment: Assessment, _ findings: FindingSet,
+    _ course: FailureCourse, for assessment: Assessment, _ findings: FindingSet,
     _ project: ComposeProject?
   ) -> [DecisiveLine] {
-    var lines = chosen
+    var lines = course.decisive
+    let doubted = Set(course.failures.filter(\.isInDoubt).map(\.service))
     let cause = assessment.causes.first
-    // Complaints about peers follow from most faults; the line that proves the cause says more.
-    if let cause, cause.confidence != .possible, lines.first.map(isAboutPeers) ?? true,
+    // The line that proves the cause says more than a doubt or a complaint about peers.
+    if let cause, cause.confidence != .possible,
+      lines.first.map({ isAboutPeers($0) || doubted.contains($0.service) }) ?? true,
       var proof = proof(of: cause, findings),
       !lines.contains(where: { $0.evidence.location == proof.evidence.location })
     {
-      proof.also = lines.filter { $0.service == proof.service }.map(\.evidence)
+      if !doubted.contains(proof.service) {
+        proof.also = lines.filter { $0.service == proof.service }.map(\.evidence)
+      }
       lines = [proof] + lines.filter { $0.service != proof.service }
     }
     let context = FailureContext(project: project)

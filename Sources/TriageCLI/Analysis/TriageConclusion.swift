@@ -70,6 +70,7 @@ struct TriageConclusion {
     let weighed = evidence.bearing?.withoutConsequences(findings) ?? findings
     var base = base(weighed, evidence, pass, stack, reading, causes)
     base.isOver = evidence.bearing?.isOver ?? Self.isSettled(course.serving)
+    base.logs = withoutNoise(base.logs, speech)
     base.hasWholeLogs = evidence.selection == nil
     base.novel = novelty?.new ?? []
     base.isShownWell =
@@ -101,7 +102,7 @@ struct TriageConclusion {
           sample: group.sample)
       }, topology: stack.services, coverage: base.coverage,
       inputs: (evidence.inputs + pass.inputs).sorted { $0.path < $1.path })
-    report.decisive = Self.decisive(course.decisive, for: assessment, findings, evidence.project)
+    report.decisive = Self.decisive(course, for: assessment, findings, evidence.project)
     report.assessment.precise(by: course.decisive)
     report.troubles = pass.logs.compactMap { log in
       log.troubles.map { TriageReport.Troubles(service: log.service, histogram: $0) }
@@ -116,6 +117,20 @@ struct TriageConclusion {
       composeSettings: evidence.project.map(StackSettings.written),
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))
+  }
+
+  /// Errors that a product file calls harmless are not unexplained.
+  private func withoutNoise(_ logs: [ServiceLog], _ speech: [ServiceSpeech]) -> [ServiceLog] {
+    let loud = Set(logs.filter { $0.unexplainedErrors > 0 }.map(\.service))
+    let noisy = Set(
+      speech.filter {
+        loud.contains($0.service) && FailureCourse.logsOnlyNoise($0, knowledge: failures.value)
+      }.map(\.service))
+    return logs.map { log in
+      var log = log
+      if noisy.contains(log.service) { log.unexplainedErrors = 0 }
+      return log
+    }
   }
 
   /// What any program may say while it starts is over once it serves with nothing wrong since.
