@@ -1,13 +1,16 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
-let strict: [SwiftSetting] = [
+let checked: [SwiftSetting] = [
   .treatAllWarnings(as: .error),
   .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("MemberImportVisibility"),
   .enableUpcomingFeature("InternalImportsByDefault"),
-  .unsafeFlags(["-static-stdlib"], .when(platforms: [.linux], configuration: .release)),
 ]
+
+// Not for tests: the toolchain has no static Testing module.
+let strict =
+  checked + [.unsafeFlags(["-static-stdlib"], .when(platforms: [.linux], configuration: .release))]
 
 // A release runs where no toolchain is, and starts in half the time: of 8 ms that dynamic linking of
 // Foundation and ICU takes, 3 are left.
@@ -24,7 +27,7 @@ func tests(
 ) -> Target {
   .testTarget(
     name: name, dependencies: dependencies + ["TestSupport"], exclude: exclude,
-    swiftSettings: strict)
+    swiftSettings: checked)
 }
 
 // Arrows point downwards only; `.ci/run` checks that no file imports what is not declared here.
@@ -75,7 +78,7 @@ let package = Package(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
 
     .target(
-      name: "TestSupport", dependencies: [], path: "Tests/TestSupport", swiftSettings: strict),
+      name: "TestSupport", dependencies: [], path: "Tests/TestSupport", swiftSettings: checked),
     tests("FindingsTests", ["Findings"]),
     tests("LogStreamTests", ["EvidenceFiles", "LogStream"]),
     tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
