@@ -63,6 +63,12 @@ package struct SignatureLibrary: Sendable {
     }
   }
 
+  /// The `speechFiles` of some folders, without reading their signatures.
+  package static func speechFiles(in folders: [PatternFolder]) -> [SignatureFile] {
+    var replacements: [String] = []
+    return join(folders.map(\.speech), &replacements)
+  }
+
   /// What was found out about a file besides its signature.
   private struct Note {
     var problems: [PatternProblem]

@@ -225,7 +225,7 @@ extension LineJudge {
       var hits: [Hit] = []
       var harmless = 0
       let text = FoldedText(line)
-      let matches = knowledge.index.matches(in: text)
+      let matches = knowledge.index.value.matches(in: text)
       let reason = text.startOfReason
       let isShared = Self.isShared(matches.map { knowledge.meanings[$0.number] }, knowledge)
       for (number, wording, match) in matches {

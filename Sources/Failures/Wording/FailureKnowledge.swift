@@ -30,7 +30,8 @@ package struct FailureKnowledge: Sendable {
   private(set) var titles: [FailureClass: String] = [:]
   private(set) var wordings: [String] = []
   private(set) var meanings: [Meaning] = []
-  private(set) var index = WordingIndex([])
+  /// Made when the first line is judged.
+  private(set) var index = Deferred { WordingIndex([]) }
   package private(set) var problems: [KnowledgeFile.Problem] = []
 
   /// Reads the files of both folders; one that is wrong is left out, and `problems` says why.
@@ -59,7 +60,7 @@ package struct FailureKnowledge: Sendable {
       add(product.harmless, .harmless(product: place))
       add(product.ready, .ready(product: place))
     }
-    index = WordingIndex(wordings)
+    index = Deferred { [wordings] in WordingIndex(wordings) }
   }
 
   private mutating func add(_ templates: [String], _ meaning: Meaning) {
@@ -94,7 +95,7 @@ package struct FailureKnowledge: Sendable {
 
   /// What the known wordings in a line tell.
   func meanings(in line: String) -> [Meaning] {
-    index.matches(in: FoldedText(line)).map { meanings[$0.number] }
+    index.value.matches(in: FoldedText(line)).map { meanings[$0.number] }
   }
 
   /// The products that an image or a service's name stands for.

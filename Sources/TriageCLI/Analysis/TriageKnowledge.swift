@@ -12,7 +12,7 @@ struct TriageKnowledge {
   let library: SignatureLibrary
   /// The causes, which are read when something was found that they may explain.
   let causes: Deferred<CauseLibrary>
-  /// How programs word their failures, read when there is a log.
+  /// How programs word their failures.
   let failures: Deferred<FailureKnowledge>
   /// The signatures, compiled.
   let index: SignatureIndex
@@ -35,21 +35,24 @@ struct TriageKnowledge {
   }
 
   /// Reads the built-in patterns and those that the user adds; later ones win.
-  init(_ environment: [String: String], adding folders: [String]) throws(Missing) {
+  init(_ environment: [String: String], adding added: [String]) throws(Missing) {
     let sources: PatternSources
     do {
-      sources = try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: folders)
+      sources = try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: added)
     } catch {
       throw Missing(message: error.message)
     }
-    let library = SignatureLibrary(sources.folders, .matching)
+    let folders = sources.folders
+    let failures = Deferred { Self.failures(SignatureLibrary.speechFiles(in: folders)) }
+    // The first line of a log needs both, and each takes a quarter of a short run.
+    let (library, phrases) = Parallel.both(
+      { SignatureLibrary(folders, .matching) }, { KnownPhrases(failures.value) })
     let readings = Deferred { Self.causes(library.causeFiles) }
     self.library = library
     self.readings = readings
     causes = Deferred { CauseLibrary(readings.value.compactMap { try? $0.get() }) }
-    let failures = Deferred { Self.failures(library.speechFiles) }
     self.failures = failures
-    index = SignatureIndex(library.signatures, phrases: Deferred { KnownPhrases(failures.value) })
+    index = SignatureIndex(library.signatures, phrases: Deferred(made: phrases))
     // What is wrong with the user's own files is told whatever is found.
     if !sources.added.isEmpty { _ = causes.value }
   }
