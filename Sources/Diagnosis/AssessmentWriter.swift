@@ -13,7 +13,10 @@ struct AssessmentWriter {
     causes: [CauseJudgement], accepted: [CauseJudgement], past: [CauseJudgement]
   ) -> Assessment {
     let recovered = past.filter { episode in !accepted.contains { $0.id == episode.id } }
-    let risks = risks(beside: accepted)
+    let standing = risks(beside: accepted)
+    let risks =
+      standing
+      + recovered.compactMap(risk).filter { risk in !standing.contains { $0.id == risk.id } }
     let verdict = verdict(accepted: accepted, possible: causes, recovered: recovered)
     let episodes = recovered.map { episode in
       RecoveredEpisode(
@@ -146,6 +149,12 @@ struct AssessmentWriter {
       }
       if !isTold { remedies.append(next) }
     }
+  }
+
+  private func risk(after episode: CauseJudgement) -> Risk? {
+    let words = text.joined(library.cause(episode.id)?.details.afterwards ?? [])
+    return words.isEmpty
+      ? nil : Risk(id: episode.id, explanation: words, evidence: episode.supporting)
   }
 
   private func risks(beside accepted: [CauseJudgement]) -> [Risk] {

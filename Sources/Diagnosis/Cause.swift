@@ -98,6 +98,8 @@ package struct Cause: Sendable {
   package struct Details: Sendable {
     package var title: String
     package var explanation: [Passage] = []
+    /// What may still be wrong when the cause is over.
+    package var afterwards: [Passage] = []
     package var explains: [String] = []
     package var confusedWith: [Confusion] = []
     package var missing: [Gap] = []

@@ -74,7 +74,7 @@ package struct CauseFile {
 
   private static let packedDetails: [StaticString] = [
     "title", "explanation", "explains", "confused-with", "missing", "next-check", "remedy",
-    "source",
+    "source", "afterwards",
   ]
 
   private static let detailKeys = [
@@ -110,7 +110,7 @@ package struct CauseFile {
   private static let keys = [
     "title", "explanation", "prior", "applies-to", "evidence", "requires", "refuted-by",
     "over-when", "risk-when", "leads-to", "explains", "confused-with", "missing", "next-check",
-    "remedy", "source", "last-resort", "class",
+    "remedy", "source", "last-resort", "class", "afterwards",
   ]
 
   private func cause(
@@ -141,6 +141,7 @@ package struct CauseFile {
   private func detailsOfProduct(_ root: YAMLNode) throws(CauseFileError) -> Cause.Details {
     Cause.Details(
       title: try required(root, "title"), explanation: try passages(root["explanation"]),
+      afterwards: try passages(root["afterwards"]),
       explains: StoppedService.spelledOut(strings(root["explains"])),
       confusedWith: try list(root["confused-with"]).mapped(confusion),
       missing: try list(root["missing"]).mapped(gap),

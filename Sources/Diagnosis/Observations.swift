@@ -11,26 +11,9 @@ struct Observations {
     var current: [String: [Finding]] = [:]
     var ended: [String: [Finding]] = [:]
     let all = base.findings.all
-    // By subject, since a line ends lines of its own service only: a stack may have a thousand.
-    var lines: [Subject?: [(finding: Finding, ends: [Pattern])]] = [:]
-    var states: [(finding: Finding, ends: [Pattern])] = []
+    let endings = Endings(all, rules: base.endings)
     for finding in all {
-      guard let ends = base.endings[finding.id]?.map(Pattern.init) else { continue }
-      if finding.kind == .log {
-        lines[finding.subject, default: []].append((finding, ends))
-      } else {
-        states.append((finding, ends))
-      }
-    }
-    for finding in all {
-      let enders = states + (lines[finding.subject] ?? [])
-      let isOver =
-        base.isOver(finding)
-        || enders.contains { ender in
-          ender.finding.id != finding.id && Self.ends(ender.finding, finding)
-            && ender.ends.contains { $0.matches(finding.id) }
-        }
-      if isOver {
+      if base.isOver(finding) || endings.isOver(finding) {
         ended[finding.id, default: []].append(finding)
       } else {
         current[finding.id, default: []].append(finding)
@@ -43,22 +26,6 @@ struct Observations {
   private init(current: [String: [Finding]], ended: [String: [Finding]]) {
     self.current = current
     self.ended = ended
-  }
-
-  /// A later line of the same service ends a line; the state of an API ends loud lines of all.
-  private static func ends(_ ender: Finding, _ finding: Finding) -> Bool {
-    if ender.kind != .log { return finding.kind == .log && finding.severity >= .warning }
-    return ender.subject == finding.subject && isLater(ender, than: finding)
-  }
-
-  private static func isLater(_ ender: Finding, than finding: Finding) -> Bool {
-    guard let end = ender.last, let last = finding.last else { return false }
-    if end != last { return end > last }
-    // Many logs tell whole seconds only; then their lines tell the order.
-    guard let one = ender.samples.last, let other = finding.samples.last, let here = one.line,
-      let there = other.line
-    else { return false }
-    return one.source == other.source && here > there
   }
 
   /// The same findings with the ended ones counted as if they still held.

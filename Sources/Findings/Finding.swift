@@ -29,6 +29,8 @@ package struct Finding: Equatable, Sendable {
   package var values: [String: [String]]
   /// Settings that would remove it; empty when no setting would.
   package var fixes: [SettingChange]
+  /// What its lines are about; nil where its signature has no `about`.
+  package var mentions: Mentions?
 
   /// The samples that are kept: of a compose file the place that is at fault comes first, of
   /// everything else the earliest.
@@ -68,6 +70,7 @@ package struct Finding: Equatable, Sendable {
     let new = other.samples.filter { [samples] in !samples.contains($0) }
     if !new.isEmpty { samples = Self.kept(samples + new, kind) }
     values.merge(other.values) { Self.bounded($0 + $1) }
+    if let more = other.mentions { mentions?.merge(more) }
     for fix in other.fixes where !fixes.contains(fix) { fixes.append(fix) }
   }
 

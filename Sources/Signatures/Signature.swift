@@ -78,6 +78,8 @@ package struct Signature: Sendable {
   package var identifies = false
   /// Ids, and prefixes as `prefix/*`, of findings that this line shows to be over.
   package var ends: [String] = []
+  /// Where a line names the thing that it is about; it then ends only lines about the same thing.
+  package var about: [Template] = []
   package var rate: Rate?
   package var sequence: Sequence?
   /// Read of its file when it is asked for, where only matching was wanted.

@@ -11,7 +11,7 @@ struct SignatureReader {
   private static let keys = [
     "title", "severity", "match", "in", "where", "unless", "versions", "captures", "product",
     "services", "identifies", "ends", "rate", "sequence", "proves", "proves-not", "also", "source",
-    "examples",
+    "examples", "about",
   ]
   /// A shorter literal is found in too many lines.
   private static let shortestLiteral = 4
@@ -132,6 +132,17 @@ struct SignatureReader {
     readCaptures(into: &signature)
     readRate(into: &signature)
     readSequence(into: &signature)
+    readAbout(into: &signature)
+  }
+
+  private mutating func readAbout(into signature: inout Signature) {
+    for (template, line) in templates("about", in: root, needLiteral: false) {
+      if template.keepsNothing { report(line, "about: needs a placeholder with a name") }
+      if signature.rate != nil || signature.sequence != nil {
+        report(line, "about: not together with rate or sequence")
+      }
+      signature.about.append(template)
+    }
   }
 
   private mutating func readCaptures(into signature: inout Signature) {

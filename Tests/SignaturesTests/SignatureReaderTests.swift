@@ -41,7 +41,7 @@ import Testing
       ("match: some text", "match: {a: b}", "3: match: a text or a list of texts"),
       ("match: some text\n", "", "1: match is missing"),
       ("source: a test\n", "", "1: source is missing"),
-      ("source:", "sauce: x\nsource:", "4: unknown key \"sauce\"; a signature has also, "),
+      ("source:", "sauce: x\nsource:", "4: unknown key \"sauce\"; a signature has about, "),
       ("source:", "source: b\nsource:", "5:"),
       ("source:", "in: body\nsource:", "4: in: \"body\" is neither message nor text"),
       ("source:", "versions: '>1 or 2'\nsource:", "4: versions: write relations as in"),

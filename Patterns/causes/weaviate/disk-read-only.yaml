@@ -6,6 +6,10 @@ explanation:
       on the other nodes, so the replicas drift apart.
   - versions: "<1.36.0"
     text: This version does not set them back to READY when space is free again.
+  - unless: [weaviate/api/shards-read-only]
+    text: >-
+      If you have already set them to READY, check with `logtriage cluster`. The node logs that
+      change only at the debug level.
 prior: normal
 class: disk-full
 applies-to: weaviate
@@ -40,6 +44,9 @@ risk-when:
       Disk usage is above DISK_USE_READONLY_PERCENTAGE. No shard was loaded when this was logged, so
       nothing is read-only now. The next time the limit is exceeded, loaded shards will become
       read-only.
+afterwards: >-
+  Writes that were refused must be sent again, and this node may lack others. Check that the disk has
+  room: a restart also makes shards writable on a disk that is still full.
 leads-to: [weaviate/replicas-diverged]
 explains: [weaviate/disk/*, weaviate/shard/*, weaviate/replication/*, weaviate/api/request-failed]
 next-check:

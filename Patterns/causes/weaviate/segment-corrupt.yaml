@@ -41,6 +41,11 @@ requires:
   - weaviate/storage/commit-log-corrupt
   - weaviate/storage/property-lengths-corrupt
 over-when: [weaviate/api/replicas-alike]
+afterwards:
+  - unless: [weaviate/api/replicas-alike]
+    text: >-
+      The damaged shards load again, but they may be empty or lack objects. Logs do not show that.
+      Compare the counts with `logtriage cluster` before you delete the files that you moved aside.
 leads-to: [weaviate/replicas-diverged]
 explains: [weaviate/shard/reload-failed, weaviate/shard/init-panic, weaviate/storage/*, weaviate/api/*, weaviate/runtime/*, weaviate/replication/*]
 next-check:

@@ -1,6 +1,9 @@
 title: Opening a shard crashed
 severity: error
 match: 'panic during shard initialization'
+about:
+  - 'init shard "{id}"'
+  - 'initializing shard "{shard}" of index "{folder}"'
 proves: The shard is not usable on this node.
 proves-not: 'Whose fault it is: damaged files are the usual reason.'
 also:

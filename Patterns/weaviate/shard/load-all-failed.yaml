@@ -2,6 +2,9 @@ title: A shard could not be loaded in the background
 severity: error
 match: 'failed to load all shards: {reason:rest}'
 unless: 'context canceled'
+about:
+  - 'init shard "{id}"'
+  - 'initializing shard "{shard}" of index "{folder}"'
 proves: At least one shard of this node stays closed.
 proves-not: Which one, beyond the text.
 source: weaviate/weaviate adapters/repos/db/migrator.go @v1.32.5

@@ -12,6 +12,9 @@ where:
     - 'fatal'
 unless: 'context canceled'
 services: [weaviate]
+about:
+  - 'init shard "{id}"'
+  - 'initializing shard "{shard}" of index "{folder}"'
 proves: This node cannot serve the shard.
 proves-not: 'Why: the error tells; that other replicas are affected.'
 source: weaviate/weaviate adapters/repos/db/shard_lazyloader.go, migrator.go @v1.32.5

@@ -4,6 +4,9 @@ match: 'failed to reload local index'
 where:
   index: '^{collection:word}$'
 identifies: true
+about:
+  - 'init shard "{id}"'
+  - 'initializing shard "{shard}" of index "{folder}"'
 proves: This node has the schema of the collection and could not open its data.
 proves-not: That other replicas are affected.
 also:

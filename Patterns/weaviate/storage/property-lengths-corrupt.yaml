@@ -5,6 +5,7 @@ match:
   - 'failed sanity check, empty prop len tracker file {path:word} has length 0'
   - 'convert old property length tracker'
   - 'read property length tracker file:{reason:rest}'
+about: 'init shard "{id}"'
 proves: 'The file could not be read: the weights of keyword searches start anew, or the shard does not load.'
 proves-not: That objects are lost.
 source: weaviate/weaviate adapters/repos/db/inverted/new_prop_length_tracker.go @v1.32.5

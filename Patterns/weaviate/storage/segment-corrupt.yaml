@@ -19,6 +19,7 @@ unless:
   - 'read-only file system'
   - 'context canceled'
   - 'unsupported version'
+about: 'init shard "{id}"'
 proves: This file cannot be read, so its shard does not load on this node.
 proves-not: That other replicas of the shard are damaged.
 also:

@@ -4,6 +4,7 @@ match: 'init shard "{index:word}": create {bucket}init segment {path:path}: '
 unless:
   - 'too many open files'
   - 'permission denied'
+about: 'init shard "{id}"'
 proves: This shard stays closed on this node while the file is there.
 proves-not: 'That objects are lost: another node may hold the shard too.'
 also:

@@ -11,6 +11,7 @@ unless:
   - 'cannot allocate memory'
   - 'context canceled'
   - 'unsupported'
+about: 'init shard "{id}"'
 proves: The shard stays closed on this node.
 proves-not: That its objects are lost.
 source: weaviate/weaviate adapters/repos/db/vector/hnsw/startup.go

@@ -23,7 +23,7 @@ struct LogCourse {
     let hasExited = tally.ends.contains { !EndStatus.orderly.contains($0.status) }
     let hasEnded = speech.state == .troubled || speech.state == .unknown && hasExited || loop != nil
     // A note that a signature knows as no trouble is no reason where the program went on.
-    let suspects = tally.suspects.filter { line in
+    let suspects = tally.suspects.filter { hasEnded || !speech.isResolved($0) }.filter { line in
       hasEnded || !line.isHarmless || line.loudness != .quiet
         || ready == nil && tally.records - line.last < LineChoice.manyRecords
     }

@@ -21,6 +21,8 @@ package struct ServiceSpeech: Sendable {
   /// When the container was started last.
   package var started: Timestamp?
   package var tally: FailureTally
+  /// The signatures whose findings are over, each with the time of its last line.
+  package var resolved: [String: Timestamp] = [:]
 
   package init(
     service: String, images: [String] = [], names: [String] = [], state: State = .unknown,
@@ -32,6 +34,12 @@ package struct ServiceSpeech: Sendable {
     self.state = state
     self.started = started
     self.tally = tally
+  }
+
+  /// Whether a line belongs to a finding that is over, and has not come again since.
+  func isResolved(_ line: SpokenLine) -> Bool {
+    guard let time = line.lastTime else { return false }
+    return (line.signatures ?? []).compactMap { resolved[$0] }.contains { $0 >= time }
   }
 }
 

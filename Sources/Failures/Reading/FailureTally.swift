@@ -99,8 +99,10 @@ package struct FailureTally: Codable, Sendable {
   }
 
   /// Takes a record; `reasons` are what the error fields of a structured one say.
-  package mutating func take(_ record: Spoken, reasons: [String] = [], known: KnownPhrases = .none)
-  {
+  package mutating func take(
+    _ record: Spoken, reasons: [String] = [], known: KnownPhrases = .none,
+    signatures: @autoclosure () -> [String] = []
+  ) {
     records += 1
     // Some servers write the reason of their end at the level of a note.
     let loudness = record.loudness == .quiet && !reasons.isEmpty ? .unknown : record.loudness
@@ -113,7 +115,7 @@ package struct FailureTally: Codable, Sendable {
     // Of a note only the message counts: names of fields and loggers hold words like `error` too.
     let words = loudness == .quiet && !record.message.isEmpty ? record.message : record.text
     let mark = loudness >= .warning ? .failure : known.mark(in: words)
-    guard mark != .failure else { return keepFailure(record, reasons, frame) }
+    guard mark != .failure else { return keepFailure(record, reasons, frame, signatures) }
     func keep(in lines: inout LastWords) {
       lines.hear(
         record.text.firstLine, record.message, frame, kind: Self.shape(of: record.message),
@@ -126,7 +128,9 @@ package struct FailureTally: Codable, Sendable {
     }
   }
 
-  private mutating func keepFailure(_ record: Spoken, _ reasons: [String], _ frame: SpokenLine) {
+  private mutating func keepFailure(
+    _ record: Spoken, _ reasons: [String], _ frame: SpokenLine, _ signatures: () -> [String]
+  ) {
     let kind = Self.kind(ofFailure: record.message)
     if isOneOfMany {
       tail.hear(record.text.firstLine, record.message, frame, most: mostLast)
@@ -136,9 +140,10 @@ package struct FailureTally: Codable, Sendable {
     guard !failures.repeats(kind, at: record.time, record: records, line: record.line),
       failures.takes(frame.loudness)
     else { return }
-    let line = frame.worded(
+    var line = frame.worded(
       record.text, message: record.message, reasons: reasons,
       longest: isOneOfMany ? LastWords.longest : SpokenLine.longestSaid)
+    line.signatures = signatures()
     failures.keep(kind, line, most: most)
   }
 

@@ -29,6 +29,8 @@ package struct SpokenLine: Codable, Equatable, Sendable {
   /// When it came last, and the shortest and longest time between two of them, in nanoseconds.
   package var lastTime: Timestamp?
   package var gaps: ClosedRange<Int64>?
+  /// The ids of the signatures that match its first record.
+  package var signatures: [String]?
 
   static let longestWritten = 600
   static let longestSaid = 1600

@@ -31,7 +31,7 @@ extension LogPart {
           isHarmless: isHarmless, source: path, line: record.line,
           time: record.time.map(Timestamp.init(nanoseconds:)))
         failures[container, default: FailureTally(isOneOfMany: isOneOfMany)]
-          .take(spoken, reasons: reasons, known: phrases)
+          .take(spoken, reasons: reasons, known: phrases, signatures: matcher.matchedIDs)
       }
     }
   }

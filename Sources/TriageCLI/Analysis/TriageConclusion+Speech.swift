@@ -1,4 +1,5 @@
 import Compose
+import Diagnosis
 import Docker
 import Failures
 import Findings
@@ -6,7 +7,7 @@ import Weaviate
 
 extension TriageConclusion {
   /// What each service said, with what compose and the engine tell of it.
-  static func speech(
+  func speech(
     _ pass: LogPass, _ stack: StackFacts, _ engine: EngineRecords, _ evidence: StackEvidence,
     _ findings: FindingSet
   ) -> [ServiceSpeech] {
@@ -21,20 +22,32 @@ extension TriageConclusion {
     let composed = Dictionary((evidence.project?.services ?? []).map { ($0.name, $0) }) {
       first, _ in first
     }
+    let resolved = resolved(findings.all)
     let services = pass.failures.sorted { $0.key < $1.key }.map { service, tally in
       let container = containers[service]
       let written = composed[service]
       let isHealthy = container?.state.health?.status == "healthy" || answering.contains(service)
-      return ServiceSpeech(
+      var speech = ServiceSpeech(
         service: service, images: [container?.image, written?.image?.value].compactMap { $0 },
         names: [container?.name, written?.containerName?.value].compactMap { $0 },
         state: troubled.contains(service)
           ? .troubled : container == nil ? .unknown : isHealthy ? .healthy : .running,
         started: container?.state.started, tally: tally)
+      speech.resolved = resolved[service] ?? [:]
+      return speech
     }
     // What compose printed is over where the containers are there.
     let state = engine.inspections.isEmpty ? ServiceSpeech.State.unknown : .healthy
-    return services + evidence.composeOutput.map { compose($0, state) }
+    return services + evidence.composeOutput.map { Self.compose($0, state) }
+  }
+
+  /// For each service the findings that are over, with the time of their last line.
+  private func resolved(_ findings: [Finding]) -> [String: [String: Timestamp]] {
+    let endings = Endings(findings, rules: endingRules)
+    return findings.filter(endings.isOver).reduce(into: [:]) { result, finding in
+      guard let service = finding.subject?.name else { return }
+      result[service, default: [:]][finding.id] = finding.last
+    }
   }
 
   /// Compose's own output, of which every line may say why nothing runs.

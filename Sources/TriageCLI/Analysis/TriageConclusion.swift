@@ -62,7 +62,7 @@ struct TriageConclusion {
       logs: pass.logs, apiServices: Set(answers.map(\.service)).sorted())
     let reading = ClusterReading(ClusterView(expected: stack.expected, answers: answers))
     addStateFindings(to: &findings, evidence, engine, pass, reading)
-    let speech = Self.speech(pass, stack, engine, evidence, findings)
+    let speech = speech(pass, stack, engine, evidence, findings)
     findings = FailureCourse.withoutNoise(findings, speech, knowledge: failures)
     let course = FailureCourse(speech, knowledge: failures)
     for finding in course.findings { findings.insert(finding) }
@@ -117,6 +117,11 @@ struct TriageConclusion {
       composeSettings: evidence.project.map(StackSettings.written),
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))
+  }
+
+  /// What each finding shows to be over.
+  var endingRules: [String: [String]] {
+    library.endings.merging(ClusterFindings.endings, uniquingKeysWith: +)
   }
 
   /// Errors that a product file calls harmless are not unexplained.
@@ -179,7 +184,7 @@ struct TriageConclusion {
       coverage: coverage(reading.cluster, stack, pass.logs, isPart: evidence.selection != nil),
       services: stack.services, logs: pass.logs, products: products,
       inputs: kinds(evidence, pass.logs),
-      endings: library.endings.merging(ClusterFindings.endings) { $0 + $1 },
+      endings: endingRules,
       facts: reading.facts(stack, logged: products["weaviate"] ?? []),
       lineIDs: Set(library.ids),
       lineLevels: lineLevels(findings, products.keys, causes))

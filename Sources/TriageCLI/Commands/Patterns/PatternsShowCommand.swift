@@ -33,6 +33,7 @@ package enum PatternsShowCommand: Command {
       ("versions", signature.versions?.text ?? ""),
       ("services", signature.services.joined(separator: ", ")),
       ("proves", signature.prose.proves), ("not", signature.prose.provesNot),
+      ("about", signature.about.map(\.text).joined(separator: "\n")),
       ("ends", signature.ends.joined(separator: ", ")), ("source", signature.prose.source),
       ("file", signature.file),
     ]
