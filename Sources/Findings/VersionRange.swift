@@ -25,9 +25,9 @@ package struct VersionRange: Hashable, Sendable {
   /// Reads a range; nil when any part of it is no relation and version.
   package init?(_ text: String) {
     var alternatives: [[Condition]] = []
-    for part in text.split(separator: ",", omittingEmptySubsequences: false) {
+    for part in text.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false) {
       var conditions: [Condition] = []
-      for word in part.split(separator: " ") {
+      for word in part.split(separator: UInt8(ascii: " ")) {
         guard let condition = Self.condition(word) else { return nil }
         conditions.append(condition)
       }
@@ -49,13 +49,12 @@ package struct VersionRange: Hashable, Sendable {
     return contains(parsed)
   }
 
-  private static func condition(_ word: Substring) -> Condition? {
-    let relation = Relation.allCases.first { word.hasPrefix($0.rawValue) }
-    let rest = word.dropFirst(relation?.rawValue.count ?? 0)
-    guard rest.utf8.allSatisfy(isPlain),
-      let version = SoftwareVersion(String(rest))
+  private static func condition(_ word: Substring.UTF8View) -> Condition? {
+    let relation = Relation.allCases.first { word.starts(with: $0.rawValue.utf8) }
+    let rest = word.dropFirst(relation?.rawValue.utf8.count ?? 0)
+    guard rest.allSatisfy(isPlain), let version = SoftwareVersion(String(Substring(rest)))
     else { return nil }
-    let numbers = rest.utf8.prefix { $0 != UInt8(ascii: "-") }
+    let numbers = rest.prefix { $0 != UInt8(ascii: "-") }
     return Condition(
       relation: relation ?? .within, version: version,
       written: numbers.split(separator: UInt8(ascii: ".")).count)

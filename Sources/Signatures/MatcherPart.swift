@@ -29,7 +29,7 @@ package struct MatcherPart: Codable, Sendable {
 
   /// Takes over all that a matcher counted; services keep their order.
   package init(_ matcher: SignatureMatcher) {
-    let ids = matcher.index.entries.map(\.signature.id)
+    let ids = matcher.index.ids
     services = matcher.services.map { service in
       Service(
         name: service.name,
@@ -56,7 +56,7 @@ package struct MatcherPart: Codable, Sendable {
 
   /// How many records the signatures explain that an index does not have, by their ids.
   package func unknown(to index: SignatureIndex) -> [String: Int] {
-    let known = Set(index.entries.map(\.signature.id))
+    let known = Set(index.ids)
     var gone: [String: Int] = [:]
     for service in services {
       for (id, tally) in service.tallies where !known.contains(id) {
@@ -70,7 +70,7 @@ package struct MatcherPart: Codable, Sendable {
   /// left out.
   package func matcher(_ index: SignatureIndex) -> SignatureMatcher {
     let numbers = Dictionary(
-      uniqueKeysWithValues: index.entries.enumerated().map { ($1.signature.id, $0) })
+      uniqueKeysWithValues: index.ids.enumerated().map { ($1, $0) })
     var matcher = SignatureMatcher(index)
     for service in services {
       var tally = ServiceTally(name: service.name)

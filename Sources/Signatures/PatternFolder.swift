@@ -95,7 +95,7 @@ package struct PatternFolder: Sendable {
       causes.append(cause)
       return
     }
-    if !file.id.contains("/") {
+    if !file.id.utf8.contains(UInt8(ascii: "/")) {
       let message = "put it into the folder of its product"
       problems.append(PatternProblem(path: file.path, line: 1, message: message))
     }

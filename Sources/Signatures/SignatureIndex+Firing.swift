@@ -12,7 +12,7 @@ extension SignatureIndex {
     candidates(record, texts, &scanners, into: &found)
     let stated = record.fields[SignatureMatcher.versionField]?.string
     let numbers = Set(found.filter { !$0.isSequence }.map(\.signature)).sorted()
-    return numbers.map { entries[$0] }.filter { entry in
+    return numbers.map { self[$0] }.filter { entry in
       let version = entry.signature.product == SignatureMatcher.weaviate ? stated : nil
       return entry.signature.versions?.admits(version) ?? true && entry.match(record, texts) != nil
     }.map(\.signature)
@@ -49,7 +49,7 @@ extension SignatureIndex {
     var found: [TemplateIndex.Use] = []
     var scanners = Scanners()
     candidates(record, SearchedTexts(record), &scanners, into: &found)
-    return Set(found.map(\.signature)).sorted().map { entries[$0].signature }
+    return Set(found.map(\.signature)).sorted().map { self[$0].signature }
   }
 }
 

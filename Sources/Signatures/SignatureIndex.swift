@@ -12,8 +12,8 @@ package final class SignatureIndex: Sendable {
     fileprivate var texts: LiteralScanner?
   }
 
-  /// Sorted by id, as in `signatures`.
-  let entries: [CompiledSignature]
+  /// Sorted by id; a signature's number is its place here.
+  private let listed: [ListedSignature]
   /// Those that are searched in messages and errors, and those that are in whole records.
   private let messages: TemplateIndex
   private let texts: TemplateIndex
@@ -23,13 +23,28 @@ package final class SignatureIndex: Sendable {
   package let phrases: Deferred<KnownPhrases>
 
   /// Compiles signatures.
-  package init(_ signatures: [Signature], phrases: Deferred<KnownPhrases> = Deferred { .none }) {
-    self.phrases = phrases
-    entries = signatures.map { CompiledSignature($0) }
-    messages = TemplateIndex(signatures, .message)
-    texts = TemplateIndex(signatures, .text)
-    prefilter = SignaturePrefilter(signatures, phrases: phrases)
+  package convenience init(_ signatures: [Signature]) {
+    self.init(signatures.map(ListedSignature.init), Deferred { .none })
   }
+
+  /// Compiles a library's signatures, each when a line first needs it.
+  package convenience init(
+    of library: SignatureLibrary, phrases: Deferred<KnownPhrases> = Deferred { .none }
+  ) {
+    self.init(library.listed, phrases)
+  }
+
+  private init(_ listed: [ListedSignature], _ phrases: Deferred<KnownPhrases>) {
+    self.phrases = phrases
+    self.listed = listed
+    messages = TemplateIndex(listed, .message)
+    texts = TemplateIndex(listed, .text)
+    prefilter = SignaturePrefilter(listed.map(\.compiled.signature), phrases: phrases)
+  }
+
+  subscript(number: Int) -> CompiledSignature { listed[number].compiled }
+
+  var numbers: Range<Int> { listed.indices }
 
   /// The templates some literal of which stands where they are searched, each once, in no set order.
   func candidates(
@@ -47,6 +62,6 @@ package final class SignatureIndex: Sendable {
     texts.prepare()
   }
 
-  /// All signatures, sorted by id.
-  package var signatures: [Signature] { entries.map(\.signature) }
+  /// The id of each number.
+  package var ids: [String] { listed.map(\.id) }
 }

@@ -1,10 +1,9 @@
-import Synchronization
 import YAML
 
 /// All signatures of one or more `Patterns` folders.
 package struct SignatureLibrary: Sendable {
   /// Sorted by id.
-  package let signatures: [Signature]
+  let listed: [ListedSignature]
   /// The files of the causes, which the Diagnosis module reads, sorted by id.
   package let causeFiles: [SignatureFile]
   /// How products and all programs word their failures, sorted by id.
@@ -21,8 +20,8 @@ package struct SignatureLibrary: Sendable {
   package enum Extent: Sendable {
     /// Everything, with all that is wrong.
     case whole
-    /// What matching needs; the prose of a signature when it is asked for, with what is wrong there
-    /// left to the check.
+    /// What matching needs; a built-in signature, and the prose of any, when it is asked for. What is
+    /// wrong there is left to the check.
     case matching
   }
 
@@ -38,23 +37,15 @@ package struct SignatureLibrary: Sendable {
     let files = Self.join(folders.map(\.signatures), &replacements)
     let causes = Self.join(folders.map(\.causes), &replacements)
     speechFiles = Self.join(folders.map(\.speech), &replacements)
-    // Apart from the signatures: to take these out of something would copy all that they hold.
-    let notes = Mutex<[Int: Note]>([:])
-    let isBuiltIn = files.last?.document != nil
-    let read = Parallel.map(Array(files.indices), inOneRun: isBuiltIn) { place in
+    let read = Parallel.map(files, inOneRun: files.last?.document != nil) { file in
       var problems: [PatternProblem] = []
-      guard let signature = files[place].read(extent, problems: &problems) else {
-        notes.withLock { $0[place] = Note(problems: problems, isUnread: true) }
-        return Signature(unread: files[place].id)
+      if extent == .matching, let document = file.document {
+        return (Optional(ListedSignature(file, document)), problems)
       }
-      if !problems.isEmpty { notes.withLock { $0[place] = Note(problems: problems) } }
-      return signature
+      return (file.read(extent, problems: &problems).map(ListedSignature.init), problems)
     }
-    let noted = notes.withLock { $0 }
-    let unread = noted.filter(\.value.isUnread)
-    signatures =
-      unread.isEmpty ? read : read.indices.filter { unread[$0] == nil }.map { read[$0] }
-    problems += noted.values.flatMap(\.problems)
+    listed = read.compactMap(\.0)
+    problems += read.flatMap(\.1)
     causeFiles = causes
     self.problems = problems.sorted()
     self.replacements = replacements
@@ -69,26 +60,20 @@ package struct SignatureLibrary: Sendable {
     return join(folders.map(\.speech), &replacements)
   }
 
-  /// What was found out about a file besides its signature.
-  private struct Note {
-    var problems: [PatternProblem]
-    var isUnread = false
-  }
+  /// All, sorted by id; this reads those that no line has needed yet.
+  package var signatures: [Signature] { listed.map(\.compiled.signature) }
 
-  /// The ids of all, in their order; the signatures are not copied for it.
-  package var ids: [String] { signatures.indices.map { signatures[$0].id } }
+  /// The ids of all, in their order.
+  package var ids: [String] { listed.map(\.id) }
 
   /// The signature of an id.
   package func signature(_ id: String) -> Signature? {
-    signatures.first { $0.id == id }
+    listed.first { $0.id == id }?.compiled.signature
   }
 
   /// What each line shows to be over: signature id → ids, and prefixes as `prefix/*`, of findings.
   package var endings: [String: [String]] {
-    let pairs = signatures.indices.filter { !signatures[$0].ends.isEmpty }.map {
-      (signatures[$0].id, signatures[$0].ends)
-    }
-    return Dictionary(pairs) { $0 + $1 }
+    Dictionary(listed.filter { !$0.ends.isEmpty }.map { ($0.id, $0.ends) }, uniquingKeysWith: +)
   }
 
   private static func join(

@@ -14,10 +14,13 @@ package struct SignaturePrefilter: Prefilter {
   /// Made for one log.
   private var scanner: LiteralScanner?
 
-  package init(_ signatures: [Signature], phrases: Deferred<KnownPhrases> = Deferred { .none }) {
+  package init(
+    _ signatures: @autoclosure @escaping @Sendable () -> [Signature],
+    phrases: Deferred<KnownPhrases> = Deferred { .none }
+  ) {
     self.phrases = phrases
     all = Deferred {
-      let found = signatures.filter(Self.isLookedFor).flatMap { signature in
+      let found = signatures().filter(Self.isLookedFor).flatMap { signature in
         (signature.match + (signature.sequence?.templates ?? []))
           .flatMap { TemplateSpellings.of($0) ?? [] }
       }

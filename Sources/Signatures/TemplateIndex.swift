@@ -6,7 +6,7 @@ import YAML
 final class TemplateIndex: Sendable {
   /// A template that a literal may be part of.
   struct Use: Hashable, Sendable {
-    /// The index into `SignatureIndex.entries`.
+    /// Its number in the `SignatureIndex`.
     var signature: Int
     /// Whether it is the template of `sequence` and not one of `match`.
     var isSequence: Bool
@@ -23,19 +23,18 @@ final class TemplateIndex: Sendable {
   private static let mostSearched = 256
 
   /// Takes the signatures that search one kind of text.
-  init(_ signatures: [Signature], _ scope: Signature.Scope) {
+  init(_ signatures: [ListedSignature], _ scope: Signature.Scope) {
     var all: [[UInt8]] = []
     var uses: [Use] = []
-    // By place: a copy of a signature counts references for all that it holds.
     for number in signatures.indices where signatures[number].scope == scope {
-      func enter(_ templates: [Template], isSequence: Bool) {
-        for template in templates {
-          all.append(template.longestLiteral)
+      func enter(_ literals: [[UInt8]], isSequence: Bool) {
+        for literal in literals {
+          all.append(literal)
           uses.append(Use(signature: number, isSequence: isSequence))
         }
       }
-      enter(signatures[number].match, isSequence: false)
-      enter(signatures[number].sequence?.templates ?? [], isSequence: true)
+      enter(signatures[number].literals, isSequence: false)
+      enter(signatures[number].sequenceLiterals, isSequence: true)
     }
     literals = SmallBlockSearch.Literals(all)
     scanner = Deferred { [all] in LiteralScanner(all) }

@@ -29,15 +29,10 @@ package struct PackedYAML: Sendable {
   /// The values of a mapping, packed still, with their keys.
   package var members: [(key: String, value: PackedYAML)] {
     read { reader in
-      guard reader.byte() == PackedKind.mapping.rawValue else { return [] }
-      _ = reader.number()
+      guard reader.kind() == .mapping else { return [] }
       return (0..<reader.number()).map { _ in
-        let key = String(decoding: reader.bytes(), as: UTF8.self)
-        _ = reader.number()
-        let size = reader.number()
-        let start = range.lowerBound + reader.place
-        reader.place += size
-        return (key, PackedYAML(text, start..<(start + size)))
+        let (key, value) = reader.entry()
+        return (String(decoding: key, as: UTF8.self), part(value))
       }
     }
   }
@@ -45,17 +40,54 @@ package struct PackedYAML: Sendable {
   /// Calls `body` with the bytes of a scalar; with none for a collection.
   package func withScalar<Result>(_ body: (UnsafeRawBufferPointer) -> Result) -> Result {
     read { reader in
-      let isScalar = [PackedKind.plain.rawValue, PackedKind.quoted.rawValue].contains(reader.byte())
-      _ = reader.number()
+      let kind = reader.kind()
+      let isScalar = kind == .plain || kind == .quoted
       return body(isScalar ? reader.bytes() : UnsafeRawBufferPointer(start: nil, count: 0))
     }
   }
 
-  /// The tree, without some keys of its root or, `everywhere`, of all its mappings.
+  /// The value of a key of a mapping.
+  package subscript(key: StaticString) -> PackedYAML? {
+    read { reader in
+      guard reader.kind() == .mapping else { return nil }
+      for _ in 0..<reader.number() {
+        let (name, value) = reader.entry()
+        if PackedReader.isSame(key, name) { return part(value) }
+      }
+      return nil
+    }
+  }
+
+  /// The items of a sequence, packed still.
+  package var items: [PackedYAML] {
+    read { reader in
+      guard reader.kind() == .sequence else { return [] }
+      return (0..<reader.number()).map { _ in
+        let start = reader.place
+        reader.skip()
+        return part(start..<reader.place)
+      }
+    }
+  }
+
+  /// The text of a scalar; empty for a collection.
+  package var scalar: String { withScalar { String(decoding: $0, as: UTF8.self) } }
+
+  /// A scalar as a list of one, or the scalars of a sequence.
+  package var scalars: [String] {
+    let items = items
+    return items.isEmpty ? [scalar].filter { !$0.isEmpty } : items.map(\.scalar)
+  }
+
+  /// The tree, without some keys of its root.
   ///
   /// Its nodes know their lines, but neither columns nor ranges.
-  package func node(leavingOut keys: [StaticString] = [], everywhere: Bool = false) -> YAMLNode {
-    read { $0.node(leavingOut: keys, everywhere: everywhere) }
+  package func node(leavingOut keys: [StaticString] = []) -> YAMLNode {
+    read { $0.node(leavingOut: keys) }
+  }
+
+  private func part(_ inner: Range<Int>) -> PackedYAML {
+    PackedYAML(text, (range.lowerBound + inner.lowerBound)..<(range.lowerBound + inner.upperBound))
   }
 
   private func read<Result>(_ body: (inout PackedReader) -> Result) -> Result {
@@ -101,13 +133,37 @@ private struct PackedReader {
     return UnsafeRawBufferPointer(rebasing: all[(place - count)..<place])
   }
 
-  mutating func node(leavingOut keys: [StaticString], everywhere: Bool) -> YAMLNode {
+  /// Reads the kind of a node, and passes its line.
+  mutating func kind() -> PackedKind? {
+    let kind = PackedKind(rawValue: byte())
+    _ = number()
+    return kind
+  }
+
+  /// Passes an entry of a mapping.
+  mutating func entry() -> (key: UnsafeRawBufferPointer, value: Range<Int>) {
+    let key = bytes()
+    _ = number()
+    let size = number()
+    place += size
+    return (key, (place - size)..<place)
+  }
+
+  /// Passes a node.
+  mutating func skip() {
+    switch kind() {
+    case .sequence: for _ in 0..<number() { skip() }
+    case .mapping: for _ in 0..<number() { _ = entry() }
+    default: _ = bytes()
+    }
+  }
+
+  mutating func node(leavingOut keys: [StaticString] = []) -> YAMLNode {
     let kind = PackedKind(rawValue: byte())
     let line = number()
-    let inner = everywhere ? keys : []
     switch kind {
     case .sequence:
-      let items = (0..<number()).map { _ in node(leavingOut: inner, everywhere: everywhere) }
+      let items = (0..<number()).map { _ in node() }
       return YAMLNode(.sequence(items), line: line)
     case .mapping:
       let count = number()
@@ -125,7 +181,7 @@ private struct PackedReader {
         entries.append(
           YAMLNode.Entry(
             key: YAMLNode(.scalar(name, .plain), line: keyLine),
-            value: node(leavingOut: inner, everywhere: everywhere)))
+            value: node()))
       }
       return YAMLNode(.mapping(entries), line: line)
     default:
@@ -134,7 +190,7 @@ private struct PackedReader {
     }
   }
 
-  private static func isSame(_ known: StaticString, _ key: UnsafeRawBufferPointer) -> Bool {
+  static func isSame(_ known: StaticString, _ key: UnsafeRawBufferPointer) -> Bool {
     guard known.utf8CodeUnitCount == key.count, let start = key.baseAddress else { return false }
     return memcmp(known.utf8Start, start, key.count) == 0
   }

@@ -18,12 +18,18 @@ import YAML
     #expect(node["list"]?.items.last?.line == 5)
   }
 
-  @Test(arguments: [
-    (false, #"{"more":"y","list":["z",{"title":"1"}]}"#), (true, #"{"more":"y","list":["z",{}]}"#),
-  ])
-  func leavesEntriesOut(everywhere: Bool, json: String) {
-    let node = PackedYAML(Self.packed).node(leavingOut: ["title"], everywhere: everywhere)
-    #expect(node.json() == json)
+  @Test func leavesEntriesOfTheRootOut() {
+    let node = PackedYAML(Self.packed).node(leavingOut: ["title"])
+    #expect(node.json() == #"{"more":"y","list":["z",{"title":"1"}]}"#)
+  }
+
+  @Test func findsValuesWithoutATree() {
+    let root = PackedYAML(Self.packed)
+    #expect(root["more"]?.scalars == ["y"])
+    #expect(root["list"]?.items.last?["title"]?.scalar == "1")
+    #expect(root["mor"] == nil)
+    #expect(root["more"]?["title"] == nil)
+    #expect(root.items.isEmpty)
   }
 
   @Test func handsOutMembersAndTexts() {

@@ -38,7 +38,7 @@ package struct FailureKnowledge: Sendable {
   package init(products files: [KnowledgeFile] = [], wordings lists: [KnowledgeFile] = []) {
     for file in files {
       do throws(KnowledgeFile.Problem) {
-        let brief = try file.product(isBrief: true)
+        let brief = try file.briefProduct()
         products.append(brief)
         refusals.append(Deferred { ((try? file.product()) ?? brief).refusals })
       } catch {

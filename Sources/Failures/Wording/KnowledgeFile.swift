@@ -53,10 +53,31 @@ package struct KnowledgeFile: Sendable {
     "says", "class", "object", "means", "fix", "versions", "source", "where",
   ]
 
-  /// Of a built-in file `isBrief` leaves out the advice, which few runs need.
-  func product(isBrief: Bool = false) throws(Problem) -> ProductKnowledge {
-    let isBrief = isBrief && isChecked
-    let root = try root(leavingOut: isBrief ? Self.advice + Self.unread : Self.unread)
+  /// As `product`, but of a built-in file without the advice, which few runs need.
+  ///
+  /// Every start reads hundreds of these, and to build their trees takes most of that time.
+  func briefProduct() throws(Problem) -> ProductKnowledge {
+    guard case .parsed(let root) = text else { return try product() }
+    let name = root["product"]?.scalar ?? ""
+    return ProductKnowledge(
+      name: name, images: root["images"]?.scalars ?? [], ready: root["ready"]?.scalars ?? [],
+      refusals: (root["refuses"]?.items ?? []).compactMap { node in
+        FailureClass(rawValue: node["class"]?.scalar ?? "").map {
+          ProductKnowledge.Refusal(
+            product: name, says: node["says"]?.scalars ?? [], failureClass: $0,
+            object: node["object"]?.scalar, means: "", fix: "")
+        }
+      },
+      harmless: (root["harmless"]?.items ?? []).flatMap { ($0["says"] ?? $0).scalars },
+      data: (root["data"]?.items ?? []).compactMap { node in
+        node["path"].map {
+          ProductKnowledge.DataFolder(path: $0.scalar, owner: node["uid"]?.scalar)
+        }
+      })
+  }
+
+  func product() throws(Problem) -> ProductKnowledge {
+    let root = try root()
     try allow(root, Self.productKeys)
     let name = try required(root, "product")
     var refusals: [ProductKnowledge.Refusal] = []
@@ -66,8 +87,7 @@ package struct KnowledgeFile: Sendable {
         ProductKnowledge.Refusal(
           product: name, says: try wordings(node["says"], at: node),
           failureClass: try failureClass(node["class"] ?? node), object: node["object"]?.text,
-          means: isBrief ? "" : try required(node, "means"),
-          fix: isBrief ? "" : try required(node, "fix")))
+          means: try required(node, "means"), fix: try required(node, "fix")))
     }
     var harmless: [String] = []
     for node in root["harmless"]?.items ?? [] {
@@ -96,11 +116,11 @@ package struct KnowledgeFile: Sendable {
 
   // MARK: Shapes
 
-  private func root(leavingOut keys: [StaticString] = []) throws(Problem) -> YAMLNode {
+  private func root() throws(Problem) -> YAMLNode {
     let bytes: [UInt8]
     switch text {
     case .read(let read): bytes = read
-    case .parsed(let document): return document.node(leavingOut: keys, everywhere: true)
+    case .parsed(let document): return document.node()
     }
     do {
       guard let document = try YAMLStream(bytes).documents.first else {
@@ -115,12 +135,6 @@ package struct KnowledgeFile: Sendable {
       throw problem(1, "\(error)")
     }
   }
-
-  private static let advice: [StaticString] = ["means", "fix"]
-  /// What nobody asks for while logs are read.
-  private static let unread: [StaticString] = [
-    "source", "notes", "needs", "upgrade", "ports", "versions", "where", "own-build",
-  ]
 
   func problem(_ line: Int, _ message: String) -> Problem {
     Problem(path: path, line: line, message: message)

@@ -1,9 +1,9 @@
 package import Findings
 
 /// What one product says when it is well, when it refuses, and what is only noise.
-package struct ProductKnowledge: Sendable {
+package struct ProductKnowledge: Equatable, Sendable {
   /// A line with which the product refuses to work.
-  package struct Refusal: Sendable {
+  package struct Refusal: Equatable, Sendable {
     package var product: String
     package var says: [String]
     package var failureClass: FailureClass
@@ -14,7 +14,7 @@ package struct ProductKnowledge: Sendable {
   }
 
   /// Where the product keeps its data, and whom the folder must belong to.
-  package struct DataFolder: Sendable {
+  package struct DataFolder: Equatable, Sendable {
     package var path: String
     package var owner: String?
   }

@@ -61,7 +61,7 @@ struct PartFile: Codable {
     self.patterns = patterns
     self.refused = refused
     self.problems = problems
-    let ids = index.signatures.map(\.id)
+    let ids = index.ids
     self.parts = parts.map { part in
       Part(
         name: part.name, offset: part.offset, files: part.files, spans: part.spans,
@@ -77,7 +77,7 @@ struct PartFile: Codable {
   /// The parts as values that merge.
   func logs(_ index: SignatureIndex) -> [LogPart] {
     let numbers = Dictionary(
-      uniqueKeysWithValues: index.signatures.enumerated().map { ($1.id, $0) })
+      uniqueKeysWithValues: index.ids.enumerated().map { ($1, $0) })
     return parts.map { coded in
       var part = LogPart(coded.name, offset: coded.offset, index)
       part.files = coded.files

@@ -44,7 +44,7 @@ struct TriageKnowledge {
     }
     let folders = sources.folders
     let failures = Deferred { Self.failures(SignatureLibrary.speechFiles(in: folders)) }
-    // The first line of a log needs both, and each takes a quarter of a short run.
+    // The first line of a log needs both, and they are half of a short run.
     let (library, phrases) = Parallel.both(
       { SignatureLibrary(folders, .matching) }, { KnownPhrases(failures.value) })
     let readings = Deferred { Self.causes(library.causeFiles) }
@@ -52,7 +52,7 @@ struct TriageKnowledge {
     self.readings = readings
     causes = Deferred { CauseLibrary(readings.value.compactMap { try? $0.get() }) }
     self.failures = failures
-    index = SignatureIndex(library.signatures, phrases: Deferred(made: phrases))
+    index = SignatureIndex(of: library, phrases: Deferred(made: phrases))
     // What is wrong with the user's own files is told whatever is found.
     if !sources.added.isEmpty { _ = causes.value }
   }
