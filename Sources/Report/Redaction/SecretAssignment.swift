@@ -9,6 +9,7 @@ extension SecretScanner {
   func assignment(at separator: Int) -> [SecretSpan] {
     guard let name = name(before: separator), !isPlace(name, separator), let hint = hint(of: name),
       let start = valueStart(after: separator), start < bytes.count,
+      !isJSONSyntax(at: start, behind: name),
       let value = value(at: start, separator: separator, name: name)
     else { return [] }
     if isWord(value.range, ofSettingAt: separator, name, hint) {
@@ -23,6 +24,19 @@ extension SecretScanner {
       else { return nil }
       return SecretSpan(range: range, kind: hint.kind)
     }
+  }
+
+  /// Whether there is no value, as in `"PASSWORD=",` and `"secrets": {`; to hide these breaks the JSON.
+  private func isJSONSyntax(at start: Int, behind name: Name) -> Bool {
+    let quote = UInt8(ascii: "\"")
+    let rest = bytes[(start + 1)...].prefix(2)
+    let endsLine = rest.first.map { $0 == 0x0a || $0 == 0x0d } ?? true
+    if name.openQuote == quote, bytes[start] == quote {
+      return endsLine || rest.first == UInt8(ascii: "]")
+        || rest.first == UInt8(ascii: ",") && rest.last.map { $0.isSpace || $0 == quote } == true
+    }
+    return name.quote == quote && "{[".utf8.contains(bytes[start])
+      && (endsLine || rest.first.map("}]".utf8.contains) == true)
   }
 
   /// Whether a line is nothing but `NAME=word`, so that the word is the value and says nothing about
