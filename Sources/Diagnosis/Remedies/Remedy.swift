@@ -62,11 +62,14 @@ package struct Remedy: Equatable, Sendable {
   }
 
   /// Says in words what the diff would have changed, where none could be made.
-  package mutating func replaceDiff() {
+  ///
+  /// The first such step gets the commands that make all changes, if there are any.
+  package mutating func replaceDiff(by commands: String? = nil) {
+    var commands = commands
     for place in steps.indices {
       guard let words = steps[place].withoutDiff else { continue }
       steps[place].action = words.action
-      steps[place].command = words.command
+      steps[place].command = commands.take() ?? words.command
       steps[place].withoutDiff = nil
     }
   }

@@ -246,7 +246,8 @@ private struct ReportRedaction {
     }
     let settings = remedy.changes.map { "\($0.service).\($0.path)" }.joined(separator: ", ")
     remedy.patch = nil
-    remedy.replaceDiff()
+    var copy = redactor
+    remedy.replaceDiff(by: PatchAsCommands(patch) { copy.redact($0) }?.text)
     for index in remedy.steps.indices { hide(&remedy.steps[index].action) }
     notes.append(
       "The diff of \(remedy.file ?? "the compose file") is left out: it changes \(settings) and could"
