@@ -53,6 +53,23 @@ struct LogBook {
     return end.seconds(since: own) < 20
   }
 
+  /// The elections of the nodes that never stepped down, and that still logged after the last of them.
+  ///
+  /// The log of a leader that was killed just ends.
+  var lastingLeaders: [Finding] {
+    let ends = [
+      "raft/follower", "raft/quorum-lost-stepping-down", "startup/shutting-down",
+      "startup/auto-schema",
+    ]
+    let leaders = all("raft/leader-elected").filter { election in
+      guard let elected = election.last else { return false }
+      return ends.compactMap { finding($0, election.subject)?.last }.allSatisfy { $0 < elected }
+    }
+    guard let latest = leaders.compactMap(\.last).max() else { return [] }
+    // A leader that is cut off steps down within seconds.
+    return leaders.filter { log($0.subject)?.last?.seconds(since: latest) ?? 0 >= 10 }
+  }
+
   /// The last time in any of the logs.
   var end: Timestamp? { logs.compactMap(\.last).max() }
 

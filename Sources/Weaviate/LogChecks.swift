@@ -70,6 +70,12 @@ package enum LogChecks {
           "\(lone.count) nodes became leader, none of them with followers",
           proves: "One RAFT cluster has one leader per term; these are separate clusters.",
           from: lone))
+    } else if case let leaders = book.lastingLeaders, leaders.count > 1 {
+      result.append(
+        finding(
+          "several-leaders", .error, "\(leaders.count) nodes are leaders at the same time",
+          proves: "One RAFT cluster has one leader per term; these are separate clusters.",
+          from: leaders))
     }
     let disks = book.all("raft/configuration-on-disk-alone")
     if Set(disks.flatMap { $0.values["node"] ?? [] }).count > 1 {
