@@ -105,6 +105,8 @@ package struct CauseJudgement: Equatable, Sendable {
   package var failureClass: FailureClass?
   /// The hosts, ports, paths, settings and so on that it is about.
   package var objects: [String]
+  /// The service that was restarted after the last sign of the cause.
+  var silentSinceStartOf: String?
 
   package init(
     id: String, confidence: Confidence, probability: Double, title: String, explanation: String,

@@ -90,9 +90,13 @@ struct AssessmentWriter {
       let tail =
         risks.isEmpty
         ? "" : " \(risks.count) setting\(risks.count == 1 ? " is a risk" : "s are risks")."
-      return
-        "Nothing is broken in what was looked at.\(UnexplainedErrors(base: base).reservation)\(tail)"
+      return "Nothing is broken in what was looked at." + UnexplainedErrors(base: base).reservation
+        + uncompared + tail
     case .unknown:
+      if let first = causes.first, let service = first.silentSinceStartOf {
+        return "Not seen since \(service) was restarted: \(first.title). "
+          + "Try what failed once more, then run logtriage again."
+      }
       if let first = causes.first {
         return isGuess(first)
           ? "Perhaps this: \(first.title). This is a guess from similar messages."
@@ -106,6 +110,14 @@ struct AssessmentWriter {
         + UnexplainedErrors(base: base).sentence
         + NovelErrors(base: base).sentence
     }
+  }
+
+  /// Nodes that hold different objects or schemas log nothing about it.
+  private var uncompared: String {
+    guard !base.inputs.contains("api"),
+      base.coverage.count(where: { $0.what.hasPrefix("api/") }) > 1
+    else { return "" }
+    return " Whether the nodes hold the same data is not known: `logtriage cluster` compares them."
   }
 
   /// What does not work, in a sentence for each of the first few services.

@@ -6,7 +6,7 @@ extension Diagnostician {
   /// Says why a cause is no candidate where it is none. The module's page explains the terms.
   package func explanation(of id: String, in base: EvidenceBase) -> [String] {
     guard let cause = library.cause(id) else { return ["\(id): no cause of this name is known"] }
-    let observations = Observations(base)
+    let observations = Observations(base, library)
     let sorting = CandidateSorting(library: library, base: base, observations: observations)
     guard sorting.present.contains(where: { $0.id == id }) else {
       return [absence(cause, sorting, observations)]

@@ -10,11 +10,11 @@ package struct Diagnostician {
 
   /// Weighs all known causes against the evidence of a run.
   package func assess(_ base: EvidenceBase) -> Assessment {
-    let observations = Observations(base)
+    let observations = Observations(base, library)
     let sorting = CandidateSorting(
       library: library, base: base, observations: observations)
     let present = judge(sorting.present, observations, base)
-    let roots = withoutConsequences(present)
+    let roots = withoutConsequences(present).map { doubted($0, observations, base) }
     let past = judge(sorting.past, observations.includingEnded, base)
       .filter { $0.confidence >= .likely }
     let accepted = roots.filter { $0.confidence >= .likely }
@@ -22,6 +22,18 @@ package struct Diagnostician {
     let writer = AssessmentWriter(
       library: library, base: base, observations: observations, sorting: sorting)
     return writer.assessment(causes: Array(shown), accepted: accepted, past: past)
+  }
+
+  /// A cause that has not shown itself since a restart is only possible.
+  private func doubted(
+    _ judgement: CauseJudgement, _ observations: Observations, _ base: EvidenceBase
+  ) -> CauseJudgement {
+    var judgement = judgement
+    judgement.silentSinceStartOf = Repairs(base: base).restarted(since: judgement, observations)
+    guard judgement.silentSinceStartOf != nil else { return judgement }
+    judgement.confidence = .possible
+    judgement.probability = min(judgement.probability, Likelihood.mostAfterRestart)
+    return judgement
   }
 
   private func judge(

@@ -26,8 +26,12 @@ package struct EvidenceBase: Sendable {
   package var hasWholeLogs = true
   /// Whether something else than a later line shows that a finding is over, as a watch sees it.
   package var isOver: @Sendable (Finding) -> Bool = { _ in false }
-  /// When the newest container that has run was created; nil without inspect.
+  /// When the newest container that has run took over; nil without inspect.
   package var newestContainer: Timestamp?
+  /// When somebody started each service that runs and has not crashed since.
+  package var startedByHand: [String: Timestamp] = [:]
+  /// The last time of failed requests, if the same requests succeed again.
+  package var outage: RequestOutage?
   /// What the steps of remedies can name.
   package var stack = KnownStack()
 

@@ -40,6 +40,8 @@ enum Likelihood {
 
   /// The most that evidence of one kind (logs alone, say) can make of a cause.
   static let mostOfOneKind = 0.89
+  /// Of a cause whose lines are older than a restart, which may have applied its repair.
+  static let mostAfterRestart = 0.5
 
   static let confirmed = 0.9
   static let likely = 0.6

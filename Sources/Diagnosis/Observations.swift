@@ -4,16 +4,17 @@ import Findings
 struct Observations {
   /// Findings that hold, or of which nothing says that they ended.
   let current: [String: [Finding]]
-  /// Log findings that a later line of the same service shows to be over.
+  /// Findings that later lines, or the state of an API, show to be over.
   let ended: [String: [Finding]]
 
-  init(_ base: EvidenceBase) {
+  init(_ base: EvidenceBase, _ library: CauseLibrary = CauseLibrary([])) {
     var current: [String: [Finding]] = [:]
     var ended: [String: [Finding]] = [:]
     let all = base.findings.all
     let endings = Endings(all, rules: base.endings)
+    let isRepaired = Repairs(base: base).endedByRequests(library)
     for finding in all {
-      if base.isOver(finding) || endings.isOver(finding) {
+      if base.isOver(finding) || endings.isOver(finding) || isRepaired(finding) {
         ended[finding.id, default: []].append(finding)
       } else {
         current[finding.id, default: []].append(finding)

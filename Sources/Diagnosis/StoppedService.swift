@@ -8,7 +8,8 @@ enum StoppedService {
   static let findings = [
     "app/refused", "app/reset", "app/unreachable",
     "app/unresolved", "container/exited-nonzero", "container/not-running",
-    "container/peer-not-running", "container/restart-loop", "container/start-dependency-unhealthy",
+    "container/peer-not-running", "container/restart-loop", "container/service-down",
+    "container/service-removed", "container/start-dependency-unhealthy",
     "container/unhealthy", "dotnet/uncaught", "go/panic",
     "haproxy/*", "http/*", "java/application-failed",
     "java/link-failure", "java/pool-exhausted", "java/uncaught",

@@ -154,6 +154,12 @@ struct ConnectionSurvey {
       return service(of: peer) == nil ? vanished(peer, by: client, finding) : nil
     }
     if isDown(service) { return down(peer, finding, service) }
+    // Who has the address today tells nothing of a complaint that is older than that container.
+    if let created = container(service)?.created, finding.last.map({ $0 < created }) == true {
+      return made(
+        "peer-replaced-since", "It failed to connect to a service that was replaced afterwards",
+        peer, finding, service)
+    }
     if peer.isAddress, let other = recreatedPeers[client], !other.contains(service),
       startedAfter(service, client)
     {
@@ -351,7 +357,7 @@ struct ConnectionSurvey {
     var values = more
     values["peer"] = [peer.port.map { "\(peer.host):\($0)" } ?? peer.host]
     if let service { values["service"] = [service] }
-    let isPassed = id == "peer-came-up"
+    let isPassed = id == "peer-came-up" || id == "peer-replaced-since"
     let isProxy = finding.id.hasPrefix("nginx/") || finding.id.hasPrefix("haproxy/")
     var name = id
     if isProxy, ["peer-listens-elsewhere", "peer-address-changed"].contains(id) {

@@ -51,6 +51,13 @@ package struct ContainerInspection: Equatable, Sendable {
 
   package init() {}
 
+  /// The image, without the project's name if compose built it: `redis-demo-worker` is no Redis.
+  package var ownImage: String {
+    guard let project else { return image }
+    let built = ["-", "_"].map { (project + $0 + service).lowercased() }
+    return built.contains { image == $0 || image == $0 + ":latest" } ? service : image
+  }
+
   /// The value of an environment variable; nil where it is not set at all.
   package func variable(_ name: String) -> String? {
     for entry in environment where entry.hasPrefix(name + "=") {

@@ -17,6 +17,7 @@ extension EngineRecords {
   /// | `peer-listens-elsewhere` | the client | the service runs and listens on another port |
   /// | `peer-listens-on-loopback` | the client | the service listens on localhost only |
   /// | `peer-address-changed` | the client | nobody, or another than at its start, has the address |
+  /// | `peer-replaced-since` | the client | it has not complained since the service got a new container |
   /// | `peer-came-up` | the client | it was asked before it listened, and not refused since |
   /// | `gave-up-before-peer` | the client | the same, and the client has ended for good |
   /// | `gave-up-early` | the client | it ended soon after the start of a service that tells no time |

@@ -60,6 +60,18 @@ extension EngineRecords {
     return list
   }
 
+  /// For each service of which the events know no container any more, the last `destroy`.
+  package var lastRemovals: [ContainerEvent] {
+    let byService = Dictionary(grouping: events.values.filter { $0.type == "container" }) {
+      $0.service
+    }
+    return byService.values.compactMap { events in
+      let removals = events.filter { $0.action == "destroy" }
+      let removed = Set(removals.map(\.container))
+      return events.allSatisfy { removed.contains($0.container) } ? removals.last : nil
+    }
+  }
+
   /// Services that were started before another one was replaced, and not since.
   ///
   /// They may still hold the address that it had.

@@ -7,8 +7,8 @@ extension EngineRecords {
   /// image's user when none does. Log findings name paths by the value `path` or `file`.
   ///
   /// - Parameter findings: Findings of the logs, subjects being services.
-  /// - Returns: `container/denied-on-mount`, `denied-in-image`, `missing-in-mount` and
-  ///   `missing-in-image`, one per service.
+  /// - Returns: `container/denied-on-mount`, `denied-in-image`, `missing-in-mount`,
+  ///   `missing-in-image` and `folder-is-mount`, one per service.
   package func pathFindings(for findings: [Finding]) -> [Finding] {
     var places: FindingSet = FindingSet()
     for finding in findings where finding.kind == .log && finding.severity != .neutral {
@@ -35,6 +35,15 @@ extension EngineRecords {
       return nil
     }
     let mount = container.mount(holding: whole)
+    if complaint == .folder {
+      guard let mount, mount.type == "bind", mount.destination == whole else { return nil }
+      return Finding(
+        id: "container/folder-is-mount", kind: .container, severity: .warning,
+        title: "A folder of the host is mounted where the program expects a file",
+        subject: finding.subject, first: finding.first, last: finding.last,
+        samples: [Evidence(source: inspections.source, text: "\(whole) from \(mount.identity)")],
+        values: ["path": [whole]])
+    }
     let side = mount == nil ? "in-image" : complaint == .denied ? "on-mount" : "in-mount"
     let place = mount.map { "\($0.destination) from \($0.identity)" } ?? "no mount"
     return Finding(
@@ -51,7 +60,7 @@ extension EngineRecords {
 
 /// What a finding complains about, as the end of its id tells.
 private enum PathComplaint: String {
-  case denied, missing
+  case denied, missing, folder
 
   init?(_ id: String) {
     let name = id.split(separator: "/").last.map(String.init) ?? ""
@@ -66,6 +75,8 @@ private enum PathComplaint: String {
       self = .denied
     } else if missing.contains(where: name.hasSuffix) {
       self = .missing
+    } else if name == "is-directory" {
+      self = .folder
     } else {
       return nil
     }

@@ -22,6 +22,7 @@ evidence:
   - finding: container/paused
     strength: sometimes
     leak: specific
+    decisive: true
   - finding: container/not-running
     strength: sometimes
     leak: common
@@ -48,7 +49,12 @@ next-check:
 remedy:
   title: 'Start the service and check that it keeps running'
   steps:
+    - do: 'Let {service} go on; it is paused'
+      when: [container/paused]
+      for-each: container/paused
+      command: 'docker unpause {container}'
     - do: 'Start {peer.service}'
+      when: [container/peer-not-running]
       command: '{peer.start}'
       otherwise:
         do: 'Start {service}'

@@ -1,4 +1,4 @@
-title: 'A service exited because its dependency was not ready yet'
+title: 'A service connected before its dependency was ready'
 explanation: >-
   depends_on without a condition waits only until the container starts, not until the service is
   ready. The client connected too early and exited, and nothing restarted it.

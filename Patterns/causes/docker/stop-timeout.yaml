@@ -21,7 +21,6 @@ refuted-by:
   - finding: container/oom-killed
     because: 'the kernel killed it for lack of memory'
 over-when:
-  - container/stopped
   - container/running
 risk-when:
   - finding: compose/stop-signal-kill

@@ -48,7 +48,9 @@ struct LogCourse {
     guard let best = doubt ?? best else { return nil }
     var line = judge.classified(best)
     // Of a server that may be working, a guess from similar messages is mostly wrong.
-    if doubt != nil, ready != nil, line.ground == .likeness {
+    // So is a guess from what a program said before it got ready.
+    let isOfStart = line.ground < .wording && line.last < ready?.last ?? 0 && !line.isLoud
+    if doubt != nil && ready != nil && line.ground == .likeness || isOfStart {
       (line.failureClass, line.ground, line.example) = (nil, .none, nil)
     }
     let naming = line.objects.isEmpty ? LineChoice.naming(before: best, in: lines) : nil

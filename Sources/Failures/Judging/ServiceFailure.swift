@@ -23,6 +23,8 @@ package struct ServiceSpeech: Sendable {
   package var tally: FailureTally
   /// The signatures whose findings are over, each with the time of its last line.
   package var resolved: [String: Timestamp] = [:]
+  /// The stack's last time of failed requests, if that is over.
+  package var outage: RequestOutage?
 
   package init(
     service: String, images: [String] = [], names: [String] = [], state: State = .unknown,
@@ -36,9 +38,16 @@ package struct ServiceSpeech: Sendable {
     self.tally = tally
   }
 
-  /// Whether a line belongs to a finding that is over, and has not come again since.
+  /// Whether it logged errors, and all of them are over.
+  package var areErrorsOver: Bool {
+    let errors = tally.suspects.filter { $0.loudness >= .error }
+    return !errors.isEmpty && errors.allSatisfy(isResolved)
+  }
+
+  /// Whether a line belongs to a finding that is over, or to requests of its own that work again.
   func isResolved(_ line: SpokenLine) -> Bool {
     guard let time = line.lastTime else { return false }
+    if tally.requests.failures > 0, outage?.covers(time) == true { return true }
     return (line.signatures ?? []).compactMap { resolved[$0] }.contains { $0 >= time }
   }
 }

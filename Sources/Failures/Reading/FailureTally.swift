@@ -55,6 +55,7 @@ package struct FailureTally: Codable, Sendable {
   private var activity = LastWords()
   private var tail = LastWords()
   package private(set) var ends: [End] = []
+  private(set) var requests = RequestTally()
   /// Whether it is one of very many, of which each may keep only little.
   private var isOneOfMany = false
 
@@ -104,6 +105,7 @@ package struct FailureTally: Codable, Sendable {
     signatures: @autoclosure () -> [String] = []
   ) {
     records += 1
+    if !isOneOfMany { requests.take(record.text, at: record.time) }
     // Some servers write the reason of their end at the level of a note.
     let loudness = record.loudness == .quiet && !reasons.isEmpty ? .unknown : record.loudness
     if Self.isAddition(record.message),
@@ -219,6 +221,7 @@ package struct FailureTally: Codable, Sendable {
       return end
     }
     ends = Array(ends.suffix(Self.mostEnds))
+    requests.merge(next.requests)
     records += next.records
   }
 }
@@ -226,7 +229,7 @@ package struct FailureTally: Codable, Sendable {
 extension FailureTally {
   /// Kinds of lines are written in the order of their numbers, so that equal tallies are equal bytes.
   private enum CodingKeys: String, CodingKey {
-    case records, failures, latest, ready, activity, tail, ends, isOneOfMany
+    case records, failures, latest, ready, activity, tail, ends, requests, isOneOfMany
   }
 
   private struct KindOfLine: Codable {
@@ -249,6 +252,7 @@ extension FailureTally {
     activity = LastWords(try values.decodeIfPresent([SpokenLine].self, forKey: .activity) ?? [])
     tail = LastWords(try values.decode([SpokenLine].self, forKey: .tail))
     ends = try values.decode([End].self, forKey: .ends)
+    requests = try values.decodeIfPresent(RequestTally.self, forKey: .requests) ?? RequestTally()
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -264,5 +268,6 @@ extension FailureTally {
     try values.encode(activity.lines(most: Self.mostReady), forKey: .activity)
     try values.encode(tail.lines(most: mostLast), forKey: .tail)
     try values.encode(ends, forKey: .ends)
+    if requests != RequestTally() { try values.encode(requests, forKey: .requests) }
   }
 }

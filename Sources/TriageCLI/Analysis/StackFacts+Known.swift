@@ -9,7 +9,7 @@ extension StackFacts {
     let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
     let written = Dictionary((project?.services ?? []).map { ($0.name, $0) }) { first, _ in first }
     // Clients repeat the words of a server; where an image says who that is, lines need not.
-    let images = written.values.compactMap { $0.image?.value } + inspections.map(\.image)
+    let images = written.values.compactMap { $0.image?.value } + inspections.map(\.ownImage)
     let named = Set(images.compactMap(ImageProduct.of))
     let products = LoggedProducts.of(findings).filter { !named.contains($0.value) }
     var stack = KnownStack(
@@ -38,7 +38,8 @@ extension StackFacts {
     // `docker compose` in this folder does not know the services of other projects.
     service.isComposed = (written != nil || container?.project != nil) && !name.contains("/")
     service.image = written?.image?.value ?? container?.image
-    service.product = service.image.flatMap(ImageProduct.of) ?? logged
+    let named = written?.image?.value ?? container?.ownImage
+    service.product = named.flatMap(ImageProduct.of) ?? logged
     service.environment =
       written.map { written in
         Dictionary(written.environment.map { ($0.name, $0.value) }) { $1 }

@@ -62,7 +62,7 @@ struct StackFacts {
   }
 
   static func isWeaviate(_ container: ContainerInspection) -> Bool {
-    ImageProduct.of(image: container.image) == "weaviate"
+    ImageProduct.of(image: container.ownImage) == "weaviate"
   }
 
   private static func version(_ container: ContainerInspection) -> String? {

@@ -9,7 +9,7 @@ extension TriageConclusion {
   /// What each service said, with what compose and the engine tell of it.
   func speech(
     _ pass: LogPass, _ stack: StackFacts, _ engine: EngineRecords, _ evidence: StackEvidence,
-    _ findings: FindingSet
+    _ findings: FindingSet, _ outage: RequestOutage?
   ) -> [ServiceSpeech] {
     let troubled = Set(
       findings.all.filter { $0.kind == .container && $0.severity == .error }
@@ -34,6 +34,7 @@ extension TriageConclusion {
           ? .troubled : container == nil ? .unknown : isHealthy ? .healthy : .running,
         started: container?.state.started, tally: tally)
       speech.resolved = resolved[service] ?? [:]
+      speech.outage = outage
       return speech
     }
     // What compose printed is over where the containers are there.

@@ -62,7 +62,9 @@ struct TriageConclusion {
       logs: pass.logs, apiServices: Set(answers.map(\.service)).sorted())
     let reading = ClusterReading(ClusterView(expected: stack.expected, answers: answers))
     addStateFindings(to: &findings, evidence, engine, pass, reading)
-    let speech = speech(pass, stack, engine, evidence, findings)
+    // A filter may leave out the requests that still fail.
+    let outage = evidence.selection == nil ? RequestOutage(endedIn: pass.failures.values) : nil
+    let speech = speech(pass, stack, engine, evidence, findings, outage)
     findings = FailureCourse.withoutNoise(findings, speech, knowledge: failures)
     let course = FailureCourse(speech, knowledge: failures)
     for finding in course.findings { findings.insert(finding) }
@@ -76,8 +78,10 @@ struct TriageConclusion {
     base.isShownWell =
       course.showsWell || engine.inspections.values.contains { $0.state.isRunning }
       || evidence.answers.contains { (200..<300).contains($0.status) }
-    base.newestContainer =
-      engine.inspections.values.filter { $0.state.started != nil }.compactMap(\.created).max()
+    base.newestContainer = engine.newestContainer
+    base.outage = outage
+    // A watch sees for itself what follows a restart.
+    if evidence.bearing == nil { base.startedByHand = engine.startedByHand }
     base.stack = stack.known(findings)
     ClusterNames(reading, stack, findings).add(to: &base.stack)
     base.stack.names["weaviate.endpoints"] = reading.endpoints(stack)
@@ -124,12 +128,13 @@ struct TriageConclusion {
     library.endings.merging(ClusterFindings.endings, uniquingKeysWith: +)
   }
 
-  /// Errors that a product file calls harmless are not unexplained.
+  /// Errors that a product file calls harmless, or that are over, are not unexplained.
   private func withoutNoise(_ logs: [ServiceLog], _ speech: [ServiceSpeech]) -> [ServiceLog] {
     let loud = Set(logs.filter { $0.unexplainedErrors > 0 }.map(\.service))
     let noisy = Set(
       speech.filter {
-        loud.contains($0.service) && FailureCourse.logsOnlyNoise($0, knowledge: failures.value)
+        loud.contains($0.service)
+          && ($0.areErrorsOver || FailureCourse.logsOnlyNoise($0, knowledge: failures.value))
       }.map(\.service))
     return logs.map { log in
       var log = log
@@ -165,6 +170,10 @@ struct TriageConclusion {
           services: evidence.project?.services.map(\.name) ?? [],
           speakers: pass.logs.map(\.service))))
     findings.merge(FindingSet(engine.pathFindings(for: findings.all)))
+    // A watch tells of services that are taken down, without calling that a fault.
+    if evidence.bearing == nil {
+      findings.merge(FindingSet(StoppedServices(engine, evidence.project, findings).findings))
+    }
     guard let project = evidence.project else { return }
     findings.merge(ComposeChecks.findings(in: project, readFile: evidence.readFile))
     findings.merge(FindingSet(DataBesideVolume.findings(in: project, failures.value)))
@@ -225,7 +234,7 @@ struct TriageConclusion {
   ) -> [String: [SoftwareVersion]] {
     var result: [String: Set<String>] = [:]
     for container in stack.inspections {
-      guard let product = ImageProduct.of(image: container.image) else { continue }
+      guard let product = ImageProduct.of(image: container.ownImage) else { continue }
       result[product, default: []].formUnion(
         [ImageProduct.version(inImage: container.image)].compactMap { $0 })
     }

@@ -294,7 +294,7 @@ struct TriageRun {
     for service in project?.services ?? [] {
       if let image = service.image?.value { names.images.append((service.name, image)) }
     }
-    names.images += inspections.map { ($0.service, $0.image) }
+    names.images += inspections.map { ($0.service, $0.ownImage) }
     return names
   }
 }

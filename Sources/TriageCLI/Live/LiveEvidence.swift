@@ -107,7 +107,7 @@ struct LiveEvidence {
 
   /// Where the REST API of a Weaviate container is reached from this machine.
   static func endpoint(of container: ContainerInspection) -> NodeEndpoint? {
-    guard container.state.isRunning, ImageProduct.of(image: container.image) == "weaviate" else {
+    guard container.state.isRunning, StackFacts.isWeaviate(container) else {
       return nil
     }
     let published = container.publishedPorts.first { port in

@@ -1,0 +1,49 @@
+title: 'A service of the stack is not running'
+explanation:
+  - when: [container/service-down]
+    text: 'Stopped, killed, never started or exited with code 0: {container/service-down}.'
+  - when: [container/service-removed]
+    text: 'Removed: {container/service-removed}.'
+  - text: Nothing shows a crash. If you stopped it on purpose, there is nothing to repair.
+prior: normal
+class: connection-refused
+last-resort: true
+evidence:
+  - finding: container/service-down
+    strength: usually
+    leak: specific
+    decisive: true
+  - finding: container/service-removed
+    strength: sometimes
+    leak: specific
+    decisive: true
+requires:
+  - container/service-down
+  - container/service-removed
+refuted-by:
+  - finding: container/crashes
+  - finding: container/unhealthy
+  - finding: container/not-started
+explains: [a-stopped-service, container/killed-137-not-oom]
+next-check:
+  command: 'docker ps --all'
+  why: 'shows which containers are stopped, and since when'
+remedy:
+  title: 'Start it again'
+  danger:
+    - when: [container/service-removed]
+      text: >-
+        A new container gets the named volumes back, but no anonymous ones. If the data was in one of
+        those, do not prune volumes: it is still there.
+  steps:
+    - do: 'Start {service}'
+      when: [container/service-down]
+      for-each: container/service-down
+      command: '{start}'
+    - do: 'Create and start {service}; other containers stay as they are'
+      when: [container/service-removed]
+      for-each: container/service-removed
+      command: '{compose} up -d --no-recreate {service}'
+    - do: 'Check that it keeps running. If it exits, its last log lines show why'
+      command: 'docker ps --all'
+source: 'stacks of Docker Compose in which services were stopped, killed and removed'

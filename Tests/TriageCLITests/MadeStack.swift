@@ -1,0 +1,55 @@
+import TestSupport
+
+@testable import TriageCLI
+
+/// A saved compose project of a few containers. All times are seconds after its creation.
+struct MadeStack {
+  private var containers: [String] = []
+  var files: [String: String] = [:]
+
+  static func time(_ second: Int) -> String {
+    func two(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
+    return "2026-01-01T10:\(two(second / 60)):\(two(second % 60)).000000000Z"
+  }
+
+  /// Adds a container; without an exit code it runs.
+  mutating func add(
+    _ service: String, image: String = "shop", started: Int = 0, exit: Int? = nil,
+    restart: String = "no", restarts: Int = 0, project: String = "shop", mounting: String? = nil
+  ) {
+    let mount = mounting.map {
+      #"{"Type":"bind","Source":"/srv/x","Destination":"\#($0)","RW":true}"#
+    }
+    containers.append(
+      """
+      {"Id":"\(service)","Name":"/\(project)-\(service)-1","Created":"\(Self.time(0))",
+      "RestartCount":\(restarts),"HostConfig":{"RestartPolicy":{"Name":"\(restart)"}},
+      "Mounts":[\(mount ?? "")],"Config":{"Image":"\(image)","WorkingDir":"/app",
+      "Labels":{"com.docker.compose.service":"\(service)",
+      "com.docker.compose.project":"\(project)"}},
+      "State":{"Status":"\(exit == nil ? "running" : "exited")","Running":\(exit == nil),
+      "ExitCode":\(exit ?? 0),"StartedAt":"\(Self.time(started))"}}
+      """)
+  }
+
+  mutating func log(_ service: String, at second: Int, _ line: String) {
+    files["logs/\(service).log", default: ""] += "\(Self.time(second)) \(line)\n"
+  }
+
+  mutating func event(_ action: String, _ service: String, id: String, at second: Int) {
+    files["events.jsonl", default: ""] += """
+      {"Type":"container","Action":"\(action)","Actor":{"ID":"\(id)","Attributes":{"name":"\(id)",\
+      "com.docker.compose.service":"\(service)"}},"time":\(1_767_261_600 + second)}
+
+      """
+  }
+
+  func report() throws -> String {
+    let folder = try TemporaryFolder()
+    try folder.write("inspect.json", "[\(containers.joined(separator: ","))]")
+    for (path, text) in files { try folder.write(path, text) }
+    return withExtendedLifetime(folder) { AnalyzeCommand.run(arguments: [folder.path]).output }
+  }
+
+  func verdict() throws -> Substring { try report().prefix { $0 != " " } }
+}
