@@ -4,6 +4,7 @@ match:
   - 'IsADirectoryError: [Errno 21] Is a directory: ''{path}'''
   - 'EISDIR: illegal operation on a directory'
   - 'read {path:path}: is a directory'
+  - '"{path:path}" failed (21: Is a directory)'
   - '(Is a directory)'
   - '(21: Is a directory)'
 unless:
@@ -20,5 +21,6 @@ examples:
     - 'read /config/app.yaml: is a directory'
     - 'java.io.FileNotFoundException: /config/app.yaml (Is a directory)'
     - '2026/01/05 10:00:00 [crit] 1#1: pread() "/etc/nginx/nginx.conf" failed (21: Is a directory)'
+    - 'include failed (21: Is a directory)'
   no-match:
     - 'connection pool ready, 5 connections open'

@@ -7,6 +7,8 @@ match:
   - 'connect ECONNREFUSED {refused:word}'
   - 'dial tcp {refused:word}: connect: connection refused'
   - 'connecting to {refused:word}. Connection refused'
+  # Without IPv6 in the container, the last address of localhost fails in this way.
+  - 'Error 99 connecting to {refused:word}. Cannot assign requested address'
   - 'Can''t connect to MySQL server on ''{refused-host:host}'' ([Errno 111] Connection refused)'
   - 'Can''t connect to {} server on ''{refused:word}'' (111)'
   - 'Can''t connect to server on ''{refused-host:host}'' (111)'
@@ -46,6 +48,7 @@ examples:
     - 'MongooseServerSelectionError: connect ECONNREFUSED 172.18.0.2:27017'
     - 'Get "http://api:8080/": dial tcp 172.18.0.2:8080: connect: connection refused'
     - 'redis.exceptions.ConnectionError: Error 111 connecting to redis:6379. Connection refused.'
+    - 'redis.exceptions.ConnectionError: Error 99 connecting to localhost:6379. Cannot assign requested address.'
     - 'pymysql.err.OperationalError: (2003, "Can''t connect to MySQL server on ''db'' ([Errno 111] Connection refused)")'
     - 'ERROR 2002 (HY000): Can''t connect to MySQL server on ''db:3306'' (111)'
     - 'ERROR 2002 (HY000): Can''t connect to server on ''db'' (111)'

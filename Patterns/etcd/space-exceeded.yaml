@@ -3,6 +3,7 @@ severity: error
 match:
   - 'mvcc: database space exceeded'
   - 'alarm NOSPACE raised by peer'
+ends: [etcd/alarm-disarmed]
 proves-not: 'That a disk is full.'
 source: 'etcd-io/etcd server, and recordings of 3.4'
 examples:

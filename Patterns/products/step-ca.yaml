@@ -13,7 +13,7 @@ refuses:
     class: path-not-permitted
     object: '/home/step'
     means: The folder does not belong to the user of the image, 1000.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /home/step`'
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /home`'
     source: smallstep/certificates docker/entrypoint.sh @1c44aeca
   - says: 'error reading /home/step/secrets/password'
     class: file-missing

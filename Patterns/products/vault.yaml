@@ -36,7 +36,7 @@ refuses:
     class: not-ready-yet
     object: sealed
     means: After each start it must be unsealed before it answers.
-    fix: Run vault operator unseal with the keys, or set up automatic unsealing. In OpenBao the line has that name.
+    fix: Set up automatic unsealing, or enter the keys at the prompt of `vault operator unseal`. In OpenBao the line has that name.
     source: openbao/openbao internal/command/format.go @df6ce2ce
   - says: 'security barrier not initialized'
     class: database-not-prepared

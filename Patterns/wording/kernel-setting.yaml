@@ -4,7 +4,6 @@ says:
   - 'inotify_add_watch {}: no space left on device'
   - 'max virtual memory areas vm.max_map_count [{}] is too low, increase to at least [{m}]'
   - 'max file descriptors [{}] for elasticsearch process is too low, increase to at least [{m}]'
-  - 'WARNING Memory overcommit must be enabled!'
   - 'open /proc/sys/{path}: read-only file system'
   - 'Function not implemented'
   - '{}: too many open files'

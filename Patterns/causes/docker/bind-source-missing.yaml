@@ -11,6 +11,9 @@ evidence:
   - finding: container/start-bind-source-missing
     strength: sometimes
     decisive: true
+  - finding: container/folder-is-mount
+    strength: sometimes
+    leak: specific
   - finding: compose/bind-source-missing
     strength: sometimes
   - finding: app/is-directory

@@ -87,4 +87,8 @@ remedy:
       command: '{up}'
       check: "docker inspect --format '{{.State.Health.Status}}' {container}"
       expect: healthy
+    - do: 'Start the services that waited for it'
+      when: [container/created-not-started]
+      for-each: container/created-not-started
+      command: '{start}'
 source: 'see the sources of its signatures and checks'

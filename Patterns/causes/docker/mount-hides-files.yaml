@@ -30,8 +30,21 @@ evidence:
     strength: sometimes
   - finding: container/start-entrypoint-missing
     strength: sometimes
+# The mount alone is how most people develop.
 requires:
-  - container/mount-over-workdir
+  - [container/mount-over-workdir]
+  - - container/missing-in-mount
+    - python/module-missing
+    - node/module-missing
+    - node/entry-file-missing
+    - python/entry-file-missing
+    - php/class-missing
+    - shell/entrypoint-missing
+    - ruby/gem-missing
+    - java/main-missing
+    - shell/script-missing
+    - container/start-entrypoint-missing
+    - container/crashes
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -42,5 +42,5 @@ remedy:
     - do: 'Recreate the container; the volume is kept'
       command: '{up}'
       check: '{exec} df -h /dev/shm'
-      expect: '256M'
+      expect: '256M. Restart the clients that do not connect again by themselves'
 source: 'see the sources of its signatures and checks'

@@ -1,4 +1,4 @@
-title: "The container's user cannot write to the folders of the image"
+title: "The container's user cannot write to a folder that it needs"
 explanation: >-
   Because of user: (or a rootless image), the process runs as a user that does not own the folders
   it writes to.

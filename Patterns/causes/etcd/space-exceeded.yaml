@@ -14,6 +14,7 @@ evidence:
     leak: specific
 requires:
   - etcd/space-exceeded
+over-when: [etcd/alarm-disarmed]
 risk-when:
   - finding: compose/etcd-quota-small
     explanation: 'the backend quota is small'

@@ -23,15 +23,18 @@ next-check:
   command: '{haproxy.exec} grep -n -E "httpchk|http-check" /usr/local/etc/haproxy/haproxy.cfg'
   why: 'shows the path that the check requests'
 remedy:
-  title: 'Use an existing path for the health check'
+  title: 'Stop asking for the missing path'
   steps:
-    - do: 'In the failing backend, change the path of the check to /, which nearly every service serves'
+    - do: 'In the failing backend, turn the HTTP check into comments'
+      why: >-
+        HAProxy then only checks that a server accepts connections. Put the lines back when you know
+        a path that the servers answer with 200
       command: |-
         server={found.server}
         find . -name 'haproxy*.cfg' | while read -r file; do
           cp "$file" "$file.bak" && awk -v backend="${server%%/*}" '
             $1 ~ /^(global|defaults|frontend|backend|listen)$/ { mine = ($2 == backend) }
-            mine && /httpchk|http-check send/ { sub(/ \/[^ ]*/, " /") }
+            mine && /^[ \t]*(option[ \t]+httpchk|http-check)/ { $0 = "#" $0 }
             { print }' "$file.bak" > "$file"
           diff "$file.bak" "$file" && echo "$file: nothing changed. Look for the check in the defaults section"
         done

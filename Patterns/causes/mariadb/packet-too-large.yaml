@@ -37,8 +37,11 @@ remedy:
     - do: 'Mount the file'
       set: {volumes./etc/mysql/conf.d/max-allowed-packet.cnf: './max-allowed-packet.cnf:/etc/mysql/conf.d/max-allowed-packet.cnf:ro'}
       of: mariadb
-    - do: "Check whether the server's command sets a different value, which would override the file"
-      command: 'grep -n -i max.allowed.packet {compose-file}'
+    - do: "Raise a lower value in the server's command too, because that wins over the file"
+      command: |-
+        now=$(docker inspect --format '{{json .Args}}' {mariadb.container} | sed -n -E 's/.*max.allowed.packet=([0-9]{1,7}|[0-9]{1,4}[kK]|[1-5]?[0-9][mM])[" ].*/\1/p')
+        [ -z "$now" ] || sed -i.bak -E "s/(max.allowed.packet=)$now([^0-9A-Za-z]|\$)/\164M\2/" {compose-file}
+        grep -n -i max.allowed.packet {compose-file}
       otherwise: []
     - do: 'Recreate the container; the volume is kept'
       command: '{mariadb.up}'

@@ -32,12 +32,21 @@ remedy:
   steps:
     - do: 'Check who has the connections. Many idle ones mean that a pool is too large'
       command: '{postgres.sql} -c "select usename, state, count(*) from pg_stat_activity group by 1,2"'
-    - do: 'Allow 300 connections. The setting is saved on the volume'
-      command: '{postgres.sql} -c "alter system set max_connections = 300"'
-    - do: 'Restart the server to apply the setting'
-      command: '{postgres.restart}'
-      check: '{postgres.sql} -c "show max_connections"'
-      expect: "300. A smaller number means that the server's command overrides the setting"
+      expect: 'a table. If no connection is free even for this, go on with the next step'
+    - do: 'Double max_connections, to 200 at least, and restart the server'
+      why: "a value in the server's command wins over its files, so it is changed where it is set"
+      command: |-
+        n=$(docker inspect --format '{{json .Args}}' {postgres.container} | sed -n 's/.*max.connections=\([0-9]*\).*/\1/p')
+        if [ -n "$n" ]; then sed -i.bak -E "s/(max.connections=)$n([^0-9]|\$)/\1$((n < 100 ? 200 : n * 2))\2/" {compose-file} && {postgres.up}
+        else {postgres.exec} sh -c 'n=$(postgres -C max_connections) && echo "max_connections = $((n < 100 ? 200 : n * 2))" >> "$PGDATA/postgresql.auto.conf"' && {postgres.restart}; fi
+      check: 'sleep 5; {postgres.sql} -c "show max_connections"'
+      expect: 'the new number'
+      otherwise:
+        do: 'Double max_connections, to 200 at least, and restart the server'
+        command: |-
+          {postgres.exec} sh -c 'n=$(postgres -C max_connections) && echo "max_connections = $((n < 100 ? 200 : n * 2))" >> "$PGDATA/postgresql.auto.conf"' && {postgres.restart}
+        check: 'sleep 5; {postgres.sql} -c "show max_connections"'
+        expect: "the new number. The old one means that the server's command overrides the setting"
     - do: 'Find the pool sizes. Their sum must stay below max_connections'
       command: 'grep -n -i -E "pool|max.conn|replicas" {compose-file}'
       otherwise: []

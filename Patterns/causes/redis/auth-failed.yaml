@@ -1,7 +1,7 @@
 title: 'A client logs in to Redis with a wrong or missing password'
 explanation: >-
-  Redis answers WRONGPASS or NOAUTH: requirepass (or an ACL user) of the server and the password
-  in the client's settings differ.
+  Redis answers WRONGPASS or NOAUTH: the password of the server or of its ACL user
+  differs from the one in the client's settings.
 prior: frequent
 class: wrong-credentials
 applies-to: redis

@@ -1,6 +1,6 @@
 title: 'A Redis replica cannot log in to its master'
 explanation: >-
-  The master requires a password, and the replica's masterauth (or masteruser) is missing or wrong.
+  The master requires a password, and the replica's password or user for it is missing or wrong.
   The replica serves old data or none.
 prior: normal
 class: wrong-credentials
@@ -28,7 +28,7 @@ remedy:
       command: "printf 'type it: '; read -r password && {redis.redis-cli} config set masterauth \"$password\""
       check: '{redis.redis-cli} info replication'
       expect: 'master_link_status:up'
-    - do: "To make it permanent, add --masterauth and the password to the replica's command"
+    - do: "To make it permanent, add the password to the replica's command, with the option --masterauth"
       command: 'grep -n -i -E "masterauth|requirepass|replicaof|slaveof" {compose-file}'
       otherwise: []
 source: 'see the sources of its signatures and checks'

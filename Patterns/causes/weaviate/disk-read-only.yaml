@@ -28,11 +28,9 @@ evidence:
     strength: sometimes
 requires: [weaviate/disk/set-readonly, weaviate/shard/read-only]
 refuted-by:
-  - finding: weaviate/api/shards-writable
-    because: all checked shards are READY, so the message at startup affected no shard
   - finding: weaviate/memory/set-readonly
     because: memory, not the disk, exceeded its threshold
-over-when: [weaviate/disk/set-ready]
+over-when: [weaviate/disk/set-ready, weaviate/api/shards-writable]
 risk-when:
   - finding: weaviate/shard/read-only
     explanation: >-

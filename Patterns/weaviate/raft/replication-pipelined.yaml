@@ -7,6 +7,8 @@ unless:
   - '"@module"'
   - '.raft: '
 ends:
+  - weaviate/gossip/marked-failed
+  - weaviate/gossip/suspect
   - weaviate/raft/heartbeat-failed
   - weaviate/raft/append-failed
   - weaviate/raft/peer-silent
