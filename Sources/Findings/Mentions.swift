@@ -2,8 +2,9 @@
 package struct Mentions: Codable, Equatable, Sendable {
   /// How many lines named a thing and had a time.
   package private(set) var count = 0
-  /// In nanoseconds since 1970. Nil once there are too many, so that the order of merging does not
-  /// decide which are kept.
+  /// In nanoseconds since 1970.
+  ///
+  /// Nil once there are too many, so that the order of merging does not decide which are kept.
   package private(set) var last: [String: Int64]? = [:]
 
   package static let most = 4096

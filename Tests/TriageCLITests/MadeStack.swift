@@ -2,7 +2,7 @@ import TestSupport
 
 @testable import TriageCLI
 
-/// A saved compose project of a few containers. All times are seconds after its creation.
+/// A saved compose project of a few containers, whose times are seconds after its creation.
 struct MadeStack {
   private var containers: [String] = []
   var files: [String: String] = [:]
