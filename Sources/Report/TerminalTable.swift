@@ -33,12 +33,16 @@ package struct TerminalTable {
     }
     let room = width - Self.gap * (count - 1)
     guard room >= count * 6 else { return nil }
-    var excess = widths.reduce(0, +) - room
-    while excess > 0, let widest = widths.max(), let index = widths.firstIndex(of: widest) {
-      let next = widths.filter { $0 < widest }.max() ?? 1
-      let step = min(excess, max(1, widest - next))
-      widths[index] -= step
-      excess -= step
+    let words = (0..<count).map { index in
+      ([table.columns] + table.rows).flatMap { padded($0, to: count)[index].split(separator: " ") }
+        .map { DisplayWidth.of(InertText.line(String($0))) }.max() ?? 1
+    }
+    widths = widths.map { min($0, room) }
+    for _ in 0..<max(0, widths.reduce(0, +) - room) {
+      // Lists wrap before a name is broken.
+      let wrapping = widths.indices.filter { widths[$0] > words[$0] }
+      let giving = wrapping.isEmpty || words.reduce(0, +) > room ? Array(widths.indices) : wrapping
+      if let widest = giving.max(by: { widths[$0] < widths[$1] }) { widths[widest] -= 1 }
     }
     return widths.map { max(1, $0) }
   }

@@ -18,7 +18,9 @@ extension TerminalSheet {
     page.labelled("ERRORS OVER TIME", .strong, chart.scale)
     let lanes = chart.lanes.prefix(isVerbose ? .max : Self.mostLanes)
     for lane in lanes {
-      let service = Wrapping.cut(lane.service, width: width)
+      // Long names differ at their ends.
+      let backwards = String(InertText.line(lane.service).reversed())
+      let service = String(Wrapping.cut(backwards, width: width).reversed())
       page.line(
         [(service + blanks(width - DisplayWidth.of(service) + 1), .plain)] + bars(lane, chart)
           + [("  " + Wrapping.cut(lane.counts, width: counts), .plain)], indent: 2)

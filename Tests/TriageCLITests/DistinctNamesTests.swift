@@ -12,6 +12,7 @@ import Testing
       ([("/p/a/l", "x.log"), ("/p/b/l", "x.log")], ["a/l/x.log", "b/l/x.log"]),
       ([("a", "x.log"), ("a", "x.log")], ["a/x.log", "a/x.log"]),
       ([("./a", "x.log"), ("../b/", "x.log"), ("c", "y.log")], ["a/x.log", "b/x.log", "y.log"]),
+      ([("a", "x.log"), ("b", "x.log"), ("b", "y.log")], ["a/x.log", "b/x.log", "b/y.log"]),
       ([("x.log", "x.log"), ("b", "x.log")], ["x.log", "b/x.log"]),
     ] as [([(root: String, name: String)], [String])])
   func areToldApart(files: [(root: String, name: String)], names: [String]) {

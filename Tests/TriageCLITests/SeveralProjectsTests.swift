@@ -43,6 +43,17 @@ import Testing
     #expect(HomeProject.otherClusters(nodes, members: []).isEmpty)
   }
 
+  @Test(arguments: [(200, "HEALTHY"), (503, "UNKNOWN")])
+  func anotherClusterThatIsNotReadyIsNotHealthy(status: Int, verdict: String) throws {
+    var stack = MadeStack()
+    for (service, project) in [("a", "shop"), ("b", "shop"), ("c", "blog")] {
+      stack.add(service, image: "semitechnologies/weaviate:1.32.5", project: project)
+    }
+    stack.log("a", at: 1, "Listening on :8080")
+    stack.files["api/c/ready.status"] = "\(status)\n"
+    #expect(try stack.verdict() == verdict)
+  }
+
   @Test func commandsNameTheContainersOfOtherProjects() throws {
     let folder = try TemporaryFolder()
     let containers = ["shop", "blog"].map { project in

@@ -11,7 +11,10 @@ enum DistinctNames {
     var depth = 0
     while depth < 64 {
       let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
-      let alike = names.indices.filter { counts[names[$0], default: 0] > 1 }
+      // All files of a root move together, or a bundle's would no longer be known as its own.
+      let roots = Set(
+        names.indices.filter { counts[names[$0], default: 0] > 1 }.map { files[$0].root })
+      let alike = names.indices.filter { roots.contains(files[$0].root) }
       depth += 1
       var isLonger = false
       for place in alike where parents[place].count >= depth {

@@ -1,5 +1,6 @@
 import Compose
 import Docker
+import Findings
 import Weaviate
 
 /// Which of several compose projects on one machine the analysis is about.
@@ -41,5 +42,28 @@ enum HomeProject {
       return one == other ? left.key > right.key : one < other
     }?.key
     return Set(nodes.filter { ($0.project ?? "") != home }.map(\.service))
+  }
+
+  /// One finding for each other cluster whose own answers show an error.
+  ///
+  /// Their findings are not passed on, since a cause would take them for those of the home cluster.
+  static func troubles(
+    of others: Set<String>, _ inspections: [ContainerInspection], _ answers: [SavedAnswer]
+  ) -> [Finding] {
+    let nodes = inspections.filter { others.contains($0.service) }
+    return Dictionary(grouping: nodes) { $0.project ?? "" }.compactMap { project, nodes in
+      let expected = nodes.map {
+        ExpectedNode(
+          service: $0.service, node: $0.variable("CLUSTER_HOSTNAME") ?? $0.hostname, version: nil,
+          isRunning: $0.state.isRunning)
+      }
+      let own = answers.filter { answer in nodes.contains { $0.service == answer.service } }
+      let found = ClusterFindings.all(of: ClusterView(expected: expected, answers: own))
+      guard let error = found.first(where: { $0.severity == .error }) else { return nil }
+      return Finding(
+        id: "weaviate/other-cluster", kind: .api, severity: .error,
+        title: "\(error.title). This is another cluster: analyse it alone",
+        subject: .service(project), samples: error.samples)
+    }
   }
 }

@@ -62,6 +62,8 @@ struct TriageConclusion {
       logs: pass.logs, apiServices: Set(answers.map(\.service)).sorted())
     let reading = ClusterReading(ClusterView(expected: stack.expected, answers: answers))
     addStateFindings(to: &findings, evidence, engine, pass, reading)
+    findings.merge(
+      FindingSet(HomeProject.troubles(of: others, engine.inspections.values, evidence.answers)))
     // A filter may leave out the requests that still fail.
     let outage = evidence.selection == nil ? RequestOutage(endedIn: pass.failures.values) : nil
     let speech = speech(pass, stack, engine, evidence, findings, outage)
@@ -93,8 +95,8 @@ struct TriageConclusion {
     var notices = evidence.notices
     if !others.isEmpty {
       notices.append(
-        "\(others.sorted().joined(separator: ", ")): another project's cluster; only its logs "
-          + "and containers were looked at")
+        "\(others.sorted().joined(separator: ", ")): another project's cluster; "
+          + "analyse it alone to learn its causes")
     }
     attachPatches(to: &assessment, evidence, &notices)
     var report = TriageReport(
