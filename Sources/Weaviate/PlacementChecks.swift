@@ -8,7 +8,10 @@ import Findings
 /// (`weaviate/weaviate adapters/repos/db/nodes.go @v1.32.0`).
 enum PlacementChecks {
   static func findings(_ cluster: ClusterView, _ placement: Placement) -> [Finding] {
-    underPlaced(placement) + readOnly(cluster) + notLoaded(cluster) + unanswered(cluster)
+    // A cluster that was shrunk to one node keeps its factors, and works.
+    let isOneNode = cluster.views.count == 1 && !WholenessCheck.findings(cluster).isEmpty
+    return (isOneNode ? [] : underPlaced(placement)) + readOnly(cluster) + notLoaded(cluster)
+      + unanswered(cluster)
   }
 
   private static func underPlaced(_ placement: Placement) -> [Finding] {

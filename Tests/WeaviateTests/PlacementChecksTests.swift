@@ -18,6 +18,11 @@ struct PlacementChecksTests {
     #expect(Self.oneSided().ids.contains(Self.short))
   }
 
+  @Test(arguments: [(200, false), (503, true)])
+  func `A cluster that was shrunk to one node keeps its factor`(ready: Int, isFault: Bool) {
+    #expect(FakeCluster(1) { $0[0].ready = ready }.ids.contains(Self.short) == isFault)
+  }
+
   @Test func `Factor one on one node is as it should be`() {
     let single = Self.oneSided { nodes in
       for place in nodes.indices { nodes[place].schema = ["Article": 1] }
