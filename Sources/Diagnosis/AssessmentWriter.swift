@@ -47,6 +47,7 @@ struct AssessmentWriter {
     observations.current.values.joined().filter { finding in
       finding.severity == .error
         && (finding.kind == .api || finding.kind == .container || finding.values["ended"] != nil
+          || finding.values["failing"] != nil
           || finding.kind == .compose && base.inputs == ["compose"])
     }
   }
@@ -95,7 +96,7 @@ struct AssessmentWriter {
     case .unknown:
       if let first = causes.first, let service = first.silentSinceStartOf {
         return "Not seen since \(service) was restarted: \(first.title). "
-          + "Try what failed once more, then run logtriage again."
+          + "Try what failed once more: if it works now, these errors are old."
       }
       if let first = causes.first {
         return isGuess(first)

@@ -11,7 +11,7 @@ struct Repairs {
   ]
   /// Faults that may pause with the load, so a success counts only after a restart.
   private static let ofLoad: Set<FailureClass?> = [
-    .limitReached, .outOfMemory, .peerUnreachable, .settingInvalid, .settingMissing,
+    .limitReached, .outOfMemory, .diskFull, .peerUnreachable, .settingInvalid, .settingMissing,
   ]
 
   /// Tells the findings about failed requests that work again.

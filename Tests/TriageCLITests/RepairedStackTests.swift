@@ -37,6 +37,26 @@ import Testing
     #expect(try stack.verdict() == verdict)
   }
 
+  @Test(arguments: [("/health", "UNKNOWN"), ("/orders", "HEALTHY")])
+  func aRequestThatAlwaysFailsIsNotHealthy(served: String, verdict: String) throws {
+    var stack = MadeStack()
+    stack.add("api")
+    for second in 20...25 { stack.log("api", at: second, Self.request("/orders", 500)) }
+    stack.log("api", at: 26, Self.request(served, 200))
+    #expect(try stack.verdict() == verdict)
+  }
+
+  @Test(arguments: [("cache", false), ("broker", true)])
+  func onlyTheNamedServiceEndsAnUnknownName(late: String, isOver: Bool) throws {
+    var stack = MadeStack()
+    stack.add("api")
+    stack.add(late)
+    stack.log("api", at: 1, "Listening on http://0.0.0.0:8000")
+    for second in 2...3 { stack.log("api", at: second, "ERROR UnknownHostException: broker") }
+    stack.log(late, at: 9, "Listening on http://0.0.0.0:9000")
+    #expect(try ["HEALTHY", "RECOVERED"].contains(stack.verdict()) == isOver)
+  }
+
   @Test func anErrorAfterTheLastFailedRequestStays() throws {
     var stack = Self.broken(Self.missing)
     stack.log("api", at: 40, Self.request("/orders/7", 200))
@@ -63,6 +83,20 @@ import Testing
     stack.add("db", image: "postgres:15", started: started)
     stack.add("api")
     stack.log("api", at: 20, "psycopg2.OperationalError: " + Self.crowded)
+    #expect(try stack.verdict() == verdict)
+  }
+
+  @Test(arguments: [(true, "RECOVERED"), (false, "FAULTY")])
+  func aDeniedPathIsOverWhenTheNodeServes(isServing: Bool, verdict: String) throws {
+    var stack = MadeStack()
+    stack.add("weaviate", image: "semitechnologies/weaviate:1.32.5")
+    func log(_ second: Int, _ level: String, _ message: String) {
+      stack.log(
+        "weaviate", at: second, #"{"action":"startup","level":"\#(level)","msg":"\#(message)"}"#)
+    }
+    log(1, "fatal", "failed to create directories: mkdir /data/raft: permission denied")
+    log(9, "info", "auto schema enabled setting is set to true")
+    if isServing { log(10, "info", "Serving weaviate at http://[::]:8080") }
     #expect(try stack.verdict() == verdict)
   }
 

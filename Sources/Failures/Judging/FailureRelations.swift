@@ -70,7 +70,12 @@ struct FailureRelations {
   /// where no address is.
   private func answer(to failure: ServiceFailure, _ words: Set<String>) -> SpokenLine? {
     var called = words.flatMap { services[$0] ?? [] }
-    if !failure.line.objects.contains(where: { $0.contains(":") }) { called += lastReady }
+    // No other service's start makes a wrong name right.
+    if failure.line.failureClass != .nameNotResolved,
+      !failure.line.objects.contains(where: { $0.contains(":") })
+    {
+      called += lastReady
+    }
     return called.filter { $0 != failure.service }.compactMap { ready[$0] }
       .filter { $0.isBehind(failure.line) }
       .max { $0.lastTime?.nanoseconds ?? 0 < $1.lastTime?.nanoseconds ?? 0 }

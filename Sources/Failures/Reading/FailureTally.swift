@@ -86,10 +86,16 @@ package struct FailureTally: Codable, Sendable {
       .sorted { $0.first < $1.first }
   }
 
+  /// When a request failed last, if it is the same request again and again and it never succeeds.
+  package var requestsStillFailing: Timestamp? { requests.stillFailing }
+
   // MARK: Reading
 
   /// Counts records that were not handed out.
-  package mutating func pass(_ count: Int) { records += count }
+  package mutating func pass(_ count: Int) {
+    records += count
+    if count > 0 { requests.hasGaps = true }
+  }
 
   /// Notes how the container ended.
   package mutating func end(_ end: End) {

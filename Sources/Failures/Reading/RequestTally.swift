@@ -50,6 +50,23 @@ struct RequestTally: Codable, Equatable, Sendable {
   private(set) var served = Kinds()
   private(set) var failures = 0
   private(set) var firstFailure: Int64?
+  /// Whether lines were only counted: of a long log the failures are read, and the successes are not.
+  var hasGaps = false
+
+  private static let fewestFailures = 3
+  /// Nanoseconds of other requests after which a failure is no longer the news.
+  private static let recent: Int64 = 60_000_000_000
+
+  /// The time of the last failed request, if that kind has not succeeded since failures began.
+  var stillFailing: Timestamp? {
+    guard !hasGaps, failures >= Self.fewestFailures, let first = firstFailure,
+      let (kind, time) = failed.newest.first
+    else { return nil }
+    let isAnswered = served.newest.contains {
+      $0.kind == kind && $0.time >= first || $0.time &- time > Self.recent
+    }
+    return isAnswered ? nil : Timestamp(nanoseconds: time)
+  }
 
   /// Takes a line such as `… "GET /orders/7?x=1 HTTP/1.1" 502 …`, and ignores any other.
   mutating func take(_ line: UnsafeRawBufferPointer, at time: Timestamp?) {
@@ -72,6 +89,7 @@ struct RequestTally: Codable, Equatable, Sendable {
   mutating func merge(_ other: RequestTally) {
     failed.merge(other.failed)
     served.merge(other.served)
+    hasGaps = hasGaps || other.hasGaps
     failures &+= other.failures
     firstFailure = [firstFailure, other.firstFailure].compactMap { $0 }.min()
   }

@@ -42,6 +42,25 @@ extension TriageConclusion {
     return services + evidence.composeOutput.map { Self.compose($0, state) }
   }
 
+  /// Services that answer a request with server errors only, although they may log no reason.
+  static func failingRequests(_ speech: [ServiceSpeech], _ findings: FindingSet) -> [Finding] {
+    let newestStart = speech.compactMap(\.started).max()
+    return speech.compactMap { service in
+      // A proxy answers 502 for some seconds while its upstream starts.
+      guard let last = service.tally.requestsStillFailing,
+        newestStart.map({ last.seconds(since: $0) > 15 }) ?? true,
+        let lines = (500...504).compactMap({
+          findings.finding("http/status-\($0)", about: .service(service.service))
+        }).first(where: { $0.last == last })
+      else { return nil }
+      return Finding(
+        id: "http/requests-failing", kind: .log, severity: .error,
+        title: "A request keeps failing with a server error", subject: lines.subject,
+        count: lines.count, first: lines.first, last: last, samples: lines.samples,
+        values: ["failing": ["yes"]])
+    }
+  }
+
   /// For each service the findings that are over, with the time of their last line.
   private func resolved(_ findings: [Finding]) -> [String: [String: Timestamp]] {
     let endings = Endings(findings, rules: endingRules)

@@ -69,7 +69,9 @@ struct TriageConclusion {
     let speech = speech(pass, stack, engine, evidence, findings, outage)
     findings = FailureCourse.withoutNoise(findings, speech, knowledge: failures)
     let course = FailureCourse(speech, knowledge: failures)
-    for finding in course.findings { findings.insert(finding) }
+    for finding in course.findings + Self.failingRequests(speech, findings) {
+      findings.insert(finding)
+    }
     let causes = causes(for: findings)
     let weighed = evidence.bearing?.withoutConsequences(findings) ?? findings
     var base = base(weighed, evidence, pass, stack, reading, causes)
@@ -171,7 +173,10 @@ struct TriageConclusion {
           for: findings.all,
           services: evidence.project?.services.map(\.name) ?? [],
           speakers: pass.logs.map(\.service))))
-    findings.merge(FindingSet(engine.pathFindings(for: findings.all)))
+    // Where a path lies matters only while the complaint about it holds.
+    let endings = Endings(findings.all, rules: endingRules)
+    findings.merge(
+      FindingSet(engine.pathFindings(for: findings.all.filter { !endings.isOver($0) })))
     // A watch tells of services that are taken down, without calling that a fault.
     if evidence.bearing == nil {
       findings.merge(FindingSet(StoppedServices(engine, evidence.project, findings).findings))
