@@ -154,13 +154,10 @@ struct ConnectionSurvey {
       return service(of: peer) == nil ? vanished(peer, by: client, finding) : nil
     }
     if isDown(service) { return down(peer, finding, service) }
-    // Who has the address today tells nothing of a complaint that is older than that container.
-    if let created = container(service)?.created, finding.last.map({ $0 < created }) == true {
-      return made(
-        "peer-replaced-since", "It failed to connect to a service that was replaced afterwards",
-        peer, finding, service)
-    }
-    if peer.isAddress, let other = recreatedPeers[client], !other.contains(service),
+    // A complaint that is older than the container does not show that the address is stale.
+    let isReplaced = container(service)?.created.flatMap { time in finding.last.map { $0 < time } }
+    let mayBeStale = peer.isAddress && isReplaced != true
+    if mayBeStale, let other = recreatedPeers[client], !other.contains(service),
       startedAfter(service, client)
     {
       return made(
@@ -169,7 +166,7 @@ struct ConnectionSurvey {
         finding, service)
     }
     // nginx resolves its upstreams when it starts; a container made later cannot have been meant.
-    if peer.isAddress, finding.id.hasPrefix("nginx/"), startedAfter(service, client) {
+    if mayBeStale, finding.id.hasPrefix("nginx/"), startedAfter(service, client) {
       return made(
         "peer-address-changed",
         "It connects to an address that has since gone to another container", peer,
@@ -191,6 +188,11 @@ struct ConnectionSurvey {
       return made(
         "peer-listens-on-loopback", "The service listens on localhost only", peer, finding,
         service)
+    }
+    if isReplaced == true {
+      return made(
+        "peer-replaced-since", "It failed to connect to a service that was replaced afterwards",
+        peer, finding, service)
     }
     return waited(peer, by: client, finding, service)
   }

@@ -14,7 +14,7 @@ struct MadeStack {
 
   /// Adds a container; without an exit code it runs.
   mutating func add(
-    _ service: String, image: String = "shop", started: Int = 0, exit: Int? = nil,
+    _ service: String, image: String = "shop", created: Int = 0, started: Int = 0, exit: Int? = nil,
     restart: String = "no", restarts: Int = 0, project: String = "shop", mounting: String? = nil
   ) {
     let mount = mounting.map {
@@ -22,7 +22,7 @@ struct MadeStack {
     }
     containers.append(
       """
-      {"Id":"\(service)","Name":"/\(project)-\(service)-1","Created":"\(Self.time(0))",
+      {"Id":"\(service)","Name":"/\(project)-\(service)-1","Created":"\(Self.time(created))",
       "RestartCount":\(restarts),"HostConfig":{"RestartPolicy":{"Name":"\(restart)"}},
       "Mounts":[\(mount ?? "")],"Config":{"Image":"\(image)","WorkingDir":"/app",
       "Labels":{"com.docker.compose.service":"\(service)",

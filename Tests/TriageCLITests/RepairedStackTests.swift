@@ -46,6 +46,25 @@ import Testing
     #expect(try stack.verdict() == verdict)
   }
 
+  @Test(arguments: [(true, "HEALTHY"), (false, "UNKNOWN")])
+  func singleFailuresCountOnlyWhereNothingSucceeds(isServing: Bool, verdict: String) throws {
+    var stack = MadeStack()
+    stack.add("api")
+    for path in ["/a", "/b", "/c"] { stack.log("api", at: 20, Self.request(path, 500)) }
+    if isServing { stack.log("api", at: 21, Self.request("/d", 200)) }
+    #expect(try stack.verdict() == verdict)
+  }
+
+  @Test(arguments: [(8001, false), (8000, true)])
+  func aNewUpstreamEndsOldRefusalsOnlyOnItsOwnPort(asked: Int, isOver: Bool) throws {
+    var stack = MadeStack()
+    stack.add("web", image: "nginx:1.27")
+    stack.add("api", created: 30, started: 30)
+    stack.log("api", at: 31, "Listening on http://0.0.0.0:8000")
+    stack.log("web", at: 20, "Error: connect ECONNREFUSED api:\(asked)")
+    #expect(try stack.report().contains("a port on which the service does not listen") == !isOver)
+  }
+
   @Test(arguments: [("cache", false), ("broker", true)])
   func onlyTheNamedServiceEndsAnUnknownName(late: String, isOver: Bool) throws {
     var stack = MadeStack()

@@ -14,7 +14,7 @@ struct RequestTally: Codable, Equatable, Sendable {
   struct Kinds: Codable, Equatable, Sendable {
     private var times: [UInt64: Int64] = [:]
 
-    private static let most = 128
+    static let most = 128
 
     /// The same in whatever order they were noted.
     var newest: [(kind: UInt64, time: Int64)] {
@@ -62,10 +62,13 @@ struct RequestTally: Codable, Equatable, Sendable {
     guard !hasGaps, failures >= Self.fewestFailures, let first = firstFailure,
       let (kind, time) = failed.newest.first
     else { return nil }
-    let isAnswered = served.newest.contains {
-      $0.kind == kind && $0.time >= first || $0.time &- time > Self.recent
-    }
-    return isAnswered ? nil : Timestamp(nanoseconds: time)
+    let successes = served.newest.filter { $0.time >= first }
+    // A busy site fails single requests all day, and its successes push each other out of the list.
+    let isSporadic =
+      !successes.isEmpty && failures < Self.fewestFailures * failed.newest.count
+      || successes.count == Kinds.most
+    let isAnswered = successes.contains { $0.kind == kind || $0.time &- time > Self.recent }
+    return isSporadic || isAnswered ? nil : Timestamp(nanoseconds: time)
   }
 
   /// Takes a line such as `… "GET /orders/7?x=1 HTTP/1.1" 502 …`, and ignores any other.
