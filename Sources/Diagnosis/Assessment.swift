@@ -26,6 +26,10 @@ package struct Assessment: Equatable, Sendable {
   package var onset: Onset?
   /// Whether anything speaks of a fault; an unknown stack may only lack signs that it works.
   package var isFaultSeen: Bool
+  /// The state of each service, sorted by name.
+  package var services: [ServiceStatus] = []
+  /// The faults that are going on, the most important first.
+  package var incidents: [Incident] = []
 
   package init(
     verdict: Verdict, summary: String, causes: [CauseJudgement] = [],
@@ -105,6 +109,10 @@ package struct CauseJudgement: Equatable, Sendable {
   package var failureClass: FailureClass?
   /// The hosts, ports, paths, settings and so on that it is about.
   package var objects: [String]
+  /// The service where the change is to be made; nil where the cause names none.
+  package var service: String?
+  /// The root of the incident that the cause explains.
+  package var incident: String?
   /// The service that was restarted after the last sign of the cause.
   var silentSinceStartOf: String?
 

@@ -1,0 +1,14 @@
+/// One fault of a stack: the service where it begins, and the services that fail because of it.
+package struct Incident: Equatable, Sendable {
+  /// The failing service that depends on no other failing service.
+  package var root: String
+  /// The services that the root blocks, sorted by name.
+  package var affected: [String]
+  package var since: Timestamp?
+
+  package init(root: String, affected: [String] = [], since: Timestamp? = nil) {
+    self.root = root
+    self.affected = affected
+    self.since = since
+  }
+}

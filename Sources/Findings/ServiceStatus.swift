@@ -1,0 +1,49 @@
+/// The state of one service at the end of the evidence, and why it has that state.
+package struct ServiceStatus: Equatable, Sendable {
+  /// The raw values stand in the JSON report.
+  package enum State: String, CaseIterable, Sendable {
+    /// The service has crashed, fails its health check, or fails at its work.
+    case failing
+    /// The service logs errors, and nothing shows whether it works.
+    case suspect
+    /// The service fails because a service that it depends on fails or is stopped.
+    case blocked
+    /// The service should run and does not, although it did not crash.
+    case stopped
+    /// The service runs, and its first health check has not passed yet.
+    case starting
+    /// The errors have stopped, and nothing has shown yet that the service works again.
+    case recovering
+    case recovered
+    case healthy
+    /// A job has ended with status 0.
+    case completed
+    case unknown
+  }
+
+  package var name: String
+  package var state: State
+  /// Words that can follow the name: `keeps crashing: 3 restarts, exit status 1`.
+  package var reason: String
+  /// When the service entered the state, where that is known.
+  package var since: Timestamp?
+  /// The name of the row in the health table that decided.
+  package var rule: String
+  /// The services that it needs, by `depends_on` and by addresses in its settings and its log.
+  package var dependsOn: [String]
+  /// Errors in the background, beside which the service does its work; each can follow the name.
+  package var notes: [String]
+
+  package init(
+    name: String, state: State, reason: String, since: Timestamp? = nil, rule: String = "",
+    dependsOn: [String] = [], notes: [String] = []
+  ) {
+    self.name = name
+    self.state = state
+    self.reason = reason
+    self.since = since
+    self.rule = rule
+    self.dependsOn = dependsOn
+    self.notes = notes
+  }
+}
