@@ -15,6 +15,8 @@ package final class ObjectNode: @unchecked Sendable {
   private var tenants: [String: [String: String]] = [:]
   /// Objects by id, by collection and tenant.
   private var objects: [String: [String: Fields]] = [:]
+  /// Collection by alias.
+  private var aliases: [String: String] = [:]
   private var seen: [ReplayServer.Request] = []
   private var override: Override?
   /// Milliseconds; each write is one later than the last.
@@ -43,6 +45,10 @@ package final class ObjectNode: @unchecked Sendable {
   /// Makes a collection.
   package func add(_ collection: String, _ fields: Fields = [:]) {
     lock.withLock { classes[collection] = fields.merging(["class": collection]) { $1 } }
+  }
+
+  package func alias(_ name: String, of collection: String) {
+    lock.withLock { aliases[name] = collection }
   }
 
   package func settings(_ collection: String) -> Fields? { lock.withLock { classes[collection] } }
@@ -95,6 +101,8 @@ package final class ObjectNode: @unchecked Sendable {
     let body = try? JSONSerialization.jsonObject(with: Data(request.body.utf8))
     switch (request.method, words.first, words.count) {
     case ("GET", "meta", 1): return Self.json(["version": "1"])
+    case ("GET", "aliases", 1):
+      return Self.json(["aliases": aliases.map { ["alias": $0.key, "class": $0.value] }])
     case ("GET", "schema", 1):
       return Self.json(["classes": classes.sorted { $0.key < $1.key }.map(\.value)])
     case ("GET", "schema", 2): return classes[words[1]].map(Self.json) ?? .init(404)
@@ -141,6 +149,7 @@ package final class ObjectNode: @unchecked Sendable {
     if Self.hasTenants(fields), fields["shardingConfig"] != nil {
       return refusal("cannot have both shardingConfig and multiTenancyConfig")
     }
+    guard aliases[name] == nil else { return refusal("alias name \(name) already exists") }
     guard classes[name] == nil else {
       return refusal("rpc error: code = Internal desc = class name \(name) already exists")
     }
@@ -229,7 +238,8 @@ package final class ObjectNode: @unchecked Sendable {
   /// Writes one object of a batch; the answer repeats it, with its result.
   private func put(_ fields: Fields) -> Fields {
     var object = fields
-    let collection = fields["class"] as? String ?? ""
+    let name = fields["class"] as? String ?? ""
+    let collection = aliases[name] ?? name
     if classes[collection] == nil { classes[collection] = ["class": collection] }
     if let words = invalid(fields, collection) {
       object["result"] = ["status": "FAILED", "errors": ["error": [["message": words]]]] as Fields

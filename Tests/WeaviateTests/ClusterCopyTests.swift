@@ -125,6 +125,26 @@ struct ClusterCopyTests {
     #expect(cluster.writes.isEmpty)
   }
 
+  @Test(arguments: [true, false])
+  func `An alias on the target does not send objects into another collection`(isListed: Bool) throws
+  {
+    let cluster = try CopyCluster()
+    cluster.fill("Notes", 2)
+    cluster.target.add("Invoices")
+    cluster.target.alias("Notes", of: "Invoices")
+    if !isListed { cluster.target.intercept { $0.path == "/v1/aliases" ? .init(403) : nil } }
+    #expect(cluster.run().collections.first?.refusal?.contains("alias") == true)
+    #expect(cluster.target.count("Invoices") == 0)
+  }
+
+  @Test func `An alias of another name does not hinder the copy`() throws {
+    let cluster = try CopyCluster()
+    cluster.fill("Notes", 2)
+    cluster.target.add("Invoices")
+    cluster.target.alias("Bills", of: "Invoices")
+    #expect(cluster.run().isWhole)
+  }
+
   // MARK: References
 
   private static func refer(_ number: Int, to collection: String) -> ObjectNode.Fields {

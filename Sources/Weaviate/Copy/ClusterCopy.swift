@@ -109,6 +109,7 @@ private struct Sides {
   let unknown: [CopyReport.Collection]
   /// What the target has already.
   let existing: [String: CollectionSettings]
+  let aliases: AliasList
 
   init(_ copy: ClusterCopy, _ tell: @escaping @Sendable (ClusterCopy.News) -> Void)
     throws(CopyStop)
@@ -125,6 +126,7 @@ private struct Sides {
       if place == 0 { there = list }
     }
     existing = Dictionary(there.map { ($0.name, $0) }) { first, _ in first }
+    aliases = try AliasList(on: targets[0])
     let wanted = copy.collections.isEmpty ? here.map(\.name) : copy.collections
     chosen = here.filter { wanted.contains($0.name) && NodeInquiry.isPlain($0.name) }
       .sorted { $0.name < $1.name }
@@ -154,7 +156,8 @@ private struct Sides {
   func outlook(_ settings: CollectionSettings) throws(CopyStop) -> CopyReport.Collection {
     var report = CopyReport.Collection(name: settings.name, targets: targets.map(\.base))
     report.isNew = existing[settings.name] == nil
-    report.refusal = existing[settings.name].flatMap(settings.conflict)
+    report.refusal =
+      existing[settings.name].flatMap(settings.conflict) ?? aliases.conflict(with: settings.name)
     guard !settings.schema.hasTenants else {
       report.source.isWhole = false
       return report
@@ -177,9 +180,17 @@ private struct Sides {
     for settings in chosen {
       if let other = existing[settings.name] {
         refusals[settings.name] = settings.conflict(with: other)
+      } else if let conflict = aliases.conflict(with: settings.name) {
+        refusals[settings.name] = conflict
       } else {
         refusals[settings.name] = try make("/v1/schema", settings.creation)
       }
+    }
+    // "Already exists" is also the answer for an alias that the key may not list.
+    let created = Set(try Self.collections(targets[0], headers: []).map(\.name))
+    for settings in chosen where refusals[settings.name] == nil && !created.contains(settings.name)
+    {
+      refusals[settings.name] = "on the target, an alias or a similar collection has this name"
     }
     for settings in chosen where refusals[settings.name] == nil {
       let made = CollectionSettings(settings.creation)

@@ -72,6 +72,14 @@ struct CopyServer: Sendable {
     try get([path], headers: headers)[0]
   }
 
+  /// Asks once for something that an old version, or a key with few permissions, does not give.
+  func optional(_ path: String) throws(CopyStop) -> HTTPReply {
+    let request = HTTPRequest(
+      .get, base + path, bearer: bearer, timeout: patience.answer,
+      longestAnswer: Self.longestAnswer)
+    return transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
+  }
+
   /// Sends something once: whether it may be sent again is for the sender to find out.
   func send(_ method: HTTPRequest.Method, _ path: String, _ body: String) throws(CopyStop)
     -> HTTPReply
