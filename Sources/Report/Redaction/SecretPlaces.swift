@@ -190,6 +190,7 @@ extension SecretScanner {
   }
 
   private func literal(at quote: Int) -> SecretSpan? {
+    guard bytes.has("'", at: quote) else { return nil }
     let end = bytes.run(from: quote + 1, limit: 512) { $0 != UInt8(ascii: "'") && $0 != 0x0a }
     return meaningful((quote + 1)..<end).map { SecretSpan(range: $0, kind: .password) }
   }
