@@ -1,4 +1,4 @@
-import LogStream
+package import LogStream
 
 /// Small files as UTF-8, whatever a program of Windows saved them as.
 package enum PlainText {
@@ -8,5 +8,10 @@ package enum PlainText {
     let source = UTF16Source(MemorySource(bytes), isBigEndian: bytes[0] == 0xFE)
     // Memory gives no error.
     return (try? source.bytes(limit: .max)) ?? []
+  }
+
+  /// A stream of UTF-16 text as UTF-8, without its byte order mark.
+  package static func utf8(fromUTF16 source: any ByteSource, isBigEndian: Bool) -> any ByteSource {
+    UTF16Source(source, isBigEndian: isBigEndian)
   }
 }

@@ -19,83 +19,118 @@ package enum RedactCommand: Command {
     discussion: [
       "Replaces secrets with placeholders such as <password-1>, as in a report. The input is "
         + "read twice, so a password recognised in one line is also hidden in all other lines. "
-        + "The number of hidden values is printed to standard error."
+        + "The number of hidden values is printed to standard error.",
+      "Compressed files (gzip, zstd, xz, bzip2) and UTF-16 are written as plain UTF-8. Archives "
+        + "and other binary content are refused, and nothing is written.",
     ],
     examples: ["docker logs app 2>&1 | logtriage redact - > app.log"],
     statuses: [
       .init(.nothingFound, "success"), .init(.usage, "usage error"),
-      .init(.incomplete, "the file cannot be read, or the map cannot be written"),
+      .init(.incomplete, "the file is no text or cannot be read, or an output cannot be written"),
     ])
+
+  /// Why nothing, or not all, was written.
+  private struct Failure: Error {
+    var message: String
+    var status = ExitStatus.incomplete
+  }
 
   package static func run(
     _ words: CommandWords, _ surroundings: Surroundings
   ) -> CommandLineProgram.Outcome {
     let path = words.operands[0]
+    let output = words["--output"].flatMap { $0 == "-" ? nil : $0 }
     var redactor = Redactor(hidesAddresses: words.has("--redact-addresses"))
-    var text = ""
+    var held: [UInt8] = []
+    var notes: [String]
     do {
-      let file = try words["--output"].flatMap {
-        try $0 == "-" ? nil : NewFile(path: $0, isPrivate: true)
-      }
-      let toFile = file.map { file in
-        { (bytes: [UInt8]) -> String? in
-          do throws(NewFile.Failure) {
-            try file.write(bytes)
-            return nil
-          } catch {
-            return error.reason
+      let input = try DecodedText(input(path, surroundings))
+      // The whole input is checked before the first byte is written.
+      try learn(input, path: path, into: &redactor)
+      if let output {
+        try checkName(of: output, for: input)
+        let file = try NewFile(path: output, isPrivate: true)
+        try redact(input, &redactor) { try file.write($0) }
+        try file.finish()
+      } else {
+        try redact(input, &redactor) { bytes in
+          guard let put = surroundings.put else { return held += bytes }
+          if let reason = put(bytes) {
+            throw Failure(message: "the output cannot be written: \(reason)")
           }
         }
       }
-      let toOutput = surroundings.put.map { put in { (bytes: [UInt8]) -> String? in put(bytes) } }
-      if let put = toFile ?? toOutput {
-        let folder = surroundings.environment["TMPDIR"] ?? "/tmp"
-        let input = try ReplayedText(path: path, folder: folder)
-        if let failure = try stream(input, &redactor, put) {
-          let why = "error: the output cannot be written: \(failure)\n"
-          return ("", why, ExitStatus.incomplete.rawValue)
-        }
-        try file?.finish()
-      } else {
-        let input = ReplayedText.held(try surroundings.readFile(path))
-        var bytes: [UInt8] = []
-        _ = try stream(input, &redactor) {
-          bytes += $0
-          return nil
-        }
-        text = String(decoding: bytes, as: UTF8.self)
-      }
-    } catch let failure as NewFile.Failure {
-      let why = "error: \(words["--output"] ?? ""): cannot be written: \(failure.reason)\n"
-      return ("", why, ExitStatus.incomplete.rawValue)
+      notes = input.conversions
     } catch {
-      return ("", "error: \(path): cannot be read\n", ExitStatus.incomplete.rawValue)
+      let failure = failure(error, path: path, output: output)
+      return ("", "error: \(failure.message)\n", failure.status.rawValue)
     }
-    let counts = redactor.counts.sorted { $0.key < $1.key }
-    let hidden = counts.map { "\($0.value) \($0.key)" }.joined(separator: ", ")
-    let note = "note: hidden: \(hidden.isEmpty ? "nothing" : hidden)\n"
-    guard let map = words["--redaction-map"] else { return (text, note, 0) }
+    let counts = redactor.counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }
+    notes.append("hidden: \(counts.isEmpty ? "nothing" : counts.joined(separator: ", "))")
+    let text = String(decoding: held, as: UTF8.self)
+    let errors = notes.map { "note: \($0)\n" }.joined()
+    guard let map = words["--redaction-map"] else { return (text, errors, 0) }
     do {
       try RedactionMap.write(redactor.originals, to: map)
-      return (text, note, 0)
+      return (text, errors, 0)
     } catch {
       return (
-        text, note + "error: --redaction-map \(map): \(error.reason)\n",
+        text, errors + "error: --redaction-map \(map): \(error.reason)\n",
         ExitStatus.incomplete.rawValue
       )
     }
   }
 
-  /// Goes through a text twice, piece by piece; gives why the output could not be written.
-  private static func stream(
-    _ input: ReplayedText, _ redactor: inout Redactor, _ put: ([UInt8]) -> String?
-  ) throws(LogStreamError) -> String? {
-    var pieces = TextPieces(try input.open())
-    while let piece = try pieces.next() { redactor.learn(piece) }
-    pieces = TextPieces(try input.open())
-    while let piece = try pieces.next() {
-      if let failure = put(redactor.redact(piece)) { return failure }
+  private static func input(_ path: String, _ surroundings: Surroundings) throws -> ReplayedText {
+    guard surroundings.put != nil else { return .held(try surroundings.readFile(path)) }
+    return try ReplayedText(path: path, folder: surroundings.environment["TMPDIR"] ?? "/tmp")
+  }
+
+  /// The first pass: learns the secrets, and refuses content in which they cannot be seen.
+  private static func learn(
+    _ input: DecodedText, path: String, into redactor: inout Redactor
+  ) throws {
+    if let content = OpaqueContent(head: try input.open().bytes(limit: 4096)) {
+      throw Failure(message: "\(path): not redacted: \(content.advice)")
     }
-    return nil
+    var pieces = TextPieces(try input.open())
+    var line = 1
+    while let piece = try pieces.next() {
+      let opaque = OpaqueContent.first(in: piece)
+      line += piece.prefix(opaque?.offset ?? piece.count).count { $0 == UInt8(ascii: "\n") }
+      if let opaque {
+        throw Failure(message: "\(path):\(line): not redacted: \(opaque.content.advice)")
+      }
+      redactor.learn(piece)
+    }
+  }
+
+  /// The second pass: hands each piece to `write` without its secrets.
+  private static func redact(
+    _ input: DecodedText, _ redactor: inout Redactor, write: ([UInt8]) throws -> Void
+  ) throws {
+    var pieces = TextPieces(try input.open())
+    while let piece = try pieces.next() { try write(redactor.redact(piece)) }
+  }
+
+  /// Refuses to put decompressed text into a file that is named like a compressed one.
+  private static func checkName(of output: String, for input: DecodedText) throws {
+    guard input.compression != nil,
+      let suffix = [".gz", ".zst", ".xz", ".bz2"].first(where: output.hasSuffix)
+    else { return }
+    throw Failure(
+      message: "--output \(output): the output is plain text; name a file without \(suffix)",
+      status: .usage)
+  }
+
+  private static func failure(_ error: any Error, path: String, output: String?) -> Failure {
+    switch error {
+    case let failure as Failure: failure
+    case let failure as NewFile.Failure:
+      Failure(message: "\(output ?? "-"): cannot be written: \(failure.reason)")
+    case let failure as LogStreamError:
+      Failure(message: "\(path): cannot be read: \(EvidenceIntake.words(failure))")
+    default: Failure(message: "\(path): cannot be read")
+    }
   }
 }

@@ -50,6 +50,16 @@ enum ReplayedText {
     }
   }
 
+  /// The length in bytes; 0 where it cannot be told.
+  var size: Int {
+    var status = stat()
+    switch self {
+    case .file(let path): return stat(path, &status) == 0 ? Int(status.st_size) : 0
+    case .held(let bytes): return bytes.count
+    case .spooled(let file): return fstat(file, &status) == 0 ? Int(status.st_size) : 0
+    }
+  }
+
   /// The same as evidence; nil for a file.
   var tree: EvidenceTree? {
     switch self {
