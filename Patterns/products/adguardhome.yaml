@@ -51,8 +51,3 @@ refuses:
 data:
   - {path: /opt/adguardhome/work, uid: 0}
   - {path: /opt/adguardhome/conf, uid: 0}
-ports: {53: 'dns, tcp and udp', 3000: first setup, 80: admin page after the setup}
-needs:
-  - nothing
-upgrade:
-  - The configuration is converted forward only; copy it first.

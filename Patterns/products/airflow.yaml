@@ -54,6 +54,3 @@ harmless:
 data:
   - {path: /opt/airflow/logs, uid: 50000, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
   - {path: /opt/airflow/dags, uid: 50000, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
-ports: {8080: http}
-needs:
-  - A database, for CeleryExecutor also Redis or RabbitMQ; the same FERNET_KEY and secret key in all services.

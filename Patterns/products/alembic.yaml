@@ -42,5 +42,3 @@ harmless:
     why: Normal.
   - says: 'Will assume {} DDL.'
     why: Normal.
-needs:
-  - alembic.ini and the address of the database.

@@ -44,8 +44,3 @@ refuses:
     source: prometheus/alertmanager app/lifecycle.go @68fb2d57
 data:
   - {path: /alertmanager, uid: 65534}
-ports: {9093: http, 9094: cluster}
-needs:
-  - a configuration with one receiver; the image has a sample
-upgrade:
-  - The state files are read by newer versions.

@@ -42,8 +42,3 @@ refuses:
     source: grafana/alloy internal/component/database_observability/postgres/collector/explain_plans.go @66ebea85
 data:
   - {path: /var/lib/alloy/data, uid: 473, note: root by default}
-ports: {12345: http; only inside unless --server.http.listen-addr=0.0.0.0:12345}
-needs:
-  - a configuration file
-upgrade:
-  - Stable components keep their arguments over minor versions.

@@ -17,6 +17,3 @@ refuses:
     source: seen in public reports
 data:
   - {path: /app/server/storage, uid: 1000}
-ports: {3001: http}
-needs:
-  - 'cap_add: [SYS_ADMIN], STORAGE_DIR=/app/server/storage'

@@ -58,6 +58,3 @@ refuses:
 harmless:
   - says: 'Warning! Admin key is bypassed!'
     why: The Admin API works without a key; keep its port closed to others.
-ports: {9080: http, 9443: https, 9180: admin api}
-needs:
-  - An etcd, unless it runs with config_provider yaml.

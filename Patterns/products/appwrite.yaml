@@ -48,4 +48,3 @@ harmless:
     why: Error reports to outside are off.
 data:
   - {path: /storage/uploads, uid: 82, note: 'uid: 82 or 33'}
-ports: {80: http (Traefik), 443: https (Traefik)}

@@ -27,4 +27,3 @@ harmless:
 data:
   - {path: /var/lib/arangodb3}
   - {path: /var/lib/arangodb3-apps}
-ports: {8529: http}

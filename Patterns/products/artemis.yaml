@@ -11,4 +11,3 @@ refuses:
     source: apache/activemq-artemis artemis-server/src/main/java/org/apache/activemq/artemis/core/server/ActiveMQServerLogger.java @6700541d
 data:
   - {path: /var/lib/artemis-instance, uid: 1001}
-ports: {61616: messages, 8161: web page}

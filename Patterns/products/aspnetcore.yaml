@@ -58,4 +58,3 @@ harmless:
     why: Only http is served.
   - says: 'Detected a TLS handshake to an endpoint that does not have TLS enabled.'
     why: One client used https on a plain port; the server is well.
-ports: {8080: http (80 before .NET 8)}

@@ -13,4 +13,3 @@ refuses:
 data:
   - {path: /config}
   - {path: /metadata}
-ports: {80: http}

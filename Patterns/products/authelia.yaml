@@ -63,8 +63,3 @@ harmless:
     why: The old form still works.
 data:
   - {path: /config, uid: 0, note: uid from PUID}
-ports: {9091: http}
-needs:
-  - a configuration.yml with users, storage, session, notifier and access control
-upgrade:
-  - The schema is upgraded at the start; there is a command to go back one step.

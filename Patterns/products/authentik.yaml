@@ -34,10 +34,3 @@ harmless:
 data:
   - {path: /media, uid: 1000}
   - {path: /certs, uid: 1000}
-ports: {9000: http, 9443: https}
-needs:
-  - AUTHENTIK_SECRET_KEY and the AUTHENTIK_POSTGRESQL__ settings; two containers, server and worker, of the same version
-upgrade:
-  - Do not skip the last version of a year's quarter; the database cannot go back.
-notes:
-  - Lines are JSON objects with event, level and logger.

@@ -29,4 +29,3 @@ refuses:
     source: Azure/Azurite src/blob/errors/StorageErrorFactory.ts @9074bea3
 data:
   - {path: /data}
-ports: {10000: blob, 10001: queue, 10002: table}

@@ -23,6 +23,3 @@ refuses:
     source: bram2w/baserow deploy/all-in-one @01c464ff
 data:
   - {path: /baserow/data, uid: 9999}
-ports: {80: http}
-needs:
-  - BASEROW_PUBLIC_URL

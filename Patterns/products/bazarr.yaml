@@ -58,6 +58,3 @@ harmless:
     why: It only looks for news.
 data:
   - {path: /config, note: 'uid: PUID'}
-ports: {6767: http}
-needs:
-  - The films and series mounted at the same paths as in Sonarr and Radarr.

@@ -44,4 +44,3 @@ data:
   - {path: /etc/bind}
   - {path: /var/cache/bind}
   - {path: /var/lib/bind}
-ports: {53: dns, 953: rndc}

@@ -38,8 +38,3 @@ harmless:
     why: Normal.
 data:
   - {path: /config, note: 'uid: PUID'}
-ports: {80: http}
-needs:
-  - APP_KEY, APP_URL (the full address in the browser), DB_HOST, DB_DATABASE, DB_USERNAME, DB_PASSWORD; MariaDB or MySQL.
-upgrade:
-  - The database is migrated at each start; after a change of APP_URL run bookstack:update-url.

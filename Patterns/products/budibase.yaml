@@ -25,7 +25,7 @@ refuses:
     class: setting-missing
     object: LITELLM_MASTER_KEY
     means: The keys of the part for AI are empty.
-    fix: Remove the empty lines from /data/.env, so that they are made anew.
+    fix: Delete the two lines LITELLM_MASTER_KEY= and LITELLM_SALT_KEY= from /data/.env if they have no value; the image then generates the keys. Keep all other lines.
     source: Budibase/budibase hosting/single/runner.sh @028f427d
   - says: 'The following environment variables must be set: AZURE_STORAGE_ACCOUNT'
     class: setting-missing
@@ -35,4 +35,3 @@ refuses:
     source: Budibase/budibase hosting/single/runner.sh @028f427d
 data:
   - {path: /data}
-ports: {80: http}

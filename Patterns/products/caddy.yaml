@@ -96,8 +96,3 @@ harmless:
 data:
   - {path: /data, uid: 0, note: "certificates; must be kept, or the authority's limits are reached"}
   - {path: /config, uid: 0, note: saved configuration}
-ports: {80: http, 443: 'https, tcp and udp', 2019: 'admin, only inside'}
-needs:
-  - nothing
-upgrade:
-  - '1 to 2: another Caddyfile syntax.'

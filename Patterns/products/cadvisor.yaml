@@ -5,6 +5,3 @@ ready:
 harmless:
   - says: 'Failed to create existing container'
     why: A container ended while it was looked at; also printed for cgroups of the system.
-ports: {8080: http}
-needs:
-  - mounts of /, /var/run, /sys and /var/lib/docker, read only

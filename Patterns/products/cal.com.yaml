@@ -28,6 +28,3 @@ refuses:
     means: The script that waits for the database has no nc.
     fix: Install netcat in your own Dockerfile.
     source: calcom/docker scripts/wait-for-it.sh @4d6a0c42
-ports: {3000: http}
-needs:
-  - PostgreSQL, NEXT_PUBLIC_WEBAPP_URL, NEXTAUTH_SECRET and CALENDSO_ENCRYPTION_KEY.

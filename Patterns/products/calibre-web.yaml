@@ -53,6 +53,3 @@ harmless:
 data:
   - {path: /config, note: 'uid: PUID'}
   - {path: /books, note: 'the Calibre library with metadata.db; uid: PUID'}
-ports: {8083: http}
-needs:
-  - On the first visit it asks for the folder of the library; it must hold a metadata.db made by Calibre.

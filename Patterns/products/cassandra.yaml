@@ -74,8 +74,3 @@ harmless:
 data:
   - {path: /var/lib/cassandra, uid: 999}
   - {path: /bitnami/cassandra, uid: 1001, note: Bitnami images}
-ports: {9042: cql, 7000: between nodes, 7199: jmx}
-needs:
-  - nothing
-upgrade:
-  - One major version at a time (3.11, 4.0, 4.1, 5.0), with nodetool drain before the stop and upgradesstables after.

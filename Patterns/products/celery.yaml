@@ -44,5 +44,3 @@ harmless:
     why: A warning; it runs.
   - says: 'missed heartbeat from'
     why: Another worker was slow or stopped.
-needs:
-  - broker_url (RabbitMQ or Redis); a result backend only if results are read.

@@ -73,10 +73,3 @@ harmless:
     why: Set mode 600.
 data:
   - {path: /etc/letsencrypt, uid: 0, note: 'live has only links into archive: mount the whole'}
-ports: {80: only with --standalone}
-needs:
-  - a command such as certonly
-upgrade:
-  - Nothing to do.
-notes:
-  - Does its work and ends; exit 0 is well.

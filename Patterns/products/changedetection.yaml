@@ -61,4 +61,3 @@ harmless:
     why: Good news, logged as critical.
 data:
   - {path: /datastore}
-ports: {5000: http}

@@ -34,8 +34,3 @@ harmless:
     why: Optional.
 data:
   - {path: /app/storage}
-ports: {3000: http}
-needs:
-  - PostgreSQL with pgvector, Redis, SECRET_KEY_BASE and FRONTEND_URL.
-upgrade:
-  - 'Back up the database, then run db:chatwoot_prepare with each new image.'

@@ -41,8 +41,3 @@ refuses:
     source: seen in public reports
 data:
   - {path: /data, uid: 0, note: 1.0 and later; /chroma/chroma before}
-ports: {8000: http}
-needs:
-  - nothing
-upgrade:
-  - 1.0 changed the data path and the settings; mount the old folder at /data.

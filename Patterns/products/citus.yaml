@@ -9,6 +9,3 @@ refuses:
     means: The image has another version than the database.
     fix: After a backup run ALTER EXTENSION citus UPDATE on each node, and start all nodes again.
     source: citusdata/citus src/backend/distributed/metadata/metadata_cache.c @a3d5708a
-ports: {5432: postgres}
-notes:
-  - All other lines are those of PostgreSQL.

@@ -40,6 +40,3 @@ harmless:
     why: Loading the signatures takes up to some minutes.
 data:
   - {path: /var/lib/clamav}
-ports: {3310: clamd}
-needs:
-  - About 3 GB of memory; with less the kernel ends it without a word.

@@ -72,10 +72,3 @@ harmless:
 data:
   - {path: /var/lib/clickhouse, uid: 101}
   - {path: /var/log/clickhouse-server, uid: 101, note: the real log}
-ports: {8123: http, 9000: native, 9009: between servers}
-needs:
-  - nothing; a password if others shall connect
-upgrade:
-  - Newer servers read older data; going back more than about a year of versions is not supported, and new table features stop it earlier.
-notes:
-  - "The server writes its log into /var/log/clickhouse-server, not to the container's output, unless logger.console is set. An exit without a reason in docker logs means: look there."

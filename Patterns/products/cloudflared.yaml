@@ -59,8 +59,3 @@ harmless:
     why: One of four connections is made again.
 data:
   - {path: /etc/cloudflared, uid: 65532, note: only without a token}
-ports: {7844: outgoing}
-needs:
-  - 'TUNNEL_TOKEN with command: tunnel run'
-upgrade:
-  - Keep it younger than a year.

@@ -38,8 +38,3 @@ harmless:
     why: It was started with --insecure.
 data:
   - {path: /cockroach/cockroach-data, uid: 0}
-ports: {26257: sql, 8080: web page}
-needs:
-  - a command, for instance start-single-node --insecure
-upgrade:
-  - One major version at a time; the upgrade is finished automatically and then cannot go back.

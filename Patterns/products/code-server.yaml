@@ -13,4 +13,3 @@ refuses:
 data:
   - {path: /home/coder, uid: 1000}
   - {path: /config, uid: 1000, note: 'linuxserver, PUID'}
-ports: {8080: http, 8443: linuxserver}

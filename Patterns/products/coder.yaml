@@ -26,6 +26,3 @@ harmless:
     why: Ordinary without CODER_ACCESS_URL.
 data:
   - {path: /home/coder/.config, uid: 1000, note: 'where there is no PostgreSQL of its own'}
-ports: {7080: http}
-needs:
-  - PostgreSQL, CODER_ACCESS_URL, and the group of the Docker socket for workspaces in containers.

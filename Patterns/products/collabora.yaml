@@ -9,6 +9,3 @@ refuses:
     means: The server that asks is not allowed to.
     fix: Set aliasgroup1=https://cloud.example.com:443 to the address of that server.
     source: seen in public reports
-ports: {9980: http}
-needs:
-  - 'aliasgroup1: the address of the Nextcloud or other server'

@@ -36,8 +36,3 @@ harmless:
 data:
   - {path: /consul/data, uid: 100}
   - {path: /consul/config, uid: 100}
-ports: {8500: http, 8600: dns, 8301: members, 8300: servers}
-needs:
-  - nothing in dev mode; -server and -bootstrap-expect for real use
-upgrade:
-  - One or two minor versions at a time after a snapshot.

@@ -9,4 +9,3 @@ refuses:
     means: 'Questions come back to this server: it asks itself.'
     fix: Write a real server in the line forward, for instance forward . 1.1.1.1, not /etc/resolv.conf.
     source: coredns/coredns plugin/loop @4b26cced
-ports: {53: dns}

@@ -54,8 +54,3 @@ harmless:
 data:
   - {path: /opt/couchdb/data, uid: 5984}
   - {path: /opt/couchdb/etc/local.d, uid: 5984, note: settings made at run time}
-ports: {5984: http, 4369: erlang port mapper, 9100: between nodes}
-needs:
-  - COUCHDB_USER and COUCHDB_PASSWORD
-upgrade:
-  - 3.x reads databases of 2.x; from 1.x replicate into the new server.

@@ -25,4 +25,3 @@ refuses:
 data:
   - {path: /var/lib/crowdsec/data, uid: 0}
   - {path: /etc/crowdsec, uid: 0}
-ports: {8080: api, 6060: metrics}

@@ -30,6 +30,3 @@ refuses:
     source: dagster-io/dagster python_modules/dagster/dagster/_core/instance/factory.py
 data:
   - {path: /opt/dagster/dagster_home, note: 'as set by DAGSTER_HOME'}
-ports: {3000: http, 4000: code server}
-needs:
-  - dagster.yaml in DAGSTER_HOME and workspace.yaml; a daemon for schedules.

@@ -13,4 +13,3 @@ refuses:
     source: dexidp/dex cmd/dex/serve.go @ab64ed77
 data:
   - {path: /var/dex, uid: 1001}
-ports: {5556: http, 5557: grpc}

@@ -58,4 +58,3 @@ harmless:
     why: Normal at the start of the api container.
 data:
   - {path: /app/api/storage}
-ports: {80: http (nginx), 5001: api, 5002: plugin daemon}

@@ -38,4 +38,3 @@ data:
   - {path: /directus/uploads, uid: 1000}
   - {path: /directus/database, uid: 1000}
   - {path: /directus/extensions, uid: 1000}
-ports: {8055: http}

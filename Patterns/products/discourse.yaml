@@ -45,4 +45,3 @@ harmless:
     why: Take the line out when convenient; newer versions may refuse it.
 data:
   - {path: /var/discourse/shared/standalone, uid: 0}
-ports: {80: http, 443: https}

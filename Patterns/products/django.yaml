@@ -62,7 +62,6 @@ refuses:
     object: CSRF_TRUSTED_ORIGINS
     means: A form behind a proxy with https is refused.
     fix: Add the full origin with its scheme to CSRF_TRUSTED_ORIGINS and set SECURE_PROXY_SSL_HEADER.
-    versions: ">=4.0"
     source: seen in public reports
   - says: 'django.db.utils.OperationalError: no such table: {table}'
     class: database-not-prepared
@@ -77,4 +76,3 @@ harmless:
     why: Browsers ask for an icon; nothing is broken.
   - says: 'Not Found: /favicon.ico'
     why: Browsers ask for an icon; nothing is broken.
-ports: {8000: http}

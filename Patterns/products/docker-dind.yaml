@@ -26,6 +26,3 @@ harmless:
     why: Ordinary in a container.
 data:
   - {path: /var/lib/docker, uid: 0}
-ports: {2376: docker with TLS, 2375: docker}
-needs:
-  - 'privileged: true'

@@ -49,6 +49,3 @@ harmless:
     why: There is none yet.
 data:
   - {path: /data, note: 'only with users or notifications'}
-ports: {8080: http}
-needs:
-  - The socket of Docker.

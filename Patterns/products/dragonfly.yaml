@@ -35,6 +35,3 @@ refuses:
     source: dragonflydb/dragonfly src/server/server_family.cc @f8eca6d0
 data:
   - {path: /data, uid: 999}
-ports: {6379: redis protocol}
-needs:
-  - The ulimit memlock of -1 on old kernels.

@@ -28,13 +28,10 @@ refuses:
     fix: Renew it or remove DRONE_LICENSE.
     source: drone/drone cmd/drone-server/inject_license.go @2d34f8e0
   - says: 'cannot load the docker engine'
-    class: file-missing
-    object: /var/run/docker.sock
-    means: The builds have no Docker.
-    fix: 'Mount /var/run/docker.sock:/var/run/docker.sock.'
+    class: setting-invalid
+    object: DOCKER_HOST
+    means: The Docker client cannot be built from the environment; no connection was tried yet.
+    fix: Correct DOCKER_HOST and DOCKER_CERT_PATH, or unset them.
     source: drone/drone cmd/drone-server/inject_runner.go @2d34f8e0
 data:
   - {path: /data}
-ports: {80: http}
-needs:
-  - DRONE_RPC_SECRET equal in server and runner, DRONE_SERVER_HOST and DRONE_SERVER_PROTO.

@@ -16,4 +16,3 @@ harmless:
 data:
   - {path: /var/www/html/sites, uid: 33}
   - {path: /opt/drupal/web/sites, uid: 33}
-ports: {80: http}

@@ -39,6 +39,3 @@ harmless:
 data:
   - {path: /data, note: 'official image'}
   - {path: /config, note: 'image of linuxserver'}
-ports: {8200: http}
-needs:
-  - SETTINGS_ENCRYPTION_KEY, and DUPLICATI__WEBSERVICE_PASSWORD for the first login.

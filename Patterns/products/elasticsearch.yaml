@@ -119,10 +119,3 @@ harmless:
     why: One client used http, and this server wants https. If it is yours, write https:// in its address.
 data:
   - {path: /usr/share/elasticsearch/data, uid: 1000, note: group 0}
-ports: {9200: http, 9300: between nodes}
-needs:
-  - discovery.type=single-node for one node; ELASTIC_PASSWORD if you want to know the password in advance
-upgrade:
-  - One major version at a time, always from the last minor one (6.8, 7.17, 8.19). There is no way back.
-notes:
-  - From 8.0 on a line is a JSON object; the text is in message, the exception in error.message. Up to 7.x the container prints JSON with type server or plain text.

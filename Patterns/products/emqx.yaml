@@ -58,8 +58,3 @@ harmless:
 data:
   - {path: /opt/emqx/data, uid: 1000}
   - {path: /opt/emqx/log, uid: 1000}
-ports: {1883: mqtt, 8883: mqtts, 8083: websockets, 18083: dashboard}
-needs:
-  - nothing; a fixed EMQX_NODE__NAME keeps the data after a recreate
-upgrade:
-  - 5.x reads 5.x data in order; 4.x settings must be converted.

@@ -9,4 +9,3 @@ refuses:
     means: The configuration is not accepted; the rest of the line says why.
     fix: 'Test a change before the restart: `docker compose -f {compose-file} run --rm {service} envoy --mode validate -c /etc/envoy/envoy.yaml`'
     source: seen in public reports
-ports: {9901: admin}

@@ -28,8 +28,3 @@ harmless:
     why: Ordinary at each later start.
 data:
   - {path: /home/frappe/frappe-bench/sites, uid: 1000}
-ports: {8080: http, 8000: backend, 9000: socketio}
-needs:
-  - MariaDB, two Redis services, configurator, and a site made once.
-upgrade:
-  - Back up each site with bench before bench migrate.

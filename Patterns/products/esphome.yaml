@@ -44,4 +44,3 @@ harmless:
 data:
   - {path: /config, uid: 0}
   - {path: /cache, uid: 0}
-ports: {6052: http}

@@ -12,9 +12,9 @@ refuses:
     source: etcd-io/etcd api/v3rpc/rpctypes/error.go @c34dc7ee
   - says: 'request cluster ID mismatch'
     class: cluster-membership
-    object: data folder
-    means: A member belongs to another cluster, mostly because its data folder was made anew or copied.
-    fix: Remove this member from the cluster, empty its data folder only, and add it again; its data comes from the others.
+    object: cluster ID
+    means: Two members belong to different clusters. Healthy members log this too, when the odd one calls them.
+    fix: Compare the cluster ID of all members (etcdctl endpoint status -w json) and save a snapshot of the cluster that holds your data. Replace only the member whose ID differs from that one.
     source: etcd-io/etcd server/etcdserver/api/rafthttp/http.go @c34dc7ee
   - says: 'couldn''t find local name "{name}" in the initial cluster configuration'
     class: setting-invalid
@@ -56,6 +56,5 @@ harmless:
   - says: 'apply request took too long'
     why: The disk or the processor is slow for a moment.
 data:
-  - {path: /etcd-data, uid: 0, note: as given in --data-dir}
+  - {path: /var/lib/etcd, uid: 0, note: 'the working directory; without --data-dir the data is in NAME.etcd below it'}
   - {path: /bitnami/etcd, uid: 1001, note: Bitnami images}
-ports: {2379: clients, 2380: other members}

@@ -39,4 +39,3 @@ harmless:
     why: It is ignored.
 data:
   - {path: /opt/etherpad-lite/var, uid: 5001}
-ports: {9001: http}

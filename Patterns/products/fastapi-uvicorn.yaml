@@ -60,6 +60,3 @@ refuses:
 harmless:
   - says: 'Maximum request limit of {} exceeded. Terminating process.'
     why: You set that limit; a supervisor starts it again.
-ports: {8000: http (80 in the tiangolo image)}
-needs:
-  - '--host 0.0.0.0, or nothing is reachable from outside of the container.'

@@ -40,6 +40,3 @@ harmless:
     why: It works, more slowly.
 data:
   - {path: /state}
-ports: {27017: mongodb protocol}
-upgrade:
-  - Version 2 cannot read the data of version 1; copy them with mongodump and mongorestore.

@@ -11,4 +11,3 @@ data:
   - {path: /srv, uid: 1000}
   - {path: /database, uid: 1000}
   - {path: /config, uid: 1000}
-ports: {80: http}

@@ -17,6 +17,3 @@ refuses:
     source: php/php-src
 data:
   - {path: /var/www/html/storage/upload, uid: 33}
-ports: {8080: http}
-needs:
-  - APP_KEY of exactly 32 characters; DB_HOST, DB_USERNAME, DB_PASSWORD

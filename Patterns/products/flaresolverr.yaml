@@ -30,4 +30,3 @@ refuses:
 harmless:
   - says: 'was removed in FlareSolverr v2.'
     why: The asking program sends an old parameter; it is ignored.
-ports: {8191: http}

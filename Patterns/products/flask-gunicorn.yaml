@@ -64,4 +64,3 @@ harmless:
     why: True but harmless in a test stack.
   - says: 'Worker exiting (pid:'
     why: Normal at a stop.
-ports: {8000: http (gunicorn), 5000: http (flask run)}

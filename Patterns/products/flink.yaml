@@ -27,4 +27,3 @@ harmless:
     why: It runs.
   - says: 'glibc will be used instead.'
     why: It runs with another memory allocator.
-ports: {8081: http, 6123: rpc}

@@ -11,4 +11,3 @@ refuses:
     source: FlowiseAI/Flowise packages/server/src/index.ts @ababf4c8
 data:
   - {path: /root/.flowise, uid: 0}
-ports: {3000: http}

@@ -46,8 +46,3 @@ harmless:
     why: One failed try.
 data:
   - {path: /fluent-bit/etc, uid: 0, note: configuration}
-ports: {2020: 'http, if turned on', 24224: 'forward, if configured'}
-needs:
-  - a configuration; the image has a sample
-upgrade:
-  - Minor versions keep the settings; test with --dry-run.

@@ -37,8 +37,3 @@ harmless:
     why: Those messages are thrown away; add a match if you want them.
 data:
   - {path: /fluentd/log, uid: 999, note: uid 100 in Alpine tags}
-ports: {24224: forward}
-needs:
-  - /fluentd/etc/fluent.conf has a sample
-upgrade:
-  - 1.x reads 0.14 settings.

@@ -56,5 +56,3 @@ harmless:
     why: Harmless only if there are none.
 data:
   - {path: /flyway/sql, uid: 0}
-needs:
-  - FLYWAY_URL, FLYWAY_USER, FLYWAY_PASSWORD.

@@ -32,4 +32,3 @@ refuses:
     source: mattermost-community/focalboard server/main/main.go @de5e5cc4
 data:
   - {path: /opt/focalboard/data, uid: 65534}
-ports: {8000: http}

@@ -25,6 +25,3 @@ refuses:
 data:
   - {path: /data, uid: 1000, note: USER_UID}
   - {path: /var/lib/gitea, uid: 1000, note: rootless tags}
-ports: {3000: http, 22: ssh}
-needs:
-  - Nothing is required with SQLite.

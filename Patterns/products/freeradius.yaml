@@ -35,4 +35,3 @@ refuses:
     source: FreeRADIUS/freeradius-server src/lib/server/main_config.c @65a80881
 data:
   - {path: /etc/raddb, note: '/etc/freeradius in the Debian image'}
-ports: {1812: authentication, 1813: accounting}

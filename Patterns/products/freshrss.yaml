@@ -47,4 +47,3 @@ harmless:
 data:
   - {path: /var/www/FreshRSS/data, uid: 33}
   - {path: /var/www/FreshRSS/extensions, uid: 33}
-ports: {80: http}

@@ -51,6 +51,3 @@ harmless:
 data:
   - {path: /config, uid: 0}
   - {path: /media/frigate, uid: 0}
-ports: {8971: web page and api with login, 5000: http without login (inside only), 8554: rtsp, 8555: webrtc}
-upgrade:
-  - The database is backed up and migrated at the start; the settings are rewritten to the new form.

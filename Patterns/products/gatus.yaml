@@ -44,4 +44,3 @@ harmless:
     why: The old name still works.
 data:
   - {path: /data, note: 'only with storage: type: sqlite'}
-ports: {8080: http}

@@ -29,8 +29,3 @@ data:
   - {path: /var/gerrit/etc, uid: 1000}
   - {path: /var/gerrit/db, uid: 1000}
   - {path: /var/gerrit/index, uid: 1000}
-ports: {8080: http, 29418: ssh}
-needs:
-  - CANONICAL_WEB_URL with the address of the browser.
-upgrade:
-  - Back up all volumes, then run the container once with the command init.

@@ -48,4 +48,3 @@ harmless:
     why: Follows a stop.
 data:
   - {path: /var/lib/ghost/content, uid: 1000}
-ports: {2368: http}

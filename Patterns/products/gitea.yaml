@@ -63,8 +63,3 @@ harmless:
 data:
   - {path: /data, uid: 1000, note: USER_UID}
   - {path: /var/lib/gitea, uid: 1000, note: rootless tags}
-ports: {3000: http, 22: ssh}
-needs:
-  - Nothing is required with SQLite; for another database GITEA__database__DB_TYPE, HOST, NAME, USER, PASSWD.
-upgrade:
-  - Upgrades go by themselves; an older version refuses newer data.

@@ -11,5 +11,3 @@ refuses:
     source: seen in public reports
 data:
   - {path: /etc/gitlab-runner, uid: 0}
-needs:
-  - gitlab-runner register, once

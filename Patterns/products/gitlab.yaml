@@ -58,6 +58,3 @@ data:
   - {path: /etc/gitlab, uid: 0}
   - {path: /var/opt/gitlab, uid: 998, note: 'uid: 998 and others'}
   - {path: /var/log/gitlab, uid: 0}
-ports: {80: http, 443: https, 22: ssh}
-upgrade:
-  - Follow the stops of the upgrade path; never skip a major version, and back up /etc/gitlab with the secrets.

@@ -29,6 +29,3 @@ harmless:
     why: The provider did not answer for a moment; when it repeats, choose another server.
 data:
   - {path: /gluetun}
-ports: {8888: http proxy, 8388: shadowsocks}
-needs:
-  - 'cap_add: [NET_ADMIN] and devices: [/dev/net/tun]'

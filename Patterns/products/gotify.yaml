@@ -34,4 +34,3 @@ refuses:
     source: gotify/server runner/runner.go @d543a8aa
 data:
   - {path: /app/data, note: 'database, images and plugins'}
-ports: {80: http}

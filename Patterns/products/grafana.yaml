@@ -80,10 +80,3 @@ harmless:
     why: An old login ended.
 data:
   - {path: /var/lib/grafana, uid: 472, note: group 0}
-ports: {3000: http}
-needs:
-  - nothing
-upgrade:
-  - The database is upgraded at the start and cannot go back; copy the volume first.
-notes:
-  - Lines have the form logger=... t=... level=... msg="..." error="...".

@@ -22,6 +22,3 @@ refuses:
     source: Graylog2/graylog-docker docker-entrypoint.sh @94968e4a
 data:
   - {path: /usr/share/graylog/data, uid: 1100}
-ports: {9000: http, 12201: gelf, 1514: syslog}
-needs:
-  - GRAYLOG_PASSWORD_SECRET and GRAYLOG_ROOT_PASSWORD_SHA2, a MongoDB and an OpenSearch

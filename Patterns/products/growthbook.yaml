@@ -36,6 +36,3 @@ refuses:
 harmless:
   - says: 'Failed to connect to MongoDB. Retrying with field remapping'
     why: It tries once more with another form of the address.
-ports: {3000: http, 3100: api}
-needs:
-  - MongoDB, APP_ORIGIN, API_HOST, JWT_SECRET and ENCRYPTION_KEY.

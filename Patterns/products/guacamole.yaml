@@ -58,8 +58,3 @@ harmless:
     why: The old name still works.
   - says: 'No PEM keyfile given - SSL/TLS may not work.'
     why: guacd speaks plain text inside the stack.
-ports: {8080: http below /guacamole, 4822: guacd}
-needs:
-  - A database with the tables of initdb.sh, and guacd.
-upgrade:
-  - New versions bring SQL files that must be run once on the old database; back it up first.

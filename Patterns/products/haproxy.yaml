@@ -70,8 +70,3 @@ harmless:
     why: A warning; another log format is used.
 data:
   - {path: /usr/local/etc/haproxy, uid: 99, note: 'uid 99 (haproxy), configuration only'}
-ports: {80: as configured}
-needs:
-  - a configuration file
-upgrade:
-  - Old keywords are warned about for some versions and then refused; read the warnings first.

@@ -66,6 +66,3 @@ harmless:
     why: Only the help text of the installer.
 data:
   - {path: /data, uid: 10000}
-ports: {8080: 'http (proxy, published as 80)', 8443: 'https (proxy, published as 443)'}
-needs:
-  - hostname in harbor.yml, then prepare; the stack brings its own PostgreSQL and Redis (valkey).

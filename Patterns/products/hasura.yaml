@@ -27,4 +27,3 @@ refuses:
     means: The image is older than the catalog.
     fix: Use the newer image, or downgrade with its own command first.
     source: seen in public reports
-ports: {8080: http}

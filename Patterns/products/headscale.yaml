@@ -18,4 +18,3 @@ refuses:
 data:
   - {path: /var/lib/headscale, uid: 0}
   - {path: /etc/headscale, uid: 0}
-ports: {8080: http, 50443: grpc}

@@ -29,6 +29,3 @@ refuses:
     source: healthchecks/healthchecks hc/settings.py @29b5ec25
 data:
   - {path: /config, note: 'image of linuxserver; else DB_NAME names the SQLite file'}
-ports: {8000: http}
-needs:
-  - SECRET_KEY, SITE_ROOT and ALLOWED_HOSTS.

@@ -36,6 +36,3 @@ harmless:
     why: Set so.
 data:
   - {path: /hedgedoc/public/uploads}
-ports: {3000: http}
-needs:
-  - CMD_DB_URL, CMD_DOMAIN and CMD_SESSION_SECRET.

@@ -34,4 +34,3 @@ harmless:
     why: Somebody typed a wrong password, or an old app asks with an old token.
 data:
   - {path: /config, uid: 0}
-ports: {8123: http}

@@ -52,6 +52,3 @@ harmless:
     why: A hint on one plugin.
 data:
   - {path: /homebridge}
-ports: {8581: http, 51826: homekit}
-needs:
-  - network_mode host, or Apple devices do not find it.

@@ -4,11 +4,11 @@ ready:
   - '✓ Ready in'
   - 'Listening on port 3000'
 refuses:
-  - says: 'Host validation failed for: {host}.'
+  - says: 'Host validation failed for: {host}. Hint'
     class: refused-by-policy
     object: HOMEPAGE_ALLOWED_HOSTS
     means: The page is opened under a name that is not allowed.
-    fix: Set HOMEPAGE_ALLOWED_HOSTS={host}
+    fix: Add {host} to HOMEPAGE_ALLOWED_HOSTS if that is your own name for the page.
     source: gethomepage/homepage src/middleware.js @b2a52ff2
   - says: 'Failed to load {file}.yaml, please check for errors'
     class: setting-invalid
@@ -23,5 +23,4 @@ refuses:
     fix: Correct {file}, or mount /var/run/docker.sock and let the container read it.
     source: gethomepage/homepage src/utils/config/api-response.js @b2a52ff2
 data:
-  - {path: /app/config, uid: 1000, note: PUID}
-ports: {3000: http}
+  - {path: /app/config, uid: 0, note: 'PUID, root by default'}

@@ -64,8 +64,3 @@ harmless:
     why: A request for a closed path was refused, as scanners make them. If it names your own pages, add Require all granted for that folder.
 data:
   - {path: /usr/local/apache2/htdocs, uid: 33, note: 'workers run as www-data, 33 in Debian and 82 in Alpine tags'}
-ports: {80: http}
-needs:
-  - nothing
-upgrade:
-  - Nothing is stored.

@@ -42,4 +42,3 @@ refuses:
     source: Icinga/icinga2 lib/remote/apilistener.cpp @81f7bce3
 data:
   - {path: /data}
-ports: {5665: api}

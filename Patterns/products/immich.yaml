@@ -66,6 +66,3 @@ harmless:
 data:
   - {path: /data, uid: 0}
   - {path: /usr/src/app/upload, uid: 0, note: older releases}
-ports: {2283: http}
-upgrade:
-  - Read the release notes before each upgrade; the database is migrated at the start and has no way back. Versions below 1.107.2 need that version in between.

@@ -21,8 +21,3 @@ refuses:
     means: A variable is missing or wrong; the next lines name it under path.
     fix: Correct the variable that stands there.
     source: Infisical/infisical backend/src/lib/config/env.ts @001a2ef6
-ports: {8080: http}
-needs:
-  - PostgreSQL, Redis, ENCRYPTION_KEY, AUTH_SECRET and SITE_URL.
-upgrade:
-  - Back up the database before each upgrade, and keep ENCRYPTION_KEY with the backup.

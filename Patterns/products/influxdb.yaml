@@ -9,77 +9,77 @@ refuses:
     class: setting-missing
     means: DOCKER_INFLUXDB_INIT_MODE=setup needs user name, password, organisation and bucket; the field parameter names the missing one.
     fix: Set all four DOCKER_INFLUXDB_INIT_ variables.
-    versions: "2.x"
+    versions: "=2"
     source: influxdata/influxdata-docker influxdb/2.0/alpine/entrypoint.sh @d457cb93
   - says: "found invalid DOCKER_INFLUXDB_INIT_MODE, valid values are 'setup' and 'upgrade'"
     class: setting-invalid
     object: DOCKER_INFLUXDB_INIT_MODE
     means: The value is another word.
     fix: Use setup.
-    versions: "2.x"
+    versions: "=2"
     source: influxdata/influxdata-docker influxdb/2.0/alpine/entrypoint.sh @d457cb93
   - says: 'influxd took too long to start up'
     class: not-ready-yet
     object: INFLUXD_INIT_PING_ATTEMPTS
     means: The first start was slower than the allowed time, and the half-made data was removed again.
     fix: Raise INFLUXD_INIT_PING_ATTEMPTS.
-    versions: "2.x"
+    versions: "=2"
     source: influxdata/influxdata-docker influxdb/2.0/alpine/entrypoint.sh @d457cb93
   - says: 'failed to autodetect usable V1 config or data dir, aborting upgrade'
     class: data-version
     means: Mode upgrade found no data of 1.x.
     fix: Mount the old folder at /var/lib/influxdb and the new volume at /var/lib/influxdb2.
-    versions: "2.x"
+    versions: "=2"
     source: influxdata/influxdata-docker influxdb/2.0/alpine/entrypoint.sh @d457cb93
   - says: 'Failed opening bolt'
     class: path-not-permitted
     means: 'The file with users and buckets cannot be opened: rights, or a lock by a second container (error timeout).'
     fix: 'Let one container only use the folder, and give it to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/influxdb2`'
-    versions: "2.x"
+    versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
   - says: 'Incompatible InfluxDB 2.0 metadata found. File must be moved before influxd will start.'
     class: data-version
     means: The data is from an early 2.0 test version.
     fix: Move the files away and load them again from a backup.
-    versions: "2.x"
+    versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
   - says: 'Failed to set up TCP listener'
     class: port-taken
     means: Port 8086 cannot be opened.
     fix: 'Remove network_mode: host, or change INFLUXD_HTTP_BIND_ADDRESS.'
-    versions: "2.x"
+    versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
   - says: 'Failed to load x509 key pair'
     class: tls
     means: Certificate or key cannot be read or do not belong together.
     fix: Check both files and their rights.
-    versions: "2.x"
+    versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
   - says: 'unauthorized access'
     class: wrong-credentials
     object: token
     means: The client sent no token or one that this server does not know.
     fix: The token of DOCKER_INFLUXDB_INIT_ADMIN_TOKEN only counts on an empty volume; make a new one with influx auth create.
-    versions: "2.x"
+    versions: "=2"
     source: influxdata/influxdb influxdb3_server/src/http.rs @d7834110
   - says: 'run: open server: open tsdb store: {cause}'
     class: path-not-permitted
     means: The data folder of 1.x cannot be opened.
     fix: Correct the owner of /var/lib/influxdb, or mount the 1.x folder and not one of 2.x.
-    versions: "1.x"
+    versions: "=1"
     source: influxdata/influxdb cmd/influxd/run/server.go @v1.8.9
   - says: 'run: parse config: {cause}'
     class: setting-invalid
     means: influxdb.conf is no valid TOML.
     fix: Correct the line that is named.
-    versions: "1.x"
+    versions: "=1"
     source: influxdata/influxdb cmd/influxd/run/command.go @v1.8.9
   - says: 'database not found: "{database}"'
     class: database-not-prepared
     object: '{database}'
     means: A client writes to a database that was not made.
     fix: Set INFLUXDB_DB before the first start, or run CREATE DATABASE.
-    versions: "1.x"
+    versions: "=1"
     source: influxdata/influxdb services/httpd/handler.go @v1.8.9
   - says: 'Cannot parse object store config: {cause}'
     class: setting-missing
@@ -101,10 +101,3 @@ data:
   - {path: /var/lib/influxdb2, uid: 1000, note: "2.x, with /etc/influxdb2 for the client's settings"}
   - {path: /var/lib/influxdb, uid: 0, note: 1.x}
   - {path: /var/lib/influxdb3, note: version 3 core}
-ports: {8086: http (1.x and 2.x), 8181: http (3)}
-needs:
-  - '2.x: nothing, or all four of DOCKER_INFLUXDB_INIT_USERNAME, _PASSWORD, _ORG, _BUCKET with DOCKER_INFLUXDB_INIT_MODE=setup'
-upgrade:
-  - 1.x to 2.x is a one-time conversion (mode upgrade with both folders mounted); 2.x to 3 needs export and import. The tag latest may jump over such a step.
-notes:
-  - 'Three different products in one image name: 1.x (InfluxQL, databases), 2.x (organisations, buckets, tokens), 3 core.'

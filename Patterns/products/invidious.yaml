@@ -38,6 +38,3 @@ refuses:
     means: The address of the database is missing.
     fix: 'Add db: with user, password, host, port and dbname.'
     source: iv-org/invidious src/invidious/config.cr @eff609d0
-ports: {3000: http}
-needs:
-  - PostgreSQL, hmac_key and the companion.

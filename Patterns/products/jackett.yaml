@@ -34,4 +34,3 @@ harmless:
     why: It only tells whether it runs in Docker.
 data:
   - {path: /config, note: 'uid: PUID'}
-ports: {9117: http}

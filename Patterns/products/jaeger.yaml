@@ -13,7 +13,7 @@ refuses:
     object: SPAN_STORAGE_TYPE
     means: SPAN_STORAGE_TYPE (version 1) has another value than memory, cassandra, elasticsearch, badger, grpc or kafka.
     fix: Correct SPAN_STORAGE_TYPE.
-    versions: "1.x"
+    versions: "=1"
     source: jaegertracing/jaeger internal/storage/v1/factory/factory.go @v1.76.0
   - says: 'cannot find storage factory: {cause}'
     class: connection-refused
@@ -33,8 +33,3 @@ refuses:
     source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
 data:
   - {path: /badger, uid: 10001, note: only with badger; memory is the default and is lost at a restart}
-ports: {16686: web page, 4317: otlp grpc, 4318: otlp http, 14268: 'http, version 1'}
-needs:
-  - nothing
-upgrade:
-  - Version 1 ended at the turn of 2025 to 2026; version 2 has another configuration.

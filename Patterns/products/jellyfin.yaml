@@ -68,8 +68,3 @@ harmless:
 data:
   - {path: /config, note: 'uid: user of the container'}
   - {path: /cache, note: 'uid: user of the container'}
-ports: {8096: http, 8920: https}
-needs:
-  - Nothing is required; volumes for /config and /cache, and the media folders.
-upgrade:
-  - Data is migrated at the start and cannot be opened by an older version again; 10.11 accepts only data of 10.9.11 or later.

@@ -58,6 +58,3 @@ harmless:
     why: You chose to go on with that Java.
 data:
   - {path: /var/jenkins_home, uid: 1000}
-ports: {8080: http, 50000: inbound agents}
-needs:
-  - Nothing is required; a volume for /var/jenkins_home.

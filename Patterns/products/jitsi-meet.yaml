@@ -25,6 +25,3 @@ refuses:
     means: The passwords between the parts are still the examples.
     fix: Run ./gen-passwords.sh in the folder with .env, then recreate all containers.
     source: seen in public reports
-ports: {8443: https, 8000: http, 10000: 'video, udp'}
-needs:
-  - 'JICOFO_AUTH_PASSWORD and JVB_AUTH_PASSWORD in .env: run gen-passwords.sh'

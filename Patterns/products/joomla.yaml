@@ -27,6 +27,3 @@ harmless:
     why: Printed by every Apache without a ServerName.
 data:
   - {path: /var/www/html, uid: 33}
-ports: {80: http}
-needs:
-  - JOOMLA_DB_HOST, JOOMLA_DB_USER, JOOMLA_DB_PASSWORD, JOOMLA_DB_NAME

@@ -7,6 +7,3 @@ refuses:
     means: The page is opened under another address than the configured one.
     fix: Set APP_BASE_URL to exactly the address in the browser, with its port.
     source: laurent22/joplin packages/server/src/utils/routeUtils.ts @db966f91
-ports: {22300: http}
-needs:
-  - APP_BASE_URL, POSTGRES_HOST, POSTGRES_USER, POSTGRES_PASSWORD

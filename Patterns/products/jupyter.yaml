@@ -38,4 +38,3 @@ harmless:
     why: Old command name; it works.
 data:
   - {path: /home/jovyan, uid: 1000, note: 'uid: 1000 (NB_UID)'}
-ports: {8888: http}

@@ -62,4 +62,3 @@ harmless:
     why: Ordinary behind a reverse proxy that does https.
 data:
   - {path: /srv/jupyterhub, uid: 0, note: 'cookie secret and SQLite database, unless configured otherwise'}
-ports: {8000: http, 8081: api of the hub}

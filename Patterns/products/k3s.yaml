@@ -22,6 +22,3 @@ harmless:
     why: It works.
 data:
   - {path: /var/lib/rancher/k3s, uid: 0}
-ports: {6443: api}
-needs:
-  - 'privileged: true, and tmpfs for /run and /var/run.'

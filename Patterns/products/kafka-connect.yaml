@@ -15,4 +15,3 @@ refuses:
     means: The connector is not installed.
     fix: Install it below the folder in CONNECT_PLUGIN_PATH and restart.
     source: apache/kafka
-ports: {8083: http}

@@ -40,6 +40,3 @@ harmless:
     why: A hint on safety; it runs.
   - says: 'Dynamic config file {} doesnt exist or is not readable'
     why: There are no saved settings yet.
-ports: {8080: http}
-needs:
-  - KAFKA_CLUSTERS_0_NAME and KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS.

@@ -144,8 +144,3 @@ harmless:
 data:
   - {path: /var/lib/kafka/data, uid: 1000, note: 'Confluent and official image (uid 1000, appuser); apache/kafka without settings writes to /tmp/kraft-combined-logs'}
   - {path: /bitnami/kafka, uid: 1001, note: Bitnami images}
-ports: {9092: clients, 9093: controller}
-needs:
-  - CLUSTER_ID, KAFKA_NODE_ID, KAFKA_PROCESS_ROLES, KAFKA_CONTROLLER_QUORUM_VOTERS, KAFKA_LISTENERS and KAFKA_ADVERTISED_LISTENERS for cp-kafka; apache/kafka runs without any
-upgrade:
-  - '4.0 has no ZooKeeper mode: move a cluster to KRaft on 3.9 first.'

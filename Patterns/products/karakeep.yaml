@@ -30,6 +30,3 @@ harmless:
     why: Optional.
 data:
   - {path: /data}
-ports: {3000: http}
-needs:
-  - NEXTAUTH_SECRET and MEILI_MASTER_KEY.

@@ -35,6 +35,3 @@ refuses:
     source: kestra-io/kestra core/src/main/java/io/kestra/core/plugins/PluginScanner.java @58c1ca2d
 data:
   - {path: /app/storage}
-ports: {8080: http, 8081: management}
-needs:
-  - A PostgreSQL database, unless it runs as server local.

@@ -22,7 +22,7 @@ refuses:
     object: KC_HOSTNAME
     means: The public address is not set; older versions say it in these words.
     fix: Set KC_HOSTNAME to the public name, or KC_HOSTNAME_STRICT=false for tests.
-    versions: "17 to 24"
+    versions: ">=17 <25"
     source: keycloak/keycloak
   - says: 'build time options have values that differ from what is persisted'
     class: setting-invalid
@@ -59,8 +59,3 @@ harmless:
     why: Somebody typed a wrong password.
 data:
   - {path: /opt/keycloak/data, uid: 1000, note: only with the file database of start-dev}
-ports: {8080: http, 8443: https, 9000: 'health and metrics, from 25 on'}
-needs:
-  - the command start or start-dev; for the first start KC_BOOTSTRAP_ADMIN_USERNAME and KC_BOOTSTRAP_ADMIN_PASSWORD (before 26 KEYCLOAK_ADMIN and KEYCLOAK_ADMIN_PASSWORD)
-upgrade:
-  - The tables are upgraded at the start and cannot go back; copy the database first.

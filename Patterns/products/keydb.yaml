@@ -40,4 +40,3 @@ harmless:
     why: Defaults are in use.
 data:
   - {path: /data}
-ports: {6379: redis protocol}

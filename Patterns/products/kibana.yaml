@@ -82,8 +82,3 @@ harmless:
     why: It still starts or waits for Elasticsearch; the log says for what.
 data:
   - {path: /usr/share/kibana/data, uid: 1000, note: holds only an id and a few keys}
-ports: {5601: http}
-needs:
-  - ELASTICSEARCH_HOSTS, and user with password or a token when security is on (the default from 8.0)
-upgrade:
-  - Update Elasticsearch first, then Kibana to the same version; saved objects are migrated at the start and cannot go back.

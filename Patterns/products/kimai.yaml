@@ -40,8 +40,3 @@ harmless:
 data:
   - {path: /opt/kimai/var/data, uid: 33}
   - {path: /opt/kimai/var/plugins, uid: 33}
-ports: {8001: http or FastCGI (9000 in the fpm image)}
-needs:
-  - A MySQL or MariaDB database.
-upgrade:
-  - Back up the database before each upgrade.

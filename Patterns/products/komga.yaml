@@ -36,4 +36,3 @@ refuses:
     source: xerial/sqlite-jdbc SQLiteErrorCode.java
 data:
   - {path: /config}
-ports: {25600: http}

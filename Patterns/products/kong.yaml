@@ -27,6 +27,3 @@ refuses:
     means: Kong cannot write its working folder.
     fix: 'Mount a writable folder (tmpfs) at /usr/local/kong, also with read_only: true.'
     source: Kong/kong kong/cmd/prepare.lua @22246ef2
-ports: {8000: http, 8443: https, 8001: admin}
-needs:
-  - kong migrations bootstrap, once, or KONG_DATABASE=off

@@ -17,6 +17,3 @@ refuses:
 harmless:
   - says: 'Received SIGTERM signal. Performing graceful shutdown...'
     why: Follows a stop.
-ports: {7860: http}
-upgrade:
-  - If its port is taken, the program moves to the next one, which is then not published.

@@ -22,6 +22,3 @@ refuses:
     means: The tables could not be made; the lines before say why.
     fix: Check that the database is healthy and the login right; write special characters of the password as %XX.
     source: langfuse/langfuse web/entrypoint.sh @62751446
-ports: {3000: http, 3030: worker}
-needs:
-  - DATABASE_URL, CLICKHOUSE_URL, REDIS_CONNECTION_STRING, LANGFUSE_S3_EVENT_UPLOAD_BUCKET, NEXTAUTH_SECRET, SALT, ENCRYPTION_KEY

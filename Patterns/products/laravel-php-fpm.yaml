@@ -101,6 +101,3 @@ harmless:
     why: A hint for the developer.
 data:
   - {path: /var/www/html, uid: 33, note: 'uid: 33 (Debian) or 82 (Alpine)'}
-ports: {9000: fastcgi (needs nginx or Caddy before it)}
-needs:
-  - APP_KEY, APP_URL, DB_*; a web server in front of php-fpm with the same files mounted.

@@ -26,8 +26,3 @@ refuses:
     source: LemmyNet/lemmy crates/db_schema
 data:
   - {path: /mnt, uid: 991, note: 'volume of the pictrs container'}
-ports: {8536: http}
-needs:
-  - PostgreSQL, lemmy-ui, pictrs and an nginx before them.
-upgrade:
-  - Back up the database before each upgrade.

@@ -45,6 +45,3 @@ harmless:
 data:
   - {path: /app/client/public/images, note: 'pictures of the users'}
   - {path: /app/api/logs}
-ports: {3080: http}
-needs:
-  - MongoDB, and an .env with the four secrets.

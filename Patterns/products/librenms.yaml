@@ -41,6 +41,3 @@ refuses:
     source: librenms/docker rootfs/etc/cont-init.d/05-svc-dispatcher.sh @548aab2c
 data:
   - {path: /data, uid: 1000, note: 'PUID'}
-ports: {8000: http, 514: syslog, 162: snmptrap}
-needs:
-  - MariaDB, and Redis for the dispatcher.

@@ -57,4 +57,3 @@ harmless:
     why: Only the log database is made anew; the music data is another file.
 data:
   - {path: /config, note: 'uid: PUID'}
-ports: {8686: http}

@@ -36,6 +36,3 @@ harmless:
     why: It makes its own; keep the file security.php in a volume.
 data:
   - {path: /var/www/html/upload, uid: 33}
-ports: {8080: http}
-needs:
-  - A MySQL, MariaDB or PostgreSQL database.

@@ -38,6 +38,3 @@ harmless:
     why: It tries again a little later.
 data:
   - {path: /data/data}
-ports: {3000: http}
-needs:
-  - A PostgreSQL database, NEXTAUTH_SECRET and NEXTAUTH_URL.

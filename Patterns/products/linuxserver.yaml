@@ -63,7 +63,3 @@ harmless:
     why: Good news in loud letters.
 data:
   - {path: /config, uid: 911, note: 'uid: PUID (default 911)'}
-needs:
-  - Nothing is required; PUID and PGID should be the owner of the mounted folders on the host, TZ the time zone.
-upgrade:
-  - Images are rebuilt each week; the data's upgrade is that of the application inside.

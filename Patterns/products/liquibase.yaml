@@ -44,5 +44,3 @@ refuses:
     means: The changelog is not mounted where it is looked for.
     fix: Mount it below /liquibase/changelog and give the path relative to the search path.
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/util/FileUtil.java @nightly
-needs:
-  - The address, user and password of the database, and a changelog file.

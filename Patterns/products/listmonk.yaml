@@ -55,8 +55,3 @@ harmless:
     why: The idempotent installation does this on each start.
 data:
   - {path: /listmonk/uploads, note: 'uploaded media'}
-ports: {9000: http}
-needs:
-  - A PostgreSQL database.
-upgrade:
-  - Back up the database before each upgrade; the upgrade of the tables cannot be undone.

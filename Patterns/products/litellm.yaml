@@ -13,4 +13,3 @@ refuses:
 harmless:
   - says: 'LiteLLM: Proxy initialized with Config'
     why: Ordinary at the start.
-ports: {4000: http}

@@ -61,4 +61,3 @@ harmless:
     why: Set so on purpose.
 data:
   - {path: /data, uid: 1000}
-ports: {3890: ldap, 17170: http}

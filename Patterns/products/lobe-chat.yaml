@@ -44,6 +44,3 @@ harmless:
     why: There is no storage to check.
   - says: 'TLS Check: Non-HTTPS protocol'
     why: Plain http inside a stack is ordinary.
-ports: {3210: http}
-needs:
-  - The database image also needs KEY_VAULTS_SECRET, a login service and an S3 storage.

@@ -11,4 +11,3 @@ refuses:
     source: seen in public reports
 data:
   - {path: /var/lib/localstack, uid: 0}
-ports: {4566: all services}

@@ -62,8 +62,3 @@ refuses:
 data:
   - {path: /usr/share/logstash/data, uid: 1000, note: persistent queue}
   - {path: /usr/share/logstash/pipeline, uid: 1000, note: 'pipelines, read-only is fine'}
-ports: {5044: beats, 9600: api}
-needs:
-  - nothing; without a pipeline it listens for beats
-upgrade:
-  - Settings may vanish between major versions; the queue on disk can be read by the next major version.

@@ -74,8 +74,3 @@ harmless:
     why: At the start, before the ring has a member.
 data:
   - {path: /loki, uid: 10001}
-ports: {3100: http, 9096: grpc}
-needs:
-  - a configuration; the image has one for tests
-upgrade:
-  - '2 to 3: see the two CONFIG ERROR lines; data stays readable.'

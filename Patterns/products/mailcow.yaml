@@ -44,4 +44,3 @@ harmless:
     why: An own certificate is in use.
   - says: 'more attempts in the next {} seconds until'
     why: It counts failed logins of strangers.
-ports: {443: https, 25: smtp, 993: imaps}

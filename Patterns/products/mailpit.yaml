@@ -48,4 +48,3 @@ harmless:
     why: A single message was refused; the server works.
 data:
   - {path: /data, note: 'only with MP_DATABASE'}
-ports: {8025: http, 1025: smtp, 1110: pop3}

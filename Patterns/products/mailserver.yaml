@@ -37,6 +37,3 @@ data:
   - {path: /var/mail, uid: 5000}
   - {path: /var/mail-state, uid: 0}
   - {path: /tmp/docker-mailserver, uid: 0}
-ports: {25: smtp, 143: imap, 465: smtps, 587: submission, 993: imaps}
-needs:
-  - 'hostname: with a full name, and one account before the first start'

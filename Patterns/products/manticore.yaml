@@ -40,6 +40,3 @@ harmless:
     why: There are data already.
 data:
   - {path: /var/lib/manticore}
-ports: {9306: mysql protocol, 9308: http}
-needs:
-  - The ulimit memlock of -1 for large tables.

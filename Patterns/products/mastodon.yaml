@@ -45,4 +45,3 @@ harmless:
     why: Advertisement.
 data:
   - {path: /mastodon/public/system, uid: 991}
-ports: {3000: http, 4000: streaming}

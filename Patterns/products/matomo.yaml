@@ -15,6 +15,3 @@ harmless:
     why: Printed by every Apache without a ServerName.
 data:
   - {path: /var/www/html, uid: 33}
-ports: {80: http}
-needs:
-  - MATOMO_DATABASE_HOST

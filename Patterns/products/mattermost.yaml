@@ -44,6 +44,3 @@ data:
   - {path: /mattermost/data, uid: 2000}
   - {path: /mattermost/logs, uid: 2000}
   - {path: /mattermost/plugins, uid: 2000}
-ports: {8065: http}
-needs:
-  - MM_SQLSETTINGS_DRIVERNAME and MM_SQLSETTINGS_DATASOURCE; PostgreSQL; MM_SERVICESETTINGS_SITEURL.

@@ -55,4 +55,3 @@ data:
   - {path: /var/www/html/config, uid: 33}
   - {path: /var/www/html/var/logs, uid: 33}
   - {path: /var/www/html/docroot/media, uid: 33}
-ports: {80: http}

@@ -12,4 +12,3 @@ refuses:
     source: mealie-recipes/mealie mealie/db/init_db.py @b5643a93
 data:
   - {path: /app/data, uid: 911, note: PUID}
-ports: {9000: http}

@@ -8,6 +8,3 @@ harmless:
     why: Printed by every Apache without a ServerName.
 data:
   - {path: /var/www/html/images, uid: 33}
-ports: {80: http}
-needs:
-  - LocalSettings.php from the web setup, mounted at /var/www/html/LocalSettings.php

@@ -60,8 +60,3 @@ harmless:
     why: A test system.
 data:
   - {path: /meili_data, uid: 0}
-ports: {7700: http}
-needs:
-  - nothing; MEILI_MASTER_KEY in production mode
-upgrade:
-  - 'Each minor version writes its own format: dump and import, or the upgrade flag.'

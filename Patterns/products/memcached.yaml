@@ -31,10 +31,3 @@ refuses:
     means: More connections are wished than files may be opened.
     fix: 'Set ulimits: nofile, or a smaller -c.'
     source: memcached/memcached memcached.c @2d51e364
-ports: {11211: memcached}
-needs:
-  - nothing; memory is 64 MB unless -m says otherwise
-upgrade:
-  - Nothing to do.
-notes:
-  - Says nothing when it is well; add -vv to see more.

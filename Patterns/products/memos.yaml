@@ -41,4 +41,3 @@ refuses:
     source: usememos/memos scripts/entrypoint.sh @76a76292
 data:
   - {path: /var/opt/memos, uid: 10001}
-ports: {5230: http}

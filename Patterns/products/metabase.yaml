@@ -36,4 +36,3 @@ refuses:
 harmless:
   - says: 'Setting up Liquibase...'
     why: Normal.
-ports: {3000: http}

@@ -23,10 +23,3 @@ refuses:
     source: milvus-io/milvus#31175
 data:
   - {path: /var/lib/milvus, uid: 0, note: with the volumes of etcd and minio; keep all three together}
-ports: {19530: grpc, 9091: health and metrics}
-needs:
-  - ETCD_ENDPOINTS and MINIO_ADDRESS
-upgrade:
-  - 2.x to the next minor version in order; take the compose file of the new version, as versions of etcd and minio change too.
-notes:
-  - Needs etcd and an object store, except in the embedded form. Most of its own errors are the echo of one of these two.

@@ -77,6 +77,3 @@ harmless:
     why: Ordinary in a container.
 data:
   - {path: /data, uid: 1000, note: 'uid: 1000 (UID)'}
-ports: {25565: minecraft, 25575: rcon}
-needs:
-  - EULA=TRUE; a volume at /data.

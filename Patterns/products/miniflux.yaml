@@ -9,6 +9,3 @@ refuses:
     means: The tables are missing or older than the program.
     fix: Set RUN_MIGRATIONS=1.
     source: miniflux/v2 internal/database @106cdd09
-ports: {8080: http}
-needs:
-  - DATABASE_URL; RUN_MIGRATIONS=1; CREATE_ADMIN=1 with ADMIN_USERNAME and ADMIN_PASSWORD

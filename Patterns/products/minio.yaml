@@ -84,8 +84,3 @@ harmless:
 data:
   - {path: /data, uid: 0, note: 'as given in command: server /data'}
   - {path: /bitnami/minio/data, uid: 1001, note: Bitnami images}
-ports: {9000: s3, 9001: 'web page, with --console-address'}
-needs:
-  - the command server /data
-upgrade:
-  - Forward is automatic; back is not. The admin page lost most functions in 2025, and the community images are no longer built.

@@ -28,8 +28,3 @@ refuses:
     means: The official image has no driver for MySQL.
     fix: 'Build an image on top with pip install pymysql, and write the address as mysql+pymysql://.'
     source: mlflow/mlflow#8426
-ports: {5000: http}
-needs:
-  - a backend store and a place for artifacts that are on a volume
-upgrade:
-  - Back up the database, then run mlflow db upgrade with the new version.

@@ -20,6 +20,3 @@ harmless:
     why: It waits for the database.
   - says: 'basicAuth credentials are "admin:pass"'
     why: 'The default login of the page: change it.'
-ports: {8081: http}
-needs:
-  - ME_CONFIG_MONGODB_URL or ME_CONFIG_MONGODB_SERVER with user and password

@@ -27,6 +27,3 @@ harmless:
     why: It tries again each second.
 data:
   - {path: /var/www/html/storage, uid: 33}
-ports: {80: http}
-needs:
-  - APP_KEY, and a MySQL or MariaDB database (version 5 also SQLite).

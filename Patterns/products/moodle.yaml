@@ -34,8 +34,3 @@ harmless:
 data:
   - {path: /bitnami/moodle}
   - {path: /bitnami/moodledata}
-ports: {8080: http, 8443: https}
-needs:
-  - A MariaDB, MySQL or PostgreSQL database.
-upgrade:
-  - Back up database and both volumes before each upgrade.

@@ -79,8 +79,3 @@ harmless:
 data:
   - {path: /mosquitto/data, uid: 1883}
   - {path: /mosquitto/log, uid: 1883}
-ports: {1883: mqtt, 9001: 'websockets, if configured'}
-needs:
-  - a mosquitto.conf with a listener
-upgrade:
-  - '1.6 to 2.0: see the first two entries.'

@@ -184,14 +184,3 @@ harmless:
 data:
   - {path: /var/lib/mysql, uid: 999}
   - {path: /bitnami/mysql/data, uid: 1001, note: Bitnami images}
-ports: {3306: sql, 33060: X protocol}
-needs:
-  - one of MYSQL_ROOT_PASSWORD, MYSQL_RANDOM_ROOT_PASSWORD, MYSQL_ALLOW_EMPTY_PASSWORD (or the _FILE form) for the first start
-upgrade:
-  - The server upgrades its own tables at the first start of a newer version; there is no way back with the same files, so copy the volume before.
-  - 'Only clean shutdowns can be upgraded, and only one long-term series at a time: 5.7 to 8.0 to 8.4 to 9.'
-  - 'A MariaDB folder cannot be opened by MySQL 8, nor the other way round: move by dump.'
-notes:
-  - 'On the first start the ready line comes twice: with port 0 from the private server, then with the real port.'
-  - 'From 8.0 on a server line is: time, thread number, [level], [MY-number], [subsystem], text. The MY-number is stable over versions; 5.7 prints the same text without it.'
-  - 'On the first start a temporary server prints the ready line with port: 0; only the line with port: 3306 is proof.'

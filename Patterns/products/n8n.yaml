@@ -49,4 +49,3 @@ harmless:
     why: The last stop was not clean; it starts again.
 data:
   - {path: /home/node/.n8n, uid: 1000}
-ports: {5678: http}

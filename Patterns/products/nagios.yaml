@@ -37,4 +37,3 @@ refuses:
     means: The folder for results is missing or belongs to another user.
     fix: Give the mounted var folder to the user nagios of the container.
     source: NagiosEnterprises/nagioscore base/utils.c @8d1d276b
-ports: {80: http}

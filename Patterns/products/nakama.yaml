@@ -50,6 +50,3 @@ harmless:
     why: It runs; change the keys before others can reach it.
 data:
   - {path: /nakama/data, uid: 0}
-ports: {7350: http api, 7349: grpc api, 7351: console}
-upgrade:
-  - Run migrate up with the new version; copy the database before.

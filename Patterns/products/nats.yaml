@@ -59,8 +59,3 @@ harmless:
     why: Something else than NATS spoke to the port, often a health check by HTTP on 4222 instead of 8222.
 data:
   - {path: /data, uid: 0, note: only with -sd /data; the official image runs as root and stores in /tmp/nats without it}
-ports: {4222: clients, 8222: monitoring, 6222: cluster}
-needs:
-  - nothing; -js to get JetStream
-upgrade:
-  - Newer servers read older streams; going back below 2.10 after an upgrade is not safe for new stream features.

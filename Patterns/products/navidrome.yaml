@@ -12,4 +12,3 @@ refuses:
 data:
   - {path: /data, uid: 1000, note: 'the user: of the service'}
   - {path: /music}
-ports: {4533: http}

@@ -78,8 +78,3 @@ data:
   - {path: /data, uid: 7474}
   - {path: /logs, uid: 7474}
   - {path: /plugins, uid: 7474}
-ports: {7474: http, 7687: bolt, 7473: https}
-needs:
-  - nothing; NEO4J_AUTH to choose the password, NEO4J_ACCEPT_LICENSE_AGREEMENT=yes for the enterprise edition
-upgrade:
-  - 3.5 to 4.4 to 5 and calendar versions; each major step converts the store and has no way back.

@@ -32,6 +32,3 @@ refuses:
     means: The database does not answer; it tries nine more times.
     fix: Use the service name and wait for the database.
     source: nestjs/typeorm lib/common/typeorm.utils.ts @69d4cd8
-ports: {3000: http}
-needs:
-  - Listen on 0.0.0.0.

@@ -14,4 +14,3 @@ harmless:
     why: It waits for the database.
 data:
   - {path: /opt/netbox/netbox/media, uid: 999}
-ports: {8080: http}

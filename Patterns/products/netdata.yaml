@@ -47,6 +47,3 @@ data:
   - {path: /var/lib/netdata, uid: 201}
   - {path: /var/cache/netdata, uid: 201}
   - {path: /etc/netdata, uid: 201}
-ports: {19999: http}
-needs:
-  - 'For data of the host its folders /proc and /sys, pid: host, and the capability SYS_PTRACE.'

@@ -97,10 +97,3 @@ harmless:
     why: The image waits for the installation in the browser because no admin user was given.
 data:
   - {path: /var/www/html, uid: 33, note: 'uid: 33 (Debian) or 82 (Alpine)'}
-ports: {80: http (apache variant), 9000: fastcgi (fpm variant; needs a web server before it)}
-needs:
-  - Nothing is required for the web installation; an automatic one needs NEXTCLOUD_ADMIN_USER, NEXTCLOUD_ADMIN_PASSWORD and one full set of SQLITE_DATABASE, MYSQL_* or POSTGRES_* variables.
-  - A database service (MariaDB, MySQL or PostgreSQL) unless SQLite is chosen; REDIS_HOST if sessions shall be in Redis.
-upgrade:
-  - Only one major version at a time; the entrypoint upgrades by itself when the image is newer than /var/www/html/version.php.
-  - Database and admin variables are read only while the volume is empty; later the values in config/config.php count.

@@ -28,4 +28,3 @@ refuses:
     means: A call on the server side failed; the cause is in the lines below.
     fix: Use the service name inside the stack, the public address only in the browser.
     source: nodejs/undici lib/web/fetch/index.js @7eb7c8ec8
-ports: {3000: http}

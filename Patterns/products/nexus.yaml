@@ -39,4 +39,3 @@ harmless:
     why: Log noise in 3.0 versions (sonatype/docker-nexus3#47).
 data:
   - {path: /nexus-data, uid: 200}
-ports: {8081: http}

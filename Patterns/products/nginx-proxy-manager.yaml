@@ -92,8 +92,3 @@ harmless:
 data:
   - {path: /data, uid: 0, note: uid from PUID}
   - {path: /etc/letsencrypt, uid: 0, note: certificates}
-ports: {80: http, 443: https, 81: admin page}
-needs:
-  - both mounts
-upgrade:
-  - The database is upgraded at the start; copy /data first.

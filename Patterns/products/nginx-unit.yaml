@@ -12,5 +12,3 @@ harmless:
     why: The configuration of the first start counts.
 data:
   - {path: /var/lib/unit, note: 'the configuration in use'}
-notes:
-  - Files in /docker-entrypoint.d count only for the first start; later changes go through the control socket.

@@ -225,10 +225,3 @@ harmless:
 data:
   - {path: /usr/share/nginx/html, uid: 101, note: workers run as uid 101}
   - {path: /etc/nginx/conf.d, note: configuration}
-ports: {80: http, 443: 'https, if configured', 8080: http in unprivileged images}
-needs:
-  - nothing
-upgrade:
-  - Nothing is stored. Old directives like ssl on; or listen ... http2 are warned about first and refused later.
-notes:
-  - The server stops at the first [emerg] line; it has the file and line number at its end.

@@ -37,6 +37,3 @@ refuses:
 data:
   - {path: /opt/nifi/nifi-current/conf, uid: 1000}
   - {path: /opt/nifi/nifi-current/flowfile_repository, uid: 1000}
-ports: {8443: https}
-needs:
-  - 'NIFI_WEB_PROXY_HOST with the address of the browser, where it is not localhost:8443.'

@@ -34,4 +34,3 @@ refuses:
     source: nocodb/nocodb#7770
 data:
   - {path: /usr/app/data, note: 'SQLite database, where NC_DB is not set, and attachments'}
-ports: {8080: http}

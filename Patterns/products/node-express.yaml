@@ -64,6 +64,3 @@ harmless:
     why: A hint for the developer.
   - says: '(Use `node --trace-'
     why: A hint for the developer.
-ports: {3000: http}
-needs:
-  - Listen on 0.0.0.0 and not on localhost.

@@ -64,5 +64,3 @@ refuses:
 harmless:
   - says: 'If you are sure migrations are not running you can release the'
     why: Follows the lock error.
-needs:
-  - The database settings of the application.

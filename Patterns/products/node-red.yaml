@@ -40,4 +40,3 @@ harmless:
     why: Still works.
 data:
   - {path: /data, uid: 1000}
-ports: {1880: http}

@@ -54,6 +54,3 @@ refuses:
 data:
   - {path: /var/cache/ntfy, note: 'messages and attachments'}
   - {path: /var/lib/ntfy, note: 'users'}
-ports: {80: http}
-needs:
-  - The command serve.

@@ -33,6 +33,3 @@ refuses:
     means: It is not said who may log in.
     fix: Set OAUTH2_PROXY_EMAIL_DOMAINS=* to allow all users of the provider.
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951
-ports: {4180: http}
-needs:
-  - OAUTH2_PROXY_CLIENT_ID, OAUTH2_PROXY_CLIENT_SECRET, OAUTH2_PROXY_COOKIE_SECRET, OAUTH2_PROXY_EMAIL_DOMAINS

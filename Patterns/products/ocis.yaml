@@ -24,8 +24,3 @@ refuses:
 data:
   - {path: /etc/ocis, uid: 1000, note: 'configuration with the secrets'}
   - {path: /var/lib/ocis, uid: 1000}
-ports: {9200: https}
-needs:
-  - The command init once; OCIS_URL with https, the address in the browser.
-upgrade:
-  - Keep ocis.yaml; look at init --diff after each upgrade.

@@ -32,6 +32,3 @@ data:
   - {path: /var/lib/odoo, uid: 101, note: uid 100 in newer tags; files and sessions}
   - {path: /etc/odoo}
   - {path: /mnt/extra-addons}
-ports: {8069: http, 8072: live chat}
-needs:
-  - HOST, USER and PASSWORD of a PostgreSQL database; the user must not be postgres

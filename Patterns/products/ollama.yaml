@@ -50,6 +50,3 @@ harmless:
     why: It computes on the processor; that is slow, but works.
 data:
   - {path: /root/.ollama, uid: 0}
-ports: {11434: http}
-needs:
-  - Nothing is required; other containers use http://ollama:11434, not localhost.

@@ -21,4 +21,3 @@ harmless:
     why: Only the help of the API is missing.
 data:
   - {path: /config, note: 'uid: PUID'}
-ports: {3579: http}

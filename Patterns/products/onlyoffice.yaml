@@ -49,6 +49,3 @@ harmless:
 data:
   - {path: /var/www/onlyoffice/Data, uid: 0, note: 'certificates'}
   - {path: /var/lib/onlyoffice, uid: 0}
-ports: {80: http}
-needs:
-  - JWT_SECRET; about 2 GB of memory and a minute for the first start.

@@ -29,4 +29,3 @@ harmless:
     why: Printed by every start with the default.
 data:
   - {path: /app/backend/data, uid: 0}
-ports: {8080: http}

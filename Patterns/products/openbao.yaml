@@ -29,4 +29,3 @@ refuses:
     source: openbao/openbao internal/command/format.go @df6ce2ce
 data:
   - {path: /openbao/file, uid: 100}
-ports: {8200: api, 8201: cluster}

@@ -45,6 +45,3 @@ refuses:
     means: TLS is turned on without a certificate and its key.
     fix: Give both paths, or turn TLS off behind a proxy.
     source: openfga/openfga pkg/server/config/config.go @da9354f7
-ports: {8080: http, 8081: grpc, 3000: playground}
-needs:
-  - The command run; with a database first the command migrate.

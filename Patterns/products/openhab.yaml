@@ -32,8 +32,3 @@ data:
   - {path: /openhab/conf, uid: 9001, note: 'uid: USER_ID'}
   - {path: /openhab/userdata, uid: 9001, note: 'uid: USER_ID'}
   - {path: /openhab/addons, uid: 9001, note: 'uid: USER_ID'}
-ports: {8080: http, 8443: https, 8101: console}
-upgrade:
-  - The entrypoint upgrades userdata and keeps a copy below userdata/backup.
-notes:
-  - The start script prints each of its commands with + in front; that is no error.

@@ -31,4 +31,3 @@ data:
   - {path: /var/lib/ldap, uid: 911, note: osixia}
   - {path: /etc/ldap/slapd.d, uid: 911, note: osixia}
   - {path: /bitnami/openldap, uid: 1001, note: Bitnami images}
-ports: {389: ldap, 636: ldaps}

@@ -21,8 +21,3 @@ harmless:
 data:
   - {path: /var/openproject/assets, uid: 1000}
   - {path: /var/openproject/pgdata, note: 'only in the all-in-one image'}
-ports: {80: http; 8080 in the slim image}
-needs:
-  - OPENPROJECT_SECRET_KEY_BASE, OPENPROJECT_HOST__NAME and OPENPROJECT_HTTPS as in the browser.
-upgrade:
-  - Back up the database before; the schema is upgraded at the start.

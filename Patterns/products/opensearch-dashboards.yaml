@@ -37,10 +37,3 @@ harmless:
     why: As asked for by DISABLE_SECURITY_DASHBOARDS_PLUGIN.
 data:
   - {path: /usr/share/opensearch-dashboards/config, uid: 1000, note: configuration only; dashboards are stored in OpenSearch}
-ports: {5601: http}
-needs:
-  - OPENSEARCH_HOSTS
-upgrade:
-  - Same version as OpenSearch.
-notes:
-  - Built from the same code as Kibana 7.10; texts follow it with the other name.

@@ -96,8 +96,3 @@ harmless:
     why: The demo certificates are already there.
 data:
   - {path: /usr/share/opensearch/data, uid: 1000}
-ports: {9200: https (http with the plugin off), 9300: between nodes, 9600: performance analyzer}
-needs:
-  - OPENSEARCH_INITIAL_ADMIN_PASSWORD from 2.12 on, or DISABLE_SECURITY_PLUGIN=true
-upgrade:
-  - 'One major version at a time: 1.3, 2.x, 3.x. From Elasticsearch only 7.10.2 and before can be taken over, into 1.x.'

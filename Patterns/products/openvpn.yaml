@@ -40,4 +40,3 @@ harmless:
     why: IPv4 works.
 data:
   - {path: /etc/openvpn, uid: 0, note: 'keys and configuration'}
-ports: {1194: udp}

@@ -47,8 +47,3 @@ harmless:
     why: First start; takes a while.
 data:
   - {path: /opt/oracle/oradata, uid: 54321}
-ports: {1521: listener}
-needs:
-  - ORACLE_PASSWORD or ORACLE_RANDOM_PASSWORD
-upgrade:
-  - Another major version does not open the old files by itself; export and import.

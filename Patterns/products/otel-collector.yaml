@@ -52,10 +52,3 @@ refuses:
     means: Port 4317 is already in use.
     fix: Change the endpoint of that receiver.
     source: open-telemetry/opentelemetry-collector service/internal/graph/graph.go @934999fb
-ports: {4317: otlp grpc, 4318: otlp http, 13133: 'health check, if configured'}
-needs:
-  - a configuration; the image has a sample
-upgrade:
-  - Components change their names over minor versions; the log warns some versions ahead.
-notes:
-  - 'From 0.104 on receivers listen on localhost unless the configuration says endpoint: 0.0.0.0:4317; other containers are then refused without a line in this log.'

@@ -57,8 +57,3 @@ harmless:
     why: Your own setting.
 data:
   - {path: /var/lib/outline/data, uid: 1001}
-ports: {3000: http}
-needs:
-  - SECRET_KEY, UTILS_SECRET, URL, DATABASE_URL, REDIS_URL and one way to log in
-upgrade:
-  - The migrations run at the start; the data folder must belong to uid 1001.

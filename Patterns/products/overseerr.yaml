@@ -12,4 +12,3 @@ refuses:
     source: nodejs/node
 data:
   - {path: /app/config, uid: 1000}
-ports: {5055: http}

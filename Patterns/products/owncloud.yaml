@@ -45,8 +45,3 @@ harmless:
     why: A setting of yours.
 data:
   - {path: /mnt/data, uid: 33}
-ports: {8080: http}
-needs:
-  - OWNCLOUD_DOMAIN and OWNCLOUD_TRUSTED_DOMAINS with the name that the browser uses.
-upgrade:
-  - One major version at a time, with a backup of /mnt/data and the database.

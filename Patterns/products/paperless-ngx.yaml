@@ -81,8 +81,3 @@ data:
   - {path: /usr/src/paperless/data, uid: 1000, note: 'uid: 1000 or USERMAP_UID'}
   - {path: /usr/src/paperless/media, uid: 1000, note: 'uid: 1000 or USERMAP_UID'}
   - {path: /usr/src/paperless/consume, uid: 1000, note: 'uid: 1000 or USERMAP_UID'}
-ports: {8000: http}
-needs:
-  - Redis (or Valkey) through PAPERLESS_REDIS; from version 3 on PAPERLESS_SECRET_KEY; a database unless SQLite is enough.
-upgrade:
-  - Version 3 takes only data of 2.20.15; PAPERLESS_URL must be the address in the browser.

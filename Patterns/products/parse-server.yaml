@@ -44,4 +44,3 @@ refuses:
 harmless:
   - says: 'DeprecationWarning: The Parse Server option'
     why: A hint for the next major version.
-ports: {1337: http}

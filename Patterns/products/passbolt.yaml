@@ -35,6 +35,3 @@ harmless:
 data:
   - {path: /etc/passbolt/gpg, uid: 33, note: 'the key of the server, back it up'}
   - {path: /etc/passbolt/jwt, uid: 33}
-ports: {80: http, 443: https}
-needs:
-  - APP_FULL_BASE_URL and a MariaDB or PostgreSQL database; the first user is made with a command.

@@ -51,4 +51,3 @@ harmless:
     why: A replica waits for the first node.
   - says: 'failed to update leader lock'
     why: One late answer of the store; a fault only if it repeats.
-ports: {5432: postgres, 8008: rest api}

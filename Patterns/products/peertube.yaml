@@ -33,18 +33,17 @@ refuses:
     means: The data belongs to another domain, so other servers will not talk to it.
     fix: Set PEERTUBE_WEBSERVER_HOSTNAME back to the first name, or run npm run update-host after a backup.
     source: Chocobozzz/PeerTube server/core/initializers/checker-after-init.ts
+  - says: should not be in the production directory of PeerTube.
+    class: setting-invalid
+    object: storage
+    means: A storage folder is in /app/storage, which is on no volume and is lost with the container.
+    fix: Copy /app/storage out of the container before you recreate it, then point the storage settings to folders below /data.
+    source: Chocobozzz/PeerTube server/core/initializers/checker-after-init.ts
 harmless:
   - says: 'SMTP is not configured so the contact form will not work.'
     why: It serves without mail.
-  - says: 'should not be in the production directory of PeerTube.'
-    why: In the image the folders are volumes.
   - says: 'did not match any deployment config file names.'
     why: The settings come from the environment.
 data:
   - {path: /data, uid: 999}
   - {path: /config, uid: 999}
-ports: {9000: http, 1935: rtmp}
-needs:
-  - PEERTUBE_SECRET, PEERTUBE_WEBSERVER_HOSTNAME, PostgreSQL and Redis; the first password of root is in the log.
-upgrade:
-  - Back up the database before; the schema is upgraded at the start.

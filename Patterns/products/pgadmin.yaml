@@ -28,6 +28,3 @@ harmless:
     why: Ordinary at the start.
 data:
   - {path: /var/lib/pgadmin, uid: 5050}
-ports: {80: http}
-needs:
-  - PGADMIN_DEFAULT_EMAIL and PGADMIN_DEFAULT_PASSWORD

@@ -76,8 +76,3 @@ harmless:
     why: Information; a warning if the limit is lower.
 data:
   - {path: /etc/pgbouncer, uid: 70, note: configuration only}
-ports: {5432: sql (6432 in Bitnami)}
-needs:
-  - DB_HOST, or a mounted pgbouncer.ini
-upgrade:
-  - Nothing is stored. From 1.21 on prepared statements work in transaction mode.

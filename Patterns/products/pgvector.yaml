@@ -16,6 +16,3 @@ refuses:
 harmless:
   - says: 'hnsw graph no longer fits into maintenance_work_mem'
     why: The index is built, only slower.
-ports: {5432: postgres}
-notes:
-  - All other lines are those of PostgreSQL.

@@ -73,6 +73,3 @@ harmless:
 data:
   - {path: /photoprism/storage}
   - {path: /photoprism/originals}
-ports: {2342: http}
-needs:
-  - PHOTOPRISM_ADMIN_PASSWORD at the first start; MariaDB unless sqlite is chosen.

@@ -31,6 +31,3 @@ harmless:
     why: It says so itself.
 data:
   - {path: /home/photoview/media-cache, uid: 999}
-ports: {80: http}
-needs:
-  - PHOTOVIEW_LISTEN_IP=0.0.0.0, a database, and the photos mounted read-only.

@@ -19,6 +19,3 @@ refuses:
 harmless:
   - says: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
     why: Printed by every Apache without a ServerName.
-ports: {80: http}
-needs:
-  - 'PMA_HOST: the name of the database service'

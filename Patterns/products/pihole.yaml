@@ -1,7 +1,5 @@
 product: pihole
 images: [pihole/pihole]
-ready:
-  - 'FTL started on {}!'
 refuses:
   - says: 'failed to create listening socket for port 53: Address in use'
     class: port-taken
@@ -53,8 +51,3 @@ harmless:
     why: Set FTLCONF_dns_upstreams.
 data:
   - {path: /etc/pihole, uid: 1000}
-ports: {53: 'dns, tcp and udp', 80: admin page, 67: 'dhcp, udp'}
-needs:
-  - nothing; FTLCONF_webserver_api_password to choose the password
-upgrade:
-  - '5 to 6: variables have new names (WEBPASSWORD and others are ignored), and the conversion cannot go back; copy /etc/pihole first.'

@@ -31,6 +31,3 @@ harmless:
     why: Ordinary at each later start.
   - says: 'Error checking for latest version'
     why: It has no way to the internet; only the update hint needs it.
-ports: {8000: api, 80: proxy}
-needs:
-  - PostgreSQL, Valkey or Redis, RabbitMQ and MinIO.

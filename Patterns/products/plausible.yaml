@@ -26,7 +26,7 @@ refuses:
     object: SECRET_KEY_BASE
     means: The secret is too short.
     fix: Make one of 64 characters.
-    versions: "1.x; later versions take 32"
+    versions: "=1"
     source: plausible/analytics config/runtime.exs @0054c9fc9661
   - says: 'Unknown mailer_adapter; expected SMTPAdapter or PostmarkAdapter'
     class: setting-invalid
@@ -34,6 +34,3 @@ refuses:
     means: The name of the mail way is unknown.
     fix: Correct MAILER_ADAPTER.
     source: plausible/analytics config/runtime.exs @0054c9fc9661
-ports: {8000: http}
-needs:
-  - BASE_URL, SECRET_KEY_BASE; PostgreSQL and ClickHouse; a processor with SSE 4.2.

@@ -23,6 +23,3 @@ harmless:
     why: Plex looks for a TV tuner on USB; without one it says this.
 data:
   - {path: /config, uid: 1000, note: 'uid: 1000 or PLEX_UID'}
-ports: {32400: http}
-needs:
-  - Nothing is required; PLEX_CLAIM to bind a new server to an account; ADVERTISE_IP in bridge networks.

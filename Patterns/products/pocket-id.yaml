@@ -42,8 +42,3 @@ refuses:
     source: pocket-id/pocket-id backend/internal/common/env_config.go @d258d952
 data:
   - {path: /app/data, uid: 1000, note: 'PUID and PGID change the owner'}
-ports: {1411: http}
-needs:
-  - APP_URL with https, because browsers allow passkeys only there; ENCRYPTION_KEY.
-upgrade:
-  - Back up /app/data or the database before a new major version.

@@ -17,8 +17,3 @@ refuses:
     source: pocketbase/pocketbase core/migrations_runner.go @5d217ddb
 data:
   - {path: /pb_data, note: 'the path depends on the image'}
-ports: {8090: http; some images use 80}
-needs:
-  - 'No official image exists; the command needs serve --http=0.0.0.0:8090.'
-upgrade:
-  - Copy pb_data before each upgrade; 0.23 changed the schema and the hooks.

@@ -71,8 +71,3 @@ harmless:
     why: The same.
 data:
   - {path: /data, uid: 0}
-ports: {9443: https, 9000: http, 8000: edge agents}
-needs:
-  - the socket, or an agent
-upgrade:
-  - The data is converted at the start; a copy lies in /data/backups.

@@ -50,4 +50,3 @@ refuses:
 harmless:
   - says: 'in the schema cache'
     why: "The answer to a client that asks for a table or function that is not there; after changes of the schema run NOTIFY pgrst, 'reload schema'."
-ports: {3000: http, 3001: health, if PGRST_ADMIN_SERVER_PORT is set}

@@ -24,4 +24,3 @@ refuses:
 harmless:
   - says: 'You indicated your instance is behind a proxy (IS_BEHIND_PROXY env var),'
     why: Set TRUSTED_PROXIES to get true addresses.
-ports: {8000: http}

@@ -33,4 +33,3 @@ refuses:
     means: The backend is not in this image, or its settings are wrong.
     fix: 'Use an image that has {backend}, or correct the line above.'
     source: PowerDNS/pdns pdns/dnsbackend.cc @20096dc7
-ports: {53: dns, 8081: api}

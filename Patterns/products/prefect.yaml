@@ -12,4 +12,3 @@ refuses:
     source: PrefectHQ/prefect @ce79dd3d
 data:
   - {path: /root/.prefect, uid: 0}
-ports: {4200: http}

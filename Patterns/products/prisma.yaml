@@ -32,7 +32,6 @@ refuses:
     object: '{name}'
     means: The schema reads a variable that is not given.
     fix: 'Set {name} under environment: in the compose file.'
-    versions: ">=7; earlier: Environment variable not found"
     source: prisma/prisma packages/config/src/env.ts @7.9.1
   - says: 'Prisma Client could not locate the Query Engine for runtime "{platform}".'
     class: wrong-platform
@@ -64,5 +63,3 @@ refuses:
     means: The database has tables that were not made by these migrations.
     fix: 'Use an empty database, or mark the first migration as done: npx prisma migrate resolve --applied NAME'
     source: seen in public reports
-needs:
-  - DATABASE_URL; generate at build time, migrate deploy at start time.

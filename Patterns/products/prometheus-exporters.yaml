@@ -14,4 +14,3 @@ refuses:
 harmless:
   - says: 'TLS is disabled'
     why: Ordinary inside a stack.
-ports: {9100: metrics}

@@ -51,8 +51,3 @@ harmless:
     why: A target gives old time stamps; others are not touched.
 data:
   - {path: /prometheus, uid: 65534}
-ports: {9090: http}
-needs:
-  - nothing; /etc/prometheus/prometheus.yml to do something useful
-upgrade:
-  - 3 reads data of 2.55 and later; go to 2.55 first, also for a way back.

@@ -39,10 +39,3 @@ harmless:
     why: A container stopped.
 data:
   - {path: /tmp/positions.yaml, uid: 0, note: 'keep it on a volume, else all logs are read again'}
-ports: {9080: http}
-needs:
-  - a configuration
-upgrade:
-  - Move to grafana/alloy; alloy convert translates the file.
-notes:
-  - End of life in 2026; Alloy takes its place.

@@ -37,6 +37,3 @@ refuses:
     source: dotnet/runtime
 data:
   - {path: /config, note: 'uid: PUID'}
-ports: {9696: http}
-needs:
-  - Nothing is required; FlareSolverr only for some indexers.

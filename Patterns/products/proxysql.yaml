@@ -30,4 +30,3 @@ harmless:
     why: It leaves out a slow replica for a while.
 data:
   - {path: /var/lib/proxysql, note: 'settings changed at run time; they count more than the file after the first start'}
-ports: {6033: mysql, 6032: admin}

@@ -14,6 +14,3 @@ harmless:
     why: A hint of Java for programmers.
 data:
   - {path: /pulsar/data, uid: 10000}
-ports: {6650: pulsar, 8080: http}
-upgrade:
-  - Images up to 2.9 ran as root; after them the folder must be given to uid 10000.

@@ -56,6 +56,3 @@ harmless:
 data:
   - {path: /config, note: 'uid: PUID'}
   - {path: /downloads, note: 'uid: PUID'}
-ports: {8080: http (WEBUI_PORT), 6881: torrents}
-needs:
-  - Nothing is required.

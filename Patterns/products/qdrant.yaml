@@ -50,8 +50,3 @@ harmless:
     why: Network shares can damage data.
 data:
   - {path: /qdrant/storage, uid: 0, note: 1000 in unprivileged tags}
-ports: {6333: http, 6334: grpc, 6335: cluster}
-needs:
-  - nothing
-upgrade:
-  - One minor version at a time; snapshots before.

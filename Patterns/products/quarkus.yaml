@@ -27,6 +27,3 @@ refuses:
     means: No database address is given.
     fix: Set QUARKUS_DATASOURCE_JDBC_URL.
     source: seen in public reports
-ports: {8080: http}
-needs:
-  - What the application reads.

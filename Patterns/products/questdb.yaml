@@ -14,4 +14,3 @@ harmless:
     why: Settings mounted read-only; they can be read.
 data:
   - {path: /var/lib/questdb, uid: 10001}
-ports: {9000: http, 8812: postgres, 9009: influx}

@@ -138,12 +138,3 @@ harmless:
 data:
   - {path: /var/lib/rabbitmq, uid: 999, note: uid 100 in Alpine tags; the folder name contains the host name}
   - {path: /bitnami/rabbitmq/mnesia, uid: 1001, note: Bitnami images}
-ports: {5672: amqp, 15672: management page (tags with -management), 25672: between nodes, 5552: streams}
-needs:
-  - nothing; without RABBITMQ_DEFAULT_USER the user guest works only from the container itself
-  - a fixed hostname:, as the data is stored under it
-upgrade:
-  - Go up one series at a time (3.12, 3.13, 4.0, ...) and enable all feature flags before each step.
-  - A new hostname means a new empty database next to the old one; set it back to find the data again.
-notes:
-  - A failed start prints BOOT FAILED, a line of equals signs, and then the reason; what follows as {error, ...} or a stack is less useful.

@@ -37,6 +37,3 @@ refuses:
     source: dotnet/runtime
 data:
   - {path: /config, note: 'uid: PUID'}
-ports: {7878: http}
-needs:
-  - Nothing is required.

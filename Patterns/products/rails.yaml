@@ -73,8 +73,3 @@ refuses:
 harmless:
   - says: 'Early termination of worker'
     why: Follows a stop during the start.
-ports: {3000: http}
-needs:
-  - DATABASE_URL, and SECRET_KEY_BASE or RAILS_MASTER_KEY
-upgrade:
-  - Run db:migrate after each new release.

@@ -39,6 +39,3 @@ harmless:
     why: Only old log lines are lost.
 data:
   - {path: /config, note: 'uid: PUID'}
-ports: {8787: http}
-notes:
-  - The project is retired; its books cannot be looked up any more without another metadata server.

@@ -28,8 +28,3 @@ refuses:
 harmless:
   - says: 'DEPRECATED: Celery has been replaced with RQ'
     why: An old name of the command.
-ports: {5000: http}
-needs:
-  - PostgreSQL, Redis, a worker and a scheduler, all with the same settings.
-upgrade:
-  - Back up the database, then run the new image once with manage db upgrade.

@@ -177,7 +177,3 @@ harmless:
 data:
   - {path: /data, uid: 999, note: dump.rdb and appendonlydir}
   - {path: /bitnami/redis/data, uid: 1001, note: Bitnami images}
-ports: {6379: redis, 26379: sentinel}
-upgrade:
-  - A newer server reads older files; an older server does not read newer ones. Copy /data before a major step.
-  - Redis 7.0 moved the append-only log into appendonlydir; the old appendonly.aof is taken over at the first start.

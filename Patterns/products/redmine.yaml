@@ -17,4 +17,3 @@ harmless:
     why: A secret is made by itself; logins end when the container is replaced.
 data:
   - {path: /usr/src/redmine/files, uid: 999}
-ports: {3000: http}

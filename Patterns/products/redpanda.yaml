@@ -47,4 +47,3 @@ harmless:
     why: Fine for tests.
 data:
   - {path: /var/lib/redpanda/data, uid: 101}
-ports: {9092: kafka, 9644: admin, 8081: schema registry, 8082: http proxy}

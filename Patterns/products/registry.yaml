@@ -52,8 +52,3 @@ harmless:
     why: 'Ordinary: each docker login begins with a question for the password.'
 data:
   - {path: /var/lib/registry, uid: 0}
-ports: {5000: http}
-needs:
-  - nothing
-upgrade:
-  - '2 to 3: another path of the configuration, some old storage drivers and schema 1 images are gone.'

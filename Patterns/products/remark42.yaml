@@ -47,4 +47,3 @@ harmless:
     why: Harmless where the user can write.
 data:
   - {path: /srv/var, uid: 1001}
-ports: {8080: http}

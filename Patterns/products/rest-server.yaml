@@ -36,4 +36,3 @@ harmless:
     why: It works; a crash of the storage can lose the last files.
 data:
   - {path: /data, uid: 0}
-ports: {8000: http}

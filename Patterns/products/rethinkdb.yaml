@@ -32,4 +32,3 @@ harmless:
     why: The password was set at the first start.
 data:
   - {path: /data, uid: 0}
-ports: {28015: driver, 8080: web, 29015: cluster}

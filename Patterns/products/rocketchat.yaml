@@ -30,6 +30,3 @@ harmless:
     why: It still runs; plan the upgrade.
 data:
   - {path: /app/uploads}
-ports: {3000: http}
-needs:
-  - MONGO_URL, ROOT_URL; MongoDB as a replica set.

@@ -11,8 +11,3 @@ refuses:
     source: rundeck/rundeck#5972
 data:
   - {path: /home/rundeck/server/data, uid: 1000}
-ports: {4440: http}
-needs:
-  - RUNDECK_GRAILS_URL as in the browser, else the login leads to another address.
-upgrade:
-  - Back up the database before; the schema is upgraded at the start.

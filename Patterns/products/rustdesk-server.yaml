@@ -18,6 +18,3 @@ refuses:
 data:
   - {path: /root, uid: 0, note: 'in the classic image'}
   - {path: /data, uid: 0, note: 'in the s6 image'}
-ports: {21116: id, tcp and udp, 21117: relay}
-needs:
-  - The option -r with the name of the relay, and the same folder for both programs.

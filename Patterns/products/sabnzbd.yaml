@@ -11,4 +11,3 @@ refuses:
     source: sabnzbd/sabnzbd @5f933ddc
 data:
   - {path: /config, uid: 1000, note: PUID}
-ports: {8080: http}

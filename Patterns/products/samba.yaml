@@ -11,6 +11,3 @@ refuses:
     means: The command has an option that the image does not know or that lacks its value.
     fix: 'Write each option with its value in quotes, as in -s "data;/share".'
     source: dperson/samba samba.sh @d407fa1b
-ports: {445: smb, 139: netbios}
-notes:
-  - A user must be there in the container and own the shared folder, else logins work and writing does not.

@@ -15,6 +15,3 @@ refuses:
     means: The topic for the schemas cannot be made; the next lines say why.
     fix: With one broker, set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 on Kafka.
     source: confluentinc/schema-registry core/src/main/java/io/confluent/kafka/schemaregistry @794611bd
-ports: {8081: http}
-needs:
-  - SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS and SCHEMA_REGISTRY_HOST_NAME

@@ -38,4 +38,3 @@ harmless:
     why: Fine on a test machine.
 data:
   - {path: /var/lib/scylla, uid: 999}
-ports: {9042: cql, 7000: nodes}

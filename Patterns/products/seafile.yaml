@@ -34,10 +34,3 @@ harmless:
     why: The ordinary start with data.
 data:
   - {path: /shared, uid: 0}
-ports: {80: http}
-needs:
-  - JWT_PRIVATE_KEY since version 12.
-upgrade:
-  - One major version at a time, with a backup of /shared and of the three databases.
-notes:
-  - Why seahub or the controller stopped stands in files below /shared/seafile/logs, not in the log of the container.

@@ -18,4 +18,3 @@ refuses:
     source: searxng/searxng searx/settings_defaults.py @9fea4120
 data:
   - {path: /etc/searxng, uid: 977}
-ports: {8080: http}

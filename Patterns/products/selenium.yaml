@@ -17,6 +17,3 @@ refuses:
     means: Browser and driver are of different versions.
     fix: Use the browser of this image, or the same version for both.
     source: seen in public reports
-ports: {4444: webdriver, 7900: screen}
-needs:
-  - 'shm_size: 2gb'

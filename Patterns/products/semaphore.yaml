@@ -46,6 +46,3 @@ refuses:
 data:
   - {path: /var/lib/semaphore, uid: 1001, note: 'the database of bolt and sqlite'}
   - {path: /etc/semaphore, uid: 1001, note: 'config.json with the encryption keys'}
-ports: {3000: http}
-upgrade:
-  - Copy the database and config.json before; the schema is upgraded at the start.

@@ -54,8 +54,3 @@ refuses:
 harmless:
   - says: 'sentry/requirements.txt is deprecated, use sentry/enhance-image.sh'
     why: Old way of adding packages.
-ports: {9000: http (nginx)}
-needs:
-  - The installer of getsentry/self-hosted; about 40 services; 7 GB (errors only) or 14 GB of memory.
-upgrade:
-  - Run install.sh of each hard stop in the list of the project; it also moves PostgreSQL and ClickHouse forward.

@@ -49,6 +49,3 @@ refuses:
 data:
   - {path: /srv/sftpgo, uid: 1000, note: 'files of the users'}
   - {path: /var/lib/sftpgo, uid: 1000, note: 'host keys and the SQLite database'}
-ports: {8080: http, 2022: sftp}
-upgrade:
-  - The schema is upgraded at the start; copy the database before.

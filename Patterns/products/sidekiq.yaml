@@ -8,14 +8,12 @@ refuses:
     object: '{version}'
     means: The Redis server is too old.
     fix: Use a newer Redis tag; its data file is taken over.
-    versions: ">=8"
     source: sidekiq/sidekiq lib/sidekiq/cli.rb @v8.1.7
   - says: "Your Redis configuration uses the namespace '{name}' but this feature is no longer supported in Sidekiq 7+."
     class: setting-invalid
     object: '{name}'
     means: The namespace option was removed.
     fix: Use another Redis database number instead.
-    versions: ">=7"
     source: sidekiq/sidekiq lib/sidekiq/redis_client_adapter.rb @v8.1.7
   - says: 'REDIS_PROVIDER should be set to the name of the variable which contains the Redis URL, not a URL itself.'
     class: setting-invalid
@@ -32,5 +30,3 @@ refuses:
 harmless:
   - says: 'Upgrade to Sidekiq Pro for more features and support'
     why: Advertisement.
-needs:
-  - Redis through REDIS_URL and the same code and variables as the web container.

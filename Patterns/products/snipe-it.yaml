@@ -39,6 +39,3 @@ refuses:
     source: grokability/snipe-it#8390
 data:
   - {path: /var/lib/snipeit, uid: 10000, note: 'uploads, keys and backups'}
-ports: {80: http}
-upgrade:
-  - 'Back up with artisan snipeit:backup before; the schema is upgraded at the start.'

@@ -2,6 +2,7 @@ product: solr
 images: [solr, apache/solr, bitnami/solr]
 ready:
   - 'o.e.j.s.Server Started @'
+  - 'o.e.j.s.Server Started Server@'
 refuses:
   - says: 'Cannot write to {path} as {}:'
     class: path-not-permitted
@@ -16,8 +17,3 @@ refuses:
     source: docker-solr/docker-solr 5.5/scripts/solr-create @70e930e6
 data:
   - {path: /var/solr, uid: 8983}
-ports: {8983: http}
-needs:
-  - nothing; a core, for instance by solr-precreate
-upgrade:
-  - One major version at a time; an index made two major versions ago must be filled again.

@@ -46,6 +46,3 @@ data:
   - {path: /opt/sonarqube/data, uid: 1000}
   - {path: /opt/sonarqube/extensions, uid: 1000}
   - {path: /opt/sonarqube/logs, uid: 1000}
-ports: {9000: http}
-needs:
-  - vm.max_map_count of at least 262144 on the host

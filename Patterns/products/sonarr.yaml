@@ -70,6 +70,3 @@ harmless:
     why: Not the cause; it follows the fatal line and keeps the container alive.
 data:
   - {path: /config, note: 'uid: PUID'}
-ports: {8989: http}
-needs:
-  - Nothing is required; the same path for downloads as in the download client.

@@ -77,6 +77,3 @@ harmless:
     why: Ordinary with an agent.
   - says: 'SLF4J: Failed to load class'
     why: Nothing more than missing log lines.
-ports: {8080: http}
-needs:
-  - What the application reads; variables use capitals and underscores for the dots of the properties.

@@ -71,10 +71,3 @@ harmless:
     why: Ordinary at the start.
 data:
   - {path: /var/opt/mssql, uid: 10001, note: group 0}
-ports: {1433: tds}
-needs:
-  - ACCEPT_EULA=Y and MSSQL_SA_PASSWORD
-upgrade:
-  - A newer server upgrades the databases at the start; they cannot go back. The tools moved to /opt/mssql-tools18 in 2024, which breaks old health checks.
-notes:
-  - 'Closed source: the lines come from reports.'

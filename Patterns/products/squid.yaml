@@ -17,4 +17,3 @@ refuses:
     source: seen in public reports
 data:
   - {path: /var/spool/squid, uid: 13}
-ports: {3128: proxy}

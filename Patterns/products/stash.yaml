@@ -42,6 +42,3 @@ data:
   - {path: /generated, uid: 0}
   - {path: /metadata, uid: 0}
   - {path: /cache, uid: 0}
-ports: {9999: http}
-upgrade:
-  - The schema is upgraded after a click on the first page; it cannot go back without the backup.

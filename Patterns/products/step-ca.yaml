@@ -34,6 +34,3 @@ harmless:
     why: The other provisioners work.
 data:
   - {path: /home/step, uid: 1000, note: 'holds the keys of the CA'}
-ports: {9000: https}
-needs:
-  - DOCKER_STEPCA_INIT_NAME and DOCKER_STEPCA_INIT_DNS_NAMES at the first start; note the password that it prints once.

@@ -13,6 +13,3 @@ harmless:
 data:
   - {path: /configs, uid: 1000, note: 'settings.yml and the database of users'}
   - {path: /logs, uid: 1000}
-ports: {8080: http}
-upgrade:
-  - Copy /configs before; the database of users is upgraded at the start.

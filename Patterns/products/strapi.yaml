@@ -20,7 +20,6 @@ refuses:
     object: ADMIN_JWT_SECRET
     means: The secret of the admin panel is missing.
     fix: Set ADMIN_JWT_SECRET.
-    versions: ">=5"
     source: strapi/strapi packages/core/admin
   - says: 'connect ECONNREFUSED {address}:{port}'
     class: connection-refused
@@ -34,6 +33,3 @@ refuses:
     means: The salt is missing.
     fix: Set API_TOKEN_SALT.
     source: seen in public reports
-ports: {1337: http}
-needs:
-  - APP_KEYS, API_TOKEN_SALT, ADMIN_JWT_SECRET, JWT_SECRET and the DATABASE_ variables

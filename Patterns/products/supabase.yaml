@@ -66,4 +66,3 @@ refuses:
 harmless:
   - says: 'Schema cache loaded in {} milliseconds'
     why: Normal.
-ports: {8000: http (Kong), 5432: postgres}

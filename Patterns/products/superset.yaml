@@ -33,6 +33,3 @@ harmless:
     why: A notice of new versions.
 data:
   - {path: /app/superset_home, uid: 1000}
-ports: {8088: http}
-needs:
-  - SUPERSET_SECRET_KEY

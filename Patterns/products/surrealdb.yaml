@@ -11,4 +11,3 @@ refuses:
     source: surrealdb/surrealdb surrealdb/core/src/err/mod.rs @a97d3af8
 data:
   - {path: /data, uid: 65532, note: as given in the start command}
-ports: {8000: http}

@@ -46,6 +46,3 @@ harmless:
     why: Renewal follows.
 data:
   - {path: /config, uid: 911, note: 'uid: PUID'}
-ports: {80: http, 443: https}
-needs:
-  - URL, VALIDATION, and cap_add NET_ADMIN for fail2ban.

@@ -58,4 +58,3 @@ refuses:
     means: The database does not answer.
     fix: Use the service name in DATABASE_URL and wait for it.
     source: doctrine/dbal src/Exception/DriverException.php @afcd62473
-ports: {9000: fastcgi, 80: http (FrankenPHP)}

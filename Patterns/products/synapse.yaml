@@ -35,6 +35,3 @@ refuses:
     source: seen in public reports
 data:
   - {path: /data, uid: 991, note: UID and GID change it}
-ports: {8008: http, 8448: federation}
-needs:
-  - 'once: docker compose run --rm -e SYNAPSE_SERVER_NAME=... -e SYNAPSE_REPORT_STATS=no synapse generate'

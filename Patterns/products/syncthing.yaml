@@ -2,6 +2,7 @@ product: syncthing
 images: [syncthing/syncthing, lscr.io/linuxserver/syncthing, linuxserver/syncthing]
 ready:
   - 'GUI and API listening on'
+  - 'GUI and API listening (address='
   - 'Ready to synchronize'
 refuses:
   - says: 'Failed to acquire lock: is another Syncthing instance already running?'
@@ -18,5 +19,4 @@ refuses:
     source: syncthing/syncthing lib/config/folderconfiguration.go @328d910a
 data:
   - {path: /var/syncthing, uid: 1000, note: PUID}
-  - {path: /config, uid: 1000, note: 'linuxserver, PUID'}
-ports: {8384: web page, 22000: sync, 21027: 'discovery, udp'}
+  - {path: /config, uid: 911, note: 'linuxserver, PUID'}

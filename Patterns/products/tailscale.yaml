@@ -17,5 +17,3 @@ refuses:
     source: seen in public reports
 data:
   - {path: /var/lib/tailscale, uid: 0}
-needs:
-  - TS_AUTHKEY, and TS_STATE_DIR=/var/lib/tailscale on a volume

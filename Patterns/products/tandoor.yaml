@@ -28,8 +28,3 @@ refuses:
 data:
   - {path: /opt/recipes/mediafiles, uid: 0}
   - {path: /opt/recipes/staticfiles, uid: 0}
-ports: {8080: http; 80 since version 2}
-needs:
-  - SECRET_KEY and a PostgreSQL database.
-upgrade:
-  - The schema is upgraded at the start; back up the database before.

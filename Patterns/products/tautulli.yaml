@@ -38,4 +38,3 @@ harmless:
     why: It serves http.
 data:
   - {path: /config, uid: 1000, note: 'uid: PUID'}
-ports: {8181: http}

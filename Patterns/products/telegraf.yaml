@@ -54,8 +54,3 @@ harmless:
     why: One slow source.
 data:
   - {path: /etc/telegraf, uid: 0, note: configuration}
-ports: {8125: 'statsd, if configured', 8092: 'udp, if configured'}
-needs:
-  - a configuration with inputs and outputs
-upgrade:
-  - Deprecated plugins are removed at a version that the log names.

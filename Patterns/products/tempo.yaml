@@ -17,4 +17,3 @@ refuses:
     source: golang/go
 data:
   - {path: /var/tempo, uid: 10001}
-ports: {3200: http, 4317: otlp, 4318: otlp over http}

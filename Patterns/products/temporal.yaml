@@ -62,6 +62,3 @@ harmless:
     why: Only the advanced search lacks its index.
   - says: 'TEMPORAL_ADDRESS is not set, setting it to'
     why: Normal.
-ports: {7233: grpc, 8080: http (ui image)}
-needs:
-  - DB, DB_PORT, POSTGRES_SEEDS, POSTGRES_USER, POSTGRES_PWD.

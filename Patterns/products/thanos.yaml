@@ -42,4 +42,3 @@ refuses:
 harmless:
   - says: 'no supported bucket was configured, uploads will be disabled'
     why: It works for queries only.
-ports: {10902: http, 10901: grpc}

@@ -11,4 +11,3 @@ refuses:
     source: postgres/postgres
 data:
   - {path: /data, uid: 799}
-ports: {8080: http, 1883: mqtt}

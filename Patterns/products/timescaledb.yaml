@@ -19,8 +19,3 @@ refuses:
     means: The database uses a version of the extension that is not in this image.
     fix: 'Use an image that has version {version}, update the extension there, then change the image.'
     source: timescale/timescaledb#2277
-ports: {5432: postgres}
-upgrade:
-  - Change either the version of PostgreSQL or that of the extension in one step, with a backup before.
-notes:
-  - All other lines are those of PostgreSQL.

@@ -24,6 +24,3 @@ harmless:
     why: A leak at a stop; harmless for the run.
 data:
   - {path: /usr/local/tomcat/webapps, uid: 0}
-ports: {8080: http}
-needs:
-  - An application below /usr/local/tomcat/webapps; the folder is empty in the official image, so 404 on / is normal.

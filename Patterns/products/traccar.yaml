@@ -25,6 +25,3 @@ harmless:
 data:
   - {path: /opt/traccar/data, uid: 0}
   - {path: /opt/traccar/logs, uid: 0}
-ports: {8082: http, 5055: osmand}
-notes:
-  - The real log is the file tracker-server.log in the folder of logs.

@@ -140,10 +140,3 @@ harmless:
     why: A scanner or a client without trust in the certificate.
 data:
   - {path: /letsencrypt, uid: 0, note: or wherever storage= points; acme.json with mode 600}
-ports: {80: http, 443: https, 8080: 'dashboard, when insecure is on'}
-needs:
-  - /var/run/docker.sock for the Docker provider
-upgrade:
-  - '2 to 3: some start options are gone and rules have a new syntax; core.defaultRuleSyntax=v2 keeps old rules for a time.'
-notes:
-  - No line says outright that it serves; the one under ready comes right after the entry points were opened.

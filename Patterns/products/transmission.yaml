@@ -60,6 +60,3 @@ harmless:
 data:
   - {path: /config, note: 'uid: PUID'}
   - {path: /downloads, note: 'uid: PUID'}
-ports: {9091: http, 51413: torrents}
-needs:
-  - Nothing is required.

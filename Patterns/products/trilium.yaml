@@ -40,4 +40,3 @@ harmless:
     why: The default.
 data:
   - {path: /home/node/trilium-data, uid: 1000, note: 'uid: USER_UID'}
-ports: {8080: http}

@@ -32,4 +32,3 @@ refuses:
 harmless:
   - says: 'has been replaced. Use'
     why: The old name still works in this version.
-ports: {8080: http}

@@ -27,6 +27,3 @@ harmless:
 data:
   - {path: /config, uid: 911, note: 'uid: PUID'}
   - {path: /recordings, uid: 911, note: 'uid: PUID'}
-ports: {9981: http, 9982: htsp}
-needs:
-  - 'devices: /dev/dvb for tuners of the host; without it only network tuners are found.'

@@ -14,8 +14,3 @@ harmless:
     why: It serves; some syncs do not run.
   - says: 'Database setup and migrations are disabled, skipping'
     why: A setting of yours.
-ports: {3000: http}
-needs:
-  - SERVER_URL, APP_SECRET, PG_DATABASE_URL and REDIS_URL.
-upgrade:
-  - Back up the database before; the server upgrades it at the start.

@@ -50,8 +50,3 @@ refuses:
     source: typesense/typesense src/batched_indexer.cpp @4a092b04
 data:
   - {path: /data, uid: 0}
-ports: {8108: http, 8107: between nodes}
-needs:
-  - TYPESENSE_API_KEY and TYPESENSE_DATA_DIR
-upgrade:
-  - Newer versions read older data after a snapshot; all is loaded again at the start.

@@ -31,6 +31,3 @@ refuses:
 harmless:
   - says: 'Skipping database check.'
     why: You set SKIP_DB_CHECK.
-ports: {3000: http}
-needs:
-  - DATABASE_URL of a PostgreSQL database, and APP_SECRET

@@ -43,8 +43,3 @@ harmless:
     why: One domain has a faulty signature; the server is well. When all names fail, look at the clock of the machine.
 data:
   - {path: /opt/unbound/etc/unbound, uid: 0, note: path of mvance; others differ}
-ports: {53: 'dns, tcp and udp'}
-needs:
-  - nothing
-upgrade:
-  - Nothing is stored.

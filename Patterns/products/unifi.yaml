@@ -9,6 +9,3 @@ refuses:
     source: seen in public reports
 data:
   - {path: /config, uid: 1000, note: PUID}
-ports: {8443: https, 8080: devices, 3478: 'stun, udp'}
-needs:
-  - a MongoDB, with MONGO_HOST, MONGO_USER, MONGO_PASS, MONGO_DBNAME

@@ -20,4 +20,3 @@ refuses:
 harmless:
   - says: 'Could not check newest version'
     why: It has no way to the internet.
-ports: {4242: http}

@@ -61,6 +61,3 @@ harmless:
     why: The first start of version 2 with old data can take hours; do not stop it.
 data:
   - {path: /app/data, uid: 1000, note: 'uid: 1000 (rootless) or 0'}
-ports: {3001: http}
-needs:
-  - Nothing is required; a volume at /app/data.

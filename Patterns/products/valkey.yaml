@@ -175,8 +175,3 @@ harmless:
 data:
   - {path: /data, uid: 999, note: dump.rdb and appendonlydir}
   - {path: /bitnami/valkey/data, uid: 1001, note: Bitnami images}
-ports: {6379: valkey, 26379: sentinel}
-needs:
-  - nothing; without a password other containers are refused only if protected-mode is on and no bind is given
-upgrade:
-  - Reads the files of Redis up to 7.2 and of older Valkey; files of Redis 7.4 and later are refused by their format number, so move the keys with a migration tool or start empty.

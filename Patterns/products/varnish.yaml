@@ -39,4 +39,3 @@ refuses:
     means: Backend and VCL are both given in the command.
     fix: Keep one of the two.
     source: varnishcache/varnish-cache bin/varnishd/mgt/mgt_main.c @27d2ce15
-ports: {80: http}

@@ -1,14 +1,8 @@
 product: vault
-images: [hashicorp/vault, vault, openbao/openbao, quay.io/openbao/openbao]
+images: [hashicorp/vault, vault]
 ready:
   - 'Vault server started!'
 refuses:
-  - says: "Couldn't start vault with IPC_LOCK. Disabling IPC_LOCK, please use --cap-add IPC_LOCK"
-    class: kernel-setting
-    object: IPC_LOCK
-    means: Memory may not be locked; this image version goes on without it.
-    fix: 'Add cap_add: IPC_LOCK, or disable_mlock in the configuration.'
-    source: hashicorp/docker-vault 0.X/docker-entrypoint.sh @ed323958
   - says: 'error loading configuration from {file}: {cause}'
     class: setting-invalid
     object: '{file}'
@@ -36,14 +30,8 @@ refuses:
     class: not-ready-yet
     object: sealed
     means: After each start it must be unsealed before it answers.
-    fix: Set up automatic unsealing, or enter the keys at the prompt of `vault operator unseal`. In OpenBao the line has that name.
+    fix: Set up automatic unsealing, or enter the keys at the prompt of `vault operator unseal`.
     source: openbao/openbao internal/command/format.go @df6ce2ce
-  - says: 'security barrier not initialized'
-    class: database-not-prepared
-    object: init
-    means: It was never initialised.
-    fix: Run vault operator init once and keep the keys safe.
-    source: openbao/openbao internal/vault/init.go @df6ce2ce
   - says: 'http: server gave HTTP response to HTTPS client'
     class: protocol-mismatch
     object: VAULT_ADDR
@@ -61,13 +49,8 @@ harmless:
     why: A read-only mount; fine if it can be read.
   - says: 'You may need to set the following environment variables'
     why: Printed in dev mode.
+  - says: Couldn't start vault with IPC_LOCK. Disabling IPC_LOCK, please use --cap-add IPC_LOCK
+    why: The entrypoint prints it whenever the capability is missing, and goes on.
 data:
   - {path: /vault/file, uid: 100}
   - {path: /vault/logs, uid: 100}
-ports: {8200: api, 8201: cluster}
-needs:
-  - a configuration with storage and listener, or dev mode
-upgrade:
-  - Upgrade one or few minor versions at a time after a snapshot; there is no way back.
-notes:
-  - Server lines were read in openbao/openbao, a fork that keeps the texts.

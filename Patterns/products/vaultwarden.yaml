@@ -38,7 +38,6 @@ refuses:
     object: DATABASE_URL
     means: The address has an unknown beginning, often because of quotes in the env file.
     fix: Write it without quotes and with the right scheme.
-    versions: "new versions; older ones take such a text as a SQLite file name"
     source: dani-garcia/vaultwarden src/db/mod.rs @1.37.2
   - says: 'Error running migrations{cause}'
     class: data-version
@@ -84,6 +83,3 @@ harmless:
     why: A hint on safety; it runs.
 data:
   - {path: /data, uid: 0}
-ports: {80: http}
-needs:
-  - A volume at /data; DOMAIN for attachments and logins with keys; https before it, because browsers allow the web vault only there.

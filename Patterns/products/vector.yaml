@@ -55,8 +55,3 @@ harmless:
     why: One request failed and is tried again.
 data:
   - {path: /var/lib/vector, uid: 0}
-ports: {8686: 'api, if turned on'}
-needs:
-  - a configuration with a source and a sink
-upgrade:
-  - Before 1.0 each minor version may break settings; read its upgrade guide.

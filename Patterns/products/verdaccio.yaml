@@ -25,4 +25,3 @@ harmless:
 data:
   - {path: /verdaccio/storage, uid: 10001}
   - {path: /verdaccio/conf, uid: 10001}
-ports: {4873: http}

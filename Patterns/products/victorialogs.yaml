@@ -19,7 +19,7 @@ refuses:
     class: disk-full
     object: '-storageDataPath'
     means: The disk is full or read-only.
-    fix: Make room; -retention.maxDiskSpaceUsageBytes keeps it in bounds.
+    fix: Enlarge the disk. -retention.maxDiskSpaceUsageBytes limits the size, but deletes the oldest days of logs.
     source: VictoriaMetrics/VictoriaLogs vendor/github.com/VictoriaMetrics/VictoriaMetrics/lib/fs @7c0626e0
   - says: 'indexdb directory {path} is missing, but datadb directory'
     class: data-damaged
@@ -36,4 +36,3 @@ harmless:
     why: It mends this itself.
 data:
   - {path: /victoria-logs-data, uid: 0, note: 'as given in -storageDataPath'}
-ports: {9428: http}

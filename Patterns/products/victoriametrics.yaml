@@ -11,4 +11,3 @@ refuses:
     source: VictoriaMetrics/VictoriaMetrics lib/fs @b7ef6cc3
 data:
   - {path: /victoria-metrics-data, uid: 0, note: as given in -storageDataPath}
-ports: {8428: http}

@@ -18,6 +18,3 @@ refuses:
 data:
   - {path: /app/vikunja/files, uid: 1000}
   - {path: /db, uid: 1000}
-ports: {3456: http}
-needs:
-  - VIKUNJA_SERVICE_PUBLICURL

@@ -30,6 +30,3 @@ refuses:
     source: seen in public reports
 data:
   - {path: /root/.cache/huggingface, uid: 0}
-ports: {8000: http}
-needs:
-  - 'a GPU: gpus: all; ipc: host or shm_size'

@@ -15,4 +15,3 @@ harmless:
 data:
   - {path: /var/www/wallabag/data, uid: 65534}
   - {path: /var/www/wallabag/web/assets/images, uid: 65534}
-ports: {80: http}

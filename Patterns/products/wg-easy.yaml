@@ -33,7 +33,7 @@ refuses:
     object: WG_HOST
     means: Up to version 14 the public name must be given.
     fix: Set WG_HOST; version 15 asks for it on the page.
-    versions: "<=14"
+    versions: "<15"
     source: wg-easy/wg-easy src/lib/WireGuard.js @v14.0.0
   - says: "You can't log in with an insecure connection. Use HTTPS."
     class: refused-by-policy
@@ -44,8 +44,3 @@ refuses:
     source: wg-easy/wg-easy src/i18n/locales/en.json @bc05e0ea (shown on the page)
 data:
   - {path: /etc/wireguard, uid: 0}
-ports: {51820: 'wireguard, udp', 51821: admin page}
-needs:
-  - cap_add NET_ADMIN and SYS_MODULE, sysctls net.ipv4.ip_forward=1 and net.ipv4.conf.all.src_valid_mark=1
-upgrade:
-  - '14 to 15 is a new program: save the configuration on the page of 14 and load it in the setup of 15.'

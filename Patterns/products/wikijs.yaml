@@ -16,6 +16,3 @@ refuses:
     means: The database does not answer or refuses the login; it tries again.
     fix: Check DB_HOST, DB_USER, DB_PASS and DB_NAME.
     source: requarks/wiki server/core/db.js @6f042e97
-ports: {3000: http}
-needs:
-  - DB_TYPE, DB_HOST, DB_USER, DB_PASS, DB_NAME

@@ -46,6 +46,3 @@ harmless:
     why: Only this peer has no file; use letters and digits.
 data:
   - {path: /config, uid: 911, note: 'uid: PUID'}
-ports: {51820: udp tunnel}
-needs:
-  - cap_add NET_ADMIN; PEERS for a server, or a file in /config/wg_confs for a client.

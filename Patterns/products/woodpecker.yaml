@@ -80,8 +80,3 @@ harmless:
     why: A notice about a later version.
 data:
   - {path: /var/lib/woodpecker, uid: 1000, note: 'uid: 1000 (rootless image)'}
-ports: {8000: http, 9000: grpc for agents}
-needs:
-  - WOODPECKER_HOST, one forge with id and secret, WOODPECKER_AGENT_SECRET; the agent needs WOODPECKER_SERVER and the Docker socket.
-upgrade:
-  - Server and agents must have the same version.

@@ -64,8 +64,3 @@ harmless:
     why: A plugin or theme is old; it works.
 data:
   - {path: /var/www/html, uid: 33, note: 'uid: 33 (Debian) or 82 (Alpine)'}
-ports: {80: http (apache variant), 9000: fastcgi (fpm variant)}
-needs:
-  - MySQL or MariaDB; WORDPRESS_DB_HOST (default mysql), WORDPRESS_DB_USER, WORDPRESS_DB_PASSWORD, WORDPRESS_DB_NAME (default wordpress).
-upgrade:
-  - 'A newer image does not change WordPress in a volume that already has it: the copy happens only when index.php is absent; update inside WordPress.'

@@ -33,4 +33,3 @@ refuses:
 harmless:
   - says: 'Impossible to enable SSL support for Nginx. Certificates are missed'
     why: The page has no https of its own; fine behind a proxy.
-ports: {10051: server, 10050: agent, 8080: web page}

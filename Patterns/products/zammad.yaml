@@ -30,8 +30,3 @@ refuses:
 harmless:
   - says: 'Elasticsearch index does not exist yet, create it now'
     why: The first start.
-ports: {8080: http, 3000: rails, 6042: websocket}
-needs:
-  - About 4 GB of memory for all services together.
-upgrade:
-  - Back up with the backup service before; zammad-init upgrades the database.

@@ -3,12 +3,6 @@ images: [koenkk/zigbee2mqtt, ghcr.io/koenkk/zigbee2mqtt]
 ready:
   - 'Zigbee2MQTT started!'
 refuses:
-  - says: 'Failed to start zigbee-herdsman{cause}'
-    class: device-missing
-    object: serial.port
-    means: The Zigbee stick could not be started; the last lines name the reason.
-    fix: 'Pass the stick with devices: and its /dev/serial/by-id path, and set serial.port and serial.adapter.'
-    source: Koenkk/zigbee2mqtt lib/controller.ts @6835cbf5
   - says: 'No valid USB adapter found'
     class: device-missing
     object: /dev/ttyUSB0, /dev/ttyACM0
@@ -29,7 +23,7 @@ refuses:
     fix: Set the right serial.adapter (ember, zstack, deconz), check speed and flow control.
     source: Koenkk/zigbee-herdsman src/adapter/z-stack/adapter/zStackAdapter.ts @a70284ac
   - says: 'startup failed - configuration-adapter mismatch - see logs above for more information'
-    class: data-version
+    class: setting-invalid
     object: coordinator_backup.json
     means: Network key or PAN of the settings differ from those in the stick.
     fix: Put back the old values; a new network means that all devices must be paired again.
@@ -63,6 +57,3 @@ harmless:
     why: Normal.
 data:
   - {path: /app/data, uid: 0}
-ports: {8080: http}
-upgrade:
-  - Version 2 changes configuration.yaml by itself and writes notes about it in the data folder; serial.adapter must be set there.

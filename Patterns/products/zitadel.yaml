@@ -19,8 +19,3 @@ refuses:
     means: The database cannot be reached or refuses the login.
     fix: Check ZITADEL_DATABASE_POSTGRES_HOST and the two accounts, USER and ADMIN.
     source: zitadel/zitadel-charts#56
-ports: {8080: http}
-needs:
-  - start-from-init with a master key of 32 letters, ZITADEL_EXTERNALDOMAIN, ZITADEL_EXTERNALPORT and ZITADEL_EXTERNALSECURE as in the browser.
-upgrade:
-  - Back up the database before; setup upgrades it.

@@ -82,6 +82,3 @@ data:
   - {path: /data, uid: 1000}
   - {path: /datalog, uid: 1000, note: transaction logs; keep it together with /data}
   - {path: /var/lib/zookeeper/data, uid: 1000, note: 'Confluent images, with /var/lib/zookeeper/log'}
-ports: {2181: clients, 2888: followers, 3888: election, 8080: admin page}
-needs:
-  - nothing for one server; ZOO_MY_ID and ZOO_SERVERS in an ensemble; ZOOKEEPER_CLIENT_PORT for the Confluent image

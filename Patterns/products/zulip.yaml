@@ -57,8 +57,3 @@ harmless:
     why: An empty setting is left out.
 data:
   - {path: /data}
-ports: {80: http, 443: https}
-needs:
-  - SETTING_EXTERNAL_HOST, SETTING_ZULIP_ADMINISTRATOR and the passwords of the four other services; about 2 GB of memory.
-upgrade:
-  - Back up /data and the database before; the schema is upgraded at the start.
