@@ -29,7 +29,8 @@ package struct FailureCourse: Sendable {
     let likeness = Deferred { knowledge.likeness }
     for speech in services {
       let judge = LineJudge(
-        knowledge: knowledge, likeness: likeness, products: knowledge.products(of: speech))
+        knowledge: knowledge, likeness: likeness, products: knowledge.products(of: speech),
+        images: Array(speech.images))
       let course = LogCourse(speech, judge)
       ready[speech.service] = course.ready
       loops[speech.service] = course.loop

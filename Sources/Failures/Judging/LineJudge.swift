@@ -7,6 +7,8 @@ struct LineJudge {
   let likeness: Deferred<Likeness>
   /// The products that the container runs.
   let products: Set<Int>
+  /// The images of the service, whose tags tell the versions of the products.
+  var images: [String] = []
 
   /// How much the parts of a judgement count; what each means stands in the module's page.
   private enum Weight {
@@ -64,7 +66,7 @@ struct LineJudge {
   private func judge(_ text: Substring, offset: Int, of spoken: SpokenLine) -> JudgedLine {
     let form = LineForm(text)
     let line = String(text)
-    let findings = Findings(in: line, knowledge: knowledge, products: products)
+    let findings = Findings(in: line, knowledge: knowledge, products: products, images: images)
     let names = NamedObjects.all(in: line)
     let level = Self.level(of: spoken.loudness, text)
     let isPlain = findings.mark != .failure && findings.known == 0 && level == 0
@@ -220,7 +222,7 @@ extension LineJudge {
       letters: Int, refusal: ProductKnowledge.Refusal?, leavesReason: Bool
     )
 
-    init(in line: String, knowledge: FailureKnowledge, products: Set<Int>) {
+    init(in line: String, knowledge: FailureKnowledge, products: Set<Int>, images: [String]) {
       mark = Array(line.utf8).withUnsafeBytes { SpeechMarks.found(in: $0) }
       var hits: [Hit] = []
       var harmless = 0
@@ -255,7 +257,9 @@ extension LineJudge {
             continue
           }
           // The advice of another product does harm.
-          let isTelling = isOwn || products.isEmpty && !isShared
+          let isTelling =
+            (isOwn || products.isEmpty && !isShared)
+            && knowledge.products[product].applies(refusal, to: images)
           add(
             isOwn ? Weight.ownRefusal : 1, refusal.failureClass, isTelling ? .refusal : .wording,
             isTelling ? refusal : nil)

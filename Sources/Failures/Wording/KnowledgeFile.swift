@@ -45,6 +45,7 @@ package struct KnowledgeFile: Sendable {
     var words: [String]
   }
 
+  /// `ports`, `needs`, `upgrade` and `notes` have no effect; users' files may still have them.
   private static let productKeys = [
     "product", "images", "ready", "refuses", "harmless", "data", "ports", "needs", "upgrade",
     "notes", "source", "own-build",
@@ -87,7 +88,8 @@ package struct KnowledgeFile: Sendable {
         ProductKnowledge.Refusal(
           product: name, says: try wordings(node["says"], at: node),
           failureClass: try failureClass(node["class"] ?? node), object: node["object"]?.text,
-          means: try required(node, "means"), fix: try required(node, "fix")))
+          means: try required(node, "means"), fix: try required(node, "fix"),
+          versions: node["versions"]?.text.flatMap { VersionRange($0) }))
     }
     var harmless: [String] = []
     for node in root["harmless"]?.items ?? [] {

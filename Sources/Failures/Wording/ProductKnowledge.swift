@@ -11,6 +11,8 @@ package struct ProductKnowledge: Equatable, Sendable {
     package var object: String?
     package var means: String
     package var fix: String
+    /// The versions of the product that the advice is for; nil for all.
+    package var versions: VersionRange?
   }
 
   /// Where the product keeps its data, and whom the folder must belong to.
@@ -34,6 +36,25 @@ package struct ProductKnowledge: Equatable, Sendable {
       let known = known.lowercased()
       return name == known || name.hasSuffix("/" + known)
     }
+  }
+
+  /// Whether the advice of a refusal applies to a service that runs these images.
+  ///
+  /// Only tags of the product's main image and its mirrors are product versions: `cp-kafka:7.6` is
+  /// Kafka 3.6. Advice applies unless such a tag rules it out.
+  func applies(_ refusal: Refusal, to serviceImages: [String]) -> Bool {
+    guard let range = refusal.versions, let main = images.first?.split(separator: "/").last else {
+      return true
+    }
+    let own = serviceImages.filter { Self.withoutTag($0).split(separator: "/").last == main }
+    return own.isEmpty || own.contains { Self.tag(of: $0, mayBeIn: range) }
+  }
+
+  /// A short tag such as `8` floats over all 8.x, and a suffix such as `-alpine` is no pre-release.
+  private static func tag(of image: String, mayBeIn range: VersionRange) -> Bool {
+    let name = image.prefix { $0 != "@" }.split(separator: "/").last ?? ""
+    let tag = String(name.drop { $0 != ":" }.dropFirst().prefix { $0 != "-" })
+    return range.admits(tag) || range.admits(tag + ".9999")
   }
 
   /// `docker.io/library/postgres:17@sha256:…` is `postgres`.

@@ -2,7 +2,8 @@
 ///
 /// Upper and lower case are the same. A place takes any text within the line; `{{` and `}}` are
 /// braces. What stands in the place `{cause}` decides more than the words around it. A place whose
-/// name is in capitals, `{VARIABLE}`, takes only such names.
+/// name is in capitals, `{VARIABLE}`, takes only such names. A dot after the last place is the end
+/// of the sentence, so `for: {host}.` takes all of `10.0.0.5`.
 struct Wording {
   /// A wording in a line.
   struct Match {
@@ -27,6 +28,7 @@ struct Wording {
 
   private static let open = UInt8(ascii: "{")
   private static let close = UInt8(ascii: "}")
+  fileprivate static let dot = UInt8(ascii: ".")
 
   /// Nil for a template without a literal, or with braces that do not fit.
   init?(_ template: String) {
@@ -80,7 +82,9 @@ struct Wording {
     var at = 0
     var values: [(name: String, text: String)] = []
     for (number, part) in parts.enumerated() {
-      guard let place = text.firstIndex(of: part, from: at) else { return nil }
+      let isFullStop = part == [Self.dot] && number == parts.count - 1 && places[parts.count] == nil
+      let found = isFullStop ? text.fullStop(from: at) : text.firstIndex(of: part, from: at)
+      guard let place = found else { return nil }
       if start != nil, place - at > Self.longestValue { return nil }
       if let name = places[number], !name.isEmpty {
         let range = number == 0 ? text.word(before: place) : at..<place
@@ -98,6 +102,18 @@ struct Wording {
 }
 
 extension FoldedText {
+  /// The index of the dot that ends the sentence, skipping those in hosts, versions and paths.
+  ///
+  /// Falls back to the last dot where the line was cut off before the end of the sentence.
+  fileprivate func fullStop(from start: Int) -> Int? {
+    let dots = folded.indices.dropFirst(start).filter { folded[$0] == Wording.dot }
+    return dots.first { index in
+      guard index + 1 < folded.count else { return true }
+      let next = folded[index + 1]
+      return !next.isLetter && !next.isDigit && !"_-/.".utf8.contains(next)
+    } ?? dots.last
+  }
+
   /// The word that ends before a place.
   fileprivate func word(before end: Int) -> Range<Int> {
     var last = end
