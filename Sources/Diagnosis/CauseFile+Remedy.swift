@@ -23,7 +23,7 @@ extension CauseFile {
 
   private static let stepKeys = [
     "do", "why", "command", "check", "expect", "verify", "set", "of", "for-each", "otherwise",
-    "when", "unless", "versions",
+    "when", "unless", "versions", "automatic", "optional",
   ]
 
   private func step(_ node: YAMLNode) throws(CauseFileError) -> StepTemplate {
@@ -41,6 +41,8 @@ extension CauseFile {
       if case .sequence = node.content { return try steps(node) }
       return [try self.step(node)]
     }
+    step.isAutomatic = node["automatic"]?.text == "true"
+    step.isOptional = node["optional"]?.text == "true"
     step.condition = try condition(node)
     return step
   }

@@ -27,7 +27,8 @@ enum DockerCommand {
     guard let verb = words.first else { return false }
     let rest = words.dropFirst()
     if verb == "compose" {
-      let rest = rest.first == "-f" ? rest.dropFirst(2) : rest
+      var rest = rest
+      while ["-p", "-f", "--env-file"].contains(rest.first) { rest = rest.dropFirst(2) }
       guard let verb = rest.first else { return false }
       if verb == "config" { return !rest.contains { $0 == "-o" || $0.hasPrefix("--output") } }
       if composeReaders.contains(verb) { return true }

@@ -7,6 +7,7 @@ import Testing
   private static func commands(_ steps: StepTemplate..., file: String? = nil) -> [String?] {
     var base = EvidenceBase(findings: FindingSet([]))
     base.stack = KnownStack(services: [KnownService("db")])
+    base.stack.services[0].container = "db"
     base.stack.composeFile = file
     let plan = Cause.RemedyPlan(title: "Repair it", danger: [], fixesOf: [], steps: steps)
     let judgement = CauseJudgement(

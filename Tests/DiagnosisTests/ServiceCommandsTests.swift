@@ -5,6 +5,7 @@ import Testing
 @Suite struct ServiceCommandsTests {
   private static func command(_ name: String, _ change: (inout KnownService) -> Void) -> String? {
     var service = KnownService("db")
+    service.container = "db"
     change(&service)
     return StepScope(stack: KnownStack(services: [service]), services: ["db"]).command("{\(name)}")
   }
@@ -25,6 +26,39 @@ import Testing
 
   @Test func whatIsNoDatabaseHasNoClient() {
     #expect(Self.command("sql") { $0.product = "nginx" } == nil)
+  }
+
+  @Test(arguments: ["up", "recreate", "restart", "exec", "logs", "container", "run:ls", "compose"])
+  func theNameOfALogGivesNoCommand(name: String) {
+    #expect(Self.command(name) { $0.container = nil } == nil)
+  }
+
+  @Test func aContainerOutsideComposeIsNotRecreated() {
+    #expect(Self.command("recreate") { _ in } == nil)
+  }
+
+  @Test func recreatingNamesTheProjectAndSparesDependencies() {
+    var service = KnownService("db")
+    service.isComposed = true
+    var stack = KnownStack(services: [service])
+    stack.project = "shop"
+    stack.composeOptions = ["-f", "a b.yml"]
+    #expect(
+      StepScope(stack: stack, services: ["db"]).command("{up}")
+        == "docker compose -p shop -f 'a b.yml' up -d --no-deps db")
+  }
+
+  @Test(arguments: [
+    ("uploads", "/data", true), ("./db", "/data", true), ("./src", "/data/app", false),
+    (".", "/data", false), ("/home/me", "/data", false), ("./../db", "/data", false),
+  ])
+  func onlyADataMountMayChangeItsOwner(source: String, target: String, isData: Bool) {
+    var service = KnownService("db")
+    service.mounts = [.init(source: source, target: target, isReadOnly: false)]
+    let scope = StepScope(
+      stack: KnownStack(services: [service]), services: ["db"],
+      found: ["path": [target + "/x"], "data": ["/data"]])
+    #expect((scope.command("{mount-data}") != nil) == isData)
   }
 
   @Test func noPasswordStandsInACommand() {

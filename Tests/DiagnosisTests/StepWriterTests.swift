@@ -29,9 +29,30 @@ import Testing
     #expect(steps.first?.command == "docker compose exec -T db pg_isready")
   }
 
-  @Test func withoutAComposeFileTheContainerIsNamed() {
+  @Test func withoutAKnownContainerTheStepIsASentence() {
     let (steps, _) = Self.steps(StepTemplate("Look", command: "{logs}"), composed: false)
-    #expect(steps.first?.command == "docker logs --tail 50 app")
+    #expect(steps == [Remedy.Step("Look")])
+  }
+
+  @Test func recreatingAServiceIsAutomatic() {
+    let (steps, _) = Self.steps(StepTemplate("Recreate", command: "{up}"))
+    #expect(steps.first?.operation == .compose([["up", "-d", "--no-deps", "app"]]))
+  }
+
+  @Test(arguments: [("{exec} true", false), ("{exec} ls | sh", true), ("rm x", true)])
+  func otherCommandsAreManual(command: String, isMarked: Bool) {
+    var step = StepTemplate("Do it", command: command)
+    step.isAutomatic = isMarked
+    #expect(Self.steps(step).steps.first?.operation == .manual)
+  }
+
+  @Test(arguments: [
+    (true, Remedy.Step("Migrate", command: "docker compose exec app migrate")),
+    (false, Remedy.Step("Migrate: `docker compose exec SERVICE migrate`")),
+  ])
+  func aProductsFixHasACommandOnlyForAKnownService(composed: Bool, step: Remedy.Step) {
+    let fix = ProductFix("Migrate: `docker compose -f {compose-file} exec {service} migrate`")
+    #expect(fix.step(StepScope(stack: Self.stack(composed: composed), services: ["app"])) == step)
   }
 
   @Test func whatIsNotKnownIsSaidOtherwise() {
@@ -46,9 +67,9 @@ import Testing
     #expect(Self.steps(step, found: ["path": ["x"]]).steps.map(\.command) == ["rm x"])
   }
 
-  @Test func withoutAnotherStepItShowsHowToLookItUp() {
+  @Test func withoutAnotherStepItHasNoCommand() {
     let (steps, _) = Self.steps(StepTemplate("Empty {found.path}", command: "rm {found.path}"))
-    #expect(steps.first?.command == "docker compose logs --tail 50 app")
+    #expect(steps == [Remedy.Step("Empty the path")])
   }
 
   @Test func aStepIsRepeatedForEachThing() {
@@ -81,7 +102,7 @@ import Testing
     let step = StepTemplate("More room", settings: [.init("shm_size", "256m")])
     #expect(
       Self.steps(step, composed: false).steps.first?.action
-        == "More room: set app.shm_size to 256m in the compose file, which this names")
+        == "More room: set app.shm_size to 256m in the compose file")
   }
 
   @Test func aCheckStandsWithItsAnswer() {

@@ -84,6 +84,26 @@ import Testing
     #expect(redacted.redacted == ["password": 1])
   }
 
+  @Test(arguments: [("ls /home/maria/app.db", false), ("ls /srv/app.db", true)])
+  func aCommandIsWholeOrLeftOut(command: String, isKept: Bool) {
+    var redactor = Redactor()
+    let assessment = Self.report(holding: command).redacted(by: &redactor).assessment
+    #expect(assessment.remedies[0].steps[0].command == (isKept ? command : nil))
+    #expect((assessment.nextCheck != nil) == isKept)
+  }
+
+  @Test func anEditShowsNoPartOfAPassword() {
+    var report = Self.report(holding: "x")
+    report.assessment.remedies[0].edits = [
+      Remedy.Edit(
+        file: "compose.yaml", line: 3, text: "DB_PASSWORD: Tr0ub&first",
+        replacement: "DB_PASSWORD: Tr0ub&second", note: "differs")
+    ]
+    var redactor = Redactor()
+    let edit = report.redacted(by: &redactor).assessment.remedies[0].edits[0]
+    #expect([edit.old, edit.new] == ["<password-1>", "<password-2>"])
+  }
+
   @Test func aCapturedValueIsJudgedByItsName() {
     var report = Self.report(holding: "x")
     report.findings[0].values = ["password": ["abc"], "user": ["app"]]

@@ -11,6 +11,7 @@ import Testing
     _ command: String, curl: String = "return 7", wantsKey: Bool = false
   ) throws -> String {
     var stack = KnownStack(services: [KnownService("db")])
+    stack.composeFile = "compose.yaml"
     stack.names["weaviate.count"] = ["2"]
     stack.shell = ClusterShell.texts(wantsKey: wantsKey)
     let scope = StepScope(stack: stack, services: ["db"])

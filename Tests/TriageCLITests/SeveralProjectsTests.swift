@@ -72,7 +72,7 @@ import Testing
       terminal: Terminal(
         environment: [:], outputIsTerminal: false)
     ).output
-    #expect(report.contains("docker logs --tail 50 blog-api-1"))
-    #expect(!report.contains("docker compose logs --tail 50"))
+    #expect(report.contains("docker restart blog-api-1"))
+    #expect(!report.contains("docker compose"))
   }
 }

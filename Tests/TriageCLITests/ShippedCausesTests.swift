@@ -33,6 +33,22 @@ import Testing
     #expect(Self.weighed.map(rest) == Self.causes.map(rest))
   }
 
+  @Test(arguments: [
+    "prune", "sed -i", "awk -v", "} env", ".Config.Env}}'", "json .Config.Env", "$(docker ps",
+    "listeners}", "{up-all}", "{set-client-password}", "grep -r", "chmod -R", "find .",
+  ])
+  func noCommandReachesBeyondItsServiceOrPrintsSecrets(text: String) {
+    let found = Self.causes.filter { !$0.id.hasPrefix("weaviate/") }.filter { cause in
+      // The steps for a full Weaviate node edit only the lists that they wrote themselves.
+      let steps = Self.all(cause.remedy?.steps ?? []).filter {
+        !$0.condition.when.contains("weaviate/disk/no-space")
+      }
+      return (steps.flatMap { [$0.command, $0.check] } + [cause.nextCheck?.command])
+        .contains { $0?.contains(text) ?? false }
+    }
+    #expect(found.map(\.id) == [])
+  }
+
   @Test(arguments: [true, false])
   func everyNextCheckOnlyReads(composed: Bool) {
     let changing = Self.causes.filter { cause in
@@ -67,10 +83,11 @@ import Testing
       services: products.map { name in
         var service = KnownService(name)
         service.isComposed = composed
+        service.container = name
         service.environment = ["PERSISTENCE_DATA_PATH": "/data"]
         service.product = name == "app" ? nil : name
         service.mounts = [
-          .init(source: "./data", target: "/data", isReadOnly: false),
+          .init(source: "./\(name)", target: "/data", isReadOnly: false),
           .init(source: "./a.conf", target: "/a.conf", isReadOnly: true),
         ]
         for fact in [
@@ -91,7 +108,8 @@ import Testing
     ]
     return StepScope(
       stack: stack, services: ["app"], peer: "redis",
-      found: Dictionary(uniqueKeysWithValues: values.map { ($0, ["/data/x"]) }),
+      found: Dictionary(uniqueKeysWithValues: values.map { ($0, ["/data/x"]) })
+        .merging(["data": ["/data"]]) { $1 },
       other: { $0.contains("/") || $0.hasPrefix("weaviate.") ? ["x"] : nil })
   }
 }

@@ -15,7 +15,8 @@ import Testing
     var stack = Self.stack()
     stack.add("web", exit: 0, restart: restart)
     #expect(try stack.verdict() == verdict)
-    #expect(try stack.report().contains("docker compose start web") == (verdict == "FAULTY"))
+    #expect(
+      try stack.report().contains("docker compose -p shop start web") == (verdict == "FAULTY"))
   }
 
   @Test(arguments: [("Listening on http://0.0.0.0:8000", "FAULTY"), ("3 rows copied", "HEALTHY")])

@@ -38,15 +38,7 @@ remedy:
     or keep a second listener for them.
   apply-fixes-of: [compose/kafka-advertises-localhost]
   steps:
-    - do: 'Advertise the name {kafka.service} instead of localhost'
-      command: |-
-        sed -i.bak '/ADVERTISED_LISTENERS/s|//localhost:|//{kafka.service}:|;/ADVERTISED_LISTENERS/s|//127.0.0.1:|//{kafka.service}:|' {compose-file}
-        diff {compose-file}.bak {compose-file}
-      otherwise:
-        do: 'Check what the broker advertises. In the compose file, replace localhost with its service name'
-        command: '{kafka.exec} printenv KAFKA_ADVERTISED_LISTENERS'
-    - do: 'Recreate the broker; the volume is kept'
+    - do: 'In KAFKA_ADVERTISED_LISTENERS, replace localhost with the broker''s service name'
+    - do: 'Recreate {kafka.service}'
       command: '{kafka.up}'
-      check: '{kafka.exec} printenv KAFKA_ADVERTISED_LISTENERS'
-      expect: 'the service name instead of localhost'
 source: 'see the sources of its signatures and checks'

@@ -19,13 +19,7 @@ next-check:
 remedy:
   title: 'Renew the certificate, or set the clock'
   steps:
-    - do: "Check the host's clock; containers use the same clock"
-      command: 'date -u; timedatectl'
-    - do: 'Find the certificate with the invalid dates, and renew it with its issuer'
-      command: |-
-        find . -name '*.crt' -o -name '*.pem' | while read -r file; do echo "$file $(openssl x509 -noout -enddate -in "$file" 2>&1 | head -1)"; done
-    - do: 'Restart the service to load the new certificate'
+    - do: 'Renew the certificate with its issuer, or set the host''s clock if that is wrong'
+    - do: 'Restart {service}'
       command: '{restart}'
-      check: '{logs}'
-      expect: 'no certificate errors after the start'
 source: 'see the sources of its signatures and checks'

@@ -45,22 +45,7 @@ next-check:
 remedy:
   title: 'Correct the command, or copy the file into the image'
   steps:
-    - do: 'Find {found.file} in the image'
-      command: |-
-        name={found.file}
-        {run:find} / -xdev -name "$(basename "$name")" -not -path '/proc/*'
-      otherwise:
-        do: 'List the files in the working directory of the image'
-        command: '{run:ls} -la'
-    - do: >-
-        Compare the path with command:, working_dir: and the COPY lines of the Dockerfile. Correct
-        the one that differs
-      command: 'grep -n -E "command:|entrypoint:|working_dir:|COPY|WORKDIR|CMD" {compose-file} $(find . -name "Dockerfile*")'
-      otherwise:
-        do: "Compare the path with the container's command, and correct it"
-        command: "docker inspect --format '{{.Config.WorkingDir}} {{.Config.Entrypoint}} {{.Config.Cmd}}' {container}"
-    - do: 'Build and start'
+    - do: 'Correct the path in command: or working_dir:, or copy the file into the image in the Dockerfile'
+    - do: 'Build and start {service}'
       command: '{rebuild}'
-      check: '{logs}'
-      expect: 'the program starts'
 source: 'see the sources of its signatures and checks'

@@ -26,9 +26,6 @@ leads-to:
   - docker/start-order
   - app/upstream-port-wrong
 explains: [a-stopped-service]
-next-check:
-  command: '{exec} env | grep -i -E "localhost|127.0.0.1"'
-  why: 'shows the settings that contain localhost'
 remedy:
   title: 'Use the service name instead of localhost'
   apply-fixes-of: [compose/localhost-peer]
@@ -36,15 +33,7 @@ remedy:
     - do: 'Replace localhost with the service name'
       set: {}
       otherwise:
-        - do: "Find localhost in the settings of {service}. Replace it with the other service's name and container port"
-          command: |-
-            grep -rn -E 'localhost|127\.0\.0\.1' {compose-file} .env*
-            {compose} ps --services
-        - do: "Find localhost in the settings of {service}. Replace it with the other service's name and container port"
-          command: |-
-            docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' {container} | grep -E 'localhost|127\.0\.0\.1'
-    - do: 'Recreate the client'
+        - do: 'In the settings of {service}, replace localhost with the other service''s name and container port'
+    - do: 'Recreate {service}'
       command: '{up}'
-      check: '{logs}'
-      expect: 'no refused connection after the start'
 source: 'see the sources of its signatures and checks'

@@ -22,10 +22,7 @@ next-check:
 remedy:
   title: 'Make the program close its files and connections'
   steps:
-    - do: 'List what is open: sockets are unclosed connections, paths are files'
-      command: "{exec} ls -l /proc/1/fd | sed 's/.*-> //; s/[0-9]//g' | sort | uniq -c | sort -rn | head"
-    - do: 'Restart the service. This frees the descriptors, but the leak must be fixed in the program'
+    - do: 'Make the program close the files and connections that it opens'
+    - do: 'Until then, restart {service} to free the descriptors'
       command: '{restart}'
-      check: '{exec} ls /proc/1/fd | wc -l'
-      expect: 'a small number that does not grow'
 source: 'see the sources of its signatures and checks'

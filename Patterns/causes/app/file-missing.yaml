@@ -29,26 +29,7 @@ next-check:
 remedy:
   title: 'Add the missing file, or correct the path'
   steps:
-    - do: 'Search the image for a file with that name'
-      command: |-
-        name={found.path}
-        {run:find} / -xdev -name "$(basename "$name")" -not -path '/proc/*'
-      otherwise:
-        - do: 'Search the image for a file with that name'
-          command: |-
-            name={found.file}
-            {run:find} / -xdev -name "$(basename "$name")" -not -path '/proc/*'
-        - do: 'Find the name of the missing file in the logs'
-          command: '{logs}'
-    - do: >-
-        If the file is at a different path, correct the setting. Otherwise add it with COPY in the
-        Dockerfile. This shows the relevant lines
-      command: 'grep -n -E "volumes:|command:|environment:|COPY" {compose-file} $(find . -name "Dockerfile*")'
-      otherwise:
-        do: 'If the file is at a different path, correct the setting. This shows the settings'
-        command: "docker inspect --format '{{json .Config.Cmd}} {{json .Mounts}}' {container}"
-    - do: 'Build and start'
+    - do: 'Correct the path in the settings of {service}, or add the file with COPY in the Dockerfile'
+    - do: 'Build and start {service}'
       command: '{rebuild}'
-      check: '{logs}'
-      expect: 'the file is found'
 source: 'see the sources of its signatures and checks'

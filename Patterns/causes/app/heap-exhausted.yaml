@@ -86,22 +86,16 @@ remedy:
     - do: "Set Java's heap limit to three quarters of the container's memory"
       when: [java/heap-exhausted]
       set: {environment.JAVA_TOOL_OPTIONS: '-XX:MaxRAMPercentage=75'}
-    - do: "Raise PHP's memory_limit with an additional ini file"
+    - do: 'Raise PHP''s memory_limit, for example to 512M, in an ini file that is mounted or copied into conf.d'
       when: [php/memory-limit]
-      command: |-
-        {exec} sh -c 'echo memory_limit=512M > "$PHP_INI_DIR/conf.d/zz-memory.ini"'
-        {restart}
-      why: 'The file is lost when the container is recreated. To keep it, add the line to the Dockerfile.'
     - do: 'Double the memory limit to {memory-doubled}. The old limit capped the usage, so the real need is unknown'
       when: [go/out-of-memory, python/memory-error]
       set: {'{memory-setting}': '{memory-doubled}'}
       otherwise:
         do: 'Check whether the host has free memory'
         command: 'free -m'
-    - do: "Check the container's memory limit and usage"
+    - do: 'Raise the program''s heap limit, and keep the container''s memory limit above it'
       unless: [node/heap-exhausted, java/heap-exhausted, php/memory-limit, go/out-of-memory, python/memory-error]
-      command: |-
-        docker stats --no-stream {container}
     - do: 'Recreate the container'
       command: '{up}'
       check: '{logs}'

@@ -42,9 +42,6 @@ leads-to:
   - app/upstream-port-wrong
   - docker/start-order
 explains: [a-stopped-service]
-next-check:
-  command: '{peer.listeners}'
-  why: 'look for 127.0.0.1 instead of 0.0.0.0 before the port'
 remedy:
   title: 'Listen on 0.0.0.0'
   apply-fixes-of: [compose/listens-on-loopback]
@@ -52,17 +49,10 @@ remedy:
     - do: 'Make the service listen on all addresses of its container'
       set: {}
       otherwise:
-        - do: 'Find the bind address of {peer.service} and make it 0.0.0.0 (HOST, --host, BIND, listen_addresses)'
-          command: 'grep -n -i -E "127.0.0.1|localhost|host|bind|listen" {compose-file}'
-        - do: 'Find its bind address and make it 0.0.0.0 (HOST, --host, BIND, listen_addresses)'
-          command: "docker inspect --format '{{json .Config.Cmd}} {{json .Config.Env}}' {container}"
-    - do: 'Recreate the service'
+        - do: 'Set the bind address of the service to 0.0.0.0 (HOST, --host, BIND, listen_addresses)'
+    - do: 'Recreate {peer.service}'
       command: '{peer.up}'
-      check: '{peer.listeners}'
-      expect: '0.0.0.0 or * in front of the port'
       otherwise:
-        do: 'Recreate the service'
-        command: '{up}'
-        check: '{listeners}'
-        expect: '0.0.0.0 or * in front of the port'
+        - do: 'Recreate {service}'
+          command: '{up}'
 source: 'see the sources of its signatures and checks'

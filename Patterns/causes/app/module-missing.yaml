@@ -53,15 +53,9 @@ next-check:
 remedy:
   title: 'Install the module in the image'
   steps:
-    - do: 'Check that {found.module} is in the list of dependencies, and add it if it is missing'
-      command: 'grep -rn --include="requirements*.txt" --include=pyproject.toml --include=package.json --include=Gemfile --include=composer.json --include="Dockerfile*" {found.module} .'
+    - do: 'Add {found.module} to the image''s dependencies'
       otherwise:
-        do: "Find the missing module in the logs, and add it to the image's dependencies"
-        command: '{logs}'
-    - do: 'Rebuild the image without the cache'
-      command: '{compose} build --no-cache {service}'
-    - do: 'Start the new image'
-      command: '{up}'
-      check: '{logs}'
-      expect: 'the program starts'
+        - do: 'Add the missing module to the image''s dependencies'
+    - do: 'Build and start {service}'
+      command: '{rebuild}'
 source: 'see the sources of its signatures and checks'

@@ -30,21 +30,10 @@ leads-to:
   - docker/dependency-down
   - app/unhandled-error
 explains: [a-stopped-service]
-next-check:
-  command: '{client.exec} env | grep -i -E "https?://|sslmode|ssl="'
-  why: 'shows which scheme the client uses'
 remedy:
   title: 'Use the scheme that the server expects'
   steps:
-    - do: >-
-        Find the URL that the client uses. Use https:// if the server has TLS, and http:// if not.
-        In a database URL, change sslmode or ssl=
-      command: 'grep -n -i -E "https?://|sslmode|ssl=" {compose-file}'
-      otherwise:
-        do: 'Find the URL that the client uses. Use https:// if the server has TLS, and http:// if not'
-        command: "docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' {container} | grep -i -E 'https?://|ssl'"
-    - do: 'Recreate the container'
+    - do: 'In the client''s URL, use https:// if the server has TLS and http:// if not. In a database URL, change sslmode or ssl='
+    - do: 'Recreate {service}'
       command: '{up}'
-      check: '{logs}'
-      expect: 'no TLS errors after the start'
 source: 'see the sources of its signatures and checks'

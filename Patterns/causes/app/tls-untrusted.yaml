@@ -34,14 +34,7 @@ remedy:
   danger: >-
     Switching verification off lets anybody read and change the traffic.
   steps:
-    - do: 'Check that the image has CA certificates. If not, install ca-certificates in its Dockerfile'
-      command: '{run:ls} -l /etc/ssl/certs'
-    - do: >-
-        For a private CA: find its certificate, mount it into the container and set SSL_CERT_FILE to
-        its path (Node: NODE_EXTRA_CA_CERTS, Python requests: REQUESTS_CA_BUNDLE)
-      command: "find . -name '*ca*.crt' -o -name '*ca*.pem'"
-    - do: 'Recreate the client'
+    - do: 'Install ca-certificates in the image. For a private CA, mount its certificate and set SSL_CERT_FILE to it (Node: NODE_EXTRA_CA_CERTS, Python requests: REQUESTS_CA_BUNDLE)'
+    - do: 'Build and start {service}'
       command: '{rebuild}'
-      check: '{logs}'
-      expect: 'no certificate errors after the start'
 source: 'see the sources of its signatures and checks'

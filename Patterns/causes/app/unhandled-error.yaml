@@ -59,12 +59,7 @@ next-check:
 remedy:
   title: 'Read its last error and correct the program or its settings'
   steps:
-    - do: 'Read the last log lines before each exit'
-      command: '{logs}'
-    - do: 'Check the exit code and the start command'
-      command: "docker inspect --format '{{.State.ExitCode}} {{json .Config.Entrypoint}} {{json .Config.Cmd}}' {container}"
-    - do: 'After you have fixed the error, build and start'
+    - do: 'Correct what the last error of {service} names, in the program or its settings'
+    - do: 'Build and start {service}'
       command: '{rebuild}'
-      check: "docker inspect --format '{{.State.Status}} {{.RestartCount}}' {container}"
-      expect: 'running, and a restart count that does not grow'
 source: 'see the sources of its signatures and checks'

@@ -39,9 +39,6 @@ leads-to:
   - app/unhandled-error
   - docker/start-order
 explains: [a-stopped-service]
-next-check:
-  command: '{peer.listeners}'
-  why: 'shows the ports that the service listens on'
 remedy:
   title: 'Use the port that the service listens on'
   apply-fixes-of: [compose/peer-port-differs]
@@ -49,23 +46,7 @@ remedy:
     - do: 'Correct the port in the client''s setting'
       set: {}
       otherwise:
-        - do: "Change {peer.service}:{found.peer-port} to port {found.listening} in the client's settings"
-          command: |-
-            grep -rlIFw --exclude-dir=.git --exclude-dir=node_modules --exclude='*.bak' --exclude='*.log' --exclude='*.aof' {peer.service}:{found.peer-port} . | while read -r file; do
-              sed -i.bak -E 's#(^|[^[:alnum:]_.-]|:-){peer.service}:{found.peer-port}([^0-9]|$)#\1{peer.service}:{found.listening}\2#g' "$file" && diff "$file.bak" "$file"
-            done
-        - do: "Check which port {peer.service} listens on. Use that port where the client's settings have {found.peer}"
-          command: |-
-            {peer.listeners}
-            grep -rn --exclude-dir=.git --exclude='*.log' {found.peer} .
-        - do: >-
-            Check which port the client connects to. Change it to the port that the service listens
-            on inside its container
-          command: |-
-            {logs}
-            docker ps --format 'table {{.Names}}\t{{.Ports}}'
-    - do: 'Recreate the client'
+        - do: 'In the client''s settings, use the port that the other service listens on inside its container, not the published one'
+    - do: 'Recreate {service}'
       command: '{recreate}'
-      check: '{logs}'
-      expect: 'no refused connection after the start'
 source: 'see the sources of its signatures and checks'

@@ -38,12 +38,8 @@ remedy:
     - do: 'Raise the worker timeout to two minutes, and add threads to serve other requests'
       when: [python/worker-timeout]
       set: {environment.GUNICORN_CMD_ARGS: '--timeout 120 --threads 4'}
-    - do: 'Let a request take two minutes'
+    - do: 'Raise PHP''s max_execution_time, for example to 120, in an ini file that is mounted or copied into conf.d'
       when: [php/time-limit]
-      command: |-
-        {exec} sh -c 'echo max_execution_time=120 > "$PHP_INI_DIR/conf.d/zz-time.ini"'
-        {restart}
-      why: 'The file is lost when the container is recreated. To keep it, add the line to the Dockerfile.'
     - do: 'Recreate the container'
       command: '{up}'
       check: '{logs}'

@@ -46,26 +46,13 @@ next-check:
 remedy:
   title: "Put the file at the mount's source path, and recreate the container"
   steps:
-    - do: 'Remove the folder that Docker created. The command removes it only if it is empty'
-      command: 'if [ -d {found.source} ]; then rmdir {found.source}; fi'
+    - do: 'Remove the folder that Docker created; rmdir removes it only if it is empty'
+      command: 'rmdir {found.source}'
       otherwise:
-        - do: 'Remove the folder that Docker created. The command removes it only if it is empty'
-          command: 'if [ -d {file-source} ]; then rmdir {file-source}; fi'
-        - do: 'Check which folders Docker created in place of files. Remove the empty ones with rmdir'
-          command: "docker inspect --format '{{range .Mounts}}{{println .Source .Destination}}{{end}}' {container}"
-    - do: 'Find the file, and copy it to {found.source}'
-      command: |-
-        name={found.source}
-        find . -name "*$(basename "$name")*" -type f
-      otherwise:
-        - do: 'Find the file, and copy it to {file-source}'
-          command: |-
-            name={file-source}
-            find . -name "*$(basename "$name")*" -type f
-        - do: 'Find the file, and copy it to the source path of the mount'
-          command: "find . -type f -name '*.conf' -o -type f -name '*.y*ml'"
-    - do: 'Recreate the container; starting it is not enough'
+        - do: 'Remove the folder that Docker created; rmdir removes it only if it is empty'
+          command: 'rmdir {file-source}'
+        - do: 'Remove the empty folder that Docker created in place of the file'
+    - do: 'Put the file at the source path of the mount, or correct that path'
+    - do: 'Recreate {service}; starting it is not enough'
       command: '{recreate}'
-      check: "docker inspect --format '{{.State.Status}}' {container}"
-      expect: running
 source: 'see the sources of its signatures and checks'

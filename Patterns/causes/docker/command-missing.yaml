@@ -41,22 +41,7 @@ next-check:
 remedy:
   title: 'Install the program in the image or correct the command'
   steps:
-    - do: 'Find {found.command} in the image'
-      command: |-
-        name={found.command}
-        {run:find} / -xdev -name "$(basename "$name")" -not -path '/proc/*'
-      otherwise:
-        do: 'Check which command Docker runs, and which program is missing'
-        command: |-
-          docker inspect --format '{{json .Config.Entrypoint}} {{json .Config.Cmd}}' {container}
-          {logs}
-    - do: >-
-        If the program exists, use its full path in command:. If not, install it in the Dockerfile.
-        This shows the relevant lines
-      command: 'grep -n -E "command:|entrypoint:|RUN|CMD|ENTRYPOINT" {compose-file} $(find . -name "Dockerfile*")'
-      otherwise: []
-    - do: 'Build and start'
+    - do: 'Install the program in the image, or give its full path in command:'
+    - do: 'Build and start {service}'
       command: '{rebuild}'
-      check: "docker inspect --format '{{.State.Status}} {{.State.ExitCode}}' {container}"
-      expect: 'running 0'
 source: 'see the sources of its signatures and checks'

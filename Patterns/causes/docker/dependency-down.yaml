@@ -50,22 +50,15 @@ remedy:
   title: 'Start the service and check that it keeps running'
   steps:
     - do: 'Let {service} go on; it is paused'
+      command: 'docker unpause {container}'
       when: [container/paused]
       for-each: container/paused
-      command: 'docker unpause {container}'
     - do: 'Start {peer.service}'
-      when: [container/peer-not-running]
       command: '{peer.start}'
+      when: [container/peer-not-running]
       otherwise:
-        do: 'Start {service}'
-        command: '{start}'
-    - do: 'Check that it keeps running. If it exits, its last log lines show why'
-      command: |-
-        docker ps --all
-        {peer.logs}
-      otherwise:
-        do: 'Check that it keeps running. If it exits, its last log lines show why'
-        command: |-
-          docker ps --all
-          {logs}
+        - do: 'Start {service}'
+          command: '{start}'
+    - do: 'If it does not keep running, its last log lines show why'
+      optional: true
 source: 'see the sources of its signatures and checks'

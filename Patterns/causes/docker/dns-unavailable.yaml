@@ -35,16 +35,7 @@ next-check:
 remedy:
   title: 'Give Docker a working DNS server'
   steps:
-    - do: "Check which DNS server the container uses. Only Docker's own (127.0.0.11) knows the service names"
-      command: '{exec} cat /etc/resolv.conf'
-    - do: >-
-        Check that the host's DNS servers respond. If not, correct /etc/resolv.conf, or "dns" in
-        /etc/docker/daemon.json
-      command: |-
-        cat /etc/resolv.conf
-        getent hosts docker.com
-    - do: 'Recreate the container so that it uses the new DNS settings'
+    - do: 'Give the host a DNS server that responds, in /etc/resolv.conf or as "dns" in /etc/docker/daemon.json'
+    - do: 'Recreate {service} so that it uses the new DNS settings'
       command: '{recreate}'
-      check: '{exec} cat /etc/resolv.conf'
-      expect: 'nameserver 127.0.0.11'
 source: 'see the sources of its signatures and checks'

@@ -55,16 +55,7 @@ next-check:
 remedy:
   title: 'Give the scripts Unix line endings and the executable bit'
   steps:
-    - do: 'Give the scripts of this folder Unix line endings and the executable bit'
-      command: |-
-        find . -type f -name '*.sh' -not -path '*/.git/*' -not -path '*/node_modules/*' | while read -r file; do
-          grep -qI . "$file" && sed -i 's/\r$//' "$file" && chmod +x "$file"
-        done
-    - do: 'Keep Git from changing them back'
-      command: |-
-        grep -s -q '^\*.sh text eol=lf' .gitattributes || printf '\n*.sh text eol=lf\n' >> .gitattributes
-    - do: 'Build the image and recreate the container'
+    - do: 'Give the start script Unix line endings and the executable bit, and check that its path is right'
+    - do: 'Build and start {service}'
       command: '{rebuild}'
-      check: '{logs}'
-      expect: 'the script runs'
 source: 'see the sources of its signatures and checks'

@@ -84,25 +84,14 @@ remedy:
   title: 'Set the variable'
   apply-fixes-of: [compose/variable-not-passed]
   steps:
-    - do: 'Check where {found.variable} is set or misspelt'
-      command: 'grep -rn --exclude-dir=.git --exclude="*.log" {found.variable} .'
+    - do: 'Create the env file that the compose file names, from its example file if there is one'
+      when: [compose/env-file-missing, container/start-env-file-missing]
+    - do: 'Pass the variable to {service}'
+      unless: [compose/env-file-missing, container/start-env-file-missing]
+      set: {}
       otherwise:
-        - do: 'Check which env file is required, and create it from its example file'
-          when: [compose/env-file-missing, container/start-env-file-missing]
-          command: |-
-            grep -n -A 3 env_file {compose-file}
-            ls -la .env* *.env*
-        - do: 'Find the missing variable in the logs'
-          command: '{logs}'
-    - do: 'Enter the value. It is saved in .env; do not commit that file'
-      command: |-
-        printf 'value of %s: ' {found.variable}; read -r value && printf '\n%s=%s\n' {found.variable} "$value" >> .env
-      otherwise: []
-    - do: 'Pass the variable to the service'
-      unless: [compose/variable-unset, compose/variable-required]
-      set: {env_file: .env}
-    - do: 'Recreate the container; a restart keeps the old environment'
-      command: '{up-all}'
-      check: '{logs}'
-      expect: 'the program starts'
+        - do: 'Set {found.variable} for {service}, under environment: or in the .env file that it comes from'
+        - do: 'Set the missing variable for {service}, under environment: or in the .env file that it comes from'
+    - do: 'Recreate {service}; a restart keeps the old environment'
+      command: '{up}'
 source: 'see the sources of its signatures and checks'

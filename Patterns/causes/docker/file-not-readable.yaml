@@ -46,30 +46,15 @@ next-check:
 remedy:
   title: "Give the container's user read access"
   danger: >-
-    This makes the files readable for all users, in the container and on the host. For a private
-    key, change its owner to the user that needs it instead. The command includes all subfolders, so
-    check them for secrets first.
+    Do not make a private key readable for all users: give it to the user that needs it.
   steps:
-    - do: 'Make {found.path} readable in the running container'
+    - do: 'Make {found.path} readable for the user of {service}: with chmod in the Dockerfile'
       when: [container/denied-in-image]
-      why: 'It is on no mount. Add the same chmod to the Dockerfile, or the next container has the fault again.'
-      command: 'docker exec --user root {container} chmod a+rX {found.path}'
       otherwise: []
-    - do: 'Make {mount-folder} and its contents readable for all users'
+    - do: 'On the host, give the container''s user read access to {mount-folder}, with chown or chmod'
       unless: [container/denied-in-image]
-      command: 'sudo chmod -R a+rX {mount-folder}'
       otherwise:
-        - do: 'Make {found.path} readable for all users'
-          command: '{root:chmod} -R a+rX {found.path}'
-        - do: 'Find the unreadable file in the logs, and its source in the mounts. Then run chmod a+rX on the source'
-          command: |-
-            {logs}
-            docker inspect --format '{{range .Mounts}}{{println .Source .Destination}}{{end}}' {container}
-    - do: 'Restart the service'
+        - do: 'Give the container''s user read access to the file, with chown or chmod'
+    - do: 'Restart {service}'
       command: '{restart}'
-      check: '{exec} ls -la {found.path}'
-      expect: 'read permission for others, as in -rw-r--r--'
-      otherwise:
-        do: 'Restart the service'
-        command: '{restart}'
 source: 'see the sources of its signatures and checks'

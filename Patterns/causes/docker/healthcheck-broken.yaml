@@ -58,37 +58,14 @@ remedy:
   title: 'Correct the port, path or program of the health check'
   apply-fixes-of: [compose/healthcheck-command-missing, compose/healthcheck-port-differs]
   steps:
-    - do: "Look at the health check's command and its output"
-      command: "docker inspect --format '{{json .Config.Healthcheck.Test}} {{json .State.Health.Log}}' {container}"
-    - do: 'Use the port that the service listens on'
-      when: [container/healthcheck-asks-other-port, compose/healthcheck-port-differs]
-      command: |-
-        lines=$(awk -v service={service} '
-          NF && $1 !~ /^#/ { match($0, /^ */); depth = RLENGTH
-            if (!depth) top = $1; else if (top == "services:" && !level) level = depth
-            if (depth <= level) mine = ($1 == service ":")
-            if (depth <= check) check = 0
-            if (mine && $1 == "healthcheck:") check = depth }
-          check { if (!first) first = NR; last = NR }
-          END { if (first) print first "," last }' {compose-file})
-        if [ -z "$lines" ]; then echo 'nothing changed: correct the port where the health check is defined'; else
-          sed -i.bak -E "$lines"'s/:{found.port}([^0-9]|$)/:{found.listening}\1/' {compose-file}; diff {compose-file}.bak {compose-file}
-        fi
-      otherwise:
-        do: 'Use the port that the service listens on'
-        command: '{listeners}'
-    - do: 'Use a program that the image has'
-      unless: [container/healthcheck-asks-other-port, compose/healthcheck-port-differs]
+    - do: 'Correct the health check'
       set: {}
       otherwise:
-        do: 'Check which of these programs the image has, and use one of them in test:'
-        command: "{exec} sh -c 'command -v curl wget nc pg_isready redis-cli bash python3 node'"
-    - do: 'Recreate the container'
+        - do: 'In the health check of {service}, use a program that the image has, and the port and path that the service answers on'
+    - do: 'Recreate {service}'
       command: '{up}'
-      check: "docker inspect --format '{{.State.Health.Status}}' {container}"
-      expect: healthy
     - do: 'Start the services that waited for it'
+      command: '{start}'
       when: [container/created-not-started]
       for-each: container/created-not-started
-      command: '{start}'
 source: 'see the sources of its signatures and checks'

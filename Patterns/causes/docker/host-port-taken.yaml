@@ -39,24 +39,12 @@ remedy:
   title: 'Publish a different host port, or stop the process that uses it'
   apply-fixes-of: [compose/host-port-twice]
   steps:
-    - do: 'Find what is using port {found.port}'
-      command: |-
-        docker ps --filter publish={found.port}
-        sudo ss -ltnp 'sport = :{found.port}'
-      otherwise:
-        do: 'Find what is using the port'
-        command: |-
-          docker ps --format 'table {{.Names}}\t{{.Ports}}'
-          sudo ss -ltnp
     - do: 'Let Docker choose a free host port. Services do not need it to reach each other'
       set: {'ports.{taken-inner-port}': '{taken-port-moved}'}
       otherwise:
-        - do: 'Find the port mapping, and change the host port (before the colon)'
-          command: 'grep -n -A 4 ports: {compose-file}'
-        - do: 'Change the host port of this mapping where the container is created'
-          command: "docker inspect --format '{{json .HostConfig.PortBindings}}' {container}"
-    - do: 'Start it'
-      command: '{up}'
+        - do: 'Change the host port of the mapping (before the colon), or stop the process that uses it'
+    - do: 'Start {service}. Clients on the host must use the new port'
+      command: '{compose} up -d --no-deps {service}'
       check: 'docker port {container}'
       expect: 'the new host port'
 source: 'see the sources of its signatures and checks'

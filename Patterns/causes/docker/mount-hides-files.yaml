@@ -58,18 +58,7 @@ next-check:
 remedy:
   title: 'Remove the mount, or give the hidden folder its own volume'
   steps:
-    - do: 'Check what the image itself has in {found.mount}'
-      command: 'docker run --rm --entrypoint ls {image} -la {found.mount}'
-      otherwise:
-        do: 'Check which folders are mounted over those of the image'
-        command: "docker inspect --format '{{range .Mounts}}{{println .Source .Destination}}{{end}}' {container}"
-    - do: "Remove the mount, so that the image's files are visible"
-      set: {'volumes.{found.mount}': null}
-      otherwise:
-        do: "Remove the mount that hides the program's folder"
-        command: 'grep -n -A 5 volumes: {compose-file}'
-    - do: 'Recreate the container'
-      command: '{rebuild}'
-      check: '{logs}'
-      expect: 'the program starts'
+    - do: 'If the image has the missing files, mount only the folders that you edit, or give the hidden folder its own volume. If it does not, add them to the mounted folder'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: 'see the sources of its signatures and checks'

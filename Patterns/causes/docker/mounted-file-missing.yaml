@@ -48,26 +48,7 @@ next-check:
 remedy:
   title: 'Put the file into the folder, or correct the mount'
   steps:
-    - do: 'List the files in {found.mount}, and check the source of the mount'
-      command: |-
-        {run:ls} -la {found.mount}
-        docker inspect --format '{{range .Mounts}}{{println .Source .Destination}}{{end}}' {container}
-      otherwise:
-        do: 'List the source and target of each mount'
-        command: "docker inspect --format '{{range .Mounts}}{{println .Source .Destination}}{{end}}' {container}"
-    - do: 'Find the file on the host, and copy it into that folder'
-      command: |-
-        name={found.path}
-        find . -name "$(basename "$name")" -type f
-      otherwise:
-        - do: 'Find the file on the host, and copy it into that folder'
-          command: |-
-            name={found.file}
-            find . -name "$(basename "$name")" -type f
-        - do: 'Find the name of the missing file in the logs'
-          command: '{logs}'
-    - do: 'Recreate the container'
+    - do: 'Put the missing file into the mounted folder, or correct the source of the mount'
+    - do: 'Recreate {service}'
       command: '{recreate}'
-      check: '{logs}'
-      expect: 'the file is found'
 source: 'see the sources of its signatures and checks'

@@ -30,9 +30,6 @@ leads-to:
   - weaviate/node-down
   - weaviate/raft-quorum-lost
 explains: [a-stopped-service]
-next-check:
-  command: "docker inspect --format '{{.Name}}: {{range $name, $_ := .NetworkSettings.Networks}}{{$name}} {{end}}' $(docker ps --quiet)"
-  why: 'shows which container is on which network'
 remedy:
   title: 'Put both services on one network'
   apply-fixes-of: [compose/networks-disjoint]
@@ -40,13 +37,7 @@ remedy:
     - do: 'Put {service} on the network of {peer.service}'
       set: {'networks.{network-key}': '', 'networks.{peer.network-key}': ''}
       otherwise:
-        do: 'Check the networks of each service, and add a common one under networks:'
-        command: "docker inspect --format '{{.Name}}: {{range $name, $_ := .NetworkSettings.Networks}}{{$name}} {{end}}' $(docker ps --quiet)"
-    - do: 'Recreate the container; volumes are kept'
+        - do: 'Add a common network under networks: of both services'
+    - do: 'Recreate {service}'
       command: '{up}'
-      check: '{exec} getent hosts {peer.service}'
-      expect: 'an address'
-      otherwise:
-        do: 'Recreate the container; volumes are kept'
-        command: '{up}'
 source: 'see the sources of its signatures and checks'

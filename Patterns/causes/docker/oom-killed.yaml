@@ -60,9 +60,7 @@ remedy:
   title: 'Give the container more memory'
   apply-fixes-of: [compose/heap-above-memory-limit, compose/redis-limit-without-maxmemory, compose/memory-limit-low]
   steps:
-    - do: 'Check that the host has enough free memory'
-      command: 'free -m'
-    - do: "Set the memory limit to {found.heap-room}, 1.5 times the program's heap limit"
+    - do: 'Set the memory limit to {found.heap-room}, 1.5 times the program''s heap limit'
       when: [compose/heap-above-memory-limit]
       set: {'{memory-setting}': '{found.heap-room}'}
       otherwise: []
@@ -70,10 +68,7 @@ remedy:
       unless: [compose/heap-above-memory-limit]
       set: {'{memory-setting}': '{memory-doubled}'}
       otherwise:
-        - do: "Check the memory limit; 0 means that only the host's memory limits it"
-          command: "docker inspect --format '{{.HostConfig.Memory}}' {container}"
-    - do: 'Recreate the container; its volumes are kept'
+        - do: 'Give {service} a higher memory limit, or the host more memory'
+    - do: 'Recreate {service}'
       command: '{up}'
-      check: "docker inspect --format '{{.State.OOMKilled}} {{.HostConfig.Memory}}' {container}"
-      expect: 'false and the new limit, even under the same load. A program that reaches every limit has a memory leak'
 source: 'see the sources of its signatures and checks'

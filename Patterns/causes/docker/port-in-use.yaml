@@ -65,9 +65,6 @@ leads-to:
   - weaviate/raft-expect-unmet
   - weaviate/raft-quorum-lost
 explains: [weaviate/startup/restarting, a-stopped-service]
-next-check:
-  command: '{listeners}'
-  why: 'shows which ports are already in use'
 remedy:
   title: 'Give each listener its own port'
   apply-fixes-of: [compose/port-in-use-shared-namespace, compose/weaviate/port-clash-inside]
@@ -75,12 +72,7 @@ remedy:
     - do: 'Give one of them another port'
       set: {}
       otherwise:
-        do: 'Check what is listening and where the port is set. Change the port of one listener, or remove network_mode:'
-        command: |-
-          {listeners}
-          grep -n -i -E 'port|network_mode|command:' {compose-file}
-    - do: 'Recreate the container'
+        - do: 'Change the port of one listener, or remove network_mode:'
+    - do: 'Recreate {service}'
       command: '{up}'
-      check: '{logs}'
-      expect: 'both listen'
 source: 'see the sources of its signatures and checks'

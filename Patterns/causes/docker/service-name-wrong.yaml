@@ -55,16 +55,7 @@ remedy:
     - do: 'Replace the host name with the service name'
       set: {}
       otherwise:
-        - do: 'Find {found.unresolved} in your files, and replace it with a service name'
-          command: |-
-            {compose} ps --all --services
-            grep -rn --exclude-dir=.git --exclude='*.log' {found.unresolved} .
-        - do: 'Compare the host name in the logs with the existing services'
-          command: |-
-            {logs}
-            docker ps --all --format '{{.Names}}'
-    - do: 'Recreate the client'
+        - do: 'In the settings of {service}, replace the unknown host name with the name of a service'
+    - do: 'Recreate {service}'
       command: '{up}'
-      check: '{logs}'
-      expect: 'no unknown-host errors after the start'
 source: 'see the sources of its signatures and checks'

@@ -37,13 +37,13 @@ remedy:
         those, do not prune volumes: it is still there.
   steps:
     - do: 'Start {service}'
+      command: '{start}'
       when: [container/service-down]
       for-each: container/service-down
-      command: '{start}'
     - do: 'Create and start {service}; other containers stay as they are'
+      command: '{compose} up -d --no-recreate {service}'
       when: [container/service-removed]
       for-each: container/service-removed
-      command: '{compose} up -d --no-recreate {service}'
-    - do: 'Check that it keeps running. If it exits, its last log lines show why'
-      command: 'docker ps --all'
+    - do: 'If it does not keep running, its last log lines show why'
+      optional: true
 source: 'stacks of Docker Compose in which services were stopped, killed and removed'

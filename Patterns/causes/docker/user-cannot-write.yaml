@@ -50,19 +50,11 @@ next-check:
 remedy:
   title: "Make the container's user the owner of the folder"
   steps:
-    - do: "Make the container's user the owner of {mount-target}"
-      command: '{root:chown} -R {user} {mount-target}'
+    - do: 'Make the container''s user the owner of {mount-data}'
+      command: '{root:chown} -R {user} {mount-data}'
+      automatic: true
       otherwise:
-        - do: "Make the container's user the owner of {mount-target}"
-          command: '{root:chown} -R "$({run:id} -u)" {mount-target}'
-        - do: "Run it as the image's default user instead of {written-user}"
-          set: {user: null}
-        - do: 'Check which user it runs as, and which path it cannot write to'
-          command: |-
-            {run:id}
-            {logs}
-    - do: 'Recreate the container'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'it writes without the error'
+        - do: 'Make the user that {service} runs as the owner of the folder that it cannot write to'
+    - do: 'Restart {service}'
+      command: '{restart}'
 source: 'see the sources of its signatures and checks'

@@ -113,13 +113,9 @@ remedy:
       unless: [weaviate/disk/no-space]
       command: 'grep -n -i size {compose-file}'
       otherwise: []
-    - do: "Delete Docker's build cache and unused, untagged images, for all projects on this host. Volumes are kept"
+    - do: 'Free space on the full disk, or enlarge it. This shows what Docker uses, and deletes nothing'
+      command: 'docker system df'
       unless: [compose/volume-size-small]
-      command: |-
-        docker builder prune --force
-        docker image prune --force
-        docker system df
-      why: 'If that is not enough, enlarge the disk. The last command shows what uses the space.'
     - do: 'Recreate the volume with its new size. This empties it, so answer y only if the backup above succeeded'
       unless: [weaviate/disk/no-space]
       for-each: compose/volume-size-small
@@ -231,11 +227,9 @@ remedy:
         no output, or "202 Accepted" for each shard. After any other answer repeat this step, because
         vector search finds nothing in that shard. Remove the settings when indexing has finished
       otherwise: []
-    - do: 'Start the service again and let it catch up'
+    - do: 'If the service does not go on by itself, start it'
+      command: '{start}'
       unless: [weaviate/disk/no-space, compose/volume-size-small]
-      command: '{up}'
-      check: '{exec} df -h'
-      expect: 'no line with 100%'
     - do: 'Wait until all nodes are ready'
       when: [weaviate/disk/no-space]
       why: 'The first node does not contact the others. If it stays alone, this restarts another node, but none on tmpfs.'

@@ -131,24 +131,13 @@ remedy:
       when: [compose/data-volume-read-only, container/read-only-mount]
       set: {'volumes.{mount-target}': '{mount-source}:{mount-target}'}
       otherwise:
-        do: 'Find the read-only mount, and remove its ":ro"'
-        command: "docker inspect --format '{{range .Mounts}}{{println .Source .Destination .RW}}{{end}}' {container}"
-    - do: "Make the container's user the owner of {mount-target}"
+        - do: 'Remove ":ro" from the mount that it writes to'
+    - do: 'Make the container''s user the owner of {mount-data}'
+      command: '{root:chown} -R {user} {mount-data}'
+      automatic: true
       unless: [compose/data-volume-read-only, compose/read-only-root, container/read-only-mount, container/read-only-rootfs]
-      command: '{root:chown} -R {user} {mount-target}'
       otherwise:
-        - do: "Make the container's user the owner of {data-path}"
-          command: '{root:chown} -R {user} {data-path}'
-        - do: "Make the container's user the owner of {mount-target}"
-          command: '{root:chown} -R "$({run:id} -u)" {mount-target}'
-        - do: "Make the container's user the owner of {found.path}"
-          command: '{root:chown} -R "$({run:id} -u)" {found.path}'
-        - do: 'Check which user the process runs as and which folder it cannot write to. Then chown that folder'
-          command: |-
-            {run:id}
-            {logs}
-    - do: 'Recreate the container'
+        - do: 'Make the user that {service} runs as the owner of the folder that it cannot write to'
+    - do: 'Recreate {service}'
       command: '{recreate}'
-      check: '{logs}'
-      expect: 'it writes without the error'
 source: 'see the sources of its signatures and checks'

@@ -78,8 +78,7 @@ remedy:
           set: {'volumes.{data-path}': '{found.spare}:{data-path}'}
         - do: 'Give it its own volume'
           set: {'volumes.{data-path}': '{service}-data:{data-path}'}
-        - do: 'Check which container mounts which volume, and give this service a different one'
-          command: "docker inspect --format '{{.Name}} {{range .Mounts}}{{.Name}} {{.Destination}} {{end}}' $(docker ps --all --quiet)"
+        - do: 'Give this service a volume of its own'
     - do: 'Recreate the container'
       command: '{up}'
       check: '{logs}'

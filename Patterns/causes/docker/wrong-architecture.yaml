@@ -37,17 +37,9 @@ next-check:
 remedy:
   title: 'Use an image for this CPU architecture'
   steps:
-    - do: 'Compare the architectures of the image and the host'
-      command: |-
-        docker image inspect --format '{{.Os}}/{{.Architecture}}' {image}
-        uname -m
     - do: 'Remove the platform: line'
       when: [compose/platform-differs]
       set: {platform: null}
-    - do: 'Build or pull the image for this architecture'
-      command: |-
-        {compose} pull --ignore-buildable {service}
-        {rebuild}
-      check: "docker inspect --format '{{.State.Status}}' {container}"
-      expect: running
+    - do: 'Build or pull the image for the host''s architecture, then start {service}'
+      command: '{compose} pull --ignore-buildable {service} && {rebuild}'
 source: 'see the sources of its signatures and checks'

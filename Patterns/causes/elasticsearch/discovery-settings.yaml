@@ -29,9 +29,6 @@ leads-to:
   - docker/dependency-down
   - app/unhandled-error
 explains: [a-stopped-service]
-next-check:
-  command: "{exec} env | grep -i -E 'discovery|initial_master'"
-  why: 'shows whether the settings are missing or list hosts that do not exist'
 remedy:
   title: 'Configure a single node, or list the other nodes'
   apply-fixes-of: [compose/elasticsearch-discovery-unset]

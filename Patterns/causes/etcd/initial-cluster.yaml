@@ -34,9 +34,6 @@ leads-to:
   - app/unhandled-error
   - etcd/quorum-lost
 explains: [a-stopped-service, etcd/peer-unhealthy, etcd/no-leader, etcd/election]
-next-check:
-  command: '{etcd.exec} env | grep ETCD_'
-  why: "shows the member's name, addresses and member list"
 remedy:
   title: 'Give all members the same list, with every name and peer URL'
   danger: >-
@@ -47,10 +44,7 @@ remedy:
     - do: 'Correct the list of the member that exits'
       set: {}
       otherwise:
-        - do: 'Check the member list: it must contain each ETCD_NAME with its ETCD_INITIAL_ADVERTISE_PEER_URLS'
-          command: 'grep -n -E "ETCD_(NAME|INITIAL)|--name|--initial" {compose-file}'
-        - do: 'Check the member list: it must contain each ETCD_NAME with its peer URL'
-          command: "docker inspect --format '{{.Name}} {{json .Config.Env}} {{json .Config.Cmd}}' {container}"
+        - do: 'Make the member list contain each ETCD_NAME with its ETCD_INITIAL_ADVERTISE_PEER_URLS'
     - do: 'Recreate that member'
       command: '{up}'
       check: '{exec} etcdctl member list'

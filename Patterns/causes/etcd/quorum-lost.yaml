@@ -38,10 +38,8 @@ remedy:
     Do not use --force-new-cluster while the other members can still come back: it excludes them. Do
     not empty any volume.
   steps:
-    - do: 'Start all members'
-      command: '{up-all}'
-    - do: 'Check that there is a leader'
-      command: '{etcd.exec} etcdctl endpoint status --cluster -w table'
+    - do: 'Start all members; running containers stay as they are'
+      command: '{start-all}'
       check: '{etcd.exec} etcdctl endpoint health'
       expect: 'is healthy'
 source: 'see the sources of its signatures and checks'

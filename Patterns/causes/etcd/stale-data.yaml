@@ -47,12 +47,6 @@ remedy:
       otherwise:
         do: 'Stop the member, before anything is changed'
         command: '{stop}'
-    - do: "List the members of the cluster, and note this member's ID"
-      command: "for id in $(docker ps --quiet); do docker exec \"$id\" etcdctl member list -w table 2>/dev/null; done"
-      why: >-
-        Often the correct volume still exists next to the one from an earlier cluster. If so, mount
-        the correct one. Only if it is gone: remove the member (etcdctl member remove with that ID),
-        add it again (member add), and start it empty with ETCD_INITIAL_CLUSTER_STATE=existing.
-    - do: 'List the volumes'
-      command: 'docker volume ls'
+    - do: 'Mount the member''s correct volume; it often still exists next to the one from an earlier cluster'
+      why: 'Only if it is gone: remove the member (etcdctl member remove), add it again (member add), and start it empty with ETCD_INITIAL_CLUSTER_STATE=existing.'
 source: 'see the sources of its signatures and checks'

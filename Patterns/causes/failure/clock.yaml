@@ -12,10 +12,7 @@ evidence:
 remedy:
   title: 'Set the clock of the host'
   steps:
-    - do: 'Check that the clock is synchronized'
-      command: 'timedatectl'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the times are correct'
+    - do: 'Synchronize the host''s clock; containers use the same one'
+    - do: 'Restart {service}'
+      command: '{restart}'
 source: the words that programs use for this kind of fault

@@ -12,12 +12,5 @@ evidence:
 remedy:
   title: 'Get all members into one cluster'
   steps:
-    - do: 'Check which members run'
-      command: '{compose} ps --all'
-      otherwise:
-        do: 'Check which containers run'
-        command: 'docker ps --all'
-    - do: 'Compare their logs'
-      command: '{compose} logs --tail 50'
-      otherwise: []
+    - do: 'Give all members the same cluster name and member list, and start those that are down. Keep their data'
 source: the words that programs use for this kind of fault

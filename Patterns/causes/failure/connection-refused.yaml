@@ -12,23 +12,7 @@ evidence:
 remedy:
   title: 'Connect to the port where the other service listens'
   steps:
-    - do: 'Check whether the other service runs, and on which port it listens'
-      command: '{compose} ps --all'
-      otherwise:
-        do: 'Check which containers run'
-        command: 'docker ps --all'
-    - do: >-
-        Inside a container, localhost is the container itself. Use the other service's name and
-        container port. This shows the current settings
-      command: '{exec} env'
-      otherwise: []
-    - do: 'Change the setting in the compose file. This shows the line'
-      command: 'grep -n -F {found.setting} {compose-file}'
-      otherwise:
-        do: "Change the setting. This shows the container's current settings"
-        command: 'docker inspect --format ''{{json .Config.Env}} {{json .Config.Cmd}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the connection works'
+    - do: 'Use the other service''s name and its container port; inside a container, localhost is the container itself. Start that service if it is down'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

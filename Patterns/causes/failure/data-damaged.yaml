@@ -12,9 +12,5 @@ evidence:
 remedy:
   title: 'Back up the data, then repair or restore it'
   steps:
-    - do: 'Find where the data is stored, and copy it before any repair'
-      why: 'Each repair attempt can lose more data.'
-      command: 'docker inspect --format ''{{json .Mounts}}'' {container}'
-    - do: 'Read the log lines before and after the error'
-      command: '{logs}'
+    - do: 'Copy the data before any repair, since each attempt can lose more. Then repair it, or restore a backup'
 source: the words that programs use for this kind of fault

@@ -12,11 +12,7 @@ evidence:
 remedy:
   title: 'Make sure that only one container uses the data'
   steps:
-    - do: 'Check which containers run'
-      why: 'A lock may only be removed when no other process uses the data.'
-      command: 'docker ps --format ''table {{.Names}}\t{{.Mounts}}'''
-    - do: 'Stop it and start it again'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'no lock error'
+    - do: 'Stop the other process that uses the data. Remove a lock only when nothing else uses the data'
+    - do: 'Restart {service}'
+      command: '{restart}'
 source: the words that programs use for this kind of fault

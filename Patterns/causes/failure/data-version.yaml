@@ -12,13 +12,7 @@ evidence:
 remedy:
   title: 'Run the version that wrote the data, or upgrade it step by step'
   steps:
-    - do: 'Save the data before anything else'
-      why: 'A different version can change the data permanently when it opens it.'
-      command: 'docker inspect --format ''{{json .Mounts}}'' {container}'
-    - do: 'Check the current image. Set its tag back to the version that wrote the data'
-      command: 'docker inspect --format ''{{.Config.Image}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the data is opened'
+    - do: 'Copy the data, then set the image''s tag back to the version that wrote it'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

@@ -12,13 +12,5 @@ evidence:
 remedy:
   title: 'Create what is missing in the database'
   steps:
-    - do: 'Check whether a migration or the initial setup was skipped'
-      command: '{logs}'
-    - do: 'Check which database and user the program asks for'
-      command: '{exec} env'
-      otherwise: []
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the database answers'
+    - do: 'Run the migration or the setup script that creates what is missing'
 source: the words that programs use for this kind of fault

@@ -12,13 +12,7 @@ evidence:
 remedy:
   title: 'Pass the device to the container'
   steps:
-    - do: 'Check whether the host has it'
-      command: 'ls -l {found.path}'
-      otherwise:
-        do: 'Check which devices the container has'
-        command: 'docker inspect --format ''{{json .HostConfig.Devices}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the device is found'
+    - do: 'Pass the device to {service} under devices:, with its path on the host'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

@@ -12,15 +12,5 @@ evidence:
 remedy:
   title: 'Free disk space'
   steps:
-    - do: 'Check which disk is full'
-      command: '{exec} df -h'
-      otherwise:
-        do: 'Check which disk is full'
-        command: 'df -h'
-    - do: 'Check how much space Docker could free. This command deletes nothing'
-      command: 'docker system df -v'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'no more "no space left"'
+    - do: 'Free space on the disk or volume that is full, or enlarge it. Do not delete files of a database by hand'
 source: the words that programs use for this kind of fault

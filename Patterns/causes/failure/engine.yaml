@@ -12,9 +12,5 @@ evidence:
 remedy:
   title: 'Fix the error that Docker reports'
   steps:
-    - do: "Check Docker's version and configuration"
-      command: 'docker info'
-    - do: 'Validate the compose file'
-      command: '{compose} config --quiet'
-      otherwise: []
+    - do: 'Correct what Docker''s message names'
 source: the words that programs use for this kind of fault

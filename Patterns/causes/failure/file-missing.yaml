@@ -12,18 +12,7 @@ evidence:
 remedy:
   title: 'Add the missing file, or correct the path'
   steps:
-    - do: 'Check what is at that path'
-      command: '{run:ls} -la {found.path}'
-      otherwise:
-        do: 'Check what is mounted into the container'
-        command: 'docker inspect --format ''{{json .Mounts}}'' {container}'
-    - do: "Correct the path on the host or in the program's settings. This shows both"
-      command: 'grep -n -E "volumes:|- .*:/|command:|environment:" {compose-file}'
-      otherwise:
-        do: "Correct the path on the host or in the program's settings. This shows both"
-        command: 'docker inspect --format ''{{json .Mounts}} {{json .Config.Env}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the file is found'
+    - do: 'Add the file, or correct its path in the mount or in the settings of {service}'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

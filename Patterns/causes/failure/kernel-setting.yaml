@@ -12,8 +12,7 @@ evidence:
 remedy:
   title: 'Raise the limit or grant the privilege in the error message'
   steps:
-    - do: 'Check the limits of the container'
-      command: 'docker inspect --format ''{{json .HostConfig.Ulimits}} {{json .HostConfig.CapAdd}} {{.HostConfig.Privileged}}'' {container}'
-    - do: 'Read the log lines before and after the error'
-      command: '{logs}'
+    - do: 'Raise the limit or grant the privilege that the error names'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

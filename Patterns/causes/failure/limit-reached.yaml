@@ -12,13 +12,7 @@ evidence:
 remedy:
   title: 'Raise the limit in the error message, or reduce usage'
   steps:
-    - do: 'Change the setting in the compose file. This shows the line'
-      command: 'grep -n -F {found.setting} {compose-file}'
-      otherwise:
-        do: "Change the setting. This shows the container's current settings"
-        command: 'docker inspect --format ''{{json .Config.Env}} {{json .Config.Cmd}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the limit is not reached'
+    - do: 'Raise the limit that the error names, or reduce the usage'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

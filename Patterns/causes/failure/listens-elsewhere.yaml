@@ -12,10 +12,7 @@ evidence:
 remedy:
   title: 'Let it listen on all addresses of its container'
   steps:
-    - do: 'Set its listen address to 0.0.0.0. This shows its command and environment'
-      command: 'docker inspect --format ''{{json .Config.Cmd}} {{json .Config.Env}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: '0.0.0.0'
+    - do: 'Let {service} listen on 0.0.0.0, on the port that its clients and ports: use'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

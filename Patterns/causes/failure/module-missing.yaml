@@ -12,11 +12,7 @@ evidence:
 remedy:
   title: 'Use an image that has the module, or install it in yours'
   steps:
-    - do: 'Check which image runs'
-      why: "A mount over the program's folder hides the image's files in it."
-      command: 'docker inspect --format ''{{.Config.Image}} {{json .Mounts}}'' {container}'
-    - do: 'Build the image again, or change its tag'
+    - do: 'Install the module in the image, or use an image that has it'
+    - do: 'Build and start {service}'
       command: '{rebuild}'
-      check: '{logs}'
-      expect: 'the module is found'
 source: the words that programs use for this kind of fault

@@ -12,13 +12,7 @@ evidence:
 remedy:
   title: 'Let it wait until the other service is ready'
   steps:
-    - do: 'Check which services are healthy'
-      command: '{compose} ps --all'
-      otherwise:
-        do: 'Check which containers run'
-        command: 'docker ps --all'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'it finds the other service'
+    - do: 'Let {service} wait for the other service: depends_on with condition: service_healthy'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

@@ -12,15 +12,7 @@ evidence:
 remedy:
   title: 'Give it more memory, or let it use less'
   steps:
-    - do: 'Check the memory limit and usage'
-      command: 'docker stats --no-stream {container}'
-      otherwise:
-        do: 'Check the memory of the host'
-        command: 'free -m'
-    - do: 'Check whether the kernel killed it for lack of memory'
-      command: 'docker inspect --format ''{{.State.OOMKilled}} {{.HostConfig.Memory}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'it stays up'
+    - do: 'Give {service} a higher memory limit, or let it use less'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

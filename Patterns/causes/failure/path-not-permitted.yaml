@@ -12,20 +12,14 @@ evidence:
 remedy:
   title: "Make the container's user the owner of the folder"
   steps:
-    - do: 'Compare the owner with the user that the program runs as'
-      command: '{run:ls} -lan {found.path}'
+    - do: 'Make the image''s user the owner of {mount-data}'
+      command: '{root:chown} -R {found.owner} {mount-data}'
+      automatic: true
       otherwise:
-        do: 'Check which user the program runs as, and what is mounted'
-        command: 'docker inspect --format ''{{.Config.User}} {{json .Mounts}}'' {container}'
-    - do: "Make the image's user the owner of the folder"
-      command: '{root:chown} -R {found.owner} {found.data}'
-      check: '{run:ls} -lan {found.path}'
-      expect: 'the user of the image'
-      otherwise:
-        do: 'Find the uid that the program runs as. This uid must own the folder on the host'
-        command: '{run:id}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'no more permission denied'
+        - do: 'Make the container''s user the owner of {mount-data}'
+          command: '{root:chown} -R {user} {mount-data}'
+          automatic: true
+        - do: 'Make the user that {service} runs as the owner of the path'
+    - do: 'Restart {service}'
+      command: '{restart}'
 source: the words that programs use for this kind of fault

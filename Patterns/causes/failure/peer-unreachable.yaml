@@ -12,13 +12,5 @@ evidence:
 remedy:
   title: 'Check why the other side does not answer'
   steps:
-    - do: 'Check whether the other service runs and is healthy'
-      command: '{compose} ps --all'
-      otherwise:
-        do: 'Check which containers run'
-        command: 'docker ps --all'
-    - do: 'Check which networks the container is on'
-      command: 'docker inspect --format ''{{json .NetworkSettings.Networks}}'' {container}'
-    - do: 'Read the log lines before and after the error'
-      command: '{logs}'
+    - do: 'Check that the other service runs, answers and shares a network with {service}'
 source: the words that programs use for this kind of fault

@@ -12,15 +12,7 @@ evidence:
 remedy:
   title: 'Free the port, or use another one'
   steps:
-    - do: 'Find what is using the port'
-      command: 'ss -ltnp "sport = :{found.port}"'
-      otherwise:
-        do: 'Check which ports are taken'
-        command: 'ss -ltnp'
-    - do: 'Check which containers publish ports'
-      command: 'docker ps --format ''table {{.Names}}\t{{.Ports}}'''
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the port is opened'
+    - do: 'Stop the process that uses the port, or give {service} another one'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

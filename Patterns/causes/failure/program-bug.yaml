@@ -12,8 +12,7 @@ evidence:
 remedy:
   title: 'Use a version without this bug'
   steps:
-    - do: 'Check which version runs'
-      command: 'docker inspect --format ''{{.Config.Image}}'' {container}'
-    - do: 'Read the log lines before and after the error'
-      command: '{logs}'
+    - do: 'Run a version of the image that does not have this bug'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

@@ -12,13 +12,7 @@ evidence:
 remedy:
   title: 'Change the rule to allow the request'
   steps:
-    - do: 'Change the setting in the compose file. This shows the line'
-      command: 'grep -n -F {found.setting} {compose-file}'
-      otherwise:
-        do: "Change the setting. This shows the container's current settings"
-        command: 'docker inspect --format ''{{json .Config.Env}} {{json .Config.Cmd}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the request is accepted'
+    - do: 'Change the rule that the error names, so that it allows the request'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

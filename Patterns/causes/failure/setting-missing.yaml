@@ -12,13 +12,7 @@ evidence:
 remedy:
   title: 'Add the missing setting'
   steps:
-    - do: 'Change the setting in the compose file. This shows the line'
-      command: 'grep -n -F {found.setting} {compose-file}'
-      otherwise:
-        do: "Change the setting. This shows the container's current settings"
-        command: 'docker inspect --format ''{{json .Config.Env}} {{json .Config.Cmd}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'no error about a missing setting'
+    - do: 'Give {service} the setting that the error names'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

@@ -12,10 +12,7 @@ evidence:
 remedy:
   title: 'Correct the start command'
   steps:
-    - do: 'Check the entrypoint and the command'
-      command: 'docker inspect --format ''{{json .Config.Entrypoint}} {{json .Config.Cmd}}'' {container}'
-    - do: 'Correct it in the compose file or the Dockerfile, then build and start'
+    - do: 'Correct the entrypoint or command, in the compose file or the Dockerfile'
+    - do: 'Build and start {service}'
       command: '{rebuild}'
-      check: '{logs}'
-      expect: 'it starts'
 source: the words that programs use for this kind of fault

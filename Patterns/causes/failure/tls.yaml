@@ -12,13 +12,5 @@ evidence:
 remedy:
   title: 'Give both sides valid, matching certificates'
   steps:
-    - do: 'Check which certificate the server presents'
-      command: 'openssl s_client -connect {found.address} -showcerts </dev/null'
-      otherwise:
-        do: 'Check which files are mounted'
-        command: 'docker inspect --format ''{{json .Mounts}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the certificate is accepted'
+    - do: 'Give the server a valid certificate for its name, and the client the certificate of its CA'
 source: the words that programs use for this kind of fault

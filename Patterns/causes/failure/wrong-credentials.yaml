@@ -12,15 +12,7 @@ evidence:
 remedy:
   title: 'Use the password that the server has stored'
   steps:
-    - do: >-
-        Check which user and password the program uses. Changing the password in the compose file
-        does not change the one stored on the volume
-      command: '{exec} env'
-      otherwise:
-        do: 'Check which user and password the program uses'
-        command: 'docker inspect --format ''{{json .Config.Env}}'' {container}'
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'the login is accepted'
+    - do: 'Give {service} the user and password that the server has stored. Changing the server''s variable does not change the stored password'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

@@ -12,13 +12,7 @@ evidence:
 remedy:
   title: 'Use an image for this CPU architecture'
   steps:
-    - do: "Check the host's CPU architecture"
-      command: 'uname -m'
-    - do: 'Check which architecture the image was built for'
-      command: 'docker image inspect --format ''{{.Architecture}}'' {image}'
-      otherwise: []
-    - do: 'Restart the service'
-      command: '{recreate}'
-      check: '{logs}'
-      expect: 'it starts'
+    - do: 'Use an image for the host''s CPU architecture'
+    - do: 'Recreate {service}'
+      command: '{up}'
 source: the words that programs use for this kind of fault

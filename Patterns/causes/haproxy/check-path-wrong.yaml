@@ -23,23 +23,9 @@ next-check:
   command: '{haproxy.exec} grep -n -E "httpchk|http-check" /usr/local/etc/haproxy/haproxy.cfg'
   why: 'shows the path that the check requests'
 remedy:
-  title: 'Stop asking for the missing path'
+  title: 'Check a path that the servers have'
   steps:
-    - do: 'In the failing backend, turn the HTTP check into comments'
-      why: >-
-        HAProxy then only checks that a server accepts connections. Put the lines back when you know
-        a path that the servers answer with 200
-      command: |-
-        server={found.server}
-        find . -name 'haproxy*.cfg' | while read -r file; do
-          cp "$file" "$file.bak" && awk -v backend="${server%%/*}" '
-            $1 ~ /^(global|defaults|frontend|backend|listen)$/ { mine = ($2 == backend) }
-            mine && /^[ \t]*(option[ \t]+httpchk|http-check)/ { $0 = "#" $0 }
-            { print }' "$file.bak" > "$file"
-          diff "$file.bak" "$file" && echo "$file: nothing changed. Look for the check in the defaults section"
-        done
-    - do: 'Restart HAProxy to load the change'
+    - do: 'In haproxy.cfg, give "option httpchk" a path that the servers answer with 200'
+    - do: 'Restart {haproxy.service}'
       command: '{haproxy.restart}'
-      check: '{haproxy.logs}'
-      expect: 'no server is DOWN'
 source: 'see the sources of its signatures and checks'

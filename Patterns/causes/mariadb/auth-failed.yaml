@@ -42,26 +42,12 @@ remedy:
     Do not delete the volume to apply a changed variable: you would lose the data.
   apply-fixes-of: [compose/credentials-differ]
   steps:
-    - do: 'Give {client.service} the password that {mariadb.service} has, in {compose-file}'
-      command: |-
-        word=$({mariadb.run:printenv} {found.server-setting})
-        {set-client-password}
+    - do: 'Give the client the login of the server'
+      set: {}
       otherwise:
-        - do: "Give the client the login of the server"
-          set: {}
-        - do: 'Copy the value of {found.server-setting} into {found.client-setting}. This lists the files that set it'
-          command: 'grep -rl --exclude-dir=.git {found.client-setting} .'
-        - do: "Compare the server's users with the client's user ({found.user})"
-          command: |-
-            {mariadb.sql} -e "select user, host from mysql.user"
-            docker ps --format '{{.Names}}'
-    - do: 'Recreate the client'
+        - do: 'Give the client the user and password that the server has stored'
+    - do: 'Recreate {client.service}'
       command: '{client.up}'
-      check: '{client.logs}'
-      expect: 'it connects'
       otherwise:
-        do: 'Recreate the clients'
-        command: '{up-all}'
-        check: '{mariadb.logs}'
-        expect: 'no "Access denied" after the start'
+        - do: 'Recreate the client'
 source: 'see the sources of its signatures and checks'

@@ -26,15 +26,10 @@ remedy:
   title: 'Allow more connections, then reduce the pool sizes'
   apply-fixes-of: [compose/connection-pool-above-max]
   steps:
-    - do: 'Check who has the connections. Many idle (Sleep) ones mean that a pool is too large'
-      command: '{mariadb.sql} -e "select user, command, count(*) from information_schema.processlist group by user, command"'
     - do: 'Allow 500 connections. This lasts until the server restarts'
       command: '{mariadb.sql} -e "set global max_connections = 500"'
       check: '{mariadb.sql} -e "select @@max_connections"'
       expect: '500'
-    - do: >-
-        Find the pool sizes. Their sum must stay below max_connections. To keep the new limit, start
-        the server with --max-connections=500
-      command: 'grep -n -i -E "pool|max.conn" {compose-file}'
-      otherwise: []
+    - do: 'To keep the limit, start the server with --max-connections=500. The sum of the clients'' pool sizes must stay below it'
+      optional: true
 source: 'see the sources of its signatures and checks'

@@ -28,15 +28,7 @@ next-check:
 remedy:
   title: 'Set the root password'
   steps:
-    - do: 'Generate a password and save it in .env; do not commit that file'
-      command: |-
-        v=MARIADB_ROOT_PASSWORD
-        grep -qs "^$v=[\"']*[^\"' ]" .env || printf '\n%s=%s\n' "$v" "$(head -c 18 /dev/urandom | sha256sum | cut -c1-32)" >> .env
-    - do: 'Pass the password to the server'
-      set: {env_file: .env}
-      of: mariadb
-    - do: 'Recreate the container'
+    - do: 'Set MARIADB_ROOT_PASSWORD for {mariadb.service}; keep the value in .env, and do not commit that file'
+    - do: 'Recreate {mariadb.service}'
       command: '{mariadb.up}'
-      check: '{mariadb.logs}'
-      expect: 'ready for connections'
 source: 'see the sources of its signatures and checks'

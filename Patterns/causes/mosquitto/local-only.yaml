@@ -23,25 +23,13 @@ leads-to:
   - app/listens-on-loopback
   - docker/start-order
 explains: [a-stopped-service]
-next-check:
-  command: '{mosquitto.listeners}'
-  why: 'look for 127.0.0.1:1883 instead of 0.0.0.0:1883'
 remedy:
   title: 'Configure a listener'
   danger: >-
     With allow_anonymous, anyone who can reach the port can connect. Publish the port only if you
     want that, or use a password_file.
   steps:
-    - do: 'Write a configuration with a listener'
-      why: 'An existing mosquitto.conf only gets the listener. It also needs allow_anonymous or a password_file.'
-      command: |-
-        [ -s mosquitto.conf ] || printf 'listener 1883\nallow_anonymous true\npersistence true\npersistence_location /mosquitto/data/\n' > mosquitto.conf
-        grep -q '^listener' mosquitto.conf || printf '\nlistener 1883\n' >> mosquitto.conf
-    - do: 'Mount it'
-      set: {volumes./mosquitto/config/mosquitto.conf: './mosquitto.conf:/mosquitto/config/mosquitto.conf:ro'}
-      of: mosquitto
-    - do: 'Recreate the container'
-      command: '{mosquitto.up}'
-      check: '{mosquitto.listeners}'
-      expect: '0.0.0.0:1883'
+    - do: 'In mosquitto.conf, add "listener 1883" and either a password_file or "allow_anonymous true". Mount the file at /mosquitto/config/mosquitto.conf'
+    - do: 'Recreate {mosquitto.service}'
+      command: '{mosquitto.recreate}'
 source: 'see the sources of its signatures and checks'

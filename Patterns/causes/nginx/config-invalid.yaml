@@ -32,12 +32,9 @@ next-check:
 remedy:
   title: 'Correct the line given in the error message'
   steps:
-    - do: 'Find the file and line in the logs, and correct that line'
-      command: '{nginx.logs}'
-    - do: 'Test the configuration'
-      command: '{nginx.run:nginx} -t'
-    - do: 'Start it'
-      command: '{nginx.up}'
+    - do: 'Correct the line of the nginx configuration that the error names'
       check: '{nginx.run:nginx} -t'
       expect: 'syntax is ok'
+    - do: 'Restart {nginx.service}'
+      command: '{nginx.restart}'
 source: 'see the sources of its signatures and checks'

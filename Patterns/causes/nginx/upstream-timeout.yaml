@@ -21,18 +21,7 @@ next-check:
 remedy:
   title: 'Raise the timeout, then make the request faster'
   steps:
-    - do: 'Let nginx wait ten minutes'
-      command: |-
-        for file in $(grep -rlE --include='*.conf' --include='*.template' '^ *server *\{' .); do
-          if ! grep -q location "$file" || grep -qiE '^ *(stream|mail) |proxy_read_timeout +([0-9]+[hd]|[0-9]{2,}m;|([6-9]|[0-9]{2,})[0-9][0-9]s?;)' "$file"; then
-            echo "$file: not changed. It has a high limit already, or may not be for http only. Edit it by hand"; continue
-          fi
-          cp "$file" "$file.bak"
-          sed -i -e 's/proxy_read_timeout[^;]*;//' -e 's/^\( *\)server *{/&\n\1  proxy_read_timeout 600s;/' "$file"
-          diff "$file.bak" "$file"
-        done
-    - do: 'Restart nginx; a reload may still see the old file'
+    - do: 'Set "proxy_read_timeout 600s;" in the server block of the nginx configuration'
+    - do: 'Restart {nginx.service}'
       command: '{nginx.restart}'
-      check: '{nginx.exec} nginx -T | grep proxy_read_timeout'
-      expect: 'proxy_read_timeout 600s. It is still better to move work that takes minutes to a background job'
 source: 'see the sources of its signatures and checks'

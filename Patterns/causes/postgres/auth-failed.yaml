@@ -48,29 +48,12 @@ remedy:
     no effect. Never delete the volume to apply it.
   apply-fixes-of: [compose/credentials-differ]
   steps:
-    - do: 'Give {client.service} the password that {postgres.service} has, in {compose-file}'
-      command: |-
-        word=$({postgres.run:printenv} {found.server-setting})
-        {set-client-password}
+    - do: 'Give the client the login of the server'
+      set: {}
       otherwise:
-        - do: "Give the client the login of the server"
-          set: {}
-        - do: 'Copy the value of {found.server-setting} into {found.client-setting}. This lists the files that set it'
-          command: 'grep -rl --exclude-dir=.git {found.client-setting} .'
-        - do: >-
-            Change the password of role {found.user} to the client's password; enter it at the
-            prompt. Other clients of this role will need it too
-          command: |-
-            printf 'type it: '; read -r word && printf '%s\n' "select format('alter role %I password %L', '{found.user}', :'word') \\gexec" | {postgres.sql} -v word="$word"
-        - do: 'List the roles, and check which user and password the client uses'
-          command: |-
-            {postgres.sql} -c '\du'
-            docker ps --format '{{.Names}}'
-    - do: 'Recreate the client'
+        - do: 'Give the client the user and password that the server has stored'
+    - do: 'Recreate {client.service}'
       command: '{client.up}'
-      check: '{client.logs}'
-      expect: 'it connects'
       otherwise:
-        do: 'Check whether it connects now'
-        command: '{postgres.logs}'
+        - do: 'Recreate the client'
 source: 'see the sources of its signatures and checks'

@@ -30,24 +30,7 @@ remedy:
   title: 'Allow more connections, then reduce the pool sizes'
   apply-fixes-of: [compose/connection-pool-above-max]
   steps:
-    - do: 'Check who has the connections. Many idle ones mean that a pool is too large'
-      command: '{postgres.sql} -c "select usename, state, count(*) from pg_stat_activity group by 1,2"'
-      expect: 'a table. If no connection is free even for this, go on with the next step'
-    - do: 'Double max_connections, to 200 at least, and restart the server'
-      why: "a value in the server's command wins over its files, so it is changed where it is set"
-      command: |-
-        n=$(docker inspect --format '{{json .Args}}' {postgres.container} | sed -n 's/.*max.connections=\([0-9]*\).*/\1/p')
-        if [ -n "$n" ]; then sed -i.bak -E "s/(max.connections=)$n([^0-9]|\$)/\1$((n < 100 ? 200 : n * 2))\2/" {compose-file} && {postgres.up}
-        else {postgres.exec} sh -c 'n=$(postgres -C max_connections) && echo "max_connections = $((n < 100 ? 200 : n * 2))" >> "$PGDATA/postgresql.auto.conf"' && {postgres.restart}; fi
-      check: 'sleep 5; {postgres.sql} -c "show max_connections"'
-      expect: 'the new number'
-      otherwise:
-        do: 'Double max_connections, to 200 at least, and restart the server'
-        command: |-
-          {postgres.exec} sh -c 'n=$(postgres -C max_connections) && echo "max_connections = $((n < 100 ? 200 : n * 2))" >> "$PGDATA/postgresql.auto.conf"' && {postgres.restart}
-        check: 'sleep 5; {postgres.sql} -c "show max_connections"'
-        expect: "the new number. The old one means that the server's command overrides the setting"
-    - do: 'Find the pool sizes. Their sum must stay below max_connections'
-      command: 'grep -n -i -E "pool|max.conn|replicas" {compose-file}'
-      otherwise: []
+    - do: 'Start the server with a higher limit (command: postgres -c max_connections=200), or make the sum of the clients'' pool sizes smaller than the limit'
+    - do: 'Recreate {postgres.service}'
+      command: '{postgres.up}'
 source: 'see the sources of its signatures and checks'

@@ -44,6 +44,7 @@ remedy:
       check: '{postgres.sql} -c "select version()"'
       expect: 'the old version, with all data'
     - do: 'To upgrade later: dump everything to a file, then import it into the new version on a new volume'
+      optional: true
       command: |-
         [ ! -s all.sql ] || mv all.sql all.sql.$(date +%s)
         {postgres.exec} sh -c 'pg_dumpall -U "${POSTGRES_USER:-postgres}"' > all.sql

@@ -37,20 +37,14 @@ remedy:
     Do not delete the volume to apply POSTGRES_DB.
   apply-fixes-of: [compose/database-name-differs]
   steps:
-    - do: 'List the databases'
-      command: '{postgres.sql} -l'
     - do: 'Give the client the name of the database that the server has'
       set: {}
       otherwise:
         - do: 'Create {found.database}, which the client asks for'
-          command: "{postgres.sql} -c 'create database \"{found.database}\"'"
-        - do: 'Check which name the client asks for'
-          command: '{postgres.logs}'
-    - do: 'Start the client again'
+          command: '{postgres.sql} -c ''create database "{found.database}"'''
+        - do: 'Create the database that the client asks for, or correct its name'
+    - do: 'Recreate {client.service}'
       command: '{client.up}'
-      check: '{client.logs}'
-      expect: 'it connects'
       otherwise:
-        do: 'Check whether the client finds it'
-        command: '{postgres.logs}'
+        - do: 'Recreate the client'
 source: 'see the sources of its signatures and checks'

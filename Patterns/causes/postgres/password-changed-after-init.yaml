@@ -34,15 +34,11 @@ remedy:
   danger: >-
     Do not delete the volume to reset the password: it also contains your data.
   steps:
-    - do: "Set the role's password to the server's POSTGRES_PASSWORD"
-      command: |-
-        word=$({postgres.exec} printenv POSTGRES_PASSWORD) && [ -n "$word" ] && printf '%s\n' "select format('alter role %I password %L', current_user, :'word') \\gexec" | {postgres.sql} -v word="$word"
-      why: 'Logins from inside the container need no password.'
-    - do: 'Start the client again'
-      command: '{client.up}'
-      check: '{client.logs}'
-      expect: 'it connects'
-      otherwise:
-        do: 'Check whether clients connect now'
-        command: '{postgres.logs}'
+    - do: 'Set the role''s password to the server''s POSTGRES_PASSWORD'
+      command: '{postgres.exec} sh -c ''printf "alter role current_user password :\047new\047" | psql -U "${POSTGRES_USER:-postgres}" -d postgres -v ON_ERROR_STOP=1 -v new="${POSTGRES_PASSWORD:?}"'''
+      why: 'Clients that still use the old password will need the new one.'
+      automatic: true
+    - do: 'Restart {client.service}'
+      command: '{client.restart}'
+      otherwise: []
 source: 'see the sources of its signatures and checks'

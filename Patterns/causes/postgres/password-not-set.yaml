@@ -36,16 +36,7 @@ next-check:
 remedy:
   title: 'Set POSTGRES_PASSWORD'
   steps:
-    - do: 'Generate a password and save it in .env; do not commit that file'
-      command: |-
-        v=POSTGRES_PASSWORD
-        grep -qs "^$v=[\"']*[^\"' ]" .env || printf '\n%s=%s\n' "$v" "$(head -c 18 /dev/urandom | sha256sum | cut -c1-32)" >> .env
-    - do: 'Pass the password to the server'
-      unless: [compose/variable-unset]
-      set: {env_file: .env}
-      of: postgres
-    - do: 'Recreate the container'
+    - do: 'Set POSTGRES_PASSWORD for {postgres.service}; keep the value in .env, and do not commit that file'
+    - do: 'Recreate {postgres.service}'
       command: '{postgres.up}'
-      check: '{postgres.logs}'
-      expect: 'ready to accept connections'
 source: 'see the sources of its signatures and checks'

@@ -34,13 +34,9 @@ remedy:
     - do: 'Make TLS optional for the client. Traffic within one compose network is private'
       set: {}
       otherwise:
-        do: 'Find sslmode=require in the settings of the client, and make it sslmode=prefer'
-        command: 'grep -rn -i --exclude-dir=.git --exclude="*.log" sslmode .'
-    - do: 'Recreate the client'
+        - do: 'In the settings of the client, change sslmode=require to sslmode=prefer'
+    - do: 'Recreate {client.service}'
       command: '{client.up}'
-      check: '{client.logs}'
-      expect: 'it connects'
       otherwise:
-        do: 'Check whether clients connect now'
-        command: '{postgres.logs}'
+        - do: 'Recreate the client'
 source: 'see the sources of its signatures and checks'

@@ -38,6 +38,5 @@ remedy:
       expect: 'a file about as large as the data'
     - do: 'Check for disk errors. If there are any, restore to a different disk'
       command: 'sudo dmesg | grep -i -E "i/o error|ext4|xfs|nvme|ata[0-9]" | tail'
-    - do: 'Find the latest backup, and restore it into a new volume'
-      command: "find . -name '*.sql*' -o -name '*.dump' -o -name '*backup*' | head"
+    - do: 'Restore the latest backup into a new volume'
 source: 'see the sources of its signatures and checks'

@@ -28,10 +28,9 @@ next-check:
 remedy:
   title: 'Correct the file'
   steps:
-    - do: 'Find the invalid line and correct it. YAML does not allow tabs'
-      command: '{prometheus.run:promtool} check config /etc/prometheus/prometheus.yml'
-    - do: 'Start it'
-      command: '{prometheus.up}'
-      check: '{prometheus.logs}'
-      expect: 'ready to receive web requests'
+    - do: 'Correct the line of prometheus.yml that the error names. YAML does not allow tabs'
+      check: '{prometheus.run:promtool} check config /etc/prometheus/prometheus.yml'
+      expect: 'SUCCESS'
+    - do: 'Restart {prometheus.service}'
+      command: '{prometheus.restart}'
 source: 'see the sources of its signatures and checks'

@@ -39,28 +39,12 @@ remedy:
     apply it.
   apply-fixes-of: [compose/credentials-differ, compose/rabbitmq-guest-remote]
   steps:
-    - do: 'Give {client.service} the password that {rabbitmq.service} has, in {compose-file}'
-      command: |-
-        word=$({rabbitmq.run:printenv} {found.server-setting})
-        {set-client-password}
+    - do: 'Give the client the login of the server'
+      set: {}
       otherwise:
-        - do: "Give the client the login of the server"
-          set: {}
-        - do: 'Copy the value of {found.server-setting} into {found.client-setting}. This lists the files that set it'
-          command: 'grep -rl --exclude-dir=.git {found.client-setting} .'
-        - do: >-
-            Change the password of {found.user} to the client's password; enter it at the prompt.
-            Other clients with this user will need it too
-          command: '{compose} exec {rabbitmq.service} rabbitmqctl change_password {found.user}'
-        - do: 'List the users, and check which one the client uses'
-          command: |-
-            {rabbitmq.exec} rabbitmqctl list_users
-            {rabbitmq.logs}
-    - do: 'Recreate the client'
+        - do: 'Give the client the user and password that the server has stored'
+    - do: 'Recreate {client.service}'
       command: '{client.up}'
-      check: '{client.logs}'
-      expect: 'it connects'
       otherwise:
-        do: 'Check whether the client connects now'
-        command: '{rabbitmq.logs}'
+        - do: 'Recreate the client'
 source: 'see the sources of its signatures and checks'

@@ -35,20 +35,10 @@ remedy:
     Do not delete the volume to change the cookie; it holds the queues.
   apply-fixes-of: [compose/rabbitmq-cookie-differs]
   steps:
-    - do: 'Write the same new cookie to the volume of each node'
-      for-each: rabbitmq
-      command: |-
-        [ -s erlang.cookie ] || head -c 30 /dev/urandom | sha256sum | cut -c1-40 > erlang.cookie
-        {root:sh} -c 'umask 077; rm -f /var/lib/rabbitmq/.erlang.cookie; cat > /var/lib/rabbitmq/.erlang.cookie; chmod 400 /var/lib/rabbitmq/.erlang.cookie; chown rabbitmq /var/lib/rabbitmq/.erlang.cookie' < erlang.cookie
-    - do: 'Set RABBITMQ_ERLANG_COOKIE to the new cookie too'
-      why: 'If its value comes from a variable or an env file, copy the content of erlang.cookie there.'
-      command: |-
-        v=RABBITMQ_ERLANG_COOKIE
-        [ -s erlang.cookie ] && sed -i.bak -E "s/(^|[^{]|[ ][{])(${v}[\"']?[:=] *[\"']?)[^\"'\$*&, }][^\"', }]*/\1\2$(cat erlang.cookie)/" {compose-file}
-      otherwise: []
+    - do: 'Give all nodes the same cookie: the same RABBITMQ_ERLANG_COOKIE, and the same content in /var/lib/rabbitmq/.erlang.cookie (mode 400, owner rabbitmq)'
     - do: 'Recreate the nodes'
-      for-each: rabbitmq
       command: '{recreate}'
+      for-each: rabbitmq
       check: '{exec} rabbitmqctl cluster_status'
       expect: 'all nodes are listed under Running Nodes'
 source: 'see the sources of its signatures and checks'

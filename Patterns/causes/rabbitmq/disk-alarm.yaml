@@ -29,14 +29,7 @@ remedy:
   danger: >-
     Do not delete RabbitMQ's files by hand.
   steps:
-    - do: 'Check how much is free, and which queues are long'
-      command: |-
-        {rabbitmq.exec} df -h /var/lib/rabbitmq
-        {rabbitmq.exec} rabbitmqctl list_queues name messages consumers
-    - do: "Delete Docker's build cache and unused, untagged images, for all projects on this host. Volumes are kept"
-      command: |-
-        docker builder prune --force
-        docker image prune --force
+    - do: 'Free space on the disk that holds /var/lib/rabbitmq, or enlarge it. The alarm ends by itself'
       check: '{rabbitmq.exec} rabbitmq-diagnostics alarms'
       expect: 'no alarms'
 source: 'see the sources of its signatures and checks'

@@ -39,19 +39,9 @@ remedy:
   danger: >-
     Use the OLD host name, or the old queues stay invisible. Do not delete any folder on the volume.
   steps:
-    - do: 'Find the old host name. The largest folder has the queues; the host name is the part after rabbit@'
-      command: "{rabbitmq.exec} sh -c 'du -s /var/lib/rabbitmq/mnesia/rabbit@*'"
-    - do: 'Set hostname: to the old name'
-      command: |-
-        old=$({rabbitmq.exec} sh -c 'du -s /var/lib/rabbitmq/mnesia/rabbit@*' | grep -v plugins | sort -rn | head -1 | sed 's/.*rabbit@//')
-        [ -z "$old" ] || grep -q "hostname: \"$old\"" {compose-file} || { cp {compose-file} {compose-file}.bak && awk -v service={rabbitmq.service} -v old="$old" '
-          NF && $1 !~ /^#/ { match($0, /^ */); depth = RLENGTH
-            if (!depth) top = $1; else if (top == "services:" && !level) level = depth
-            if (mine && depth > level) print substr($0, 1, depth) "hostname: \"" old "\""
-            mine = (top == "services:" && depth == level && $1 == service ":") }
-          { print }' {compose-file}.bak > {compose-file}; diff {compose-file}.bak {compose-file}; }
-      otherwise: []
-    - do: 'Recreate the container'
+    - do: 'Set hostname: to the old host name. It follows rabbit@ in the name of the largest folder that this lists'
+      command: '{rabbitmq.exec} sh -c ''du -s /var/lib/rabbitmq/mnesia/rabbit@*'''
+    - do: 'Recreate {rabbitmq.service}'
       command: '{rabbitmq.up}'
       check: '{rabbitmq.exec} rabbitmqctl list_queues name messages'
       expect: 'the old queues'

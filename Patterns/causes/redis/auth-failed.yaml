@@ -36,22 +36,9 @@ remedy:
   title: 'Give the client the password of the server'
   apply-fixes-of: [compose/credentials-differ]
   steps:
-    - do: 'Give {client.service} the password that {redis.service} was started with, in {compose-file}'
-      command: |-
-        word=$(docker inspect --format '{{range .Config.Cmd}}{{println .}}{{end}}' {redis.container} | grep -A 1 '^--requirepass$' | tail -1)
-        {set-client-password}
-      otherwise:
-        - do: 'Compare the password of the server with the one of the client; special characters in an address must be percent-encoded'
-          command: 'grep -n -i -E "requirepass|redis.*pass|redis://" {compose-file} '
-        - do: 'Compare the password of the server with the one of the client'
-          command: "docker inspect --format '{{json .Config.Cmd}} {{json .Config.Env}}' {container}"
-    - do: 'Recreate the client'
+    - do: 'Give the client the password of the server; in a URL, special characters must be percent-encoded'
+    - do: 'Recreate {client.service}'
       command: '{client.up}'
-      check: '{client.logs}'
-      expect: 'it connects'
       otherwise:
-        do: 'Recreate the client'
-        command: '{up-all}'
-        check: '{redis.redis-cli} info clients'
-        expect: 'connected_clients above 1'
+        - do: 'Recreate the client'
 source: 'see the sources of its signatures and checks'

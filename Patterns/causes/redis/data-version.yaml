@@ -31,9 +31,7 @@ remedy:
       set: {image: '{found.before}'}
       of: redis
       otherwise:
-        do: 'Run the latest Redis, which reads the files of all earlier versions'
-        set: {image: 'redis:latest'}
-        of: redis
+        do: 'Set the image back to the version that wrote the file, or to a later one'
     - do: 'Recreate the container; the volume is kept'
       command: '{redis.up}'
       check: '{redis.redis-cli} dbsize'

@@ -45,8 +45,7 @@ remedy:
       check: '{redis.redis-cli} config get maxmemory'
       expect: 'twice the old number; it must stay below the memory limit of the container'
     - do: >-
-        To make the limit permanent, change this line. If Redis is only a cache, you can also set
+        To make the limit permanent, raise maxmemory in the command or in redis.conf. If Redis is only a cache, you can also set
         the policy allkeys-lru, which deletes old keys
-      command: 'grep -n -i maxmemory {compose-file} $(find . -name "redis*.conf")'
-      otherwise: []
+      optional: true
 source: 'see the sources of its signatures and checks'

@@ -24,11 +24,9 @@ next-check:
 remedy:
   title: 'Give the replica the password of its master'
   steps:
-    - do: "Enter the master's password at the prompt. The replica uses it immediately"
-      command: "printf 'type it: '; read -r password && {redis.redis-cli} config set masterauth \"$password\""
+    - do: 'Add the master''s password to the replica''s command, with the option --masterauth'
+    - do: 'Recreate the replica'
+      command: '{up}'
       check: '{redis.redis-cli} info replication'
       expect: 'master_link_status:up'
-    - do: "To make it permanent, add the password to the replica's command, with the option --masterauth"
-      command: 'grep -n -i -E "masterauth|requirepass|replicaof|slaveof" {compose-file}'
-      otherwise: []
 source: 'see the sources of its signatures and checks'

@@ -1,4 +1,4 @@
-/// Shell text that the remedies of refused logins share.
+/// Shell text that users' own cause files may name; the shipped causes use edits instead.
 enum ClientPassword {
   /// Writes `$word` into the one line of the compose file that sets the client's password.
   ///

@@ -25,7 +25,7 @@ package struct KnownService: Equatable, Sendable {
     package var isReadOnly: Bool
 
     /// Whether the source is a path of the host and no volume.
-    var isOfHost: Bool { source.hasPrefix("/") || source.hasPrefix(".") }
+    var isOfHost: Bool { source.contains("/") || source.hasPrefix(".") || source.hasPrefix("~") }
 
     package init(source: String, target: String, isReadOnly: Bool) {
       self.source = source
@@ -54,6 +54,10 @@ package struct KnownStack: Equatable, Sendable {
   package var services: [KnownService] = []
   /// The main compose file; nil where none was there.
   package var composeFile: String?
+  /// The name of the compose project, where labels or the compose file give it.
+  package var project: String?
+  /// The options `-f` and `--env-file` with their values, where compose would not find the files.
+  package var composeOptions: [String]?
   /// Names of the whole stack.
   package var names: [String: [String]] = [:]
   /// Shell text by its name; names in it are filled in like those of steps.
@@ -73,12 +77,19 @@ package struct KnownStack: Equatable, Sendable {
       ?? services.first { $0.names["node"] == [name] }
   }
 
-  /// The words before the verb of a compose command.
-  var compose: [String] {
-    let standard = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"]
-    guard let file = composeFile, !standard.contains(file), ShellWord.isPlain(file),
-      ShellWord.isFit(file)
-    else { return ["docker", "compose"] }
-    return ["docker", "compose", "-f", file]
+  /// The words before the verb of a compose command; they name the project where it is known.
+  package var compose: [String] {
+    func isPlain(_ word: String) -> Bool { ShellWord.isPlain(word) && ShellWord.isFit(word) }
+    let name = project.flatMap { isPlain($0) ? ["-p", $0] : nil } ?? []
+    let file = composeFile.flatMap { Self.standardFiles.contains($0) ? nil : ["-f", $0] }
+    return ["docker", "compose"] + name + (composeOptions ?? file ?? [])
   }
+
+  /// Whether `docker compose` can be told which project is meant.
+  var isComposed: Bool { composeFile != nil || services.contains(where: \.isComposed) }
+
+  /// The names under which compose finds its file without `-f`.
+  package static let standardFiles: [String] = [
+    "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml",
+  ]
 }

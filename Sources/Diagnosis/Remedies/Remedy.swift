@@ -8,13 +8,10 @@ package struct Remedy: Equatable, Sendable {
     package var why: String?
     package var command: String?
     package var verify: String?
-    /// What stands in its place when the remedy's diff, which it speaks of, could not be made.
-    package var withoutDiff: InWords?
-
-    package struct InWords: Equatable, Sendable {
-      package var action: String
-      package var command: String
-    }
+    /// The action in words, for a step whose diff could not be made or shown.
+    package var withoutDiff: String?
+    /// What `fix --apply` does for the step.
+    package var operation = Operation.manual
 
     package init(
       _ action: String, why: String? = nil, command: String? = nil, verify: String? = nil
@@ -24,6 +21,18 @@ package struct Remedy: Equatable, Sendable {
       self.command = command
       self.verify = verify
     }
+  }
+
+  /// How a step is carried out.
+  package enum Operation: Equatable, Sendable {
+    /// A person has to do it, so the remedy is not automatic.
+    case manual
+    /// Advice for later; the repair does not depend on it.
+    case optional
+    /// The remedy's edits are written.
+    case edit
+    /// `docker compose` is run on the project, once for each list of arguments.
+    case compose([[String]])
   }
 
   /// The id of the cause that it removes.
@@ -38,11 +47,20 @@ package struct Remedy: Equatable, Sendable {
   package var patch: String?
   /// The file that the diff changes first.
   package var file: String?
+  /// The lines that the diff changes.
+  package var edits: [Edit] = []
+  /// Whether `fix --apply` carries it out.
+  package var isAutomatic = false
+  /// The edited files with their secrets, for `fix --apply`; a redacted report has none.
+  package var files: [EditedFile] = []
 
   package init(
     cause: String, title: String, danger: String? = nil, steps: [Step] = [],
-    changes: [SettingChange] = [], patch: String? = nil, file: String? = nil
+    changes: [SettingChange] = [], patch: String? = nil, file: String? = nil, edits: [Edit] = [],
+    isAutomatic: Bool = false
   ) {
+    self.edits = edits
+    self.isAutomatic = isAutomatic
     self.cause = cause
     self.title = title
     self.danger = danger
@@ -61,16 +79,11 @@ package struct Remedy: Equatable, Sendable {
     }
   }
 
-  /// Says in words what the diff would have changed, where none could be made.
-  ///
-  /// The first such step gets the commands that make all changes, if there are any.
-  package mutating func replaceDiff(by commands: String? = nil) {
-    var commands = commands
+  /// Says in words what the diff changes, where it cannot be made or shown.
+  package mutating func replaceDiff() {
     for place in steps.indices {
-      guard let words = steps[place].withoutDiff else { continue }
-      steps[place].action = words.action
-      steps[place].command = commands.take() ?? words.command
-      steps[place].withoutDiff = nil
+      guard let words = steps[place].withoutDiff.take() else { continue }
+      steps[place].action = words
     }
   }
 }
@@ -84,6 +97,12 @@ extension Remedy.Step {
     var one = first
     one.command = lines(steps.compactMap(\.command))
     one.verify = lines(steps.compactMap(\.verify))
+    one.operation = steps.dropFirst().reduce(first.operation) { joined, step in
+      guard case .compose(let before) = joined, case .compose(let more) = step.operation else {
+        return joined == step.operation ? joined : .manual
+      }
+      return .compose(before + more.filter { !before.contains($0) })
+    }
     return [one]
   }
 

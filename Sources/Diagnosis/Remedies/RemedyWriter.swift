@@ -5,28 +5,32 @@ struct RemedyWriter {
   let text: PassageText
 
   func remedy(_ plan: Cause.RemedyPlan, for judgement: CauseJudgement) -> Remedy {
-    let scope = StepScope(judgement.supporting, subjects: judgement.subjects, text)
+    let scope = StepScope(
+      judgement.supporting, subjects: judgement.subjects, faulty: judgement.service, text)
     var writer = StepWriter(scope, changes: fixes(plan), applies: text.holds)
     var steps = writer.steps(plan.steps)
     var changes = writer.changes
-    if !writer.missing.isEmpty,
-      steps.contains(where: { $0.command?.contains(" stop ") ?? false })
-    {
+    let stops =
+      steps.contains { $0.command?.contains(" stop ") ?? false }
+      || !scope.stack.isComposed
+        && plan.steps.contains { $0.command?.contains("{compose} stop ") ?? false }
+    if !writer.missing.isEmpty, stops {
       steps = [Self.lookFirst(for: writer.missing, scope)]
       changes = []
+    }
+    var title = text.filled(plan.title)
+    // The product's own fix says more than the steps for all faults of the class.
+    if judgement.id.hasPrefix("failure/"), let fix = scope.found["fix"]?.first,
+      steps.contains(where: { $0.operation == .manual })
+    {
+      steps = [ProductFix(fix).step(scope)]
+      title = steps[0].action
     }
     let unsaved = UnsavedData(text)
     steps = unsaved.saved(steps, &changes)
     steps = Self.applyingDiffOnce(scope.stack.apiKey?.known(to: steps, scope) ?? steps)
     let danger = [unsaved.warning, text.joined(plan.danger)].filter { !$0.isEmpty }.joined(
       separator: " ")
-    // What the product itself needs says more than what helps with faults of the kind.
-    var title = text.filled(plan.title)
-    if judgement.id.hasPrefix("failure/"), case .words(let fixes) = scope["found.fix"],
-      let fix = fixes.first
-    {
-      title = StepText(fix).prose(scope)
-    }
     return Remedy(
       cause: judgement.id, title: title, danger: danger.isEmpty ? nil : danger,
       steps: steps, changes: changes)

@@ -1,7 +1,7 @@
 /// Commands about one service, in the form that fits what is known of it.
 ///
-/// With a compose file or its labels they go through `docker compose`, else by the container's name;
-/// a log that came alone is taken to be named after its container.
+/// With a compose file or its labels they go through `docker compose`, else by the container's name.
+/// The name of a log is no name of a container, so a log that came alone gives no command.
 struct ServiceCommands {
   let stack: KnownStack
   let service: KnownService
@@ -20,7 +20,9 @@ struct ServiceCommands {
     case "all-logs": return verb("logs")
     case "start", "stop", "restart": return verb(name)
     case "up": return up()
-    case "up-all": return up(isWhole: true)
+    case "up-all": return service.isComposed ? command(stack.compose + ["up", "-d"]) : nil
+    case "start-all":
+      return service.isComposed ? command(stack.compose + ["up", "-d", "--no-recreate"]) : nil
     case "recreate": return up("--force-recreate")
     case "rebuild": return up("--build")
     case "container": return container
@@ -40,7 +42,7 @@ struct ServiceCommands {
       return command(stack.compose + ["ps", "--all", "--quiet", service.service])
         .map { "\"$(\($0))\"" }
     }
-    return ShellWord.quoted(service.container ?? service.service)
+    return service.container.flatMap(ShellWord.quoted)
   }
 
   private var image: String? {
@@ -56,18 +58,16 @@ struct ServiceCommands {
   }
 
   private func verb(_ verb: String, _ options: String...) -> String? {
-    command(
-      service.isComposed
-        ? stack.compose + [verb] + options + [service.service]
-        : ["docker", verb] + options + [service.container ?? service.service])
+    if service.isComposed { return command(stack.compose + [verb] + options + [service.service]) }
+    return service.container.flatMap { command(["docker", verb] + options + [$0]) }
   }
 
   /// The start of a command that runs inside, or all of it.
-  func inside(_ words: [String], _ options: [String] = []) -> String? {
-    command(
-      (service.isComposed
-        ? stack.compose + ["exec", "-T"] + options + [service.service]
-        : ["docker", "exec", "-i"] + options + [service.container ?? service.service]) + words)
+  func inside(_ words: [String]) -> String? {
+    if service.isComposed {
+      return command(stack.compose + ["exec", "-T", service.service] + words)
+    }
+    return service.container.flatMap { command(["docker", "exec", "-i", $0] + words) }
   }
 
   /// A program in a new container with the same volumes: it works while the service does not.
@@ -82,16 +82,10 @@ struct ServiceCommands {
     return (start + ["--entrypoint", program, image]).joined(separator: " ")
   }
 
-  /// Applies the compose file; where there is none, its folder is asked of the container's labels.
-  private func up(_ options: String..., isWhole: Bool = false) -> String? {
-    if service.isComposed {
-      return command(
-        stack.compose + ["up", "-d"] + options + (isWhole ? [] : [service.service]))
-    }
-    guard let container else { return nil }
-    let label = "{{index .Config.Labels \"com.docker.compose.project.working_dir\"}}"
-    let folder = "\"$(docker inspect --format '\(label)' \(container))\""
-    return (["cd", folder, "&&", "docker", "compose", "up", "-d"] + options).joined(separator: " ")
+  /// Applies the compose file to this service alone: a dependency that is recreated may lose data.
+  private func up(_ options: String...) -> String? {
+    guard service.isComposed else { return nil }
+    return command(stack.compose + ["up", "-d", "--no-deps"] + options + [service.service])
   }
 
   // MARK: Words
@@ -104,8 +98,7 @@ struct ServiceCommands {
 
   /// Words that begin with a hyphen and are the program's own.
   private static let options: Set<String> = [
-    "-f", "-d", "-c", "-i", "-T", "-U", "--rm", "--no-deps", "--entrypoint", "--tail", "--all",
-    "--quiet",
-    "--force-recreate", "--build", "--user",
+    "-f", "-d", "-c", "-i", "-p", "-T", "-U", "--rm", "--no-deps", "--entrypoint", "--tail",
+    "--all", "--quiet", "--force-recreate", "--no-recreate", "--build", "--user", "--env-file",
   ]
 }

@@ -2,7 +2,9 @@ import Findings
 
 extension StepScope {
   /// What the steps about one cause can name: its services, whom they ask, and captured values.
-  init(_ supporting: [String], subjects: [Subject], _ text: PassageText) {
+  ///
+  /// `faulty` is the service where the change is to be made, if the judgement names one.
+  init(_ supporting: [String], subjects: [Subject], faulty: String? = nil, _ text: PassageText) {
     let findings = supporting.flatMap { text.observations.current[$0] ?? [] }
     let named = findings.compactMap(\.subject) + subjects
     var services: [String] = []
@@ -27,6 +29,13 @@ extension StepScope {
     }
     if let heap = found["heap"]?.first.flatMap(Int.init), (1 << 20..<1 << 40).contains(heap) {
       found["heap-room"] = ["\((heap + heap / 2) >> 20)m"]
+    }
+    // A client may repeat the error of a server; the path belongs to the service that mounts it.
+    let mounting = found["path"]?.first.flatMap { path in
+      services.first { text.base.stack[$0]?.mount(holding: path) != nil }
+    }
+    if let first = faulty.flatMap({ $0 == peer ? nil : $0 }) ?? mounting {
+      services = [first] + services.filter { $0 != first }
     }
     if let volume = found["volume"]?.first {
       services.sort { Self.likeness($0, volume) < Self.likeness($1, volume) }

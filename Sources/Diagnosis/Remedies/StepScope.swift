@@ -35,7 +35,10 @@ package struct StepScope {
         return service(as: role).flatMap { self[String(name[name.index(after: dot)...]), of: $0] }
       }
     }
-    if name == "compose" { return .command(stack.compose.joined(separator: " ")) }
+    if name == "compose" {
+      let commands = ServiceCommands(stack: stack, service: KnownService(""))
+      return stack.isComposed ? commands.command(stack.compose).map(ShellPiece.command) : nil
+    }
     if let service = service(as: nil), let piece = self[name, of: service] { return piece }
     return known(stack.names[name] ?? (name == "compose-file" ? file : nil) ?? other(name) ?? [])
   }
@@ -83,8 +86,24 @@ package struct StepScope {
     case "mount-target": return mount.target
     case "mount-source": return mount.source
     case "mount-folder": return mount.isOfHost ? mount.source : nil
+    case "mount-data": return isData(mount, of: service) ? mount.target : nil
     default: return nil
     }
+  }
+
+  /// Whether a mount holds only the service's own data, so that its owner may be changed: a volume,
+  /// or a folder below the project that is mounted where the product keeps its data.
+  private func isData(_ mount: KnownService.Mount, of service: KnownService) -> Bool {
+    let isShared = stack.services.contains { other in
+      other.service != service.service
+        && other.mounts.contains { $0.source == mount.source && !$0.isReadOnly }
+    }
+    guard !mount.isReadOnly, !isShared else { return false }
+    guard mount.isOfHost else { return true }
+    let parts = mount.source.split(separator: "/")
+    let folders = (found["data"] ?? []) + (service.names["product-data-path"] ?? [])
+    return parts.first == "." && parts.count > 1 && !parts.contains("..")
+      && folders.contains(mount.target)
   }
 
   /// A command with its names filled in; nil where one is not known.

@@ -16,9 +16,13 @@ package struct StepTemplate: Sendable {
   package var list: String?
   /// What stands in its place when a name is not known: the first that can be said.
   ///
-  /// Nil: how to look it up. An empty list leaves the step out.
+  /// Nil: the action as a plain sentence. An empty list leaves the step out.
   package var otherwise: [StepTemplate]?
   package var condition = Cause.Condition()
+  /// Whether `fix --apply` may run its command, which must be plain `docker compose` calls.
+  package var isAutomatic = false
+  /// Whether it is advice that the repair does not depend on.
+  package var isOptional = false
 
   package struct Setting: Sendable {
     package var path: String
@@ -46,6 +50,16 @@ package struct StepTemplate: Sendable {
     self.list = list
     self.otherwise = otherwise
     self.condition = condition
+  }
+
+  /// Whether its command only starts, restarts or recreates a service, or is marked as automatic.
+  var mayRunUnattended: Bool {
+    guard let command else { return false }
+    guard case .name(let name)? = StepText(command).parts.first, command == "{\(name)}" else {
+      return isAutomatic
+    }
+    let verb = name.split(separator: ".").last.map(String.init) ?? name
+    return isAutomatic || ["up", "recreate", "restart", "start", "start-all"].contains(verb)
   }
 
   /// Whether it, or what may take its place, says which settings change.

@@ -37,11 +37,13 @@ package struct StepWriter {
     switch written(template) {
     case .success(let steps): return steps
     case .failure(let unknown):
-      guard let others = template.otherwise else { return [lookup(unknown, for: template)] }
+      guard let others = template.otherwise else { return [sentence(for: template, unknown)] }
       for other in others where applies(other.condition) {
         if case .success(let steps) = written(other) { return steps }
       }
-      return others.last.map { [lookup(unknown, for: $0)] } ?? []
+      guard let last = others.last else { return [] }
+      let isSayable = StepText(template.action).names.allSatisfy { scope[$0] != nil }
+      return [sentence(for: isSayable ? template : last, unknown)]
     }
   }
 
@@ -74,7 +76,23 @@ package struct StepWriter {
       return .failure(UnknownName(name: unknown))
     }
     step.verify = verification(template, scope)
+    if template.isOptional {
+      step.operation = .optional
+    } else if template.mayRunUnattended, let calls = step.command.flatMap(composeCalls) {
+      step.operation = .compose(calls)
+    }
     return .success(step)
+  }
+
+  /// The arguments of each line after `docker compose` and its project; nil for other shell text.
+  private func composeCalls(_ command: String) -> [[String]]? {
+    let parsed = ShellCommands(command)
+    let prefix = scope.stack.compose
+    guard parsed.isReadable, parsed.written.isEmpty,
+      parsed.commands.count == command.split(separator: "\n").count,
+      parsed.commands.allSatisfy({ $0.starts(with: prefix) })
+    else { return nil }
+    return parsed.commands.map { Array($0.dropFirst(prefix.count)) }
   }
 
   /// The check with the expected answer as the shell's comment, so that both can be pasted.
@@ -113,13 +131,13 @@ package struct StepWriter {
     var step = Remedy.Step(
       action, why: template.why.map { StepText($0).prose(scope) },
       verify: verification(template, scope))
-    let inWords = Self.inWords(action, wanted, owner, scope.stack)
+    let inWords = Self.inWords(action, wanted, scope.stack)
     if scope.stack.composeFile == nil || !owner.isComposed {
-      step.action = inWords.action
-      step.command = inWords.command
+      step.action = inWords
     } else {
       step.action = "\(action): apply the diff below"
       step.withoutDiff = inWords
+      step.operation = .edit
       changes += wanted.filter { !changes.contains($0) }
     }
     return .success(step)
@@ -131,42 +149,26 @@ package struct StepWriter {
     return text.names.contains { scope[$0] == nil } ? nil : text.prose(scope)
   }
 
-  /// The changes as a sentence, with a command that shows where they belong.
+  /// The changes as a sentence.
   private static func inWords(
-    _ action: String, _ changes: [SettingChange], _ service: KnownService, _ stack: KnownStack
-  ) -> Remedy.Step.InWords {
+    _ action: String, _ changes: [SettingChange], _ stack: KnownStack
+  ) -> String {
     let words = changes.map { change in
       change.value.map { "set \(change.service).\(change.path) to \($0)" }
         ?? "take out \(change.service).\(change.path)"
     }.joined(separator: ", ")
-    if let file = stack.composeFile.flatMap(ShellWord.quoted),
-      let place = ShellWord.quoted("^ *\(service.service):")
-    {
-      return Remedy.Step.InWords(
-        action: "\(action): \(words) in \(file)", command: "grep -n -A 20 \(place) \(file)")
-    }
-    let name = ShellWord.quoted(service.container ?? service.service) ?? "$(docker ps --quiet)"
-    let label = "{{index .Config.Labels \"com.docker.compose.project.config_files\"}}"
-    return Remedy.Step.InWords(
-      action: "\(action): \(words) in the compose file, which this names",
-      command: "docker inspect --format '\(label)' \(name)")
+    return "\(action): \(words) in \(stack.composeFile ?? "the compose file")"
   }
 
   // MARK: What is not known
 
-  /// The step in words, with a command that shows what is not known.
-  private mutating func lookup(_ unknown: UnknownName, for template: StepTemplate) -> Remedy.Step {
+  /// The step as a plain sentence, since its command would hold a guess.
+  private mutating func sentence(for template: StepTemplate, _ unknown: UnknownName) -> Remedy.Step
+  {
     let last = unknown.name.split { ".:/".contains($0) }.last.map(String.init) ?? unknown.name
     if !missing.contains(last) { missing.append(last) }
-    let commands = [
-      "volume": "docker volume ls", "source": "docker volume ls", "network": "docker network ls",
-      "image": "docker image ls", "port": "docker ps --format 'table {{.Names}}\\t{{.Ports}}'",
-    ]
-    var command = commands[last] ?? "docker ps --all"
-    if commands[last] == nil, case .command(let logs) = scope["logs"] { command = logs }
-    return Remedy.Step(
-      StepText(template.action).prose(scope),
-      why: "The \(last.replacing("-", with: " ")) is not known from what was given; this shows it.",
-      command: command)
+    var step = Remedy.Step(StepText(template.action).prose(scope))
+    if template.isOptional { step.operation = .optional }
+    return step
   }
 }

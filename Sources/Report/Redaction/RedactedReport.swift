@@ -193,9 +193,8 @@ private struct ReportRedaction {
       assessment.onset = onset
     }
     if var check = assessment.nextCheck {
-      hide(&check.command)
       hide(&check.why)
-      assessment.nextCheck = check
+      assessment.nextCheck = holdsHiddenValue(check.command) ? nil : check
     }
     for index in assessment.effects.indices {
       hide(&assessment.effects[index].text)
@@ -223,8 +222,18 @@ private struct ReportRedaction {
     for index in remedy.steps.indices {
       hide(&remedy.steps[index].action)
       hide(&remedy.steps[index].why)
-      hide(&remedy.steps[index].command)
-      hide(&remedy.steps[index].verify)
+      hide(&remedy.steps[index].withoutDiff)
+      if holdsHiddenValue(remedy.steps[index].verify) { remedy.steps[index].verify = nil }
+      guard holdsHiddenValue(remedy.steps[index].command) else { continue }
+      remedy.steps[index].command = nil
+      remedy.steps[index].why = "Its command holds a hidden value; --no-redact prints it."
+    }
+    remedy.files = []
+    for index in remedy.edits.indices { redact(&remedy.edits[index]) }
+    for index in remedy.steps.indices {
+      if case .compose = remedy.steps[index].operation {
+        remedy.steps[index].operation = .compose([])
+      }
     }
     for index in remedy.changes.indices {
       guard var value = remedy.changes[index].value else { continue }
@@ -237,6 +246,22 @@ private struct ReportRedaction {
     }
   }
 
+  /// Whether redaction would change a command: with a pseudonym in it, it would do something else.
+  private mutating func holdsHiddenValue(_ command: String?) -> Bool {
+    command.map { redactor.redact($0) != $0 } ?? false
+  }
+
+  /// Compares the redacted lines anew, since a part of a secret alone is not recognised as one.
+  private mutating func redact(_ edit: inout Remedy.Edit) {
+    hide(&edit.file)
+    hide(&edit.note)
+    hide(&edit.text)
+    guard let replacement = edit.replacement else { return hide(&edit.new) }
+    edit = Remedy.Edit(
+      file: edit.file, line: edit.line, text: edit.text, replacement: redactor.redact(replacement),
+      note: edit.note)
+  }
+
   private mutating func redactPatch(of remedy: inout Remedy, notes: inout [String]) {
     guard let patch = remedy.patch else { return }
     let context = PatchContext(patch, holdsSecret: redactor.holdsSecret)
@@ -244,13 +269,10 @@ private struct ReportRedaction {
       remedy.patch = context.patch
       return
     }
-    let settings = remedy.changes.map { "\($0.service).\($0.path)" }.joined(separator: ", ")
     remedy.patch = nil
-    var copy = redactor
-    remedy.replaceDiff(by: PatchAsCommands(patch) { copy.redact($0) }?.text)
-    for index in remedy.steps.indices { hide(&remedy.steps[index].action) }
+    remedy.replaceDiff()
     notes.append(
-      "The diff of \(remedy.file ?? "the compose file") is left out: it changes \(settings) and could"
-        + " not be applied without showing a secret. --no-redact prints it.")
+      "The diff of \(remedy.file ?? "the compose file") is left out: it changes a line with a secret."
+        + " --no-redact prints it.")
   }
 }

@@ -26,6 +26,9 @@ extension StackFacts {
     stack.composeFile = project?.mainFiles.first.map { path in
       path.split(separator: "/").last.map(String.init) ?? path
     }
+    let labels = ProjectLabels(inspections.filter { !$0.service.contains("/") })
+    stack.project = labels.name ?? project?.name?.value
+    stack.composeOptions = labels.composeOptions
     stack.names["services"] = services.map(\.service)
     return stack
   }
@@ -55,6 +58,7 @@ extension StackFacts {
     }
     if let folder = service.product.flatMap({ folders[$0] }) {
       service.names["data-path"] = [folder]
+      service.names["product-data-path"] = [folder]
     }
     service.names["written-user"] = written?.user.map { [$0.value] }
     if let user = written?.user?.value ?? container?.user, !user.isEmpty {

@@ -76,7 +76,7 @@ struct Credentials: ComposeCheck {
     guard let part = connection.password, part.variable != connection.host.variable,
       !expected.isFromOption
     else { return [] }
-    return [.environment(connection.client.name, part.variable, expected.written ?? expected.value)]
+    return [.environment(connection.client.name, part.variable, expected.value)]
   }
 
   private func wrongUser(

@@ -1,0 +1,47 @@
+/// The `fix:` of a product file: a sentence that may hold commands in backquotes.
+struct ProductFix {
+  /// Prose at even indices, backquoted text at odd ones.
+  private let parts: [String]
+
+  init(_ text: String) {
+    parts = text.replacing("docker compose -f {compose-file}", with: "{compose}")
+      .split(separator: "`", omittingEmptySubsequences: false).map(String.init)
+  }
+
+  /// The fix as one step. A compose command that ends the sentence becomes the step's command;
+  /// one whose names are not known stays in the sentence, with capitals in their place.
+  func step(_ scope: StepScope) -> Remedy.Step {
+    let isLast = parts.count == 3 && parts[2].allSatisfy { ". ".contains($0) }
+    if isLast, parts[0].hasSuffix(": "), parts[1].hasPrefix("{compose} "),
+      let command = Self.command(parts[1], scope)
+    {
+      return Remedy.Step(StepText(String(parts[0].dropLast(2))).prose(scope), command: command)
+    }
+    let texts = parts.enumerated().map { index, part in
+      index.isMultiple(of: 2)
+        ? Self.prose(part, scope) : Self.command(part, scope) ?? Self.pattern(part)
+    }
+    return Remedy.Step(texts.joined(separator: "`"))
+  }
+
+  private static func command(_ text: String, _ scope: StepScope) -> String? {
+    let isKnown = !text.contains("{service}") || scope.service(as: nil)?.isComposed == true
+    return isKnown ? scope.command(text) : nil
+  }
+
+  /// Prose with the blanks at its ends kept, which separate it from the backquotes.
+  private static func prose(_ text: String, _ scope: StepScope) -> String {
+    let words = StepText(text).prose(scope)
+    guard !words.isEmpty else { return text }
+    return (text.hasPrefix(" ") ? " " : "") + words + (text.hasSuffix(" ") ? " " : "")
+  }
+
+  private static func pattern(_ command: String) -> String {
+    StepText(command).parts.map { part in
+      switch part {
+      case .text(let text): text
+      case .name(let name): name == "compose" ? "docker compose" : name.uppercased()
+      }
+    }.joined()
+  }
+}
