@@ -91,7 +91,8 @@ extension EngineRecords {
   /// Data folders that two containers of different services both write.
   func sharingFindings() -> [Finding] {
     var users: [String: [(service: String, mount: ContainerMount)]] = [:]
-    for container in inspections.values {
+    // A container of `docker compose run` has the volumes of its service by design.
+    for container in inspections.values where !container.isOneOff {
       for mount in container.mounts where mount.isWritable && mount.type != "tmpfs" {
         users[mount.identity, default: []].append((container.service, mount))
       }

@@ -19,7 +19,9 @@ import Testing
     let folder = try TemporaryFolder()
     let process = Process()
     process.executableURL = URL(filePath: "/bin/sh")
-    process.arguments = ["-c", "curl() { \(curl); }; sleep() { :; }; \(text)"]
+    process.arguments = [
+      "-c", "docker() { echo \"called: $*\"; }; curl() { \(curl); }; sleep() { :; }; \(text)",
+    ]
     process.currentDirectoryURL = folder.url
     let output = Pipe()
     process.standardOutput = output
@@ -37,7 +39,7 @@ import Testing
   @Test func aNodeThatDoesNotBecomeReadyEndsTheWait() throws {
     let output = try Self.run("{define:ready}\nready 8080 ready 0 || echo stopped")
     #expect(output.contains("port 8080 is not ready after 0 seconds"))
-    #expect(output.contains("docker compose logs --tail 20"))
+    #expect(output.contains("called: compose logs --tail 20"))
     #expect(output.hasSuffix("stopped\n"))
   }
 

@@ -53,6 +53,8 @@ import Testing
   func everyNextCheckOnlyReads(composed: Bool) {
     let changing = Self.causes.filter { cause in
       guard let command = cause.nextCheck?.command else { return false }
+      // Without a project there is no compose command, and the check is not offered.
+      if !composed, command.contains("{compose}") { return false }
       return
         !(Self.scope(composed: composed).command(command).map(ReadOnlyCommand.isReadOnly)
         ?? false)

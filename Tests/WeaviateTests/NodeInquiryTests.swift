@@ -15,6 +15,7 @@ struct NodeInquiryTests {
   /// Asks the three nodes of a sample through HTTP.
   private func ask(
     _ sample: String = "healthy-cluster", key: String? = nil, patience: Double = 10,
+    hasOwnKeys: Bool = false,
     _ override: Override? = nil
   ) throws -> (view: ClusterView, outcome: NodeInquiry.Outcome, cluster: ReplayCluster) {
     let cluster = try ReplayCluster(
@@ -23,6 +24,11 @@ struct NodeInquiryTests {
       zip(names, cluster.servers).map { NodeEndpoint(service: $0, node: $0, base: $1.base) },
       transport: transport, bearer: key)
     inquiry.patience = patience
+    if hasOwnKeys {
+      inquiry.ownKeys = { nodes in
+        Dictionary(uniqueKeysWithValues: nodes.map { ($0, "of-\($0.service)") })
+      }
+    }
     let outcome = inquiry.run()
     let expected = names.map { ExpectedNode(service: $0, node: $0) }
     return (ClusterView(expected: expected, answers: outcome.answers), outcome, cluster)
@@ -126,6 +132,22 @@ struct NodeInquiryTests {
     #expect(asked.outcome.keyless.isEmpty)
     #expect(asked.view.views.map(\.isUnauthorized) == [true, true, true])
     #expect(why(asked.view, "api/node1/meta")?.contains("WEAVIATE_API_KEY") == true)
+  }
+
+  @Test(arguments: [nil, "stale"])
+  func `A node that refuses is asked with its own key`(key: String?) throws {
+    let asked = try ask(key: key, hasOwnKeys: true) { node, request in
+      request.path.hasPrefix("/v1/.well-known/")
+        || request.headers["authorization"] == "Bearer of-\(node)" ? nil : .init(401, text: "{}")
+    }
+    #expect(asked.view.views.map(\.isUnauthorized) == [false, false, false])
+    #expect(asked.view.views.map { $0.nodes?.count } == [3, 3, 3])
+  }
+
+  @Test(arguments: [nil, "k3y"])
+  func `A node that does not refuse never gets its own key`(key: String?) throws {
+    let sent = try ask(key: key, hasOwnKeys: true).cluster.requests
+    #expect(!sent.contains { $0.headers["authorization"]?.contains("of-") == true })
   }
 
   // MARK: What is asked

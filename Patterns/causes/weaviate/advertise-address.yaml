@@ -43,7 +43,8 @@ risk-when:
 leads-to: [weaviate/raft-expect-unmet, weaviate/raft-quorum-lost, weaviate/node-down, weaviate/gossip-split]
 explains: [weaviate/raft/*, weaviate/gossip/*, weaviate/api/statistics-failed, weaviate/api/no-leader, weaviate/api/request-without-leader]
 next-check:
-  command: docker compose config | grep -n CLUSTER_ADVERTISE
+  command: |-
+    {compose} config | grep -n CLUSTER_ADVERTISE
   why: the address must not be a loopback address, and must be different for each container
 remedy:
   title: Let each node advertise its address on the network that all nodes share

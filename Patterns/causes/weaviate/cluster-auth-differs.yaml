@@ -43,8 +43,9 @@ confused-with:
     title: the API keys
     because: AUTHENTICATION_* is for clients and has nothing to do with this.
 next-check:
-  command: docker compose config | grep -n CLUSTER_BASIC_AUTH
-  why: the values must be the same on every node
+  command: |-
+    {compose} logs --since 1m {weaviate.services} | grep -c 'status code.* 401'
+  why: any number above 0 means that the nodes still refuse each other
 remedy:
   title: Use the same cluster password on all nodes
   danger:
@@ -58,15 +59,13 @@ remedy:
           word=$({compose} run --rm --no-deps -T --entrypoint printenv {found.agreed} $v </dev/null | sed 's/[&|\]/\\&/g'); [ -z "$word" ] ||
             sed -i.bak -e "s|\(${v}[\"']\{0,1\}[:=] *\)\([\"']\)[^\"']*\2|\1\2$word\2|" -e t -e "s|\(${v}[:=] *\)[^\"' ,]*|\1$word|" {compose-file}; done
       check: |-
-        {compose} config --no-interpolate | grep -E '^  [^ ]+:$|CLUSTER_BASIC_AUTH'
+        {compose} config | grep CLUSTER_BASIC_AUTH | sort | uniq -c | cut -d : -f 1
       expect: >-
-        the same lines under each node. If a line is missing, add it to the compose file
+        each of the two variables once, with the count {weaviate.count}. If a node lacks one, add it to the compose file
       otherwise:
         - do: >-
             Give {compose/weaviate/basic-auth-differs} the CLUSTER_BASIC_AUTH values of the other
-            nodes; this shows all of them
-          command: |-
-            {compose} config --no-interpolate | grep -E '^  [^ ]+:$|CLUSTER_BASIC_AUTH'
+            nodes
     - do: Recreate that node's container; a restart would keep the old value
       command: |-
         {compose} up -d

@@ -39,7 +39,8 @@ over-when: [weaviate/api/whole]
 leads-to: [weaviate/raft-expect-unmet]
 explains: [weaviate/startup/*, weaviate/module/*, weaviate/gossip/*, weaviate/raft/*]
 next-check:
-  command: docker compose logs --tail 5 {weaviate/startup/config-invalid}
+  command: |-
+    {compose} logs --tail 5 {weaviate/startup/config-invalid}
   why: the last line names the variable
 remedy:
   title: Correct the setting given in the error message

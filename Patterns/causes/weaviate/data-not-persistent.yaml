@@ -40,15 +40,14 @@ remedy:
   apply-fixes-of:
     - compose/weaviate/data-path-not-on-volume
   steps:
-    - do: Look for older containers that still have the lost data
+    - do: >-
+        If the project was renamed, or a node was once started by hand, its old container may still
+        have the data. Copy its data path with docker cp into an archive in this folder, named after
+        the service and ending in -old.tar
       when: [weaviate/api/holds-nothing]
-      for-each: weaviate.nodes
-      why: if the old containers were removed, only a backup has the data
-      command: |-
-        old=$(docker ps -aq --no-trunc --filter status=exited --filter label=com.docker.compose.service={service} | grep -vxF "$({compose} ps --all --quiet {service})" | head -n 1); [ -z "$old" ] || { docker cp "$old":{data-path}/. - > {service}-old.tar && docker inspect --format '{{.Name}} of {{.Created}}' "$old"; }; ls -l {service}-old.tar 2>/dev/null || echo "no older container of "{service}
-      expect: >-
-        containers of this stack, created before the data was lost. If any other container is
-        listed, delete its tar file
+      why: >-
+        only you can tell such a container from one of another project. Compose removes the
+        containers that it replaces; then only a backup has the data
     - do: Stop the nodes, and save the data from their containers
       why: stop the clients first; data on a tmpfs is copied while the node still runs
       for-each: weaviate.nodes

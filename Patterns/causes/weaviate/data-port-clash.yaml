@@ -30,7 +30,8 @@ refuted-by:
 risk-when: []
 explains: [weaviate/gossip/*, weaviate/api/*]
 next-check:
-  command: docker compose config | grep -nE '_PORT|--port'
+  command: |-
+    {compose} config | grep -nE '_PORT|--port'
   why: gossip, data, RAFT, RPC, REST and gRPC ports of one container must all differ
 remedy:
   title: Use a separate port for the data API

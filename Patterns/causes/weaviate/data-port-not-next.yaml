@@ -28,7 +28,8 @@ over-when: [weaviate/api/whole]
 leads-to: [weaviate/config-value-invalid, weaviate/raft-expect-unmet]
 explains: [weaviate/startup/restarting, weaviate/startup/config-invalid]
 next-check:
-  command: docker compose config | grep -nE 'CLUSTER_(GOSSIP|DATA)_BIND_PORT'
+  command: |-
+    {compose} config | grep -nE 'CLUSTER_(GOSSIP|DATA)_BIND_PORT'
   why: on this version, the data port must be the gossip port plus one
 remedy:
   title: Set CLUSTER_DATA_BIND_PORT to the gossip port + 1

@@ -35,8 +35,8 @@ risk-when:
   - finding: weaviate/shard/read-only
     explanation: >-
       Shards were read-only because the disk was nearly full. They accept writes again. Up to 1.35,
-      the protection against a full disk stays off until the node restarts. Watch the disk, or
-      restart the node while there is free space.
+      the protection against a full disk stays off until the node restarts. Watch the disk until
+      then. If the data is on a tmpfs, move it to a disk first: a restart deletes it.
   - finding: weaviate/disk/set-readonly
     explanation: >-
       Disk usage is above DISK_USE_READONLY_PERCENTAGE. No shard was loaded when this was logged, so
@@ -48,7 +48,8 @@ afterwards: >-
 leads-to: [weaviate/replicas-diverged]
 explains: [weaviate/disk/*, weaviate/shard/*, weaviate/replication/*, weaviate/api/request-failed]
 next-check:
-  command: docker compose exec {weaviate/disk/set-readonly} df -h
+  command: |-
+    {compose} exec {weaviate/disk/set-readonly} df -h
   why: the percentage is of the whole file system, other containers included
 remedy:
   title: Free disk space, then make the shards writable
@@ -62,13 +63,11 @@ remedy:
       command: |-
         {exec} df -h {data-path}
       expect: >-
-        If Use% is below DISK_USE_READONLY_PERCENTAGE (default 90), there is enough space: go on
+        If Use% is below DISK_USE_READONLY_PERCENTAGE (90 if it is not set), there is enough space: go on
         with the shards. If Filesystem is tmpfs, the data is in memory, and a restart deletes this node's
         data
     - do: >-
-        Free space on that disk: remove files that do not belong to Weaviate, or enlarge the disk.
-        This shows what uses the space
-      command: docker system df -v
+        Free space on that disk: remove files that do not belong to Weaviate, or enlarge the disk
     - do: If the volume is a tmpfs, double its size while the node runs
       for-each: weaviate.read-only
       when: [compose/volume-size-small]

@@ -46,7 +46,8 @@ missing:
   - coverage: compose
     text: the compose file, which shows whether the name is that of a service
 next-check:
-  command: docker compose exec {weaviate/gossip/join-host-unresolvable} nslookup {weaviate/gossip/join-host-unresolvable:host}
+  command: |-
+    {compose} exec {weaviate/gossip/join-host-unresolvable} nslookup {weaviate/gossip/join-host-unresolvable:host}
   why: shows whether the name resolves on the node's network
 remedy:
   title: Set CLUSTER_JOIN to the first node's service name

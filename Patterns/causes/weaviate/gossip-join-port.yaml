@@ -50,7 +50,8 @@ risk-when:
 leads-to: [weaviate/raft-expect-unmet]
 explains: [weaviate/raft/*, weaviate/gossip/*, weaviate/api/node-missing, weaviate/api/alone-in-gossip]
 next-check:
-  command: docker compose config | grep -nE 'CLUSTER_JOIN|CLUSTER_GOSSIP_BIND_PORT'
+  command: |-
+    {compose} config | grep -nE 'CLUSTER_JOIN|CLUSTER_GOSSIP_BIND_PORT'
   why: the port in CLUSTER_JOIN must be the gossip port of the node that it names
 remedy:
   title: Use the other node's CLUSTER_GOSSIP_BIND_PORT in CLUSTER_JOIN

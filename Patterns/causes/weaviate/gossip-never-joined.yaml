@@ -37,7 +37,8 @@ refuted-by:
 leads-to: [weaviate/raft-expect-unmet]
 explains: [weaviate/raft/*, weaviate/gossip/*]
 next-check:
-  command: docker compose logs {weaviate/api/alone-in-gossip} | grep -iE 'cannot be resolved|join'
+  command: |-
+    {compose} logs {weaviate/api/alone-in-gossip} | grep -iE 'cannot be resolved|join'
   why: the line at startup says what did not resolve
 remedy:
   title: Restart the node that stayed alone

@@ -40,7 +40,8 @@ risk-when:
 leads-to: [weaviate/raft-expect-unmet, weaviate/module-unreachable]
 explains: [weaviate/module/*, weaviate/backup/*, weaviate/startup/*, weaviate/gossip/*, weaviate/raft/*]
 next-check:
-  command: docker compose config | grep -nE 'ENABLE_MODULES|BACKUP_|_INFERENCE_API'
+  command: |-
+    {compose} config | grep -nE 'ENABLE_MODULES|BACKUP_|_INFERENCE_API'
   why: each enabled module needs its own setting
 remedy:
   title: Add the setting that the module needs

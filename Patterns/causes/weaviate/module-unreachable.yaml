@@ -37,7 +37,8 @@ confused-with:
     title: RAFT settings
     because: RAFT has not started yet; the nodes wait for the module first.
 next-check:
-  command: docker compose exec {weaviate/module/not-ready} wget -qO- -T 3 http://{weaviate/module/not-ready:host}/.well-known/ready
+  command: |-
+    {compose} exec {weaviate/module/not-ready} wget -qO- -T 3 http://{weaviate/module/not-ready:host}/.well-known/ready
   why: shows whether the name resolves and the service answers
 remedy:
   title: Start the inference service, or let the nodes start without it

@@ -59,7 +59,8 @@ confused-with:
     because: the remaining voters still have a leader.
     when: [weaviate/api/one-leader]
 next-check:
-  command: docker compose ps -a
+  command: |-
+    {compose} ps -a
   why: shows whether the container is stopped, keeps restarting, or is running but unreachable
 remedy:
   title: Start the node again with its volume

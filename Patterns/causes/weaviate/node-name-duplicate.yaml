@@ -32,7 +32,8 @@ over-when: [weaviate/api/whole]
 leads-to: [weaviate/raft-expect-unmet]
 explains: [weaviate/raft/*, weaviate/gossip/*, weaviate/api/bootstrap-waiting, weaviate/api/gossip-differs]
 next-check:
-  command: docker compose config | grep -n CLUSTER_HOSTNAME
+  command: |-
+    {compose} config | grep -n CLUSTER_HOSTNAME
   why: every node needs its own name
 remedy:
   title: Give the second node its own name

@@ -45,7 +45,8 @@ confused-with:
     title: a lost quorum
     because: the missing voter is this node under its old name.
 next-check:
-  command: docker compose logs {weaviate/api/configuration-of-other-names} | grep 'initial configuration'
+  command: |-
+    {compose} logs {weaviate/api/configuration-of-other-names} | grep 'initial configuration'
   why: shows the member names stored on disk
 remedy:
   title: Set CLUSTER_HOSTNAME to the name that the data belongs to

@@ -38,7 +38,8 @@ confused-with:
     title: a lost quorum
     because: all containers run; the voters on disk are their old names.
 next-check:
-  command: docker compose logs | grep 'initial configuration'
+  command: |-
+    {compose} logs | grep 'initial configuration'
   why: shows the member names stored on disk
 remedy:
   title: Give the nodes their old names back

@@ -35,7 +35,8 @@ confused-with:
     because: gossip is stable; the wrong address is the one stored in RAFT.
     when: [weaviate/api/whole]
 next-check:
-  command: docker compose logs --since 5s | grep -c 'attempting to join'
+  command: |-
+    {compose} logs --since 5s | grep -c 'attempting to join'
   why: '0 means that no node is still trying to join'
 remedy:
   title: Give every node a new IP address

@@ -56,7 +56,8 @@ confused-with:
     because: the cluster has never formed, so no quorum could be lost; nothing is on disk yet.
     when: [weaviate/api/bootstrap-waiting]
 next-check:
-  command: docker compose ps -a
+  command: |-
+    {compose} ps -a
   why: look for a node that was never started or keeps exiting
 remedy:
   title: Start the missing nodes, or lower RAFT_BOOTSTRAP_EXPECT

@@ -47,7 +47,7 @@ explains:
   - weaviate/api/count-failed
 next-check:
   command: |-
-    docker compose config | grep -nE 'CLUSTER_HOSTNAME|RAFT_'
+    {compose} config | grep -nE 'CLUSTER_HOSTNAME|RAFT_'
   why: RAFT_JOIN must be the same list in the same order on all nodes
 remedy:
   title: Keep the larger cluster, join the others to it, and copy back their data
@@ -114,7 +114,7 @@ remedy:
       command: |-
         {define:old}
         {define:adopt}
-        for node in {weaviate.aside.pairs}; do old $node && adopt $node && logtriage cluster copy --from http://localhost:{weaviate.free-port} --to http://localhost:{weaviate.kept.port} --yes; done; docker rm -f weaviate-before-repair >/dev/null 2>&1
+        for node in {weaviate.aside.pairs}; do old $node && adopt $node && logtriage cluster copy --from http://localhost:{weaviate.free-port} --to http://localhost:{weaviate.kept.port} --yes; done; docker rm -f {weaviate.old-container} >/dev/null 2>&1
       expect: '"all there" for each node'
     - do: Copy the old data of the other nodes into the cluster
       why: >-
@@ -126,7 +126,7 @@ remedy:
         {define:old}
         {define:adopt}
         {define:gather}
-        for node in {weaviate.aside.pairs}; do old $node; docker rm -f weaviate-before-repair >/dev/null 2>&1; gather ${node%:*}; old $node && adopt $node && logtriage cluster copy --from http://localhost:{weaviate.free-port} --to http://localhost:{weaviate.kept.port} --yes; done; docker rm -f weaviate-before-repair >/dev/null 2>&1
+        for node in {weaviate.aside.pairs}; do old $node; docker rm -f {weaviate.old-container} >/dev/null 2>&1; gather ${node%:*}; old $node && adopt $node && logtriage cluster copy --from http://localhost:{weaviate.free-port} --to http://localhost:{weaviate.kept.port} --yes; done; docker rm -f {weaviate.old-container} >/dev/null 2>&1
       expect: '"all there" for each node'
     - do: Enable async replication, so that Weaviate repairs replicas automatically
       why: before 1.38 it is off by default, so a replica does not get the objects that it missed

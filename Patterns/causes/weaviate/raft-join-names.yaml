@@ -41,7 +41,8 @@ risk-when:
 leads-to: [weaviate/raft-expect-unmet, weaviate/raft-quorum-lost]
 explains: [weaviate/raft/*, weaviate/api/schema-without-leader]
 next-check:
-  command: docker compose config | grep -nE 'CLUSTER_HOSTNAME|RAFT_JOIN'
+  command: |-
+    {compose} config | grep -nE 'CLUSTER_HOSTNAME|RAFT_JOIN'
   why: every name in RAFT_JOIN must be the CLUSTER_HOSTNAME of a node
 remedy:
   title: Put the nodes' CLUSTER_HOSTNAMEs into RAFT_JOIN

@@ -38,7 +38,8 @@ risk-when:
 leads-to: [weaviate/raft-expect-unmet, weaviate/raft-quorum-lost]
 explains: [weaviate/raft/*, weaviate/api/bootstrap-without-candidates, weaviate/api/schema-without-leader]
 next-check:
-  command: docker compose config | grep -nE 'RAFT_PORT|RAFT_INTERNAL_RPC_PORT'
+  command: |-
+    {compose} config | grep -nE 'RAFT_PORT|RAFT_INTERNAL_RPC_PORT'
   why: both must be the same on every node
 remedy:
   title: Use the same RAFT_PORT and RAFT_INTERNAL_RPC_PORT on all nodes

@@ -74,7 +74,8 @@ confused-with:
     because: here it means that there is no leader; it is not a permission problem.
     when: [weaviate/api/schema-without-leader]
 next-check:
-  command: docker compose ps -a
+  command: |-
+    {compose} ps -a
   why: look for voters that are stopped or keep exiting
 remedy:
   title: Bring the missing voters back with their data
@@ -104,9 +105,7 @@ remedy:
         a volume for each of {weaviate.lost-voters}. If one is missing, it was deleted: that node
         starts empty and gets its data from the others
       otherwise:
-        - do: Look for the volumes of the voters that were removed from the compose file
-          command: docker volume ls
-          expect: a volume for each of them
+        - do: Find the volume of each voter that was removed from the compose file
     - do: Write their services into {compose-file} again, as copies of {weaviate.left.service}
       when: [weaviate/api/voters-without-service]
       why: >-
@@ -139,9 +138,7 @@ remedy:
         - do: >-
             Add their services back to the compose file. Each needs its old volume, its old
             CLUSTER_HOSTNAME and its own host port, and must join {service}. List all of them in
-            RAFT_JOIN on every node. This prints the remaining service as a template
-          command: |-
-            {compose} config --no-interpolate {service}
+            RAFT_JOIN on every node
     - do: Start all nodes, with their volumes as they are
       command: |-
         {compose} up -d

@@ -32,7 +32,8 @@ confused-with:
     because: the other nodes still have a leader.
     when: [weaviate/api/one-leader]
 next-check:
-  command: docker compose logs --tail 30 {weaviate/raft/store-corrupt}
+  command: |-
+    {compose} logs --tail 30 {weaviate/raft/store-corrupt}
   why: the fatal line names the file
 remedy:
   title: Give the damaged node the RAFT state of a healthy one

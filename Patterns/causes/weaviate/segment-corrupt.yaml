@@ -49,7 +49,8 @@ afterwards:
 leads-to: [weaviate/replicas-diverged]
 explains: [weaviate/shard/reload-failed, weaviate/shard/init-panic, weaviate/storage/*, weaviate/api/*, weaviate/runtime/*, weaviate/replication/*]
 next-check:
-  command: docker compose logs {weaviate/storage/segment-corrupt} | grep -iE 'segment|shard'
+  command: |-
+    {compose} logs {weaviate/storage/segment-corrupt} | grep -iE 'segment|shard'
   why: the line names the shard and the file
 remedy:
   title: Replace the damaged replica from a healthy one
@@ -190,7 +191,7 @@ remedy:
         {define:ready}
         for n in {weaviate.pairs}; do s=${n%:*}; for c in {weaviate.collections}; do printf '%s\n' {weaviate.single} | grep -qx $c || continue
           shards=$(sed -n "s/^$s $c //p" damaged-indexes.txt); [ -n "$shards" ] || continue
-          [ "$({compose} run --rm --no-deps -T --entrypoint env $s </dev/null | grep -cE '^(ASYNC_INDEXING|DEBUG_ENDPOINTS_ENABLED)=true')" = 2 ] ||
+          [ "$({compose} run --rm --no-deps -T --entrypoint sh $s -c 'echo $ASYNC_INDEXING $DEBUG_ENDPOINTS_ENABLED' </dev/null)" = "true true" ] ||
             { echo "set ASYNC_INDEXING and DEBUG_ENDPOINTS_ENABLED to true on $s, then repeat this step"; continue; }
           {compose} run --rm --no-deps -T --entrypoint df $s -P {weaviate.data-path} </dev/null | awk 'NR == 2 && $1 != "tmpfs"' | grep -q . && {compose} stop $s || { echo "$s may be on a tmpfs"; continue; }
           shards=$({compose} run --rm --no-deps -T --entrypoint sh $s -c 'cd {weaviate.data-path}/$1 || exit; for h in $2; do i=$h/main.hnsw.commitlog.d

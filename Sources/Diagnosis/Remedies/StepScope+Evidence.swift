@@ -38,7 +38,16 @@ extension StepScope {
       services = [first] + services.filter { $0 != first }
     }
     if let volume = found["volume"]?.first {
-      services.sort { Self.likeness($0, volume) < Self.likeness($1, volume) }
+      // The first service gives the volume up: never the one that works with it.
+      let serving = text.base.stack.names["serving"] ?? []
+      let complaining = findings.filter { $0.kind == .log }.compactMap(\.subject?.name)
+      func claim(_ service: String) -> (Int, Int, Int) {
+        (
+          serving.contains(service) ? 1 : 0, complaining.contains(service) ? 0 : 1,
+          Self.likeness(service, volume)
+        )
+      }
+      services.sort { claim($0) < claim($1) }
     }
     self.init(
       stack: text.base.stack, services: services, peer: peer, found: found,

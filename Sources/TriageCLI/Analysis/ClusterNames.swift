@@ -10,11 +10,18 @@ struct ClusterNames {
   private let nodes: [ClusterNode]
   private let reading: ClusterReading
   private let findings: FindingSet
+  /// The name of the compose project, where it is known.
+  private let project: String?
 
   init(_ reading: ClusterReading, _ stack: StackFacts, _ findings: FindingSet) {
     self.reading = reading
     self.findings = findings
-    nodes = ClusterNode.all(in: stack)
+    let nodes = ClusterNode.all(in: stack)
+    self.nodes = nodes
+    let containers = stack.inspections.filter { container in
+      nodes.contains { $0.service == container.service }
+    }
+    project = ProjectLabels(containers).name ?? stack.project?.name?.value
   }
 
   /// Adds the names to those of the stack.
@@ -23,7 +30,11 @@ struct ClusterNames {
     stack.shell = ClusterShell.texts(wantsKey: stack.apiKey != nil)
     guard !nodes.isEmpty else { return }
     let founder = nodes.first(where: \.isFounder)
-    let joiner = nodes.first { $0.hasJoin && !$0.isFounder }
+    // A stop empties a tmpfs, so such a node is never restarted for the sake of another.
+    let inMemory = Set(stack.services.filter(\.keepsDataInMemory).map(\.service))
+    let joiner = nodes.first { $0.hasJoin && !$0.isFounder && !inMemory.contains($0.service) }
+    let canStopAll = !nodes.contains { inMemory.contains($0.service) }
+    stack.names["serving"] = serving
     for place in stack.services.indices {
       guard let node = nodes.first(where: { $0.service == stack.services[place].service }) else {
         continue
@@ -40,7 +51,9 @@ struct ClusterNames {
     var names: [String: [String]?] = [
       "services": nodes.map(\.service), "ports": all(nodes, \.port), "pairs": all(nodes, \.pair),
       // What only several nodes can have, such as each other's address.
-      "together": nodes.count > 1 ? nodes.map(\.service) : nil, "count": ["\(nodes.count)"],
+      "together": nodes.count > 1 && canStopAll ? nodes.map(\.service) : nil,
+      "count": ["\(nodes.count)"], "project": project.map { [$0] },
+      "old-container": ["\(project ?? "weaviate")-before-repair"],
       "named": all(nodes, \.named),
       "first.service": founder.map { [$0.service] },
       "first.port": founder?.port.map { [$0] }, "free-port": [freePort(stack)],
@@ -128,6 +141,16 @@ struct ClusterNames {
       "aside.services": aside.map(\.service), "aside.pairs": all(aside, \.named),
       "majority.services": early.map(\.service),
     ]
+  }
+
+  /// The services that respond to API requests; without responses, the last one that began to serve.
+  private var serving: [String] {
+    let responding = reading.cluster.views.filter(\.isReachable).map(\.service)
+    guard responding.isEmpty else { return responding }
+    let latest = findings.all("weaviate/startup/serving").max {
+      $0.last?.nanoseconds ?? 0 < $1.last?.nanoseconds ?? 0
+    }
+    return latest?.subject.map { [$0.name] } ?? []
   }
 
   /// A node that works, to take things from.

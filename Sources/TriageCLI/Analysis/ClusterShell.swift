@@ -18,7 +18,7 @@ enum ClusterShell {
   /// `ready PORT [live] [SECONDS]` waits, at most ten minutes, and says where to look then.
   private static let ready = #"""
     ready() { end=$(($(date +%s)+${3:-600})); until curl -sf -m 5 -o /dev/null localhost:$1/v1/.well-known/${2:-ready}; do
-      [ $(date +%s) -lt $end ] || { echo "port $1 is not ${2:-ready} after ${3:-600} seconds. The last lines say what it waits for:" {compose} logs --tail 20; return 1; }; sleep 2; done; echo "port $1 is ${2:-ready}"; }
+      [ $(date +%s) -lt $end ] || { echo "port $1 is not ${2:-ready} after ${3:-600} seconds. The last lines say what it waits for:"; {compose} logs --tail 20; return 1; }; sleep 2; done; echo "port $1 is ${2:-ready}"; }
     """#
 
   /// `count PORT COLLECTION` prints how many objects the node itself holds, or `none`.
@@ -42,10 +42,10 @@ enum ClusterShell {
   /// The first of its
   /// two starts, under another name, makes shards readable that belonged to others.
   private static let old = #"""
-    old() { for h in old ${1#*:}; do docker rm -f weaviate-before-repair >/dev/null 2>&1
-      {compose} run -d --no-deps --name weaviate-before-repair --publish={weaviate.free-port}:8080 -e PERSISTENCE_DATA_PATH={weaviate.data-path}/before-repair -e CLUSTER_HOSTNAME=$h -e CLUSTER_JOIN= -e RAFT_JOIN= -e RAFT_BOOTSTRAP_EXPECT=1 -e RAFT_ENABLE_ONE_NODE_RECOVERY=true -e RAFT_FORCE_ONE_NODE_RECOVERY=true ${1%:*} >/dev/null || return
+    old() { for h in old ${1#*:}; do docker rm -f {weaviate.old-container} >/dev/null 2>&1
+      {compose} run -d --no-deps --name {weaviate.old-container} --publish={weaviate.free-port}:8080 -e PERSISTENCE_DATA_PATH={weaviate.data-path}/before-repair -e CLUSTER_HOSTNAME=$h -e CLUSTER_JOIN= -e RAFT_JOIN= -e RAFT_BOOTSTRAP_EXPECT=1 -e RAFT_ENABLE_ONE_NODE_RECOVERY=true -e RAFT_FORCE_ONE_NODE_RECOVERY=true ${1%:*} >/dev/null || return
       i=0; until curl -sf -m 5 -o /dev/null localhost:{weaviate.free-port}/v1/.well-known/ready 2>/dev/null; do i=$((i+1))
-        [ $i -lt 300 ] && [ -n "$(docker ps --quiet --filter name=weaviate-before-repair)" ] || { echo "the old data of ${1%:*} does not open; its last lines:"; docker logs --tail 20 weaviate-before-repair 2>&1; return 1; }; sleep 2; done; done; }
+        [ $i -lt 300 ] && [ -n "$(docker ps --quiet --filter name={weaviate.old-container})" ] || { echo "the old data of ${1%:*} does not open; its last lines:"; docker logs --tail 20 {weaviate.old-container} 2>&1; return 1; }; sleep 2; done; done; }
     """#
 
   /// `adopt SERVICE:NODE` takes in folders that no schema names any more, while the old data is open.
@@ -55,14 +55,14 @@ enum ClusterShell {
     adopt() { d={weaviate.data-path}/before-repair; s=$({weaviate.curl} -s localhost:{weaviate.free-port}/v1/schema)
       case $s in *'"classes":'*) ;; *) echo "the old data of ${1%:*} does not tell its schema"; return 1;; esac
       s=" $(printf '%s' "$s" | grep -o '"class":"[^"]*"' | cut -d '"' -f 4 | tr 'A-Z\n' 'a-z ')"
-      for l in $(docker exec weaviate-before-repair sh -c "cd $d && ls -d */*/lsm" 2>/dev/null | cut -d / -f 1 | sort -u); do
+      for l in $(docker exec {weaviate.old-container} sh -c "cd $d && ls -d */*/lsm" 2>/dev/null | cut -d / -f 1 | sort -u); do
         case "$s" in *" $l "*) continue;; esac; case $l in *.lost) continue;; esac
-        c=$(docker exec weaviate-before-repair sh -c "cd $d && cat raft/raft.db" | grep -aoi "\"class\":\"$l\"" | head -n 1 | cut -d '"' -f 4)
+        c=$(docker exec {weaviate.old-container} sh -c "cd $d && cat raft/raft.db" | grep -aoi "\"class\":\"$l\"" | head -n 1 | cut -d '"' -f 4)
         [ -n "$c" ] || { echo "$l: nothing tells how this collection was written; keep before-repair"; continue; }
-        n=$(docker exec weaviate-before-repair sh -c "cd $d && mv $l $l.lost && ls $l.lost" | wc -l)
+        n=$(docker exec {weaviate.old-container} sh -c "cd $d && mv $l $l.lost && ls $l.lost" | wc -l)
         {weaviate.curl} -s -o /dev/null -w "$c: no schema named it; made again: %{http_code}\n" -X POST -H 'Content-Type: application/json' localhost:{weaviate.free-port}/v1/schema -d '{"class":"'$c'","vectorizer":"none","replicationConfig":{"factor":1},"shardingConfig":{"desiredCount":'$((n))'}}'
         {weaviate.curl} -s -o /dev/null "localhost:{weaviate.free-port}/v1/objects?class=$c&limit=1"
-        docker rm -f weaviate-before-repair >/dev/null; {compose} run --rm --no-deps -T --entrypoint sh ${1%:*} -c "cd $d/$l && set -- \$(ls) && for o in \$(ls ../$l.lost); do rm -rf \$1 && cp -a ../$l.lost/\$o \$1 && shift; done"
+        docker rm -f {weaviate.old-container} >/dev/null; {compose} run --rm --no-deps -T --entrypoint sh ${1%:*} -c "cd $d/$l && set -- \$(ls) && for o in \$(ls ../$l.lost); do rm -rf \$1 && cp -a ../$l.lost/\$o \$1 && shift; done"
         old $1 || return; done; }
     """#
 

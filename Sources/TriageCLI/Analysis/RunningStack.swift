@@ -10,7 +10,7 @@ import Foundation
 /// Containers as `analyze` reads them where the user names no file: collected into a bundle that is
 /// gone when the analysis is done.
 struct RunningStack {
-  private let source: LiveEvidence
+  private var source: LiveEvidence
   private let folder: String?
   private let names: [String]
 
@@ -36,6 +36,13 @@ struct RunningStack {
         || word.utf8.count >= 12 && container.id.hasPrefix(word)
     }.map(\.name)
     guard !names.isEmpty else { return nil }
+  }
+
+  /// The same stack, with the API keys that the options choose.
+  func using(_ keys: ClusterKeyOptions) -> RunningStack {
+    var stack = self
+    stack.source = source.using(keys)
+    return stack
   }
 
   /// What a file says of the containers that were asked for: the engine's lists speak of all.

@@ -61,8 +61,9 @@ struct StackFacts {
     }
   }
 
+  /// Whether a container is a Weaviate node; one made by `docker compose run` is not.
   static func isWeaviate(_ container: ContainerInspection) -> Bool {
-    ImageProduct.of(image: container.ownImage) == "weaviate"
+    !container.isOneOff && ImageProduct.of(image: container.ownImage) == "weaviate"
   }
 
   private static func version(_ container: ContainerInspection) -> String? {

@@ -51,12 +51,13 @@ struct TriageConclusion {
     var findings = pass.matcher.findings
     let others = HomeProject.otherClusters(
       engine.inspections.values, members: evidence.project?.services.map(\.name) ?? [])
+    let nonMembers = others.union(engine.inspections.values.filter(\.isOneOff).map(\.service))
     // These also rest on lines that are not there.
     if evidence.selection == nil {
       findings.merge(
-        FindingSet(LogChecks.findings(in: findings, logs: pass.logs, leavingOut: others)))
+        FindingSet(LogChecks.findings(in: findings, logs: pass.logs, leavingOut: nonMembers)))
     }
-    let answers = evidence.answers.filter { !others.contains($0.service) }
+    let answers = evidence.answers.filter { !nonMembers.contains($0.service) }
     let stack = StackFacts(
       project: evidence.project, inspections: engine.inspections.values, findings: findings,
       logs: pass.logs, apiServices: Set(answers.map(\.service)).sorted())
@@ -94,6 +95,7 @@ struct TriageConclusion {
     if assessment.verdict == .faulty || assessment.verdict == .unknown {
       assessment.effects += reading.effects
     }
+    ClusterRefusal(reading.cluster)?.apply(to: &assessment)
     var notices = evidence.notices
     if !others.isEmpty {
       notices.append(
@@ -228,7 +230,7 @@ struct TriageConclusion {
 
   private func kinds(_ evidence: StackEvidence, _ logs: [ServiceLog]) -> Set<String> {
     var kinds: Set<String> = []
-    if evidence.answers.contains(where: { $0.status != 0 }) { kinds.insert("api") }
+    if ClusterRefusal.showsState(evidence.answers) { kinds.insert("api") }
     if evidence.project != nil { kinds.insert("compose") }
     if !evidence.engine.inspections.isEmpty { kinds.insert("inspect") }
     if !evidence.engine.events.isEmpty { kinds.insert("events") }

@@ -16,6 +16,7 @@ struct ClusterArguments {
   var width: Int?
   var patience: Double
   var keyFile: String?
+  var usesContainerKeys: Bool
   var authorityFile: String?
 
   /// The options that `cluster` and `probe` have in common.
@@ -57,6 +58,7 @@ struct ClusterArguments {
     width = words["--width"].flatMap(Int.init)
     self.patience = words["--timeout"].flatMap(Double.init) ?? patience
     keyFile = words["--key-file"]
+    usesContainerKeys = !words.has("--no-container-key")
     authorityFile = words["--ca-file"]
     for value in words.all("--node") {
       guard let endpoint = NodeEndpoint(value) else {

@@ -105,8 +105,12 @@ struct ClusterSource {
   }
 
   /// Asks the nodes; afterwards `takesKey` is false where one of them refuses every key.
-  mutating func ask(_ transport: any NodeTransport, key: String?, patience: Double) {
+  mutating func ask(
+    _ transport: any NodeTransport, key: String?, patience: Double,
+    ownKeys: @escaping @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
+  ) {
     var inquiry = NodeInquiry(endpoints, transport: transport, bearer: key)
+    inquiry.ownKeys = ownKeys
     inquiry.patience = patience
     let outcome = inquiry.run()
     answers = outcome.answers

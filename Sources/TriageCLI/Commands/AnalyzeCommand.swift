@@ -34,7 +34,7 @@ package struct AnalyzeCommand: Command {
       OptionSyntax(
         "--explain", .text("CAUSE"),
         summary: "show how the probability of CAUSE was calculated, instead of the report"),
-    ],
+    ] + ClusterKeyOptions.syntax,
     discussion: [
       "PATH is a folder, a bundle, a log file, a compose file, a folder of saved API "
         + "responses, or - for a log on standard input. It can also be the name of a container, a "
@@ -85,7 +85,9 @@ package struct AnalyzeCommand: Command {
   ) -> CommandLineProgram.Outcome {
     let terminal = surroundings.terminal
     let command: AnalyzeCommand
+    let keys: ClusterKeyOptions
     do throws(CommandLineRefusal) {
+      keys = try ClusterKeyOptions(words, surroundings)
       command = try AnalyzeCommand(words)
     } catch {
       return refusal("\(error)")
@@ -93,7 +95,8 @@ package struct AnalyzeCommand: Command {
     do throws(AnalyzeInput.Missing) {
       switch try AnalyzeInput.of(command.paths, terminal) {
       case .paths(let paths): return command.run(paths, terminal)
-      case .running(let stack, let file): return command.run(stack, orElse: file, terminal)
+      case .running(let stack, let file):
+        return command.run(stack.using(keys), orElse: file, terminal)
       }
     } catch {
       return refusal(error.reason)

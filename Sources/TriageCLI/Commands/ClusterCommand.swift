@@ -12,6 +12,7 @@ package enum ClusterCommand: Command {
       OptionSyntax(
         "--threshold", .choice("LEVEL", ["warning", "error"]),
         summary: "lowest severity that causes exit status 1 (default warning)"),
+      ClusterKeyOptions.noContainerKey,
     ] + ClusterArguments.options,
     discussion: [
       "Shows which node is the leader, which collections each node has, and how the nodes "
@@ -87,7 +88,11 @@ package enum ClusterCommand: Command {
       readFile: readFile)
     let transport = WebTransport(
       environment: terminal.environment, authorityFile: arguments.authorityFile)
-    source.ask(transport, key: key, patience: arguments.patience)
+    let environment = terminal.environment
+    let usesContainerKeys = arguments.usesContainerKeys
+    source.ask(transport, key: key, patience: arguments.patience) { refusing in
+      usesContainerKeys ? ClusterContainerKeys.keys(for: refusing, environment) : [:]
+    }
     return source
   }
 

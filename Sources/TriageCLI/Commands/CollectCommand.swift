@@ -35,7 +35,7 @@ package enum CollectCommand: Command {
         summary: "size limit for each log; keeps the newest lines (default 20)"
       ),
       OptionSyntax("--no-redact", summary: "leave passwords and keys in the bundle"),
-    ],
+    ] + ClusterKeyOptions.syntax,
     discussion: [
       "Writes a bundle for logtriage analyze. By default, it collects the logs of the compose "
         + "project in the current folder. With --all, or if the folder has no compose file, it "
@@ -61,11 +61,17 @@ package enum CollectCommand: Command {
     guard DockerQuestion.events(choice, since: since, until: nil).arguments != nil else {
       return refusal("invalid value for --project, --label or --since; use docker's syntax")
     }
+    let keys: ClusterKeyOptions
+    do {
+      keys = try ClusterKeyOptions(words, surroundings)
+    } catch {
+      return refusal("\(error)")
+    }
     let environment = surroundings.environment
     let source = LiveEvidence(
       program: DockerProgram(environment: environment), environment: environment,
-      composeFiles: words.all("--compose"),
-      bearer: environment["WEAVIATE_API_KEY"] ?? environment["WEAVIATE_TOKEN"])
+      composeFiles: words.all("--compose")
+    ).using(keys)
     let folder = FileManager.default.currentDirectoryPath
     let isChosen = words.has("--all") || !words.operands.isEmpty || choice != ContainerChoice()
     var collection = Collection(

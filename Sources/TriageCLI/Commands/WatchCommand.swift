@@ -8,7 +8,7 @@ package enum WatchCommand: Command {
 
   package static let syntax = CommandSyntax(
     "watch", summary: "follow containers and report problems as they happen",
-    operands: .words("CONTAINER", 0...200), options: WatchOptions.syntax,
+    operands: .words("CONTAINER", 0...200), options: WatchOptions.syntax + ClusterKeyOptions.syntax,
     discussion: [
       "Follows Docker events and the logs of all containers, or only of the containers or "
         + "compose services that you name. Containers created or started later are added "
@@ -55,11 +55,17 @@ package enum WatchCommand: Command {
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
     }
+    let keys: ClusterKeyOptions
+    do {
+      keys = try ClusterKeyOptions(words, surroundings)
+    } catch {
+      return refusal("\(error)")
+    }
     let environment = surroundings.environment
     let source = LiveEvidence(
       program: DockerProgram(environment: environment), environment: environment,
-      composeFiles: options.composeFiles,
-      bearer: environment["WEAVIATE_API_KEY"] ?? environment["WEAVIATE_TOKEN"])
+      composeFiles: options.composeFiles
+    ).using(keys)
     Interruption.holdAll()
     let session = WatchSession(
       options, knowledge, source: source, display: display(options, surroundings.terminal),

@@ -147,12 +147,7 @@ struct Collection {
   }
 
   private func readAnswers() -> [Member] {
-    let endpoints = source.endpoints(inspections)
-    guard !endpoints.isEmpty else { return [] }
-    var inquiry = NodeInquiry(
-      endpoints, transport: WebTransport(environment: source.environment), bearer: source.bearer)
-    inquiry.patience = 10
-    return inquiry.run().answers.flatMap { answer -> [Member] in
+    source.answers(of: inspections, timeout: 10).flatMap { answer -> [Member] in
       let stem = "api/\(Self.fileName(answer.service))/\(Self.fileName(answer.question.name))"
       let kind = (200..<300).contains(answer.status) ? "json" : "txt"
       return [

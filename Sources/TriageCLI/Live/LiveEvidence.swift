@@ -20,6 +20,8 @@ struct LiveEvidence {
   var composeFiles: [String] = []
   /// The key for nodes; nil for none.
   var bearer: String?
+  /// Whether a node that refuses a request gets the key from its own container.
+  var usesContainerKeys = true
 
   /// What engine and nodes answered at one time.
   struct Reading: Sendable {
@@ -43,7 +45,7 @@ struct LiveEvidence {
         reading.problems.append("docker inspect: its output cannot be read: \(error)")
       }
     }
-    if asksNodes { askNodes(&reading) }
+    if asksNodes { reading.answers = answers(of: reading.inspections, timeout: 8) }
     return reading
   }
 
@@ -145,12 +147,18 @@ struct LiveEvidence {
     return endpoints
   }
 
-  private func askNodes(_ reading: inout Reading) {
-    let endpoints = endpoints(reading.inspections)
-    guard !endpoints.isEmpty else { return }
+  /// The responses of the running nodes, with a timeout in seconds for each.
+  func answers(of inspections: [ContainerInspection], timeout: Double) -> [SavedAnswer] {
+    let endpoints = endpoints(inspections)
+    guard !endpoints.isEmpty else { return [] }
     var inquiry = NodeInquiry(
       endpoints, transport: WebTransport(environment: environment), bearer: bearer)
-    inquiry.patience = 8
-    reading.answers = inquiry.run().answers
+    inquiry.patience = timeout
+    if usesContainerKeys {
+      inquiry.ownKeys = { [environment] in
+        ClusterContainerKeys.keys(for: $0, inspections, environment)
+      }
+    }
+    return inquiry.run().answers
   }
 }

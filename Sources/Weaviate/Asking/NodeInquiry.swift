@@ -8,6 +8,8 @@ package struct NodeInquiry: Sendable {
   package let endpoints: [NodeEndpoint]
   /// The API key or OIDC token; nil for none.
   package var bearer: String?
+  /// Gives the keys of the nodes that refused a request; it is called at most once.
+  package var ownKeys: @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
   /// Seconds for one answer; a server gives up on its peers after 30.
   package var patience = 15.0
   /// Collections that are asked about one by one, at most.
@@ -39,6 +41,7 @@ package struct NodeInquiry: Sendable {
     var keys = Dictionary(alive.map { ($0, bearer) }) { first, _ in first }
     var answered = ask(alive.flatMap { node in general.map { Asked(node, $0, bearer: bearer) } })
     refuseNoKey(&answered, &keys)
+    retryWithOwnKeys(&answered, &keys)
     outcome.answers += answered.map(\.answer)
     outcome.keyless = Set(alive.filter { bearer != nil && keys[$0] == .some(nil) })
     let details = details(answered, &outcome.notes)
@@ -92,6 +95,22 @@ package struct NodeInquiry: Sendable {
     let places = asked.indices.filter { keyless.contains(asked[$0].endpoint) }
     let again = ask(places.map { Asked(asked[$0].endpoint, asked[$0].question, bearer: nil) })
     for (place, item) in zip(places, again) { asked[place] = item }
+  }
+
+  /// Repeats the requests of each node that refused one, with that node's own key.
+  private func retryWithOwnKeys(_ asked: inout [Asked], _ keys: inout [NodeEndpoint: String?]) {
+    let views = ClusterView(expected: [], answers: asked.map(\.answer)).views
+    let services = Set(views.filter(\.isUnauthorized).map(\.service))
+    let refusing = endpoints.filter { services.contains($0.service) }
+    guard !refusing.isEmpty else { return }
+    let own = ownKeys(refusing).filter { refusing.contains($0.key) && $0.value != bearer }
+    guard !own.isEmpty else { return }
+    for (endpoint, key) in own { keys[endpoint] = key }
+    let indices = asked.indices.filter { own[asked[$0].endpoint] != nil }
+    let again = ask(
+      indices.map { Asked(asked[$0].endpoint, asked[$0].question, bearer: own[asked[$0].endpoint]) }
+    )
+    for (index, item) in zip(indices, again) { asked[index] = item }
   }
 
   // MARK: Collections
