@@ -65,6 +65,7 @@ let package = Package(
     module("Live", ["Docker", "EvidenceFiles", "Findings", "LogStream"]),
 
     module("Diagnosis", ["Findings", "YAML"]),
+    module("Remedies", ["Compose", "Diagnosis", "Findings"]),
     .target(
       name: "Report", dependencies: ["Diagnosis", "Findings"],
       exclude: ["Schema/report.schema.json"], swiftSettings: strict),
@@ -72,7 +73,7 @@ let package = Package(
       "TriageCLI",
       [
         "Compose", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "JSON", "Live",
-        "LogStream", "Report", "Signatures", "Templates", "Weaviate", "YAML",
+        "LogStream", "Remedies", "Report", "Signatures", "Templates", "Weaviate", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
@@ -91,6 +92,7 @@ let package = Package(
     tests("LiveTests", ["Live", "Docker", "Findings"]),
     tests("FailuresTests", ["Failures", "Findings", "YAML"]),
     tests("DiagnosisTests", ["Diagnosis", "Findings", "YAML"]),
+    tests("RemediesTests", ["Remedies", "Compose", "Diagnosis", "Findings"]),
     tests("ReportTests", ["Report", "Diagnosis", "Findings"], exclude: ["Goldens", "Secrets"]),
     tests(
       "TriageCLITests",

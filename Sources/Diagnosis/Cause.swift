@@ -92,6 +92,25 @@ package struct Cause: Sendable {
     /// Ids of findings whose setting changes make the diff.
     package var fixesOf: [String]
     package var steps: [StepTemplate]
+    package var limit: Limit?
+
+    package init(title: String, danger: [Passage], fixesOf: [String], steps: [StepTemplate]) {
+      (self.title, self.danger, self.fixesOf, self.steps) = (title, danger, fixesOf, steps)
+    }
+  }
+
+  /// A size, time or count of a product that the remedy raises where it is set.
+  package struct Limit: Sendable {
+    package var product: String
+    package var setting: String
+    /// What a lower value becomes; one that ends in `s` is a time.
+    package var value: String
+    /// The block of a configuration file to which the setting is added where it is not set.
+    package var block: String?
+
+    package init(product: String, setting: String, value: String, block: String? = nil) {
+      (self.product, self.setting, self.value, self.block) = (product, setting, value, block)
+    }
   }
 
   /// What is asked only of causes that come into question.

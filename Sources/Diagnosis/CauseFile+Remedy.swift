@@ -9,10 +9,17 @@ extension CauseFile {
   }
 
   func remedy(_ node: YAMLNode) throws(CauseFileError) -> Cause.RemedyPlan {
-    try allow(node, ["title", "danger", "apply-fixes-of", "steps"])
-    return Cause.RemedyPlan(
+    try allow(node, ["title", "danger", "apply-fixes-of", "limit", "steps"])
+    var plan = Cause.RemedyPlan(
       title: try required(node, "title"), danger: try passages(node["danger"]),
       fixesOf: strings(node["apply-fixes-of"]), steps: try steps(node["steps"]))
+    if let limit = node["limit"] {
+      try allow(limit, ["of", "setting", "to", "block"])
+      plan.limit = Cause.Limit(
+        product: try required(limit, "of"), setting: try required(limit, "setting"),
+        value: try required(limit, "to"), block: limit["block"]?.text)
+    }
+    return plan
   }
 
   private func steps(_ node: YAMLNode?) throws(CauseFileError) -> [StepTemplate] {

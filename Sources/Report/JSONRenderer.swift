@@ -142,6 +142,14 @@ extension JSONRenderer {
         }),
       "patch": .optional(remedy.patch),
       "file": .optional(remedy.file),
+      "automatic": .bool(remedy.isAutomatic),
+      "edits": .array(
+        remedy.edits.map {
+          .members([
+            "file": .string($0.file), "line": .integer($0.line), "text": .string($0.text),
+            "old": .string($0.old), "new": .string($0.new), "note": .string($0.note),
+          ])
+        }),
       "changes": .array(
         remedy.changes.map {
           .members([

@@ -82,12 +82,6 @@ remedy:
         If DISK_USE_READONLY_PERCENTAGE is 0, set it back to 90 after the repair.
   apply-fixes-of: [compose/volume-size-small]
   steps:
-    - do: 'Check which file system is full'
-      for-each: services
-      command: '{run:df} -h'
-      check: df -h
-      expect: "the host's disks; the one with 100% is full"
-      unless: [weaviate/disk/no-space]
     - do: 'Before you free any space, note which nodes are full and which collections were hit'
       when: [weaviate/disk/no-space]
       why: 'The node that logs the error is often not the full one. Later steps read these two files.'

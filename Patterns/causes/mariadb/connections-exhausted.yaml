@@ -25,6 +25,7 @@ next-check:
 remedy:
   title: 'Allow more connections, then reduce the pool sizes'
   apply-fixes-of: [compose/connection-pool-above-max]
+  limit: {of: mariadb, setting: max_connections, to: '500'}
   steps:
     - do: 'Allow 500 connections. This lasts until the server restarts'
       command: '{mariadb.sql} -e "set global max_connections = 500"'

@@ -25,6 +25,7 @@ next-check:
 remedy:
   title: 'Raise max_allowed_packet'
   apply-fixes-of: [compose/max-allowed-packet-small]
+  limit: {of: mariadb, setting: max_allowed_packet, to: 64M}
   steps:
     - do: 'Allow packets of 64 MiB. This lasts until the server restarts; clients must connect again'
       command: '{mariadb.sql} -e "set global max_allowed_packet = 67108864"'

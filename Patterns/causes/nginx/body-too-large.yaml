@@ -19,6 +19,7 @@ next-check:
   why: 'shows the current limit; no output means 1 MiB'
 remedy:
   title: 'Raise client_max_body_size'
+  limit: {of: nginx, setting: client_max_body_size, to: 100m, block: server}
   steps:
     - do: 'Set "client_max_body_size 100m;" in the server block of the nginx configuration'
     - do: 'Restart {nginx.service}'

@@ -20,6 +20,7 @@ next-check:
   why: 'shows the timeouts; no output means 60 seconds'
 remedy:
   title: 'Raise the timeout, then make the request faster'
+  limit: {of: nginx, setting: proxy_read_timeout, to: 600s, block: server}
   steps:
     - do: 'Set "proxy_read_timeout 600s;" in the server block of the nginx configuration'
     - do: 'Restart {nginx.service}'

@@ -35,7 +35,8 @@ remedy:
     Do not delete the volume to reset the password: it also contains your data.
   steps:
     - do: 'Set the role''s password to the server''s POSTGRES_PASSWORD'
-      command: '{postgres.exec} sh -c ''printf "alter role current_user password :\047new\047" | psql -U "${POSTGRES_USER:-postgres}" -d postgres -v ON_ERROR_STOP=1 -v new="${POSTGRES_PASSWORD:?}"'''
+      command: |-
+        {postgres.exec} sh -c '[ -n "$POSTGRES_PASSWORD" ] && printenv POSTGRES_PASSWORD POSTGRES_PASSWORD | psql -U "${POSTGRES_USER:-postgres}" -d postgres -c "\password"'
       why: 'Clients that still use the old password will need the new one.'
       automatic: true
     - do: 'Restart {client.service}'

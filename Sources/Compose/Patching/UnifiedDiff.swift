@@ -1,9 +1,9 @@
 /// Writes the difference of two texts the way `diff -u` does; lines keep their line ends.
-enum UnifiedDiff {
+package enum UnifiedDiff {
   static let contextLines = 3
 
   /// The diff of one file with `a/` and `b/` before its path; empty when nothing differs.
-  static func text(path: String, before: [UInt8], after: [UInt8]) -> String {
+  package static func text(path: String, before: [UInt8], after: [UInt8]) -> String {
     let old = lines(before)
     let new = lines(after)
     let changes = changes(from: old, to: new)
@@ -18,12 +18,12 @@ enum UnifiedDiff {
   }
 
   /// A run of removed lines and the run of added lines in their place, 0-based.
-  private struct Change {
+  struct Change {
     var old: Range<Int>
     var new: Range<Int>
   }
 
-  private static func changes(from old: [ArraySlice<UInt8>], to new: [ArraySlice<UInt8>])
+  static func changes(from old: [ArraySlice<UInt8>], to new: [ArraySlice<UInt8>])
     -> [Change]
   {
     var removed: Set<Int> = []
@@ -95,7 +95,7 @@ enum UnifiedDiff {
     return line.last == UInt8(ascii: "\n") ? text : text + "\n\\ No newline at end of file\n"
   }
 
-  private static func lines(_ bytes: [UInt8]) -> [ArraySlice<UInt8>] {
+  static func lines(_ bytes: [UInt8]) -> [ArraySlice<UInt8>] {
     var lines: [ArraySlice<UInt8>] = []
     var rest = bytes[...]
     while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {

@@ -119,6 +119,19 @@ extension ReportSchema {
                 }
               }
             },
+            "automatic": {"type": "boolean", "description": "whether fix --apply carries it out"},
+            "edits": {
+              "type": "array",
+              "description": "the lines that change; old is empty where new is added below the line",
+              "items": {
+                "type": "object",
+                "required": ["file", "line", "text", "old", "new", "note"],
+                "properties": {
+                  "file": {"type": "string"}, "line": {"type": "integer"}, "text": {"type": "string"},
+                  "old": {"type": "string"}, "new": {"type": "string"}, "note": {"type": "string"}
+                }
+              }
+            },
             "patch": {
               "type": ["string", "null"],
               "description": "unified diff, paths relative to the input folder"

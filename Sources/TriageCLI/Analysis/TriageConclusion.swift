@@ -24,6 +24,8 @@ struct StackEvidence {
   var composeOutput: [(path: String, bytes: [UInt8])] = []
   /// Reads files beside the compose file.
   var readFile: ComposeProject.FileReader = { _ in nil }
+  /// The paths of all files of the input.
+  var paths: [String] = []
   /// The engine's time, where it is asked while things happen.
   var now: Timestamp?
   /// What of the logs was chosen; nil where all of them count.
@@ -102,7 +104,7 @@ struct TriageConclusion {
         "\(others.sorted().joined(separator: ", ")): another project's cluster; "
           + "analyse it alone to learn its causes")
     }
-    attachPatches(to: &assessment, evidence, &notices)
+    notices += completeRemedies(of: &assessment, evidence, base, causes)
     var report = TriageReport(
       toolVersion: CommandLineProgram.version, patternsDigest: library.digest,
       assessment: assessment, findings: findings.all,
@@ -296,35 +298,5 @@ struct TriageConclusion {
     }
     if !view.isReachable { return .notObservable(why: "no connection to its API") }
     return .present
-  }
-
-  // MARK: Patches
-
-  private func attachPatches(
-    to assessment: inout Assessment, _ evidence: StackEvidence, _ problems: inout [String]
-  ) {
-    guard let project = evidence.project else { return }
-    for place in assessment.remedies.indices {
-      let changes = assessment.remedies[place].changes
-      guard !changes.isEmpty else { continue }
-      do {
-        let patch = try ComposePatch(
-          changes, files: project.mainFiles, readFile: evidence.readFile)
-        guard !patch.diff.isEmpty else {
-          assessment.remedies[place].replaceDiff()
-          continue
-        }
-        // Two causes may want the same change; it is to be applied once.
-        if assessment.remedies[..<place].contains(where: { $0.patch == patch.diff }) {
-          assessment.remedies[place].referToDiffAbove()
-          continue
-        }
-        assessment.remedies[place].patch = patch.diff
-        assessment.remedies[place].file = patch.files.first?.path
-      } catch {
-        assessment.remedies[place].replaceDiff()
-        problems.append("no diff for \(assessment.remedies[place].cause): \(error)")
-      }
-    }
   }
 }

@@ -63,6 +63,7 @@ struct TriageRun {
   func run(_ parts: [LogPart]? = nil) -> Outcome {
     var evidence = StackEvidence(
       inputs: intake.refused, problems: intake.problems, readFile: fileReader)
+    evidence.paths = intake.files.map(\.path)
     let (engine, folders) = engineRecords(&evidence.inputs, &evidence.problems)
     evidence.engine = engine
     evidence.composeOutput = intake.files(.composeOutput).compactMap { file in

@@ -1,7 +1,8 @@
 /// The commands that there are, in the order of the overview.
 package enum CommandRegistry {
   package static let commands: [any Command.Type] = [
-    AnalyzeCommand.self, WatchCommand.self, CollectCommand.self, CompareCommand.self,
+    AnalyzeCommand.self, FixCommand.self, WatchCommand.self, CollectCommand.self,
+    CompareCommand.self,
     ClusterCommand.self, ClusterCopyCommand.self, ProbeCommand.self,
     ComposeCheckCommand.self, ComposeShowCommand.self, ComposeFixCommand.self,
     ScanCommand.self, MergeCommand.self, TemplatesCommand.self, BaselineCommand.self,
@@ -14,7 +15,8 @@ package enum CommandRegistry {
 
   /// What a broken stack needs, shown first in the overview.
   static let everyday: [any Command.Type] = [
-    AnalyzeCommand.self, WatchCommand.self, CollectCommand.self, CompareCommand.self,
+    AnalyzeCommand.self, FixCommand.self, WatchCommand.self, CollectCommand.self,
+    CompareCommand.self,
     ComposeCheckCommand.self, RedactCommand.self,
   ]
 

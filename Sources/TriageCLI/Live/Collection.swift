@@ -176,7 +176,7 @@ struct Collection {
       }
       return name
     }
-    let paths = project.files + [".env"] + mounted
+    let paths = project.files + [".env"] + mounted + editableFiles(of: project)
     var seen: Set<String> = []
     return paths.compactMap { path in
       guard !path.hasPrefix("/"), !path.split(separator: "/").contains(".."),
@@ -184,6 +184,14 @@ struct Collection {
       else { return nil }
       return Member(name: path, bytes: bytes, isSecret: secret.contains(path))
     }
+  }
+
+  /// Remedies need these as they are, so only a collection that is not redacted has them.
+  private func editableFiles(of project: ComposeProject) -> [String] {
+    guard !isRedacted, let file = LiveEvidence.composeFiles(inspections).first,
+      let slash = file.lastIndex(of: "/")
+    else { return [] }
+    return EditableFiles.paths(of: project, in: String(file[..<slash]))
   }
 
   // MARK: Redaction

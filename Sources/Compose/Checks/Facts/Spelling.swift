@@ -1,5 +1,5 @@
 /// How far apart two names are, to find the one that was meant.
-enum Spelling {
+package enum Spelling {
   /// The longest name that is compared; longer ones are no host names.
   private static let longestName = 64
   private static let mostCandidates = 256
@@ -7,7 +7,7 @@ enum Spelling {
   /// The number of letters to insert, delete, replace or swap with a neighbour.
   ///
   /// - Complexity: O(n·m) in the lengths, which are at most 64.
-  static func distance(_ one: String, _ other: String) -> Int {
+  package static func distance(_ one: String, _ other: String) -> Int {
     let a = Array(one.utf8.prefix(longestName))
     let b = Array(other.utf8.prefix(longestName))
     var beforeLast: [Int] = []
@@ -27,7 +27,7 @@ enum Spelling {
   }
 
   /// The candidate nearest to a misspelt name; nil when none is near or two are equally near.
-  static func nearest(_ name: String, in candidates: [String]) -> String? {
+  package static func nearest(_ name: String, in candidates: [String]) -> String? {
     let limit = max(1, min(3, name.utf8.count / 3))
     let ranked = candidates.prefix(mostCandidates).filter { $0 != name }
       .map { (distance: distance(name.lowercased(), $0.lowercased()), name: $0) }

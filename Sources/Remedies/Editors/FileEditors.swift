@@ -1,0 +1,110 @@
+import Compose
+import Diagnosis
+import Findings
+
+/// Gives a start script Unix line ends.
+enum LineEndEditor: Editor {
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.isOf(.startCommandBroken, .fileMissing) else { return nil }
+    let named = fault.values("file", "path", "entrypoint")
+    for service in fault.services {
+      let start = named + (service.entrypoint?.value ?? []) + (service.command?.value ?? [])
+      let names = Set(start.compactMap { $0.split(separator: "/").last })
+      let mounted = fault.text.mountedFiles(of: service).filter {
+        names.contains($0.target.split(separator: "/").last ?? "")
+      }.map(\.path)
+      let built = fault.findings.filter {
+        $0.id == "compose/entrypoint-crlf" && $0.subject?.name == service.name
+      }.flatMap { $0.values["file"] ?? [] }
+      for path in mounted + built {
+        guard let bytes = fault.text.bytes(path), !bytes.contains(0), bytes.count <= 256 << 10,
+          bytes.starts(with: "#!".utf8) || path.hasSuffix(".sh"), bytes.contains([0x0d, 0x0a])
+        else { continue }
+        return Proposal(
+          action: "Give \(fault.text.projectPath(path)) Unix line ends",
+          note: "lines end in CR LF", files: [path: bytes.replacing([0x0d, 0x0a], with: [0x0a])],
+          rebuilt: mounted.contains(path) ? nil : service.name)
+      }
+    }
+    return nil
+  }
+}
+
+/// Keeps the image's `node_modules` visible below a folder that is mounted over the application.
+enum HiddenModulesEditor: Editor {
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.cause.id == "docker/mount-hides-files", fault.isAbout("node/module-missing") else {
+      return nil
+    }
+    for service in fault.services {
+      let folder = fault.evidence.containers.first { $0.service == service.name }?.workingDirectory
+      guard let folder = service.workingDirectory?.value ?? folder,
+        service.mount(holding: folder + "/node_modules")?.kind == .bind,
+        !service.volumes.contains(where: { $0.target.hasSuffix("/node_modules") })
+      else { continue }
+      let target = folder + "/node_modules"
+      return Proposal(
+        action: "Give \(target) a volume of its own", note: "the mount hides node_modules",
+        changes: [SettingChange(service: service.name, path: "volumes.\(target)", value: target)])
+    }
+    return nil
+  }
+}
+
+/// Corrects the misspelt target of a bind mount.
+enum MountTargetEditor: Editor {
+  private static let initFolder = "/docker-entrypoint-initdb.d"
+
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.isOf(.fileMissing, .databaseNotPrepared) else { return nil }
+    let isDatabase = fault.isOf(.databaseNotPrepared)
+    let wanted = isDatabase ? [initFolder] : fault.values("path", "file").flatMap(prefixes)
+    for service in isDatabase ? fault.project.services : fault.services {
+      let used = Set(service.volumes.flatMap { prefixes($0.target) })
+      for mount in service.volumes where mount.kind == .bind {
+        for wrong in prefixes(mount.target) where !wanted.contains(wrong) {
+          guard
+            let right = wanted.first(where: { !used.contains($0) && isMisspelt(wrong, $0) })
+          else { continue }
+          let target = right + mount.target.dropFirst(wrong.count)
+          let changed = fault.text.lines(of: service).filter { $0.key == "volumes" }
+            .compactMap { $0.replacing(mount.target, with: target) }
+          guard changed.count == 1 else { continue }
+          return Proposal(
+            action: "Mount \(mount.source ?? "it") at \(target)", note: "\(right) is read",
+            files: fault.text.files(with: changed),
+            followUp: isDatabase ? (service.name, runOnce(target, service)) : nil)
+        }
+      }
+    }
+    return nil
+  }
+
+  /// Init scripts run only on an empty data folder, so this one is run by hand.
+  private static func runOnce(_ target: String, _ service: ComposeService) -> StepTemplate {
+    let action = "Run the init script once; the server runs it only when its data folder is empty"
+    guard service.productKind == "postgres", target.hasSuffix(".sql"),
+      let file = ShellWord.quoted(target), !file.contains("{")
+    else { return StepTemplate(action) }
+    return StepTemplate(
+      action, why: "Read it first: it runs against the existing data.",
+      command: "{sql} -v ON_ERROR_STOP=1 --single-transaction -f \(file)")
+  }
+
+  /// `/a/b` gives `/a` and `/a/b`.
+  private static func prefixes(_ path: String) -> [String] {
+    guard path.hasPrefix("/") else { return [] }
+    let parts = path.split(separator: "/").prefix(16)
+    return parts.indices.map { "/" + parts[...$0].joined(separator: "/") }
+  }
+
+  /// Whether two paths differ by a letter or two in their last part only.
+  private static func isMisspelt(_ one: String, _ other: String) -> Bool {
+    let (left, right) = (one.split(separator: "/"), other.split(separator: "/"))
+    guard left.dropLast() == right.dropLast(), let a = left.last, let b = right.last else {
+      return false
+    }
+    return min(a.count, b.count) >= 5
+      && Spelling.distance(String(a), String(b)) <= (a.count < 10 ? 1 : 2)
+  }
+}

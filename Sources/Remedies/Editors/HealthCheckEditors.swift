@@ -1,0 +1,197 @@
+import Compose
+import Diagnosis
+import Findings
+
+/// Corrects the program, the port or the path of a service's health check.
+enum HealthCheckEditor: Editor {
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.cause.id.contains("healthcheck") else { return nil }
+    for service in fault.services {
+      let words: [String]
+      switch service.healthcheck?.test {
+      case .arguments(let all)?: words = all.flatMap { $0.split(separator: " ").map(String.init) }
+      case .shell(let text)?: words = text.split(separator: " ").map(String.init)
+      default: continue
+      }
+      let lines = fault.text.lines(of: service).filter { $0.key == "healthcheck" }
+      let found =
+        fault.isAbout("command-missing")
+        ? program(words, service, fault)
+        : port(lines, service, fault) ?? path(words, lines, service, fault)
+      if let found { return found }
+    }
+    return nil
+  }
+
+  private static func url(in words: [String]) -> String? {
+    let urls = words.map { $0.filter { !"'\"".contains($0) } }.filter { word in
+      ["http://", "localhost", "127.0.0.1"].contains { word.hasPrefix($0) }
+    }
+    guard urls.count == 1,
+      urls[0].allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || ":/._-?=".contains($0)) })
+    else { return nil }
+    return urls[0].hasPrefix("http://") ? urls[0] : "http://" + urls[0]
+  }
+
+  /// Asks the same URL with the interpreter that runs the service.
+  private static func program(_ words: [String], _ service: ComposeService, _ fault: Fault)
+    -> Proposal?
+  {
+    let isPlainRequest = !words.contains { ["|", "&&", "-H", "-u", "-d", "-X"].contains($0) }
+    guard let tool = words.first(where: { ["curl", "wget"].contains($0) }), isPlainRequest,
+      let url = url(in: words)
+    else { return nil }
+    let container = fault.evidence.containers.first { $0.service == service.name }
+    let start = (service.entrypoint?.value ?? []) + (service.command?.value ?? [])
+    let texts = [service.image?.value ?? ""] + start + (container?.command ?? [])
+    let hints = Set(texts.flatMap { $0.split { !$0.isLetter } })
+    func has(_ variable: String, _ names: Substring...) -> Bool {
+      container?.environment[variable] != nil || !hints.isDisjoint(with: names)
+    }
+    let test: [String]
+    if has("PYTHON_VERSION", "python", "gunicorn", "uvicorn") {
+      test = ["python3", "-c", "import urllib.request as r; r.urlopen('\(url)')"]
+    } else if has("NODE_VERSION", "node", "npm") {
+      let get = "require('http').get('\(url.replacing("//localhost", with: "//127.0.0.1"))', "
+      test = ["node", "-e", get + "r => process.exit(r.statusCode < 400 ? 0 : 1))"]
+    } else if has("RUBY_VERSION", "ruby") {
+      test = ["ruby", "-ropen-uri", "-e", "URI.open('\(url)')"]
+    } else if has("PHP_VERSION", "php") {
+      test = ["php", "-r", "exit(file_get_contents('\(url)') === false ? 1 : 0);"]
+    } else if tool == "curl", !hints.isDisjoint(with: ["alpine", "busybox"]) {
+      test = ["wget", "-q", "-O", "/dev/null", url.replacing("//localhost", with: "//127.0.0.1")]
+    } else {
+      return nil
+    }
+    let list = (["CMD"] + test).map { "\"\($0)\"" }.joined(separator: ", ")
+    return Proposal(
+      action: "Write the health check of \(service.name) with \(test[0])",
+      note: "the image has no \(tool)",
+      changes: [SettingChange(service: service.name, path: "healthcheck.test", value: "[\(list)]")])
+  }
+
+  private static func port(_ lines: [SettingLine], _ service: ComposeService, _ fault: Fault)
+    -> Proposal?
+  {
+    let listening = fault.ports(of: service)
+    guard listening.count == 1, let right = listening.first else { return nil }
+    let asked = lines.flatMap { line in
+      ["localhost", "127.0.0.1", "0.0.0.0"].flatMap(line.hosts(named:)).compactMap(\.port)
+    }
+    guard let wrong = (asked + fault.values("port").compactMap { Int($0) }).first, wrong != right,
+      case let changed = lines.compactMap({ $0.replacing("\(wrong)", with: "\(right)") }),
+      changed.count == 1
+    else { return nil }
+    return Proposal(
+      action: "Let the health check of \(service.name) ask port \(right)",
+      note: "\(service.name) listens on \(right)", files: fault.text.files(with: changed))
+  }
+
+  private static func path(
+    _ words: [String], _ lines: [SettingLine], _ service: ComposeService, _ fault: Fault
+  ) -> Proposal? {
+    guard let address = url(in: words)?.dropFirst("http://".count),
+      let slash = address.firstIndex(of: "/"),
+      let right = AccessLog(fault.evidence.logTail(service.name)).path(
+        for: String(address[slash...]))
+    else { return nil }
+    let changed = lines.compactMap {
+      $0.replacing(String(address), with: address[..<slash] + right)
+    }
+    guard !changed.isEmpty else { return nil }
+    return Proposal(
+      action: "Let the health check of \(service.name) ask \(right)", note: "answered with 404",
+      files: fault.text.files(with: changed))
+  }
+}
+
+/// Corrects the path by which a load balancer checks its servers.
+enum BalancerCheckEditor: Editor {
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.cause.id.contains("check-path") else { return nil }
+    for service in fault.services {
+      let lines = fault.text.lines(of: service)
+      let servers = fault.project.services.filter { server in
+        lines.contains { !$0.hosts(named: server.name).isEmpty }
+      }
+      let log = AccessLog(servers.flatMap { fault.evidence.logTail($0.name) })
+      for line in lines where line.mentions("httpchk", "http-check", "health_uri") {
+        let words = line.text.split(whereSeparator: \.isWhitespace).map(String.init)
+        guard let wrong = words.first(where: { $0.hasPrefix("/") }),
+          let right = log.path(for: wrong), let changed = line.replacing(wrong, with: right)
+        else { continue }
+        return Proposal(
+          action: "Let \(service.name) check \(right) instead of \(wrong)",
+          note: "answered with 404", files: fault.text.files(with: [changed]))
+      }
+    }
+    return nil
+  }
+}
+
+/// The paths that a server's log shows it answering.
+struct AccessLog {
+  private var answered: Set<String> = []
+  private var missing: Set<String> = []
+
+  init(_ lines: [String]) {
+    for line in lines {
+      let words = line.split { " \"".contains($0) }
+      guard let verb = words.firstIndex(where: { ["GET", "HEAD", "OPTIONS"].contains($0) }),
+        let path = words.dropFirst(verb + 1).first, path.hasPrefix("/"), path.count < 64,
+        path.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "/_-.".contains($0)) })
+      else { continue }
+      let status = words.dropFirst(verb + 2).prefix(2).compactMap { Int($0) }.first
+      if status == 200 || status == 204 { answered.insert(String(path)) }
+      if status == 404 { missing.insert(String(path)) }
+    }
+  }
+
+  /// The path to check instead of one that got 404: a similar one, a health path, or the root.
+  func path(for wrong: String) -> String? {
+    guard missing.contains(wrong) else { return nil }
+    let paths = answered.subtracting(missing).sorted()
+    let isHealth = { (path: String) in
+      ["health", "ready", "live", "ping"].contains { path.contains($0) }
+    }
+    return Spelling.nearest(wrong, in: paths) ?? paths.first(where: isHealth)
+      ?? paths.first { $0 == "/" }
+  }
+}
+
+/// Lets a service wait until the one that it needs is healthy.
+enum StartOrderEditor: Editor {
+  /// Health checks over TCP, since a first start runs a temporary server on a socket only.
+  private static let checks = ["postgres": "pg_isready -h 127.0.0.1", "redis": "redis-cli ping"]
+
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.isOf(.notReadyYet) else { return nil }
+    let named = fault.values("service", "peer").map { String($0.prefix { $0 != ":" }) }
+    let failed = Set(fault.evidence.containers.filter(\.isDown).map(\.service))
+    for client in fault.services where failed.contains(client.name) {
+      for peer in named.compactMap({ fault.project[service: $0] }) where peer.name != client.name {
+        let condition = client.dependencies.first { $0.service == peer.name }?.condition
+        guard condition ?? .started == .started, peer.healthcheck?.test != .disabled,
+          !peer.dependencies.contains(where: { $0.service == client.name })
+        else { continue }
+        var changes = [
+          SettingChange(
+            service: client.name, path: "depends_on.\(peer.name).condition",
+            value: "service_healthy")
+        ]
+        if peer.healthcheck == nil {
+          guard let test = peer.productKind.flatMap({ checks[$0] }), peer.command == nil else {
+            continue
+          }
+          changes += [("test", test), ("interval", "5s"), ("start_period", "60s")].map {
+            SettingChange(service: peer.name, path: "healthcheck.\($0.0)", value: $0.1)
+          }
+        }
+        return Proposal(
+          action: "Let \(client.name) wait until \(peer.name) is healthy",
+          note: "does not wait until \(peer.name) is ready", changes: changes)
+      }
+    }
+    return nil
+  }
+}

@@ -1,0 +1,150 @@
+import Compose
+import Diagnosis
+import Findings
+
+/// Raises a container's memory limit above what its program is told to use.
+enum MemoryLimitEditor: Editor {
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.isOf(.outOfMemory), fault.isAbout("oom-killed") else { return nil }
+    for service in fault.services {
+      guard let limit = service.memoryLimit?.value, let program = service.programMemory,
+        program.bytes < 1 << 44, program.bytes + program.bytes / 4 > limit,
+        let path = fault.evidence.stack[service.name]?.names["memory-setting"]?.first
+      else { continue }
+      let bytes = program.bytes + program.bytes / 2
+      let value = "\(max(bytes >> 20, 16))m"
+      var changes = [SettingChange(service: service.name, path: path, value: value)]
+      // The engine refuses a limit of memory and swap that is below that of memory.
+      if let swap = service.memorySwapLimit?.value, (0..<bytes).contains(swap) {
+        changes.append(SettingChange(service: service.name, path: "memswap_limit", value: value))
+      }
+      return Proposal(
+        action: "Raise the memory limit of \(service.name) to \(value)",
+        note: "\(program.option) allows \(ByteSize.text(program.bytes))", changes: changes)
+    }
+    return nil
+  }
+}
+
+/// Raises the size, time or count that a cause file names under `limit`.
+enum LimitEditor: Editor {
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard let limit = fault.plan?.limit else { return nil }
+    let isTime = limit.value.hasSuffix("s")
+    guard let wanted = quantity(limit.value[...], isTime: isTime) else { return nil }
+    let running = fault.evidence.stack.services.filter { $0.product == limit.product }.map(
+      \.service)
+    let concerned = fault.services.map(\.name).filter(running.contains)
+    let names = concerned.isEmpty && running.count == 1 ? running : concerned
+    for service in names.compactMap({ fault.project[service: $0] }) {
+      let lines = fault.text.lines(of: service).filter(\.isProgramSetting)
+      let found = lines.compactMap { line -> (line: SettingLine, text: Substring, amount: Int)? in
+        guard let text = value(of: limit.setting, in: line),
+          let amount = quantity(text, isTime: isTime), amount > 0
+        else { return nil }
+        return (line, text, amount)
+      }
+      var changed = found.filter { $0.amount < wanted }.map {
+        $0.line.replacing([$0.text.startIndex..<$0.text.endIndex], with: limit.value)
+      }
+      if found.count == 1, changed.isEmpty {
+        let digits = found[0].text.prefix(while: \.isNumber)
+        let doubled = "\((Int(digits) ?? 0) * 2)"
+        changed = [found[0].line.replacing([digits.startIndex..<digits.endIndex], with: doubled)]
+      }
+      let isSet = lines.contains { value(of: limit.setting, in: $0) != nil }
+      if !isSet, let block = limit.block { changed = adding(limit, to: block, lines) }
+      guard !changed.isEmpty else { continue }
+      return Proposal(
+        action: "Raise \(limit.setting) of \(service.name)",
+        note: isSet ? "too low" : "the default is too low", files: fault.text.files(with: changed))
+    }
+    return nil
+  }
+
+  /// The setting as a first line in each block of files that serve HTTP.
+  private static func adding(_ limit: Cause.Limit, to block: String, _ lines: [SettingLine])
+    -> [SettingLine]
+  {
+    let files = Set(lines.filter { $0.key == nil && $0.mentions("location") }.map(\.file))
+      .subtracting(lines.filter { $0.mentions("stream {", "mail {") }.map(\.file))
+    return lines.filter {
+      files.contains($0.file) && $0.text.filter { !$0.isWhitespace } == block + "{"
+    }.map { line in
+      let next = lines.first { $0.file == line.file && $0.number > line.number } ?? line
+      var line = line
+      line.text += "\n\(next.text.prefix(while: \.isWhitespace))\(limit.setting) \(limit.value);"
+      return line
+    }
+  }
+
+  /// What follows `name value`, `name = value` or `--name=value`.
+  private static func value(of name: String, in line: SettingLine) -> Substring? {
+    let dashed = name.replacing("_", with: "-")
+    guard let range = [name, "--" + name, "--" + dashed].flatMap(line.ranges(of:)).first else {
+      return nil
+    }
+    let text = line.text[range.upperBound...].drop { " \t=:\"'".contains($0) }
+      .prefix { $0.isLetter || $0.isNumber }
+    return text.first?.isNumber == true ? text : nil
+  }
+
+  /// Bytes or milliseconds.
+  private static func quantity(_ text: Substring, isTime: Bool) -> Int? {
+    let digits = text.prefix(while: \.isNumber)
+    let unit = text.dropFirst(digits.count).lowercased()
+    let factors =
+      isTime
+      ? ["ms": 1, "": 1000, "s": 1000, "m": 60_000, "h": 3_600_000]
+      : ["": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30]
+    guard digits.count <= 9, let number = Int(digits), let factor = factors[unit] else {
+      return nil
+    }
+    return number * factor
+  }
+}
+
+/// Replaces a misspelt value by the one that the program's own message offers.
+enum SpellingEditor: Editor {
+  private static let offers = ["one of", "did you mean", "does not match", "valid values"]
+
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.isOf(.settingInvalid, .clusterMembership) else { return nil }
+    // Every member logs a mismatch, so the odd one may be any service that runs the same image.
+    let images = Set(fault.services.compactMap(\.image?.value))
+    let members = fault.project.services.filter { images.contains($0.image?.value ?? "") }
+    for service in fault.isOf(.clusterMembership) ? members : fault.services {
+      let log = Array(fault.evidence.logTail(service.name).suffix(40))
+      guard
+        let index = log.lastIndex(where: { line in
+          offers.contains { line.lowercased().contains($0) }
+        })
+      else { continue }
+      let lines = fault.text.lines(of: service).filter(\.isProgramSetting)
+      let others = members.filter { $0.name != service.name }.flatMap(fault.text.lines(of:))
+      let offered = words(log[index]).filter { word in
+        lines.allSatisfy { $0.ranges(of: word).isEmpty }
+      }
+      for wrong in log[max(0, index - 2)...index].flatMap(words) {
+        let places = lines.filter { !$0.ranges(of: wrong).isEmpty }
+        guard places.count == 1, places[0].ranges(of: wrong).count == 1,
+          others.allSatisfy({ $0.ranges(of: wrong).isEmpty }),
+          let right = Spelling.nearest(wrong, in: offered),
+          let changed = places[0].replacing(wrong, with: right)
+        else { continue }
+        return Proposal(
+          action: "Change \(wrong) to \(right)", note: "\(service.name) expects \(right)",
+          files: fault.text.files(with: [changed]))
+      }
+    }
+    return nil
+  }
+
+  /// Plain words only: text of a log must not bring syntax into a file.
+  private static func words(_ line: String) -> [String] {
+    let all = line.prefix(2000).split {
+      !$0.isASCII || !($0.isLetter || $0.isNumber || "_-".contains($0))
+    }
+    return Set(all.filter { $0.count >= 4 && $0.first?.isLetter == true }).map(String.init).sorted()
+  }
+}

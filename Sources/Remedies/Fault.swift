@@ -1,0 +1,87 @@
+import Compose
+import Diagnosis
+import Findings
+
+/// One accepted cause with everything that an editor may consult.
+struct Fault {
+  let cause: CauseJudgement
+  let plan: Cause.RemedyPlan?
+  let text: ProjectText
+  let evidence: RemedyEvidence
+
+  var project: ComposeProject { text.project }
+
+  /// The findings that speak for the cause.
+  var findings: [Finding] { cause.supporting.flatMap { evidence.findings.all($0) } }
+
+  /// The services that the cause is about, the one at fault first.
+  var services: [ComposeService] {
+    let names = [cause.service].compactMap { $0 } + cause.subjects.map(\.name) + values("service")
+    var seen: Set<String> = []
+    return names.filter { seen.insert($0).inserted }.compactMap { project[service: $0] }
+  }
+
+  func isOf(_ classes: FailureClass...) -> Bool {
+    cause.failureClass.map(classes.contains) ?? false
+  }
+
+  /// Whether the id of the cause or of one of its findings has a word.
+  func isAbout(_ word: String) -> Bool {
+    ([cause.id] + cause.supporting).contains { $0.contains(word) }
+  }
+
+  /// What the cause's findings captured under some names.
+  func values(_ names: String...) -> [String] {
+    findings.flatMap { finding in names.flatMap { finding.values[$0] ?? [] } }
+  }
+
+  /// Whether the cause's findings name a port.
+  func names(port: Int) -> Bool {
+    findings.flatMap { $0.samples.map(\.text) + $0.values.values.joined() }.contains { text in
+      text.split { !$0.isNumber && $0 != "." }.contains { $0 == "\(port)" || $0 == "\(port)." }
+    }
+  }
+
+  /// The ports on which a check or the service's own log saw it listen; a check wins.
+  func observedPorts(of service: ComposeService) -> Set<Int> {
+    let found = evidence.findings.all.filter {
+      $0.values["listening"] != nil
+        && ($0.values["service"]?.first ?? $0.subject?.name) == service.name
+    }
+    let checked = found.filter { $0.id.hasPrefix("check/") }
+    return Set(
+      (checked.isEmpty ? found : checked).flatMap { $0.values["listening"] ?? [] }.compactMap {
+        let last = $0.split(separator: ":").last ?? ""
+        return last.contains(".") ? nil : Int(last.prefix(while: \.isNumber))
+      })
+  }
+
+  /// The ports on which a service listens; empty where that is not known.
+  func ports(of service: ComposeService) -> Set<Int> {
+    let observed = observedPorts(of: service)
+    return observed.isEmpty ? service.certainPorts : observed
+  }
+}
+
+/// A way to repair one kind of fault by editing files.
+protocol Editor {
+  /// The edit for a fault; nil where the fault is of another kind or the right value is not known.
+  static func proposal(for fault: Fault) -> Proposal?
+}
+
+/// An edit that an editor has found.
+struct Proposal {
+  /// What is done, as the action of a step; it holds no secret.
+  var action: String
+  /// Why the value is wrong, in a few words.
+  var note: String
+  /// Edited files by their path in the input.
+  var files: [String: [UInt8]] = [:]
+  /// Compose settings that are placed after those edits.
+  var changes: [SettingChange] = []
+  var danger: String?
+  /// A service whose image has to be built again.
+  var rebuilt: String?
+  /// Steps that follow the new containers, with the names of a step in braces.
+  var followUp: (service: String, step: StepTemplate)?
+}

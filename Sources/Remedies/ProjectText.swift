@@ -1,0 +1,146 @@
+package import Compose
+
+/// The files of a compose project as text: where the settings of each service stand.
+package struct ProjectText {
+  let project: ComposeProject
+  private let paths: [String]
+  private let readFile: ComposeProject.FileReader
+
+  /// Larger files are data, not configuration.
+  private static let maxBytes = 256 << 10
+  private static let maxFilesPerService = 64
+
+  /// Paths are those of the input; `paths` lists the files that mounted folders may hold.
+  package init(
+    _ project: ComposeProject, paths: [String], readFile: @escaping ComposeProject.FileReader
+  ) {
+    self.project = project
+    self.paths = paths.sorted()
+    self.readFile = readFile
+  }
+
+  /// The folder of the compose file within the input, with its slash.
+  var folder: String {
+    let file = project.mainFiles.first ?? ""
+    return file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
+  }
+
+  func bytes(_ path: String) -> [UInt8]? { readFile(path) }
+
+  /// A path of the input as seen from the folder of the compose file.
+  func projectPath(_ path: String) -> String {
+    let relative = path.hasPrefix(folder) ? String(path.dropFirst(folder.count)) : path
+    let isMounted = project.services.flatMap(\.volumes).contains { mount in
+      source(of: mount).map { path == $0 || path.hasPrefix($0 + "/") } ?? false
+    }
+    let isCopy = relative.hasPrefix("files/") && !isMounted && !project.files.contains(path)
+    return isCopy ? String(relative.dropFirst("files/".count)) : relative
+  }
+
+  // MARK: Reading
+
+  /// The lines of a text file without their line ends; empty for any other file.
+  func lines(of path: String) -> [SettingLine] {
+    guard let bytes = readFile(path), bytes.count <= Self.maxBytes, !bytes.contains(0),
+      String(validating: bytes, as: UTF8.self) != nil
+    else { return [] }
+    return bytes.split(separator: 0x0a, omittingEmptySubsequences: false).enumerated().map {
+      let text = $0.element.last == 0x0d ? $0.element.dropLast() : $0.element
+      return SettingLine(
+        file: path, number: $0.offset + 1, text: String(decoding: text, as: UTF8.self))
+    }
+  }
+
+  /// The lines that hold the settings of a service: in compose files, `.env`, its `env_file`s and
+  /// the configuration files that it mounts, without comments.
+  func lines(of service: ComposeService) -> [SettingLine] {
+    var origins: [(key: String, origin: SettingOrigin)] = []
+    func walk(_ node: ComposeNode, key: String) {
+      if node.text != nil { origins.append((key, node.origin)) }
+      for use in node.variables {
+        if case .set(let origin) = use.outcome { origins.append((key, origin)) }
+      }
+      for child in node.items + node.entries.map(\.value) { walk(child, key: key) }
+    }
+    for entry in service.node.entries { walk(entry.value, key: entry.key) }
+    origins += service.environment.map { ("environment", $0.origin) }
+    var files: [String: (lines: [SettingLine], bytes: [UInt8])] = [:]
+    var result: [SettingLine] = []
+    var seen: Set<SettingLine> = []
+    for (key, origin) in origins where origin.kind != .shell && origin.line > 0 {
+      let file = files[origin.file] ?? (lines(of: origin.file), readFile(origin.file) ?? [])
+      files[origin.file] = file
+      let entry = file.bytes[origin.range.clamped(to: file.bytes.indices)]
+      let count = entry.dropLast().count { $0 == 0x0a } + 1
+      for var line in file.lines.dropFirst(origin.line - 1).prefix(count) {
+        line.key = key
+        // In flow style one line holds several keys; it counts once for all that the program reads.
+        var identity = line
+        if line.isProgramSetting { identity.key = nil }
+        if seen.insert(identity).inserted { result.append(line) }
+      }
+    }
+    let mounted = mountedFiles(of: service).filter { ConfigurationFile.isOne($0.path) }
+    return (result + mounted.flatMap { lines(of: $0.path) }).filter { !$0.isComment }
+  }
+
+  /// The files of the input that a service mounts, alone or with their folder.
+  func mountedFiles(of service: ComposeService) -> [(path: String, target: String)] {
+    let files = service.volumes.flatMap { mount -> [(path: String, target: String)] in
+      guard let source = source(of: mount) else { return [] }
+      // A saved stack may keep its mounted files below `files/`.
+      let copy = folder + "files/" + source.dropFirst(source.hasPrefix(folder) ? folder.count : 0)
+      for place in [source, copy] {
+        let prefix = place.isEmpty || place.hasSuffix("/") ? place : place + "/"
+        let below = paths.filter { $0.hasPrefix(prefix) && !project.files.contains($0) }
+        guard below.isEmpty else {
+          return below.map { ($0, mount.target + "/" + $0.dropFirst(prefix.count)) }
+        }
+        if readFile(place) != nil { return [(place, mount.target)] }
+      }
+      return []
+    }
+    return Array(files.prefix(Self.maxFilesPerService))
+  }
+
+  /// The source of a bind mount within the input; nil outside of it.
+  private func source(of mount: VolumeMount) -> String? {
+    guard mount.kind == .bind, let source = mount.source else { return nil }
+    return source == "." || source == "./" ? "" : ProjectPath.joined("", source)
+  }
+
+  // MARK: Editing
+
+  /// The files that some changed lines give; line ends stay as they are.
+  func files(with changed: [SettingLine]) -> [String: [UInt8]] {
+    Dictionary(grouping: changed, by: \.file).compactMapValues { changed in
+      guard let bytes = readFile(changed[0].file) else { return nil }
+      var lines = bytes.split(separator: 0x0a, omittingEmptySubsequences: false).map(Array.init)
+      for line in changed where lines.indices.contains(line.number - 1) {
+        let end = lines[line.number - 1].last == 0x0d ? "\r" : ""
+        lines[line.number - 1] = Array((line.text.replacing("\n", with: end + "\n") + end).utf8)
+      }
+      return Array(lines.joined(separator: [0x0a]))
+    }
+  }
+
+  /// The project as compose reads it with some files edited.
+  func project(with edited: [String: [UInt8]]) -> ComposeProject {
+    ComposeProject(files: project.mainFiles, profiles: ["*"]) { edited[$0] ?? readFile($0) }
+  }
+
+  /// The services whose compose settings differ once some files are edited.
+  func servicesChanged(by edited: [String: [UInt8]]) -> [String] {
+    func flat(_ node: ComposeNode) -> [String] {
+      [node.text ?? ""] + node.items.flatMap(flat)
+        + node.entries.flatMap { [$0.key] + flat($0.value) }
+    }
+    func settings(_ service: ComposeService) -> [String] {
+      flat(service.node) + service.environment.flatMap { [$0.name, $0.value] }
+    }
+    let before = project(with: [:])
+    return project(with: edited).services.filter {
+      settings($0) != before[service: $0.name].map(settings)
+    }.map(\.name)
+  }
+}

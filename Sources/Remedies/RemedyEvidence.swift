@@ -1,0 +1,38 @@
+package import Diagnosis
+package import Findings
+
+/// What is known of a stack beside its files.
+package struct RemedyEvidence {
+  /// A container as the engine describes it.
+  package struct Container: Sendable {
+    package var service: String
+    package var image = ""
+    package var command: [String] = []
+    package var environment: [String: String] = [:]
+    package var workingDirectory: String?
+    /// The names of its volumes, by the path that they are mounted at.
+    package var volumes: [String: String] = [:]
+    /// Whether it was never started, or has ended with an error.
+    package var isDown = false
+
+    package init(service: String) {
+      self.service = service
+    }
+  }
+
+  package var stack: KnownStack
+  package var findings: FindingSet
+  package var containers: [Container]
+  /// The last lines of a service's log.
+  package var logTail: (_ service: String) -> [String]
+
+  package init(
+    stack: KnownStack, findings: FindingSet, containers: [Container] = [],
+    logTail: @escaping (_ service: String) -> [String] = { _ in [] }
+  ) {
+    self.stack = stack
+    self.findings = findings
+    self.containers = containers
+    self.logTail = logTail
+  }
+}

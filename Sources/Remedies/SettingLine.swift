@@ -1,0 +1,77 @@
+/// One line of a file that holds settings.
+struct SettingLine: Hashable {
+  var file: String
+  /// Counted from 1.
+  var number: Int
+  /// Without its line end.
+  var text: String
+  /// The key of the service that it belongs to (`command`, `ports`); nil in a mounted file.
+  var key: String?
+
+  var isComment: Bool {
+    let start = text.drop(while: \.isWhitespace)
+    return start.isEmpty || ["#", ";", "//"].contains { start.hasPrefix($0) }
+  }
+
+  /// Whether the program reads it, and not Docker.
+  var isProgramSetting: Bool {
+    key.map { ["environment", "command", "entrypoint", "labels"].contains($0) } ?? true
+  }
+
+  /// Whether the line has one of some lower-case texts, in any case.
+  func mentions(_ texts: String...) -> Bool {
+    let lower = text.lowercased()
+    return texts.contains { lower.contains($0) }
+  }
+
+  /// Where a value stands whole: `db` is not in `db2` or `db.example`, nor `80` in `8080`.
+  func ranges(of value: String) -> [Range<String.Index>] {
+    func isInWord(_ character: Character?) -> Bool {
+      character.map { $0.isLetter || $0.isNumber || "_-.".contains($0) } ?? false
+    }
+    guard !value.isEmpty else { return [] }
+    return text.ranges(of: value).filter { range in
+      let before = text[..<range.lowerBound]
+      // `${HOST:-db}` has its default behind a hyphen.
+      return (!isInWord(before.last) || before.hasSuffix(":-"))
+        && !isInWord(text[range.upperBound...].first)
+    }
+  }
+
+  /// Where a name stands as a host, each with the port behind it; not as a scheme, user or path.
+  func hosts(named name: String) -> [(range: Range<String.Index>, port: Int?)] {
+    ranges(of: name).compactMap { range in
+      let (before, after) = (text[..<range.lowerBound], text[range.upperBound...])
+      let word = after.prefix { !$0.isWhitespace && !"/,\"'".contains($0) }
+      guard !after.hasPrefix("://"), !word.contains("@"),
+        !before.hasSuffix("/") || before.hasSuffix("//")
+      else { return nil }
+      let digits = after.first == ":" ? after.dropFirst().prefix(while: \.isNumber) : ""
+      if let port = Int(digits) { return (range.lowerBound..<digits.endIndex, port) }
+      let key = before.lowercased()
+      let isHost =
+        before.hasSuffix("//") || before.hasSuffix("@")
+        || ["host", "addr", "_pass ", "proxy "].contains { key.contains($0) }
+      return isHost && after.first != ":" ? (range, nil) : nil
+    }
+  }
+
+  /// The line with a text at some places.
+  func replacing(_ ranges: [Range<String.Index>], with new: String) -> SettingLine {
+    var line = self
+    line.text = ""
+    var next = text.startIndex
+    for range in ranges where range.lowerBound >= next {
+      line.text += text[next..<range.lowerBound] + new
+      next = range.upperBound
+    }
+    line.text += text[next...]
+    return line
+  }
+
+  /// The line with a whole value replaced; nil where it does not have the value.
+  func replacing(_ value: String, with new: String) -> SettingLine? {
+    let found = ranges(of: value)
+    return found.isEmpty ? nil : replacing(found, with: new)
+  }
+}

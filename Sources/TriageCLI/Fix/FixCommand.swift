@@ -1,0 +1,81 @@
+import Diagnosis
+import Report
+
+/// `logtriage fix`: prints the repair as a script, applies it, or takes its edits back.
+package struct FixCommand: Command {
+  package static let redactsItself = true
+
+  package static let syntax = CommandSyntax(
+    "fix", summary: "print the repair as a script, or apply it and see whether it worked",
+    operands: .paths("INPUT", 0...Int.max),
+    options: [
+      OptionSyntax(
+        "--apply", summary: "edit the files, recreate or restart what must be, and check the result"
+      ),
+      OptionSyntax("--yes", summary: "apply without asking"),
+      OptionSyntax("--undo", summary: "restore the files that the last --apply edited"),
+      OptionSyntax(
+        "--timeout", .seconds(1...3600), summary: "how long to wait for the result (default: 60)"),
+      OptionSyntax("--no-redact", summary: "print passwords and keys in diffs and commands"),
+      OptionSyntax(
+        "--patterns", .folder, isRepeatable: true,
+        summary: "add signatures and causes; later folders override earlier ones"),
+    ],
+    discussion: [
+      "INPUT is what analyze takes; without it, the compose project in the current folder. Without "
+        + "--apply nothing is changed.",
+      "--apply needs a running compose project whose files are on this machine. It applies only "
+        + "confirmed and likely causes. It never deletes or moves data, and never recreates a "
+        + "container that holds unsaved data: such steps stay in the script, behind their warning.",
+    ],
+    examples: [
+      "logtriage fix samples/postgres-wrong-password", "logtriage fix --apply",
+      "logtriage fix --undo",
+    ],
+    statuses: [
+      .init(.nothingFound, "the script was printed, the stack is repaired, or nothing is broken"),
+      .init(.found, "no repair is known or was applied, or the stack is still broken"),
+      .init(.usage, "usage error"),
+      .init(.incomplete, "an input cannot be read, or the repair has not shown itself yet"),
+    ])
+
+  package static func run(
+    _ words: CommandWords, _ surroundings: Surroundings
+  ) -> CommandLineProgram.Outcome {
+    let terminal = surroundings.terminal
+    if words.has("--undo") {
+      guard !words.has("--apply"), words.operands.count <= 1 else {
+        return refusal("--undo takes at most one folder or project, and no --apply")
+      }
+      return FixJournal(terminal.environment).undo(words.operands.first ?? ".")
+    }
+    guard words.has("--apply") || !words.has("--yes") else { return refusal("--yes needs --apply") }
+    do throws(FixFailure) {
+      let source = try FixSource(words, terminal)
+      var diagnosis = try source.diagnose()
+      if let site = try? ProjectSite(diagnosis.containers, terminal.environment) {
+        diagnosis.withholdWhatLosesData(site)
+      }
+      guard words.has("--apply") else {
+        let isKnown = !diagnosis.shown.remedies.isEmpty || !diagnosis.isBroken
+        let status: ExitStatus = isKnown ? .nothingFound : .found
+        return (
+          FixScript(diagnosis).text, diagnosis.problems.map { "warning: \($0)\n" }.joined(),
+          (diagnosis.problems.isEmpty ? status : .incomplete).rawValue
+        )
+      }
+      var session = FixSession(
+        source: source, surroundings: surroundings, asks: !words.has("--yes"),
+        timeout: words["--timeout"].flatMap(Double.init) ?? 60)
+      return session.apply(diagnosis)
+    } catch {
+      return ("", "error: \(error.reason)\n", error.status.rawValue)
+    }
+  }
+}
+
+/// Why `fix` cannot go on.
+struct FixFailure: Error {
+  var reason: String
+  var status = ExitStatus.incomplete
+}

@@ -1,0 +1,194 @@
+import Compose
+import Diagnosis
+import Docker
+import Findings
+import Live
+import Remedies
+import Report
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// `fix --apply`: shows the repair, asks, edits, runs the commands and waits for the result.
+struct FixSession {
+  let source: FixSource
+  let surroundings: Surroundings
+  let asks: Bool
+  /// Seconds to wait for the result.
+  let timeout: Double
+  /// What could not be written while the command ran.
+  var output = ""
+
+  private static let pauseSeconds = 2.0
+
+  mutating func apply(_ diagnosis: FixDiagnosis) -> CommandLineProgram.Outcome {
+    var redactor = diagnosis.redactor
+    do {
+      let status = try run(diagnosis)
+      return (output, "", status.rawValue)
+    } catch {
+      return (output, "error: \(redactor.redact(error.reason))\n", error.status.rawValue)
+    }
+  }
+
+  private mutating func run(_ diagnosis: FixDiagnosis) throws(FixFailure) -> ExitStatus {
+    let site = try ProjectSite(diagnosis.containers, surroundings.environment)
+    say(FixScript(diagnosis).text)
+    guard !diagnosis.assessment.remedies.isEmpty else {
+      return diagnosis.isBroken ? .found : .nothingFound
+    }
+    let remedies = applicable(diagnosis)
+    guard !remedies.isEmpty else {
+      say("NOT APPLIED  Nothing was changed.")
+      return .found
+    }
+    var calls: [[String]] = []
+    for call in remedies.flatMap(\.steps).flatMap(\.operation.calls) where !calls.contains(call) {
+      calls.append(call)
+    }
+    _ = try files(of: remedies, site)
+    guard try isAgreed(remedies, site) else {
+      say("NOT APPLIED  Nothing was changed.")
+      return .found
+    }
+    // The files are compared again, since the question may have stood for a long time.
+    try edit(try files(of: remedies, site), calls, site)
+    var redactor = diagnosis.redactor
+    for call in calls {
+      let line = redactor.redact("docker compose -p \(site.name) " + Self.shellText(call))
+      say("running \(line)")
+      let result = site.run(call)
+      guard result.status != 0 else { continue }
+      say("NOT REPAIRED  \(redactor.redact(result.lastLine))")
+      if remedies.contains(where: { !$0.files.isEmpty }) { say(Self.undoHint) }
+      return .found
+    }
+    return wait(for: remedies)
+  }
+
+  // MARK: Before the change
+
+  /// The automatic remedies whose edits fit together.
+  private mutating func applicable(_ diagnosis: FixDiagnosis) -> [Remedy] {
+    var chosen: [Remedy] = []
+    for remedy in diagnosis.assessment.remedies {
+      if !remedy.isAutomatic {
+        say("\nnot applied: \(remedy.cause): its steps need your decision")
+      } else if Self.merged(chosen + [remedy]) == nil {
+        say("\nnot applied: \(remedy.cause): another fix edits the same line")
+      } else {
+        chosen.append(remedy)
+      }
+    }
+    return chosen
+  }
+
+  /// One edit of each file for all remedies; nil where two contradict each other.
+  private static func merged(_ remedies: [Remedy]) -> [Remedy.EditedFile]? {
+    let groups = Dictionary(grouping: remedies.flatMap(\.files), by: \.path)
+    let files = groups.sorted { $0.key < $1.key }.compactMap { path, versions in
+      LineChange.merge(versions.map(\.after), of: versions[0].before).map {
+        Remedy.EditedFile(path: path, before: versions[0].before, after: $0)
+      }
+    }
+    return files.count == groups.count ? files : nil
+  }
+
+  private func files(of remedies: [Remedy], _ site: ProjectSite) throws(FixFailure)
+    -> [FixJournal.Entry.File]
+  {
+    var files: [FixJournal.Entry.File] = []
+    for file in Self.merged(remedies) ?? [] {
+      guard let place = site.place(of: file.path) else {
+        throw FixFailure(reason: "\(file.path) lies outside of \(site.folder)", status: .found)
+      }
+      guard FixJournal.contents(place) == Data(file.before) else {
+        throw FixFailure(
+          reason: "\(file.path) has changed since the analysis; nothing was changed, run it again",
+          status: .found)
+      }
+      files.append(.init(path: place, before: Data(file.before), after: Data(file.after)))
+    }
+    return files
+  }
+
+  private func isAgreed(_ remedies: [Remedy], _ site: ProjectSite) throws(FixFailure) -> Bool {
+    guard asks else { return true }
+    guard surroundings.terminal.inputIsTerminal, surroundings.put != nil else {
+      throw FixFailure(reason: "there is no terminal to ask on; use --yes", status: .usage)
+    }
+    let causes = remedies.map(\.cause).joined(separator: ", ")
+    CommandLineProgram.tell(InertText.lines("\nApply \(causes) to \(site.name)? [y/N] "))
+    return ["y", "yes"].contains(readLine()?.lowercased())
+  }
+
+  // MARK: The change
+
+  private mutating func edit(
+    _ files: [FixJournal.Entry.File], _ calls: [[String]], _ site: ProjectSite
+  ) throws(FixFailure) {
+    guard !files.isEmpty else { return }
+    let journal = FixJournal(surroundings.environment)
+    let entry = FixJournal.Entry(
+      project: site.name, folder: site.folder, files: files,
+      commands: calls.filter { ["up", "restart"].contains($0.first) }.map {
+        Self.shellText(["docker"] + site.compose + $0)
+      })
+    let copies = try journal.write(entry)
+    let check = site.run(["config", "--quiet"])
+    guard check.status == 0 else {
+      let state = journal.restore(entry, at: copies) ? "were restored" : "are saved in \(copies)"
+      throw FixFailure(
+        reason: "compose does not accept the project (\(check.lastLine)); the files \(state)",
+        status: .found)
+    }
+    say("\n" + files.map { "edited \($0.path)" }.joined(separator: "\n"))
+  }
+
+  // MARK: The result
+
+  private static let undoHint = "logtriage fix --undo restores the files."
+
+  private mutating func wait(for remedies: [Remedy]) -> ExitStatus {
+    let start = ContinuousClock.now
+    var progress = RepairProgress(
+      since: Timestamp(nanoseconds: Int64(Date().timeIntervalSince1970 * 1e9)), timeout: timeout)
+    var summary = "The engine does not answer."
+    var outcome: RepairProgress.Outcome?
+    say("waiting for the result, at most \(Int(timeout)) s")
+    while outcome == nil {
+      DockerProgram.pause(seconds: Self.pauseSeconds)
+      let seconds = (ContinuousClock.now - start) / .seconds(1)
+      let diagnosis = try? source.diagnose()
+      if let shown = diagnosis?.shown {
+        summary = shown.summary + (shown.causes.first.map { " [\($0.id)]" } ?? "")
+      }
+      outcome = progress.observe(diagnosis?.assessment, after: seconds)
+    }
+    let hint = remedies.contains { !$0.files.isEmpty } ? "\n" + Self.undoHint : ""
+    switch outcome {
+    case .repaired:
+      say("REPAIRED  \(summary)")
+      return .nothingFound
+    case .notRepaired:
+      say("NOT REPAIRED  \(summary)\(hint)")
+      return .found
+    case .notShownYet, nil:
+      say("NOT SHOWN YET  \(summary)\nTry what failed once more, then run logtriage.\(hint)")
+      return .incomplete
+    }
+  }
+
+  private static func shellText(_ words: [String]) -> String {
+    words.map { $0.hasPrefix("-") ? $0 : ShellWord.quoted($0) ?? "''" }.joined(separator: " ")
+  }
+
+  private mutating func say(_ text: String) {
+    let lines = InertText.lines(text.hasSuffix("\n") ? text : text + "\n")
+    guard let put = surroundings.put else { return output += lines }
+    _ = put(Array(lines.utf8))
+  }
+}

@@ -1,0 +1,70 @@
+import Compose
+import Diagnosis
+import Findings
+import Remedies
+
+/// A project in memory with one accepted cause, and the remedy that is planned for it.
+struct PlannedStack {
+  var files: [String: String]
+  var findings: [Finding] = []
+  var logs: [String: [String]] = [:]
+  var containers: [RemedyEvidence.Container] = []
+  var limit: Cause.Limit?
+
+  init(_ services: String, files: [String: String] = [:]) {
+    let indented = services.split(separator: "\n").map { "  \($0)\n" }.joined()
+    self.files = files.merging(["compose.yaml": "services:\n" + indented]) { $1 }
+  }
+
+  mutating func found(_ id: String, _ service: String, _ values: [String: [String]] = [:]) {
+    findings.append(
+      Finding(
+        id: id, kind: .log, severity: .error, title: id, subject: .service(service), values: values)
+    )
+  }
+
+  func remedy(_ failureClass: FailureClass, of service: String) -> Remedy {
+    remedy("test/cause", failureClass, of: service)
+  }
+
+  func remedy(_ id: String, _ failureClass: FailureClass, of service: String)
+    -> Remedy
+  {
+    let read: ComposeProject.FileReader = { [files] in files[$0].map { Array($0.utf8) } }
+    let project = ComposeProject(readFile: read)
+    var stack = KnownStack(
+      services: project.services.map { written in
+        var known = KnownService(written.name)
+        known.isComposed = true
+        known.product = written.image?.value
+        known.names["memory-setting"] = ["mem_limit"]
+        return known
+      })
+    stack.composeFile = "compose.yaml"
+    stack.project = "shop"
+    let cause = CauseJudgement(
+      id: id, confidence: .likely, probability: 0.9, title: "", explanation: "",
+      subjects: [.service(service)], supporting: findings.map(\.id), failureClass: failureClass)
+    var assessment = Assessment(
+      verdict: .faulty, summary: "", causes: [cause],
+      remedies: [Remedy(cause: id, title: "", steps: [Remedy.Step("By hand")])])
+    let evidence = RemedyEvidence(
+      stack: stack, findings: FindingSet(findings), containers: containers
+    ) { [logs] in logs[$0] ?? [] }
+    var plan = Cause.RemedyPlan(title: "", danger: [], fixesOf: [], steps: [])
+    plan.limit = limit
+    let text = ProjectText(project, paths: Array(files.keys), readFile: read)
+    _ = RemedyPlanner(text, evidence: evidence) { _ in plan }.complete(&assessment)
+    return assessment.remedies[0]
+  }
+}
+
+extension Remedy {
+  /// Each edit as `file:line old>new`.
+  var changed: [String] { edits.map { "\($0.file):\($0.line) \($0.old)>\($0.new)" } }
+
+  var commands: [String] { steps.compactMap(\.command) }
+
+  /// The first edited file afterwards.
+  var after: String { String(decoding: files.first?.after ?? [], as: UTF8.self) }
+}
