@@ -22,6 +22,19 @@ import Testing
     #expect(match?.values.map(\.text) == ["shop", "a.b"])
   }
 
+  @Test(arguments: [
+    ("'shop.test:80'", "Allow shop.test:80: `allow shop.test:80`"),
+    ("--all", "Allow --all: `allow {host}`"),
+    ("a; rm -rf /", "Allow {host}: `allow {host}`"),
+    ("$(id)", "Allow {host}: `allow {host}`"),
+  ])
+  func onlyPlainValuesGoIntoAdvice(value: String, fix: String) {
+    let refusal = ProductKnowledge.Refusal(
+      product: "shop", says: [], failureClass: .refusedByPolicy, means: "",
+      fix: "Allow {host}: `allow {host}`")
+    #expect(refusal.filled(with: [("host", value)]).fix == fix)
+  }
+
   private static func hasAdvice(versions: String, image: String) -> Bool {
     let file = """
       product: shop

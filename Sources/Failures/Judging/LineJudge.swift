@@ -334,7 +334,7 @@ extension LineJudge {
           if hit.ground > .hint { known = max(known, hit.letters) }
         }
         if refusal == nil, let found = hit.refusal {
-          refusal = found
+          refusal = found.filled(with: hit.match.values)
           objects += Self.object(of: found, hit.match)
         }
         objects += hit.match.values.filter { $0.name != "cause" }.map {
