@@ -7,6 +7,8 @@ extension EvidenceBase {
   /// absence of a log line is weak, since lines rotate away, and nothing at all where the log does
   /// not go down to the level at which the line is written.
   func observability(of finding: String) -> Double? {
+    // Any single check may have been refused or too slow, so its absence proves nothing.
+    guard !finding.hasPrefix("check/") else { return nil }
     let kind = kind(of: finding)
     guard inputs.contains(kind.rawValue) else { return nil }
     guard kind == .logs else { return 1 }
@@ -37,7 +39,7 @@ extension EvidenceBase {
     if lineIDs.contains(finding) { return .logs }
     if finding.hasPrefix("weaviate/api/") { return .api }
     if finding.hasPrefix("compose/") { return .compose }
-    return finding.hasPrefix("container/") ? .inspect : .logs
+    return ["container/", "check/"].contains(where: finding.hasPrefix) ? .inspect : .logs
   }
 
   /// From the quietest level, 0, up.

@@ -6,8 +6,10 @@ struct ConnectionSurvey {
   private let names: Set<String>
   /// Whether all services are known: then a name that none has is wrong.
   private let isStackKnown: Bool
-  /// What each service says that it listens on, and when it last said so.
+  /// What each service listens on: what a check saw, or else what its log says.
   private let listening: [String: [PeerEndpoint]]
+  private let loggedListening: [String: [PeerEndpoint]]
+  /// When each service last logged that it listens.
   private let listeningSince: [String: Timestamp]
   private let looping: Set<String>
   private let recreatedPeers: [String: [String]]
@@ -29,7 +31,10 @@ struct ConnectionSurvey {
         !texts.isEmpty || finding.id.hasSuffix("/ready") || finding.id.hasSuffix("/started")
       if isReady, let last = finding.last { since[service] = max(since[service] ?? last, last) }
     }
-    self.listening = listening
+    loggedListening = listening
+    self.listening = listening.merging(records.settledListeners.mapValues { $0.map(\.endpoint) }) {
+      $1
+    }
     listeningSince = since
     let own = records.findings()
     looping = Set(
@@ -87,7 +92,12 @@ struct ConnectionSurvey {
       let listeners = listening[container.service] ?? []
       let hidden = container.publishedPorts.compactMap { port in
         port.containerPort.split(separator: "/").first.flatMap { Int($0) }
-      }.filter { isOnLoopback(listeners, $0) }
+      }.filter { port in
+        // A check also sees admin and debug ports, without which the service works.
+        isOnLoopback(listeners, port)
+          && (listeners.allSatisfy(\.isLoopback)
+            || isOnLoopback(loggedListening[container.service] ?? [], port))
+      }
       guard container.state.isRunning, let port = hidden.first else { return nil }
       return Finding(
         id: "container/published-port-on-loopback", kind: .container, severity: .warning,

@@ -58,6 +58,9 @@ extension ContainerInspection {
     if state.status == "stopped" { state.status = "exited" }
     limits = ContainerLimits(json: host)
     mounts = json["Mounts"].elements.map(ContainerMount.init(json:))
+    tmpfsPaths = host["Tmpfs"].members.keys.sorted()
+    imageLayers = (json["GraphDriver"]["Data"]["LowerDir"].text ?? "").split(separator: ":")
+      .map(String.init)
     networkMode = host["NetworkMode"].text ?? ""
     networks = json["NetworkSettings"]["Networks"].members
       .map { ContainerNetwork(name: $0.key, json: $0.value) }.sorted { $0.name < $1.name }
@@ -93,6 +96,7 @@ extension ContainerState {
     // Podman leaves it at true when the container runs again.
     isRestarting = json["Restarting"].flag && ["", "restarting"].contains(status)
     wasOutOfMemory = json["OOMKilled"].flag
+    processID = json["Pid"].integer.flatMap { $0 > 0 ? $0 : nil }
     exitCode = json["ExitCode"].integer ?? 0
     error = json["Error"].text ?? ""
     started = ContainerInspection.time(json["StartedAt"])

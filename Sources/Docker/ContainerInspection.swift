@@ -39,6 +39,10 @@ package struct ContainerInspection: Equatable, Sendable {
   package var restartPolicy = ""
   package var limits = ContainerLimits()
   package var mounts: [ContainerMount] = []
+  /// The paths of `tmpfs:`, which the engine does not list among the mounts.
+  package var tmpfsPaths: [String] = []
+  /// The folders of the image's layers on the engine's host; empty unless the driver is overlay.
+  package var imageLayers: [String] = []
   package var networks: [ContainerNetwork] = []
   package var networkMode = ""
   package var publishedPorts: [PublishedPort] = []

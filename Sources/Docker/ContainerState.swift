@@ -9,6 +9,8 @@ package struct ContainerState: Equatable, Sendable {
   package var isRestarting = false
   /// A process of the container was killed for its memory limit, now or before its last restart.
   package var wasOutOfMemory = false
+  /// The pid of its main process on the engine's host; nil while there is none.
+  package var processID: Int?
   package var exitCode = 0
   /// Why the engine could not start it; empty when it could.
   package var error = ""

@@ -59,7 +59,7 @@ extension EngineRecords {
 }
 
 /// What a finding complains about, as the end of its id tells.
-private enum PathComplaint: String {
+enum PathComplaint: String {
   case denied, missing, folder
 
   init?(_ id: String) {

@@ -19,6 +19,8 @@ package struct EngineRecords: Sendable {
   package var events: Sourced<ContainerEvent>
   package var listed: Sourced<ListedContainer>
   package var messages: Sourced<EngineMessage>
+  /// What checks of the running containers observed; empty where none were made.
+  package var checks: Sourced<ContainerCheck> = Sourced()
   /// The time of the last log line, which tells how long a container has stayed up at least.
   package var lastLogTime: Timestamp?
 

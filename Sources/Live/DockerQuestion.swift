@@ -1,7 +1,7 @@
 /// What is asked of a container engine: every command that is ever run, all of them reading only.
 ///
 /// The words become arguments one by one, never through a shell.
-package enum DockerQuestion: Equatable, Sendable {
+package enum DockerQuestion: Hashable, Sendable {
   /// Whether the engine answers, and in which version.
   case version
   /// The engine's settings: storage, cgroups, drivers.
@@ -17,6 +17,10 @@ package enum DockerQuestion: Equatable, Sendable {
 
   /// What running containers use of processor and memory, one JSON object a line.
   case load([String])
+  /// A path of a container as a tar archive; it need not run or have a shell.
+  case archive(String, path: String)
+  /// A read-only program inside a container. Only `--exec` asks for this.
+  case exec(String, ExecProbe)
 
   /// The words behind `docker`; nil for names that are none.
   package var arguments: [String]? {
@@ -32,6 +36,11 @@ package enum DockerQuestion: Equatable, Sendable {
     case .load(let ids):
       guard !ids.isEmpty, ids.allSatisfy(Self.isName) else { return nil }
       return ["stats", "--no-stream", "--no-trunc", "--format", "{{json .}}"] + ids
+    case .archive(let id, let path):
+      guard Self.isName(id), path.hasPrefix("/"), !path.utf8.contains(0) else { return nil }
+      return ["cp", "\(id):\(path)", "-"]
+    case .exec(let id, let probe):
+      return Self.isName(id) ? ["exec", id] + probe.arguments : nil
     case .logs(let id, let since, let tail, let isFollowed):
       guard Self.isName(id), since.map(Self.isTime) ?? true else { return nil }
       return ["logs", "--timestamps"] + (isFollowed ? ["--follow"] : [])
@@ -50,7 +59,7 @@ package enum DockerQuestion: Equatable, Sendable {
     "docker version", "docker info", "docker ps --all", "docker inspect ID...",
     "docker logs --timestamps [--follow] [--since TIME] [--tail N] ID",
     "docker events --filter type=container [--since TIME] [--until TIME]",
-    "docker stats --no-stream ID...",
+    "docker stats --no-stream ID...", "docker cp ID:PATH -",
   ]
 
   /// Names and ids as the engine allows them (`moby/moby daemon/names/names.go`): they begin with
@@ -76,7 +85,7 @@ package enum DockerQuestion: Equatable, Sendable {
 }
 
 /// Which containers are meant.
-package struct ContainerChoice: Equatable, Sendable {
+package struct ContainerChoice: Hashable, Sendable {
   /// A compose project; nil for any.
   package var project: String?
   /// Labels `KEY=VALUE` that they must have.

@@ -23,6 +23,22 @@ import Testing
   }
 
   @Test(
+    arguments: [("path = \"/srv/data\"", 0), ("path = \"/srv/database\"", 1), (nil, 0)]
+      as [(String?, Int)])
+  func aMountedConfigurationMayNameTheVolume(configuration: String?, count: Int) {
+    let text = """
+      services:
+        a: {image: acme/shop, volumes: ['goods:/srv/data', './shop.hcl:/shop/shop.hcl']}
+      volumes: {goods: {}}
+      """
+    let project = ComposeProject(files: ["compose.yaml"]) { _ in Array(text.utf8) }
+    let findings = DataBesideVolume.findings(in: project, Self.knowledge) { _ in
+      configuration.map { Array($0.utf8) }
+    }
+    #expect(findings.count == count)
+  }
+
+  @Test(
     arguments: [
       "image: 'acme/shop:1', volumes: ['goods:/shop']",
       "image: 'acme/shop:1', volumes: ['goods:/shop/storage/goods']",

@@ -29,10 +29,18 @@ evidence:
   - finding: app/refused
     strength: sometimes
     leak: common
+  - finding: check/loopback-only
+    strength: sometimes
+    leak: specific
+  - finding: check/published-port-on-loopback
+    strength: sometimes
+    leak: specific
 requires:
   - [container/peer-listens-on-loopback, container/published-port-on-loopback, postgres/listening-loopback, compose/listens-on-loopback, redis/protected-mode]
   - [container/peer-listens-on-loopback, container/published-port-on-loopback, container/peer-refuses, redis/protected-mode, app/refused, nginx/upstream-refused]
 risk-when:
+  - finding: check/published-port-on-loopback
+    explanation: 'its published port is open on the loopback address only, so the host cannot reach it'
   - finding: compose/listens-on-loopback
     explanation: 'the service is configured to listen only on its loopback address'
 leads-to:

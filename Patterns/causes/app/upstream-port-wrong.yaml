@@ -23,6 +23,9 @@ evidence:
   - finding: app/refused
     strength: usually
     leak: uncommon
+  - finding: check/port-closed
+    strength: sometimes
+    leak: specific
 requires:
   - [container/peer-listens-elsewhere, compose/peer-port-differs, container/peer-port-not-exposed, haproxy/check-refused]
   - [app/refused, app/unreachable, haproxy/check-refused]

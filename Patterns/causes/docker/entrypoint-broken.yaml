@@ -34,7 +34,18 @@ evidence:
   - finding: container/restart-loop
     strength: sometimes
     leak: common
+  - finding: check/entrypoint-missing
+    strength: sometimes
+    leak: specific
+  - finding: check/entrypoint-not-executable
+    strength: sometimes
+    leak: specific
+  - finding: check/entrypoint-crlf
+    strength: sometimes
+    leak: specific
 requires:
+  - check/entrypoint-crlf
+  - check/entrypoint-not-executable
   - shell/entrypoint-missing
   - shell/carriage-return
   - shell/not-executable

@@ -29,6 +29,9 @@ evidence:
     leak: common
   - finding: weaviate/runtime/permission-denied
     strength: sometimes
+  - finding: check/path-not-readable
+    strength: sometimes
+    decisive: true
 requires:
   - nginx/file-not-readable
   - nginx/config-not-readable

@@ -32,6 +32,9 @@ evidence:
   - finding: container/running
     strength: usually
     leak: common
+  - finding: check/healthcheck-port-closed
+    strength: sometimes
+    leak: specific
 requires:
   - container/unhealthy
   - container/start-dependency-unhealthy

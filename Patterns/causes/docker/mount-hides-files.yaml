@@ -45,6 +45,9 @@ requires:
     - shell/script-missing
     - container/start-entrypoint-missing
     - container/crashes
+refuted-by:
+  - finding: check/mount-hides-nothing
+    because: 'the image has no files below the mount'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -38,7 +38,11 @@ evidence:
     strength: sometimes
   - finding: elasticsearch/high-watermark
     strength: sometimes
+  - finding: check/disk-full
+    strength: sometimes
+    decisive: true
 requires:
+  - check/disk-full
   - app/no-space
   - redis/save-no-space
   - postgres/no-space
@@ -46,6 +50,9 @@ requires:
   - nginx/no-space
   - weaviate/disk/no-space
   - container/start-no-space
+risk-when:
+  - finding: check/disk-nearly-full
+    explanation: 'a file system that the service writes to is nearly full'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

@@ -76,6 +76,9 @@ evidence:
     strength: sometimes
   - finding: redis/background-save-failed
     strength: sometimes
+  - finding: check/path-not-writable
+    strength: sometimes
+    decisive: true
 requires:
   - postgres/data-not-writable
   - redis/save-not-permitted

@@ -18,6 +18,9 @@ evidence:
   - finding: http/status-502
     strength: sometimes
     leak: common
+  - finding: check/upstream-port-closed
+    strength: sometimes
+    leak: specific
 requires:
   - nginx/upstream-refused
 refuted-by:

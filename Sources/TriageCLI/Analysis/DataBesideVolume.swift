@@ -1,4 +1,5 @@
 import Compose
+import Docker
 import Failures
 import Findings
 
@@ -9,11 +10,27 @@ import Findings
 enum DataBesideVolume {
   static let id = "compose/data-beside-volume"
 
-  static func findings(in project: ComposeProject, _ knowledge: FailureKnowledge) -> [Finding] {
-    project.services.compactMap { service in
-      guard let image = service.image?.value, let data = knowledge.dataPaths(ofImage: image).first,
-        !knowledge.dataPaths(ofImage: image).contains(where: { isKept($0, in: service) }),
-        let mount = service.volumes.first(where: { isForData($0, in: service) })
+  static func findings(
+    in project: ComposeProject, _ knowledge: FailureKnowledge,
+    inspections: [ContainerInspection] = [], readFile: ComposeProject.FileReader = { _ in nil }
+  ) -> [Finding] {
+    let folder = project.mainFiles.first.map { file in
+      file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
+    }
+    return project.services.compactMap { service in
+      let container = inspections.first { $0.service == service.name }
+      let paths = service.image.map { knowledge.dataPaths(ofImage: $0.value) } ?? []
+      // The engine makes a volume for each data folder that the image declares.
+      let declared = paths.filter { path in
+        container?.mounts.contains { $0.destination == path } ?? false
+      }
+      guard let data = (declared + paths).first,
+        !paths.contains(where: { isKept($0, in: service) }),
+        let settings = settings(
+          of: service, container, readFile: { readFile((folder ?? "") + $0) }),
+        let mount = service.volumes.first(where: { mount in
+          looksLikeData(mount) && !settings.contains { mentions(mount.target, in: $0) }
+        })
       else { return nil }
       return Finding(
         id: id, kind: .compose, severity: .warning,
@@ -30,14 +47,56 @@ enum DataBesideVolume {
       || service.volumes.contains { $0.target.hasPrefix(path + "/") }
   }
 
-  /// Whether a volume has no other purpose that the file shows: no setting points to it.
-  private static func isForData(_ mount: VolumeMount, in service: ComposeService) -> Bool {
-    let words = ["data", "storage", "db", "lib"]
-    let names = mount.target.lowercased().split { !$0.isLetter }.map(String.init)
-    let isFolder = !(mount.target.split(separator: "/").last?.contains(".") ?? true)
-    return [.volume, .bind].contains(mount.kind) && isFolder && !mount.isReadOnly
-      && names.contains(where: words.contains)
-      && !service.environment.contains { $0.value.contains(mount.target) }
-      && !(service.command?.value ?? []).contains { $0.contains(mount.target) }
+  private static func looksLikeData(_ mount: VolumeMount) -> Bool {
+    [.volume, .bind].contains(mount.kind) && !isFile(mount) && !mount.isReadOnly
+      && !words(of: mount).isDisjoint(with: ["data", "storage", "db", "lib"])
+  }
+
+  private static func isFile(_ mount: VolumeMount) -> Bool {
+    mount.target.split(separator: "/").last?.contains(".") ?? true
+  }
+
+  private static func words(of mount: VolumeMount) -> Set<String> {
+    Set(mount.target.lowercased().split { !$0.isLetter }.map(String.init))
+  }
+
+  /// The texts that may point the product to another data folder.
+  ///
+  /// Returns nil where a mounted configuration cannot be read: it may name any folder.
+  private static func settings(
+    of service: ComposeService, _ container: ContainerInspection?,
+    readFile: (String) -> [UInt8]?
+  ) -> [String]? {
+    guard service.configs.isEmpty else { return nil }
+    var texts = service.environment.map(\.value) + (service.command?.value ?? [])
+    texts += service.entrypoint?.value ?? []
+    texts.append(service.workingDirectory?.value ?? "")
+    if let container {
+      texts += container.environment + container.command + [container.workingDirectory]
+    }
+    for mount in service.volumes where isConfiguration(mount) {
+      guard let source = mount.source, source.hasPrefix("./"),
+        let bytes = readFile(String(source.dropFirst(2)))
+      else { return nil }
+      texts.append(String(decoding: bytes, as: UTF8.self))
+    }
+    return texts
+  }
+
+  private static func isConfiguration(_ mount: VolumeMount) -> Bool {
+    let formats: Set<String> = [
+      "conf", "config", "cfg", "cnf", "hcl", "ini", "toml", "yaml", "yml", "xml", "json",
+      "properties",
+    ]
+    return mount.kind == .bind && !words(of: mount).isDisjoint(with: formats)
+  }
+
+  /// Whether a text names a path or something below it; `/var/lib/postgresql` does not name `/var/lib/postgres`.
+  private static func mentions(_ path: String, in text: String) -> Bool {
+    text.ranges(of: path).contains { range in
+      let isNamePart: (Character) -> Bool = { $0.isLetter || $0.isNumber }
+      return text[..<range.lowerBound].last.map(isNamePart) != true
+        && text[range.upperBound...].first.map(isNamePart) != true
+    }
   }
 }

@@ -13,6 +13,8 @@ enum EvidenceKind: Equatable {
   case containerList
   case composeOutput
   case apiAnswer
+  /// The results of the checks of a running stack, as `collect` saves them.
+  case checks
   /// Not evidence by itself; compose checks may still look into it.
   case other(why: String)
   case empty
@@ -29,6 +31,7 @@ enum EvidenceKind: Equatable {
     case .containerList: "docker-ps"
     case .composeOutput: "compose-output"
     case .apiAnswer: "weaviate-api"
+    case .checks: "checks"
     case .other: "other"
     case .empty: "empty"
     }
@@ -122,6 +125,7 @@ enum EvidenceKind: Equatable {
   private static func ownOutput(_ text: String) -> EvidenceKind? {
     let start = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }.prefix(200)
     guard start.first == "{" else { return nil }
+    if ChecksFile.begins(String(start)) { return .checks }
     let isOwn = ["\"schema\": \"logtriage.", "\"schema\":\"logtriage."].contains(
       where: start.contains)
     return isOwn ? .other(why: "a report of logtriage: name the logs that it was made of") : nil

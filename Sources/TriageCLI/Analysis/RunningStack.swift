@@ -13,6 +13,8 @@ struct RunningStack {
   private var source: LiveEvidence
   private let folder: String?
   private let names: [String]
+  /// Whether checks may run read-only programs inside containers.
+  var allowsExec = false
 
   /// Each log is read up to so many bytes, the newest.
   private static let logLimit = 64 << 20
@@ -75,6 +77,7 @@ struct RunningStack {
     var collection = Collection(
       source, choice: ContainerChoice(), folder: folder, names: names, since: nil,
       logLimit: Self.logLimit, isRedacted: false)
+    collection.allowsExec = allowsExec
     try collection.read(progress: progress)
     let place = source.environment["TMPDIR"] ?? "/tmp"
     let path = "\(place)/logtriage-\(UUID().uuidString).tar"

@@ -72,12 +72,15 @@ struct TriageConclusion {
     let speech = speech(pass, stack, engine, evidence, findings, outage)
     findings = FailureCourse.withoutNoise(findings, speech, knowledge: failures)
     let course = FailureCourse(speech, knowledge: failures)
-    for finding in course.findings + Self.failingRequests(speech, findings) {
+    let owners = ServiceOwner(engine: engine, project: evidence.project)
+    for finding in course.findings.map(owners.applied) + Self.failingRequests(speech, findings) {
       findings.insert(finding)
     }
+    let checkCoverage = addCheckFindings(to: &findings, engine)
     let causes = causes(for: findings)
     let weighed = evidence.bearing?.withoutConsequences(findings) ?? findings
     var base = base(weighed, evidence, pass, stack, reading, causes)
+    base.coverage += checkCoverage
     base.isOver = evidence.bearing?.isOver ?? Self.isSettled(course.serving)
     base.logs = withoutNoise(base.logs, speech)
     base.hasWholeLogs = evidence.selection == nil
@@ -187,7 +190,11 @@ struct TriageConclusion {
     }
     guard let project = evidence.project else { return }
     findings.merge(ComposeChecks.findings(in: project, readFile: evidence.readFile))
-    findings.merge(FindingSet(DataBesideVolume.findings(in: project, failures.value)))
+    findings.merge(
+      FindingSet(
+        DataBesideVolume.findings(
+          in: project, failures.value, inspections: engine.inspections.values,
+          readFile: evidence.readFile)))
     findings.merge(
       FindingSet(
         ContainerDifferences.findings(

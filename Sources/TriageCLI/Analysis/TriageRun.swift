@@ -132,7 +132,7 @@ struct TriageRun {
     var records = EngineRecords()
     for file in intake.files {
       switch file.kind {
-      case .inspect, .events, .containerList, .composeOutput: break
+      case .inspect, .events, .containerList, .composeOutput, .checks: break
       default: continue
       }
       guard let bytes = contents(file, &inputs, &problems) else { continue }
@@ -161,6 +161,9 @@ struct TriageRun {
     case .events:
       let list = ContainerEvent.list(lines: bytes)
       records.events = .init(records.events.values + list.events, source: file.path)
+    case .checks:
+      let checks = try ChecksFile(json: bytes).containers
+      records.checks = .init(records.checks.values + checks, source: file.path)
     case .containerList:
       records.listed = .init(ListedContainer.list(bytes), source: file.path)
     default:

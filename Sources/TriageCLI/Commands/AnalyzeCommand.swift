@@ -31,6 +31,7 @@ package struct AnalyzeCommand: Command {
         "--threads", .integer("N", 1...LogReading.mostThreads),
         summary: "number of threads that read logs (default: one per CPU); does not affect the "
           + "report"),
+      OptionSyntax.exec,
       OptionSyntax(
         "--explain", .text("CAUSE"),
         summary: "show how the probability of CAUSE was calculated, instead of the report"),
@@ -95,7 +96,8 @@ package struct AnalyzeCommand: Command {
     do throws(AnalyzeInput.Missing) {
       switch try AnalyzeInput.of(command.paths, terminal) {
       case .paths(let paths): return command.run(paths, terminal)
-      case .running(let stack, let file):
+      case .running(var stack, let file):
+        stack.allowsExec = words.has("--exec")
         return command.run(stack.using(keys), orElse: file, terminal)
       }
     } catch {

@@ -34,6 +34,7 @@ package enum CollectCommand: Command {
         "--log-size", .integer("MB", 1...2000),
         summary: "size limit for each log; keeps the newest lines (default 20)"
       ),
+      OptionSyntax.exec,
       OptionSyntax("--no-redact", summary: "leave passwords and keys in the bundle"),
     ] + ClusterKeyOptions.syntax,
     discussion: [
@@ -42,7 +43,8 @@ package enum CollectCommand: Command {
         + "collects the logs of all containers. You can also select containers by name.",
       "The bundle also contains the output of docker inspect, ps and events, the local "
         + "compose files and the files they mount, and Weaviate API responses. It records the "
-        + "host's memory, disk and clock. A manifest lists sizes and errors.",
+        + "host's memory, disk and clock, and the results of read-only checks: listening ports, "
+        + "owners of mounts and free space. A manifest lists sizes and errors.",
       "If one part fails, the rest is still collected. Secrets are hidden before anything is "
         + "written. Only you can read the file.",
     ],
@@ -80,6 +82,7 @@ package enum CollectCommand: Command {
       since: since,
       logLimit: (words["--log-size"].flatMap(Int.init) ?? 20) << 20,
       isRedacted: !words.has("--no-redact"))
+    collection.allowsExec = words.has("--exec")
     let isSeen = surroundings.terminal.errorsAreTerminal
     do {
       try collection.read { if isSeen { CommandLineProgram.tell("\r\u{1b}[2K\($0)") } }
@@ -155,4 +158,11 @@ package enum CollectCommand: Command {
       return "gzip: \(error)"
     }
   }
+}
+
+extension OptionSyntax {
+  /// The option of every command that checks a running stack.
+  static let exec: OptionSyntax = OptionSyntax(
+    "--exec",
+    summary: "let checks run cat and df inside containers (for Docker Desktop and remote engines)")
 }

@@ -39,6 +39,8 @@ struct Collection {
   /// Bytes of each log at most, the newest kept.
   let logLimit: Int
   let isRedacted: Bool
+  /// Whether checks may run read-only programs inside containers.
+  var allowsExec = false
 
   private(set) var members: [Member] = []
   private(set) var inspections: [ContainerInspection] = []
@@ -89,6 +91,8 @@ struct Collection {
     }
     var parts: [Member] = [Member(name: "ps.jsonl", bytes: ListedContainer.lines(list))]
     parts += readInspections(chosen.map(\.id))
+    progress("checking containers")
+    parts += readChecks()
     let evidence = source.evidence(of: .init(inspections: inspections))
     parts += readCompose(evidence)
     parts += readEngine()
@@ -118,6 +122,12 @@ struct Collection {
     } catch {
       return [Member(name: name, bytes: [], problem: error.reason)]
     }
+  }
+
+  private func readChecks() -> [Member] {
+    let now = Timestamp(nanoseconds: Int64(Date().timeIntervalSince1970 * 1e9))
+    let checks = StackChecker(source.program, allowsExec: allowsExec).check(inspections, now: now)
+    return checks.isEmpty ? [] : [Member(name: ChecksFile.name, bytes: ChecksFile(checks).json)]
   }
 
   private func readEngine() -> [Member] {

@@ -1,0 +1,99 @@
+/// What read-only checks of one container observed. Bundles store it as JSON.
+///
+/// A field that is nil was not observable, which proves nothing.
+package struct ContainerCheck: Codable, Equatable, Sendable {
+  /// The container's name.
+  package var container: String
+  /// How long it had been running at the time of the check.
+  package var uptimeSeconds: Int?
+  package var listeners: [ListeningSocket]?
+  /// The user of its main process.
+  package var user: ProcessUser?
+  /// Its root folder, mounts and entrypoint, by their paths in the container.
+  package var paths: [String: PathCheck] = [:]
+
+  package init(container: String) {
+    self.container = container
+  }
+}
+
+/// What was observed of one path in a container.
+package struct PathCheck: Codable, Equatable, Sendable {
+  package var exists: Bool?
+  package var status: FileStatus?
+  package var space: DiskSpace?
+  /// For a mount: whether the image has files that the mount covers.
+  package var coversImageFiles: Bool?
+  /// For an entrypoint: whether it begins with a `#!` line that ends in CR LF.
+  package var hasCRLFShebang: Bool?
+
+  package init() {}
+}
+
+/// The type, owner and permissions of a file or folder, with ids as the container sees them.
+package struct FileStatus: Codable, Equatable, Sendable {
+  package var isFolder: Bool
+  package var uid: UInt32
+  package var gid: UInt32
+  /// The permission bits, such as 0o755.
+  package var mode: UInt32
+
+  package init(isFolder: Bool, uid: UInt32, gid: UInt32, mode: UInt32) {
+    self.isFolder = isFolder
+    self.uid = uid
+    self.gid = gid
+    self.mode = mode & 0o7777
+  }
+
+  func isReadable(by user: ProcessUser) -> Bool { permits(isFolder ? 0o1 : 0o4, user) }
+
+  func isWritable(by user: ProcessUser) -> Bool { permits(isFolder ? 0o3 : 0o2, user) }
+
+  private func permits(_ bits: UInt32, _ user: ProcessUser) -> Bool {
+    let shift: UInt32 = user.uid == uid ? 6 : user.groups.contains(gid) ? 3 : 0
+    return user.uid == 0 || (mode >> shift) & bits == bits
+  }
+}
+
+/// The size and free space of a file system, as an unprivileged process may use it.
+package struct DiskSpace: Codable, Equatable, Sendable {
+  package var totalBytes: UInt64
+  package var freeBytes: UInt64
+  /// Nil where the file system has no fixed number of inodes.
+  package var freeInodes: UInt64?
+
+  package init(totalBytes: UInt64, freeBytes: UInt64, freeInodes: UInt64? = nil) {
+    self.totalBytes = totalBytes
+    self.freeBytes = freeBytes
+    self.freeInodes = freeInodes
+  }
+
+  /// Whether next to nothing is free.
+  ///
+  /// A failed write is usually rolled back, so a full disk rarely has exactly zero bytes left.
+  var isFull: Bool {
+    totalBytes > 0 && (freeInodes == 0 || freeBytes < min(64 << 20, totalBytes / 5))
+  }
+
+  /// Reads the output of `df -Pk`, by mount point.
+  package static func list(df text: String) -> [String: DiskSpace] {
+    rows(text).mapValues { DiskSpace(totalBytes: $0.total << 10, freeBytes: $0.free << 10) }
+  }
+
+  /// Reads the free inodes from the output of `df -Pi`, by mount point.
+  package static func freeInodes(df text: String) -> [String: UInt64] {
+    rows(text).filter { $0.value.total > 0 }.mapValues(\.free)
+  }
+
+  private static func rows(_ text: String) -> [String: (total: UInt64, free: UInt64)] {
+    var rows: [String: (total: UInt64, free: UInt64)] = [:]
+    for line in text.split(separator: "\n") {
+      let columns = line.split(separator: " ")
+      guard columns.count >= 6, let total = UInt64(columns[1]), let free = UInt64(columns[3]),
+        max(total, free) < 1 << 53
+      else { continue }
+      rows[columns[5...].joined(separator: " ")] = (total, free)
+    }
+    return rows
+  }
+}

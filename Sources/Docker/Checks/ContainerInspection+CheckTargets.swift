@@ -1,0 +1,42 @@
+/// The paths that checks look at. All of them come from the engine, none from a log.
+extension ContainerInspection {
+  /// The most mounts of one container that are checked.
+  private static let maxCheckedMounts = 16
+
+  /// Its volumes and bind mounts, without those that show the host's system to the container.
+  package var checkedMounts: [ContainerMount] {
+    let system = ["/proc", "/sys", "/dev", "/run", "/var/run"]
+    let own = mounts.filter { mount in
+      mount.destination.hasPrefix("/") && mount.source != "/"
+        && !system.contains { mount.source == $0 || mount.source.hasPrefix($0 + "/") }
+    }
+    return Array(own.sorted { $0.destination < $1.destination }.prefix(Self.maxCheckedMounts))
+  }
+
+  /// Where it can write outside volumes and bind mounts: its root folder and each tmpfs.
+  package var scratchPaths: [String] {
+    let tmpfs = tmpfsPaths + mounts.filter { $0.type == "tmpfs" }.map(\.destination)
+    return (hasReadOnlyRoot ? [] : ["/"])
+      + tmpfs.filter { $0.hasPrefix("/") }.prefix(Self.maxCheckedMounts)
+  }
+
+  /// The file that it starts with; nil where the program is looked up in PATH.
+  package var entrypointPath: String? {
+    guard let program = (entrypoint + command).first, program.contains("/") else { return nil }
+    return absolutePath(program)
+  }
+
+  /// Whether it ended with an error or could not be started.
+  package var hasFailed: Bool {
+    state.isRestarting || !state.isRunning && (state.exitCode != 0 || !state.error.isEmpty)
+  }
+
+  /// Whether its main process exists now.
+  package var hasProcess: Bool { state.isRunning && !state.isRestarting }
+
+  /// Resolves a path against the working directory.
+  func absolutePath(_ path: String) -> String {
+    let whole = path.hasPrefix("/") ? path : workingDirectory + "/" + path
+    return "/" + whole.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
+  }
+}

@@ -1,0 +1,69 @@
+package import Findings
+
+extension EngineRecords {
+  /// Compares the checks of the running stack with what logs and engine report.
+  ///
+  /// The module's page lists the ids. None is an error, so no check alone makes a service fail.
+  ///
+  /// - Parameter findings: The findings that still hold, including those of `connectionFindings`.
+  /// - Returns: One finding per id and service.
+  package func checkFindings(for findings: [Finding]) -> [Finding] {
+    let list =
+      socketFindings(for: findings) + permissionFindings(for: findings)
+      + spaceFindings(for: findings) + entrypointFindings() + coveredFileFindings()
+    return FindingSet(list).all
+  }
+
+  /// The checks that were not observable and would have decided a current fault.
+  ///
+  /// Empty for evidence that was saved without checks.
+  package func checkCoverage(for findings: [Finding]) -> [Coverage] {
+    let refusing = Set(
+      findings.filter { Self.undecidedRefusals.contains($0.id) }
+        .flatMap { $0.values["service"] ?? [$0.subject?.name ?? ""] })
+    let full = Set(findings.filter(Self.reportsFullDisk).compactMap(\.subject?.name))
+    var missing: Set<String> = []
+    for (container, check) in checked where container.hasProcess {
+      if refusing.contains(container.service), check.listeners == nil,
+        container.networkMode != "host"
+      {
+        missing.insert("checks/\(container.service)/sockets")
+      }
+      if full.contains(container.service), check.paths.values.allSatisfy({ $0.space == nil }) {
+        missing.insert("checks/\(container.service)/space")
+      }
+    }
+    let why = "not readable from the host in time; --exec reads it inside the container"
+    return missing.sorted().map { Coverage($0, .notObservable(why: why)) }
+  }
+
+  /// The user of a service's main process, where a check saw it.
+  package func processUser(of service: String) -> ProcessUser? {
+    checked.first { $0.container.service == service }?.check.user
+  }
+
+  private static let undecidedRefusals: Set<String> = [
+    "container/peer-refuses", "container/peer-port-not-exposed", "container/healthcheck-refused",
+  ]
+
+  /// The containers that were checked, each with its result.
+  var checked: [(container: ContainerInspection, check: ContainerCheck)] {
+    let byName = Dictionary(checks.values.map { ($0.container, $0) }) { first, _ in first }
+    return inspections.values.filter { !$0.isOneOff }.compactMap { container in
+      byName[container.name].map { (container, $0) }
+    }
+  }
+
+  /// Makes a finding of a check.
+  ///
+  /// One that confirms a complaint takes its times, so that it is over when the complaint is.
+  func checkFinding(
+    _ name: String, _ title: String, service: String, observed: String,
+    values: [String: [String]], severity: Severity = .warning, confirming complaint: Finding? = nil
+  ) -> Finding {
+    Finding(
+      id: "check/" + name, kind: .container, severity: severity, title: title,
+      subject: .service(service), first: complaint?.first, last: complaint?.last,
+      samples: [Evidence(source: checks.source, text: observed)], values: values)
+  }
+}

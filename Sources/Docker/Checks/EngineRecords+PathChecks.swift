@@ -1,0 +1,121 @@
+import Findings
+
+extension EngineRecords {
+  /// Mounts that the process may not use, where its log complains of permissions there.
+  ///
+  /// Without a complaint nothing is wrong: most programs never write to their mounted code.
+  func permissionFindings(for findings: [Finding]) -> [Finding] {
+    let complaints = findings.filter { $0.kind == .log && PathComplaint($0.id) == .denied }
+    return checked.flatMap { container, check -> [Finding] in
+      guard let user = check.user else { return [] }
+      return complaints.filter { $0.subject?.name == container.service }.flatMap { complaint in
+        Self.mounts(namedBy: complaint, in: container).compactMap { mount in
+          guard let status = check.paths[mount.destination]?.status else { return nil }
+          let isReadable = status.isReadable(by: user)
+          let isForWriting = mount.isWritable && (status.isFolder || isReadable)
+          guard isForWriting ? !status.isWritable(by: user) : !isReadable else { return nil }
+          let owner = "\(status.uid):\(status.gid)"
+          let mode = String(status.mode, radix: 8)
+          return checkFinding(
+            isForWriting ? "path-not-writable" : "path-not-readable",
+            "Its user may not \(isForWriting ? "write to" : "read") \(mount.destination)",
+            service: container.service,
+            observed: "\(mount.destination) belongs to \(owner) with mode \(mode); "
+              + "the process runs as \(user.text)",
+            values: [
+              "path": [mount.destination], "mount": [mount.destination], "current-owner": [owner],
+              "mode": [mode],
+              "user": [user.text],
+            ], confirming: complaint)
+        }
+      }
+    }
+  }
+
+  /// The mounts that hold the paths of a complaint.
+  private static func mounts(
+    namedBy complaint: Finding, in container: ContainerInspection
+  ) -> [ContainerMount] {
+    let paths = (complaint.values["path"] ?? []) + (complaint.values["file"] ?? [])
+    return paths.compactMap { container.mount(holding: container.absolutePath($0)) }
+  }
+
+  static func reportsFullDisk(_ finding: Finding) -> Bool {
+    finding.kind == .log && ["no-space", "disk-full"].contains(where: finding.id.hasSuffix)
+  }
+
+  /// File systems without room: the cause where a log reports failed writes, otherwise a risk.
+  func spaceFindings(for findings: [Finding]) -> [Finding] {
+    let complaints = findings.filter(Self.reportsFullDisk)
+    let full = checked.flatMap { container, check in
+      check.paths.sorted { $0.key < $1.key }.compactMap { path, result in
+        result.space.flatMap {
+          $0.isFull ? (service: container.service, path: path, space: $0) : nil
+        }
+      }
+    }
+    let isFoundAtComplainer = full.contains { disk in
+      complaints.contains { $0.subject?.name == disk.service }
+    }
+    return full.map { service, path, space in
+      // A server may only tell its client that it is full. All containers share the root's disk.
+      let complaint =
+        complaints.first { $0.subject?.name == service }
+        ?? (isFoundAtComplainer || path == "/" ? nil : complaints.first)
+      let free =
+        space.freeInodes == 0
+        ? "no free inodes" : "\(space.freeBytes >> 20) of \(space.totalBytes >> 20) MiB free"
+      return checkFinding(
+        complaint == nil ? "disk-nearly-full" : "disk-full",
+        "The file system of \(path) is \(complaint == nil ? "nearly " : "")full",
+        service: service, observed: "\(path) has \(free)", values: ["mount": [path]],
+        confirming: complaint)
+    }
+  }
+
+  /// Entrypoints of failed containers that the kernel cannot run.
+  func entrypointFindings() -> [Finding] {
+    checked.compactMap { container, check in
+      guard container.hasFailed, let path = container.entrypointPath, let file = check.paths[path]
+      else { return nil }
+      let fault: (name: String, text: String)
+      if file.exists == false {
+        fault = ("entrypoint-missing", "does not exist")
+      } else if let status = file.status, status.mode & 0o111 == 0 {
+        fault = ("entrypoint-not-executable", "is not executable")
+      } else if file.hasCRLFShebang == true {
+        fault = ("entrypoint-crlf", "has Windows line endings")
+      } else {
+        return nil
+      }
+      return checkFinding(
+        fault.name, "Its entrypoint \(fault.text)", service: container.service,
+        observed: "\(path) \(fault.text)", values: ["entrypoint": [path]])
+    }
+  }
+
+  /// Says that mounts over working directories hide nothing, if that holds for all suspects.
+  ///
+  /// One such finding refutes the cause for the whole stack. The suspects are the failed
+  /// containers, or all where none has failed.
+  func coveredFileFindings() -> [Finding] {
+    let mounted = checked.filter { container, _ in
+      container.mounts.contains {
+        $0.type == "bind" && $0.destination == container.workingDirectory
+      }
+    }
+    let failed = mounted.filter(\.container.hasFailed)
+    let suspects = failed.isEmpty ? mounted : failed
+    guard
+      suspects.allSatisfy({
+        $0.check.paths[$0.container.workingDirectory]?.coversImageFiles == false
+      })
+    else { return [] }
+    return suspects.map { container, _ in
+      checkFinding(
+        "mount-hides-nothing", "The image has no files below the mount", service: container.service,
+        observed: "no layer of the image has a file in \(container.workingDirectory)",
+        values: [:], severity: .neutral)
+    }
+  }
+}

@@ -1,0 +1,61 @@
+/// A TCP socket on which a container accepts connections.
+package struct ListeningSocket: Codable, Hashable, Sendable {
+  /// Which of the container's addresses a socket is bound to.
+  package enum Scope: String, Codable, Sendable {
+    case loopback, all
+    /// One address that is not the loopback.
+    case single
+  }
+
+  package var scope: Scope
+  package var port: Int
+
+  /// The most sockets that are kept of one container.
+  static let maxCount = 256
+
+  package init(scope: Scope, port: Int) {
+    self.scope = scope
+    self.port = port
+  }
+
+  /// Reads `/proc/net/tcp` and `/proc/net/tcp6` of a little-endian machine, sorted by port.
+  ///
+  /// Docker's own resolver on 127.0.0.11 is left out. Returns nil for text that is no such table.
+  package static func list(procNetTCP text: String) -> [ListeningSocket]? {
+    var hasHeader = false
+    var sockets: Set<ListeningSocket> = []
+    for line in text.utf8.split(separator: UInt8(ascii: "\n")) {
+      let columns = line.split(separator: UInt8(ascii: " "), maxSplits: 4).map(Substring.init)
+      guard columns.count >= 4 else { continue }
+      hasHeader = hasHeader || columns[1] == "local_address"
+      let local = columns[1].split(separator: ":")
+      guard columns[3] == listenState, local.count == 2, local[0] != dockerResolver,
+        let port = UInt16(local[1], radix: 16)
+      else { continue }
+      sockets.insert(ListeningSocket(scope: scope(ofHex: local[0]), port: Int(port)))
+    }
+    // A list that is cut off would make an open port look closed.
+    guard hasHeader, sockets.count <= maxCount else { return nil }
+    return sockets.sorted { ($0.port, $0.scope.rawValue) < ($1.port, $1.scope.rawValue) }
+  }
+
+  private static let listenState: Substring = "0A"
+  private static let dockerResolver: Substring = "0B00007F"
+
+  private static func scope(ofHex address: Substring) -> Scope {
+    let mappedPrefix = "0000000000000000FFFF0000"
+    let plain = address.hasPrefix(mappedPrefix) ? address.dropFirst(mappedPrefix.count) : address
+    if plain.allSatisfy({ $0 == "0" }) { return .all }
+    let isLoopback =
+      plain.count == 8 ? plain.hasSuffix("7F") : plain == "00000000000000000000000001000000"
+    return isLoopback ? .loopback : .single
+  }
+
+  /// The socket in the form that log lines give, for comparison with what clients ask for.
+  var endpoint: PeerEndpoint {
+    PeerEndpoint(host: scope == .loopback ? "127.0.0.1" : "0.0.0.0", port: port)
+  }
+
+  /// `127.0.0.1:3000` for the loopback, otherwise the port alone.
+  var text: String { scope == .loopback ? "127.0.0.1:\(port)" : "\(port)" }
+}

@@ -1,0 +1,112 @@
+import Docker
+
+/// The checks of one container that go through the engine: `docker cp`, and `docker exec` if allowed.
+///
+/// They ask only for what the host did not show.
+struct EngineCheck {
+  let container: ContainerInspection
+  /// What is known from the host.
+  let known: ContainerCheck
+  let allowsExec: Bool
+
+  /// Enough of an archive for its header and the first line of a script.
+  private static let headBytes = 4 << 10
+  private static let textBytes = 4 << 20
+
+  var requests: [BatchRequest] {
+    let heads = ([entrypoint].compactMap { $0 } + mountsWithoutStatus).map(archive)
+    let texts = (needsAccounts ? ["/etc/passwd", "/etc/group"] : []).map(archive) + execs.map(exec)
+    return heads.map { BatchRequest(question: $0, maxBytes: Self.headBytes) }
+      + texts.map { BatchRequest(question: $0, maxBytes: Self.textBytes) }
+  }
+
+  private func archive(_ path: String) -> DockerQuestion { .archive(container.id, path: path) }
+  private func exec(_ probe: ExecProbe) -> DockerQuestion { .exec(container.id, probe) }
+
+  private var entrypoint: String? { container.hasFailed ? container.entrypointPath : nil }
+
+  private var isSetToRoot: Bool {
+    ["0", "root"].contains(container.user.split(separator: ":").first ?? "root")
+  }
+
+  private var needsAccounts: Bool { known.user == nil && !isSetToRoot }
+
+  /// Permissions matter only to a process that is not root.
+  private var mountsWithoutStatus: [String] {
+    guard known.user.map({ $0.uid != 0 }) ?? (!isSetToRoot || execs.contains(.user)) else {
+      return []
+    }
+    return container.checkedMounts.map(\.destination).filter { known.paths[$0]?.status == nil }
+  }
+
+  private var pathsWithoutSpace: [String] {
+    (container.scratchPaths + container.checkedMounts.filter(\.isWritable).map(\.destination))
+      .filter { known.paths[$0]?.space == nil }
+  }
+
+  private var execs: [ExecProbe] {
+    guard allowsExec, container.hasProcess, !container.state.isPaused else { return [] }
+    return (known.listeners == nil && container.networkMode != "host" ? [.sockets] : [])
+      + (known.user == nil && isSetToRoot ? [.user] : [])
+      + (pathsWithoutSpace.isEmpty ? [] : [.space, .inodes])
+  }
+
+  /// Adds the engine's responses to what is known.
+  func completed(with responses: [DockerQuestion: BatchResponse]) -> ContainerCheck {
+    func text(_ probe: ExecProbe) -> String {
+      guard let response = responses[exec(probe)], response.isComplete else { return "" }
+      return String(decoding: response.output, as: UTF8.self)
+    }
+    func entry(_ path: String) -> ArchiveHead? {
+      responses[archive(path)].flatMap { ArchiveHead($0.output) }
+    }
+    /// The text of a file, empty where it is missing, and nil where that is not known.
+    func file(_ path: String) -> String? {
+      entry(path).map { String(decoding: $0.content, as: UTF8.self) }
+        ?? (responses[archive(path)]?.saysMissing == true ? "" : nil)
+    }
+    var check = known
+    check.listeners = check.listeners ?? ListeningSocket.list(procNetTCP: text(.sockets))
+    check.user = check.user ?? ProcessUser(procStatus: text(.user))
+    if needsAccounts, let passwd = file("/etc/passwd"), let group = file("/etc/group") {
+      check.user = ProcessUser(setting: container.user, passwd: passwd, group: group)
+    }
+    for path in mountsWithoutStatus {
+      if let head = entry(path) { check.paths[path, default: PathCheck()].status = head.status }
+    }
+    let (spaces, inodes) = (
+      DiskSpace.list(df: text(.space)), DiskSpace.freeInodes(df: text(.inodes))
+    )
+    for path in pathsWithoutSpace {
+      guard var space = spaces[path] else { continue }
+      space.freeInodes = inodes[path]
+      check.paths[path, default: PathCheck()].space = space
+    }
+    if let entrypoint {
+      if let head = entry(entrypoint) {
+        var result = check.paths[entrypoint] ?? PathCheck()
+        (result.exists, result.status) = (true, head.status)
+        let line = head.content.prefix { $0 != UInt8(ascii: "\n") }
+        result.hasCRLFShebang = line.starts(with: "#!".utf8) && line.last == UInt8(ascii: "\r")
+        check.paths[entrypoint] = result
+      } else if responses[archive(entrypoint)]?.saysMissing == true {
+        check.paths[entrypoint, default: PathCheck()].exists = false
+      }
+    }
+    return check
+  }
+}
+
+/// The programs that `--exec` runs in a container. They only read, and take no input.
+package enum ExecProbe: Hashable, Sendable {
+  case sockets, user, space, inodes
+
+  var arguments: [String] {
+    switch self {
+    case .sockets: ["cat", "/proc/net/tcp", "/proc/net/tcp6"]
+    case .user: ["cat", "/proc/1/status"]
+    case .space: ["df", "-Pka"]
+    case .inodes: ["df", "-Pia"]
+    }
+  }
+}

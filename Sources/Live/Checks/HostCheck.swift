@@ -1,0 +1,76 @@
+import Docker
+
+/// The checks that read the host's own files, for an engine that runs on this machine.
+struct HostCheck {
+  /// Where the proc file system is mounted.
+  private let proc: String
+  /// Whether the engine's user ids are this machine's; rootless and remapped engines shift them.
+  private let hasHostIDs: Bool
+
+  /// Returns nil unless a running container is found among this machine's processes.
+  init?(_ containers: [ContainerInspection], proc: String = "/proc") {
+    guard let folder = containers.lazy.compactMap({ Self.folder(of: $0, in: proc) }).first else {
+      return nil
+    }
+    self.proc = proc
+    let map = HostFiles.text(folder + "/uid_map")?.split(whereSeparator: \.isWhitespace)
+    hasHostIDs = map == ["0", "0", "4294967295"]
+  }
+
+  /// The container's folder in /proc. A remote engine's pid belongs to some other process here.
+  private static func folder(of container: ContainerInspection, in proc: String) -> String? {
+    guard container.hasProcess, let pid = container.state.processID, container.id.count >= 12
+    else { return nil }
+    let folder = "\(proc)/\(pid)"
+    return HostFiles.text(folder + "/cgroup")?.contains(container.id) == true ? folder : nil
+  }
+
+  func check(_ container: ContainerInspection) -> ContainerCheck {
+    var check = ContainerCheck(container: container.name)
+    if let folder = Self.folder(of: container, in: proc) {
+      readProcess(folder, of: container, into: &check)
+    }
+    for mount in container.checkedMounts where mount.source.hasPrefix("/") {
+      // A volume with driver options is mounted on its folder only while a container uses it.
+      guard mount.type == "bind" || container.hasProcess else { continue }
+      var result = PathCheck()
+      if hasHostIDs { result.status = HostFiles.status(mount.source) }
+      if mount.isWritable { result.space = HostFiles.space(mount.source) }
+      if mount.type == "bind", mount.destination == container.workingDirectory {
+        result.coversImageFiles = Self.hasFiles(at: mount.destination, in: container.imageLayers)
+      }
+      if result != PathCheck() { check.paths[mount.destination] = result }
+    }
+    return check
+  }
+
+  private func readProcess(
+    _ folder: String, of container: ContainerInspection, into check: inout ContainerCheck
+  ) {
+    // In the host's network the table lists the sockets of every program on the machine.
+    if container.networkMode != "host", let tcp = HostFiles.text(folder + "/net/tcp") {
+      let tcp6 =
+        HostFiles.status(folder + "/net/tcp6") == nil ? "" : HostFiles.text(folder + "/net/tcp6")
+      check.listeners = tcp6.flatMap { ListeningSocket.list(procNetTCP: tcp + $0) }
+    }
+    if hasHostIDs {
+      check.user = HostFiles.text(folder + "/status").flatMap { ProcessUser(procStatus: $0) }
+    }
+    for path in container.scratchPaths where HostFiles.hasNoLinks(path, below: folder + "/root") {
+      guard let space = HostFiles.space(folder + "/root" + path) else { continue }
+      check.paths[path, default: PathCheck()].space = space
+    }
+  }
+
+  /// Whether any layer has an entry below a path; nil where a layer cannot be read.
+  static func hasFiles(at path: String, in layers: [String]) -> Bool? {
+    guard !layers.isEmpty else { return nil }
+    for layer in layers {
+      guard HostFiles.isEmptyFolder(layer) != nil, HostFiles.hasNoLinks(path, below: layer),
+        let isEmpty = HostFiles.isEmptyFolder(layer + path) ?? HostFiles.absence(layer + path)
+      else { return nil }
+      if !isEmpty { return true }
+    }
+    return false
+  }
+}

@@ -1,0 +1,68 @@
+import Dispatch
+package import Docker
+package import Findings
+import Synchronization
+
+/// Runs the read-only checks of a stack's containers within one time limit.
+///
+/// It reads what it can from the host, then asks the engine for the rest. Whatever is refused or too
+/// slow stays nil in the result.
+package struct StackChecker {
+  private let program: DockerProgram
+  private let allowsExec: Bool
+  private let seconds: Double
+
+  /// Makes a checker.
+  ///
+  /// - Parameters:
+  ///   - program: The engine's command line program.
+  ///   - allowsExec: Whether `cat` and `df` may run inside containers.
+  ///   - seconds: The time limit for all checks together.
+  package init(_ program: DockerProgram, allowsExec: Bool, seconds: Double = 2) {
+    self.program = program
+    self.allowsExec = allowsExec
+    self.seconds = seconds
+  }
+
+  /// Checks containers; those that failed or are unhealthy get the time first.
+  package func check(_ containers: [ContainerInspection], now: Timestamp) -> [ContainerCheck] {
+    let deadline = ContinuousClock.now + .seconds(seconds)
+    let isUrgent: (ContainerInspection) -> Bool = {
+      $0.hasFailed || $0.state.health?.status == "unhealthy"
+    }
+    let ordered =
+      containers.filter(isUrgent) + containers.filter { !isUrgent($0) && $0.hasProcess }
+    let fromHost = readHost(ordered)
+    let checks = ordered.indices.map { index in
+      var check = fromHost[index] ?? ContainerCheck(container: ordered[index].name)
+      if ordered[index].hasProcess, let started = ordered[index].state.started {
+        check.uptimeSeconds = Int(now.seconds(since: started))
+      }
+      return EngineCheck(container: ordered[index], known: check, allowsExec: allowsExec)
+    }
+    let responses = program.ask(
+      checks.flatMap(\.requests), until: deadline)
+    return checks.map { $0.completed(with: responses) }.sorted { $0.container < $1.container }
+  }
+
+  private final class Results: Sendable {
+    let byIndex = Mutex<[Int: ContainerCheck]>([:])
+  }
+
+  /// Reads on another thread, because a call on a dead network share never returns.
+  private func readHost(_ containers: [ContainerInspection]) -> [Int: ContainerCheck] {
+    let results = Results()
+    let done = DispatchSemaphore(value: 0)
+    DispatchQueue(label: "host-checks").async {
+      if let host = HostCheck(containers) {
+        for (index, container) in containers.enumerated() {
+          let check = host.check(container)
+          results.byIndex.withLock { $0[index] = check }
+        }
+      }
+      done.signal()
+    }
+    _ = done.wait(timeout: .now() + seconds / 2)
+    return results.byIndex.withLock { $0 }
+  }
+}

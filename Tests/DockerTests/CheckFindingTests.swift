@@ -1,0 +1,134 @@
+import Docker
+import Findings
+import Testing
+
+/// What checks of the running stack prove, and what they leave open.
+@Suite struct CheckFindingTests {
+  private var api = ContainerInspection()
+  private var check = ContainerCheck(container: "api")
+
+  init() {
+    (api.name, api.service, api.workingDirectory) = ("api", "api", "/app")
+    api.state.isRunning = true
+    api.state.started = Timestamp(nanoseconds: 0)
+    api.mounts = [
+      ContainerMount(type: "bind", source: "/p/app", destination: "/app", isWritable: true),
+      ContainerMount(type: "volume", source: "/v", destination: "/data", isWritable: true),
+    ]
+    check.uptimeSeconds = 30
+  }
+
+  private var records: EngineRecords {
+    var web = ContainerInspection()
+    (web.name, web.service) = ("web", "web")
+    web.state.isRunning = true
+    var records = EngineRecords(inspections: .init([api, web]))
+    records.checks = .init([check], source: "checks.json")
+    return records
+  }
+
+  private func log(_ id: String, _ service: String, _ values: [String: [String]] = [:]) -> Finding {
+    Finding(
+      id: id, kind: .log, severity: .error, title: "", subject: .service(service),
+      last: Timestamp(nanoseconds: 100_000_000_000), values: values)
+  }
+
+  private func ids(_ logs: Finding...) -> [String] {
+    records.checkFindings(for: logs + records.connectionFindings(for: logs)).map(\.id)
+  }
+
+  private var refused: Finding { log("app/refused", "web", ["refused": ["api:80"]]) }
+
+  @Test(arguments: [
+    (ListeningSocket(scope: .all, port: 3000), ["check/port-closed"]),
+    (ListeningSocket(scope: .loopback, port: 80), ["check/loopback-only"]),
+    (ListeningSocket(scope: .all, port: 80), []),
+  ])
+  mutating func socketsExplainARefusal(socket: ListeningSocket, expected: [String]) {
+    check.listeners = [socket]
+    #expect(ids(refused) == expected)
+  }
+
+  @Test mutating func socketsOverruleAnOlderLogLine() {
+    check.listeners = [ListeningSocket(scope: .all, port: 80)]
+    let logs = [refused, log("app/listening", "api", ["listening": ["127.0.0.1:80"]])]
+    #expect(records.connectionFindings(for: logs).map(\.id) == ["container/peer-came-up"])
+  }
+
+  @Test(arguments: [(30, []), (300, ["check/port-closed"])])
+  mutating func aServerMayOpenItsPortsOneByOne(uptime: Int, expected: [String]) {
+    api.exposedPorts = ["80/tcp", "4369/tcp"]
+    check.listeners = [ListeningSocket(scope: .all, port: 4369)]
+    check.uptimeSeconds = uptime
+    #expect(ids(refused) == expected)
+  }
+
+  @Test(arguments: [
+    (["80/tcp"], ["check/published-port-closed"]), (["80/tcp", "3000/tcp"], []), (["53/udp"], []),
+  ])
+  mutating func oneOpenPublishedPortIsEnough(ports: [String], expected: [String]) {
+    api.publishedPorts = ports.map {
+      PublishedPort(containerPort: $0, hostAddress: "", hostPort: "1")
+    }
+    check.listeners = [ListeningSocket(scope: .all, port: 3000)]
+    #expect(ids() == expected)
+  }
+
+  @Test(arguments: [(ListeningSocket.Scope.loopback, 1), (.all, 0)])
+  mutating func aPublishedAdminPortOnLoopbackIsNoFault(other: ListeningSocket.Scope, count: Int) {
+    api.publishedPorts = [PublishedPort(containerPort: "2019/tcp", hostAddress: "", hostPort: "1")]
+    check.listeners = [
+      ListeningSocket(scope: .loopback, port: 2019), ListeningSocket(scope: other, port: 80),
+    ]
+    #expect(records.connectionFindings(for: []).count == count)
+  }
+
+  @Test(arguments: [true, false])
+  mutating func execIsSuggestedOnlyWhereItWouldDecide(isRefused: Bool) {
+    let found = records.connectionFindings(for: isRefused ? [refused] : [])
+    #expect(
+      records.checkCoverage(for: found).map(\.what) == (isRefused ? ["checks/api/sockets"] : []))
+  }
+
+  @Test(
+    arguments: [
+      ("/data/x", 0, 0o755, ["check/path-not-writable"]), ("/data/x", 1000, 0o755, []),
+      ("/data/x", 0, 0o775, []), ("/etc/x", 0, 0o755, []),
+    ] as [(String, UInt32, UInt32, [String])])
+  mutating func permissionsExplainADeniedPath(
+    path: String, uid: UInt32, mode: UInt32, expected: [String]
+  ) {
+    check.user = ProcessUser(uid: 1000, gid: 1000, otherGroups: [50])
+    check.paths["/data", default: PathCheck()].status = FileStatus(
+      isFolder: true, uid: uid, gid: 50, mode: mode)
+    #expect(ids(log("app/not-permitted", "api", ["path": [path]])) == expected)
+    #expect(ids() == [])
+  }
+
+  @Test(arguments: [
+    (DiskSpace(totalBytes: 1 << 30, freeBytes: 4096), true),
+    (DiskSpace(totalBytes: 1 << 30, freeBytes: 1 << 29, freeInodes: 0), true),
+    (DiskSpace(totalBytes: 1 << 20, freeBytes: 1 << 19), false),
+    (DiskSpace(totalBytes: 1 << 40, freeBytes: 1 << 30), false),
+  ])
+  mutating func aFullDiskIsACauseOnlyWithAComplaint(space: DiskSpace, isFull: Bool) {
+    check.paths["/data", default: PathCheck()].space = space
+    #expect(ids(log("failure/disk-full", "web")) == (isFull ? ["check/disk-full"] : []))
+    #expect(ids() == (isFull ? ["check/disk-nearly-full"] : []))
+  }
+
+  @Test(arguments: [(1, ["check/entrypoint-crlf"]), (0, [])])
+  mutating func lineEndingsMatterToAFailedContainer(exitCode: Int, expected: [String]) {
+    (api.state.isRunning, api.state.exitCode, api.entrypoint) = (false, exitCode, ["./run.sh"])
+    check.paths["/app/run.sh", default: PathCheck()].hasCRLFShebang = true
+    #expect(ids() == expected)
+  }
+
+  @Test(
+    arguments: [(false, ["check/mount-hides-nothing"]), (true, []), (nil, [])]
+      as [(Bool?, [String])])
+  mutating func onlyAnEmptyImageFolderClearsAMount(covers: Bool?, expected: [String]) {
+    check.paths["/app", default: PathCheck()].coversImageFiles = covers
+    #expect(ids() == expected)
+  }
+}
