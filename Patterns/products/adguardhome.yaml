@@ -49,5 +49,5 @@ refuses:
     fix: Mount it without :ro; do not mount the single file.
     source: AdguardTeam/AdGuardHome internal/home/config.go @75e43ab5
 data:
-  - {path: /opt/adguardhome/work, uid: 0}
-  - {path: /opt/adguardhome/conf, uid: 0}
+  - {path: /opt/adguardhome/work}
+  - {path: /opt/adguardhome/conf}

@@ -53,4 +53,4 @@ harmless:
     why: _PIP_ADDITIONAL_REQUIREMENTS installs packages at each start.
 data:
   - {path: /opt/airflow/logs, uid: 50000, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
-  - {path: /opt/airflow/dags, uid: 50000, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
+  - {path: /opt/airflow/dags, note: 'uid: AIRFLOW_UID (default 50000), group 0'}

@@ -41,4 +41,4 @@ refuses:
     fix: Mount a volume at /var/lib/alloy/data that the user (473 if not root) may write.
     source: grafana/alloy internal/component/database_observability/postgres/collector/explain_plans.go @66ebea85
 data:
-  - {path: /var/lib/alloy/data, uid: 473, note: root by default}
+  - {path: /var/lib/alloy/data, note: root by default}

@@ -13,7 +13,7 @@ refuses:
     class: path-not-permitted
     object: /app/server/storage
     means: The database file cannot be opened.
-    fix: 'Give the folder to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /app/server/storage`'
+    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /app/server/storage`'
     source: seen in public reports
 data:
   - {path: /app/server/storage, uid: 1000}

@@ -47,4 +47,4 @@ harmless:
   - says: 'Logging provider not supported. Logging is disabled'
     why: Error reports to outside are off.
 data:
-  - {path: /storage/uploads, uid: 82, note: 'uid: 82 or 33'}
+  - {path: /storage/uploads, note: 'uid: 82 or 33'}

@@ -10,4 +10,4 @@ refuses:
     fix: Free space on the disk, or raise max-disk-usage in broker.xml.
     source: apache/activemq-artemis artemis-server/src/main/java/org/apache/activemq/artemis/core/server/ActiveMQServerLogger.java @6700541d
 data:
-  - {path: /var/lib/artemis-instance, uid: 1001}
+  - {path: /var/lib/artemis-instance}

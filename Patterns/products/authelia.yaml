@@ -62,4 +62,4 @@ harmless:
   - says: "session: option 'domain' is deprecated in v4.38.0"
     why: The old form still works.
 data:
-  - {path: /config, uid: 0, note: uid from PUID}
+  - {path: /config, note: uid from PUID}

@@ -32,5 +32,5 @@ harmless:
   - says: 'dial unix /dev/shm/authentik-core.sock: connect: no such file or directory'
     why: The inner server still starts; it settles after some seconds.
 data:
-  - {path: /media, uid: 1000}
-  - {path: /certs, uid: 1000}
+  - {path: /media}
+  - {path: /certs}

@@ -22,4 +22,4 @@ refuses:
     fix: Set REDIS_HOST to the name of the Redis service.
     source: bram2w/baserow deploy/all-in-one @01c464ff
 data:
-  - {path: /baserow/data, uid: 9999}
+  - {path: /baserow/data}

@@ -94,5 +94,5 @@ harmless:
   - says: 'failed to sufficiently increase receive buffer size'
     why: Only a hint on speed.
 data:
-  - {path: /data, uid: 0, note: "certificates; must be kept, or the authority's limits are reached"}
-  - {path: /config, uid: 0, note: saved configuration}
+  - {path: /data, note: "certificates; must be kept, or the authority's limits are reached"}
+  - {path: /config, note: saved configuration}

@@ -20,7 +20,7 @@ refuses:
     class: data-damaged
     object: commitlog
     means: A log file is empty or cut, mostly after a hard stop or a full disk.
-    fix: Move that one file away; writes that were only in it are lost.
+    fix: 'Copy the commitlog folder before you change anything: writes may exist only in that file.'
     source: docker-library/cassandra#246
   - says: "Cannot start node if snitch's data center ({new}) differs from previous data center ({old})."
     class: cluster-membership

@@ -72,4 +72,4 @@ harmless:
   - says: 'Unsafe permissions on credentials configuration file:'
     why: Set mode 600.
 data:
-  - {path: /etc/letsencrypt, uid: 0, note: 'live has only links into archive: mount the whole'}
+  - {path: /etc/letsencrypt, note: 'live has only links into archive: mount the whole'}

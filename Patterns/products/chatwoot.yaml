@@ -7,7 +7,7 @@ refuses:
     class: database-not-prepared
     object: 'db:chatwoot_prepare'
     means: The tables were never made.
-    fix: 'Make them once: `docker compose -f {compose-file} run --rm {service} bundle exec rails db:chatwoot_prepare`'
+    fix: 'Check that it points to the right database. Only on an empty one, load the schema once: `docker compose -f {compose-file} run --rm {service} bundle exec rails db:chatwoot_prepare`'
     source: chatwoot/chatwoot#11039
   - says: "Failed to enable 'vector' extension."
     class: module-missing

@@ -40,4 +40,4 @@ refuses:
     fix: Use the version that wrote the data; upgrades migrate, going back does not work.
     source: seen in public reports
 data:
-  - {path: /data, uid: 0, note: 1.0 and later; /chroma/chroma before}
+  - {path: /data, note: 1.0 and later; /chroma/chroma before}

@@ -21,7 +21,7 @@ refuses:
     class: path-not-permitted
     object: /var/lib/clamav
     means: The folder of the signatures cannot be written.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R {uid}:{gid} /var/lib/clamav`'
+    fix: Give /var/lib/clamav to the user that the container runs as.
     source: Cisco-Talos/clamav freshclam/freshclam.c @67a02aa2
   - says: 'Please define server type (local and/or TCP).'
     class: setting-missing

@@ -58,4 +58,4 @@ harmless:
   - says: 'Retrying connection in up to'
     why: One of four connections is made again.
 data:
-  - {path: /etc/cloudflared, uid: 65532, note: only without a token}
+  - {path: /etc/cloudflared, note: only without a token}

@@ -13,7 +13,7 @@ refuses:
     class: protocol-mismatch
     object: sslmode
     means: The client connects without TLS.
-    fix: Use sslmode=require with certificates, or start with --insecure.
+    fix: Connect with sslmode=require and the certificates of the cluster.
     source: cockroachdb/cockroach#118539
   - says: 'store {store}, last used with cockroach version v{old}, is too old for running version v{new} (which requires data from v{min} or later)'
     class: data-version
@@ -25,16 +25,16 @@ refuses:
     class: tls
     object: certs
     means: Neither certificates nor --insecure were given.
-    fix: Mount certificates and set --certs-dir, or add --insecure in a test system.
+    fix: Mount the certificates and set --certs-dir.
     source: seen in public reports
   - says: 'The server appears to be unable to contact the other nodes in the cluster.'
     class: database-not-prepared
     object: cockroach init
     means: A cluster that was never initialised, or members that cannot reach each other.
-    fix: Run cockroach init once on one node; check names and port 26257.
+    fix: Check the names in --join and port 26257. Do not initialise a cluster that already holds data.
     source: seen in public reports
 harmless:
   - says: 'RUNNING IN INSECURE MODE'
     why: It was started with --insecure.
 data:
-  - {path: /cockroach/cockroach-data, uid: 0}
+  - {path: /cockroach/cockroach-data}

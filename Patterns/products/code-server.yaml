@@ -11,5 +11,5 @@ refuses:
     fix: 'Give it to uid 1000, or set user: to the owner on the host.'
     source: nodejs/node
 data:
-  - {path: /home/coder, uid: 1000}
-  - {path: /config, uid: 1000, note: 'linuxserver, PUID'}
+  - {path: /home/coder}
+  - {path: /config, note: 'linuxserver, PUID'}

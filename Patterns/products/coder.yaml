@@ -25,4 +25,4 @@ harmless:
   - says: 'Opening tunnel so workspaces can connect to your deployment.'
     why: Ordinary without CODER_ACCESS_URL.
 data:
-  - {path: /home/coder/.config, uid: 1000, note: 'where there is no PostgreSQL of its own'}
+  - {path: /home/coder/.config, note: 'where there is no PostgreSQL of its own'}

@@ -34,5 +34,5 @@ harmless:
   - says: "==> Found address '{}' for interface '{}', setting bind option..."
     why: Information.
 data:
-  - {path: /consul/data, uid: 100}
-  - {path: /consul/config, uid: 100}
+  - {path: /consul/data}
+  - {path: /consul/config}

@@ -52,5 +52,5 @@ harmless:
   - says: 'creating missing database:'
     why: Single-node setup makes its system databases.
 data:
-  - {path: /opt/couchdb/data, uid: 5984}
-  - {path: /opt/couchdb/etc/local.d, uid: 5984, note: settings made at run time}
+  - {path: /opt/couchdb/data}
+  - {path: /opt/couchdb/etc/local.d, note: settings made at run time}

@@ -23,5 +23,5 @@ refuses:
     fix: Check db_config, or the rights of /var/lib/crowdsec/data.
     source: crowdsecurity/crowdsec cmd/crowdsec/run_in_svc.go @a88b497b
 data:
-  - {path: /var/lib/crowdsec/data, uid: 0}
-  - {path: /etc/crowdsec, uid: 0}
+  - {path: /var/lib/crowdsec/data}
+  - {path: /etc/crowdsec}

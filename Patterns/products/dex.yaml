@@ -12,4 +12,4 @@ refuses:
     fix: Correct that entry below connectors:.
     source: dexidp/dex cmd/dex/serve.go @ab64ed77
 data:
-  - {path: /var/dex, uid: 1001}
+  - {path: /var/dex}

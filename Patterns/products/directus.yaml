@@ -32,9 +32,7 @@ harmless:
     why: Only geometry fields lack functions.
   - says: "Spatialite isn't installed. Geometry type support will be limited."
     why: As above.
-  - says: 'Database migrations have not all been run'
-    why: Run directus database migrate:latest; it serves meanwhile.
 data:
-  - {path: /directus/uploads, uid: 1000}
-  - {path: /directus/database, uid: 1000}
-  - {path: /directus/extensions, uid: 1000}
+  - {path: /directus/uploads}
+  - {path: /directus/database}
+  - {path: /directus/extensions}

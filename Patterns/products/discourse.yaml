@@ -40,8 +40,5 @@ refuses:
     means: The processor type is not supported.
     fix: Use a 64-bit system.
     source: discourse/discourse_docker launcher @e071c2c
-harmless:
-  - says: "HINT: The plugin '{}' is now bundled with Discourse and should not be included in your container configuration."
-    why: Take the line out when convenient; newer versions may refuse it.
 data:
-  - {path: /var/discourse/shared/standalone, uid: 0}
+  - {path: /var/discourse/shared/standalone}

@@ -70,8 +70,6 @@ refuses:
     fix: 'Run the migrations: `docker compose -f {compose-file} exec {service} python manage.py migrate`'
     source: seen in public reports
 harmless:
-  - says: 'unapplied migration(s)'
-    why: 'A hint of the development server: run migrate.'
   - says: '"GET /favicon.ico HTTP/1.1" 404'
     why: Browsers ask for an icon; nothing is broken.
   - says: 'Not Found: /favicon.ico'

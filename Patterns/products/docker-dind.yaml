@@ -13,7 +13,7 @@ refuses:
     class: kernel-setting
     object: privileged
     means: Docker inside a container needs all rights.
-    fix: 'Set privileged: true for the service.'
+    fix: 'Set privileged: true for the service. This gives the container control of the host.'
     source: seen in public reports
   - says: 'failed to start daemon, ensure docker is not running or delete /var/run/docker.pid'
     class: data-locked
@@ -25,4 +25,4 @@ harmless:
   - says: 'Could not mount /sys/kernel/security'
     why: Ordinary in a container.
 data:
-  - {path: /var/lib/docker, uid: 0}
+  - {path: /var/lib/docker}

@@ -7,7 +7,7 @@ refuses:
     class: file-missing
     object: /var/run/docker.sock
     means: The socket of Docker is not mounted, may not be read, or no remote host answers.
-    fix: 'Mount /var/run/docker.sock:/var/run/docker.sock:ro.'
+    fix: Mount /var/run/docker.sock, or name a remote host. The socket gives control of the host, also with :ro.
     source: amir20/dozzle main.go @ca4cab8c
   - says: 'No users.yaml or users.yml file found.'
     class: file-missing
@@ -19,7 +19,7 @@ refuses:
     class: setting-invalid
     object: '{file}'
     means: The list of users cannot be read or parsed.
-    fix: Make it anew with the command generate of Dozzle.
+    fix: Correct the YAML of {file}, and let the container read it.
     source: amir20/dozzle main.go @ca4cab8c
   - says: 'sha256 passwords are no longer supported. Please use bcrypt.'
     class: setting-invalid
@@ -44,8 +44,5 @@ refuses:
     means: The own certificate cannot be loaded.
     fix: Mount certificate and key at the paths that the line names.
     source: amir20/dozzle internal/support/cli/certs.go @ca4cab8c
-harmless:
-  - says: 'Failed to load notification config, starting fresh'
-    why: There is none yet.
 data:
   - {path: /data, note: 'only with users or notifications'}

@@ -34,4 +34,4 @@ refuses:
     fix: Stop it, keep a copy of the volume, and start with an older snapshot file.
     source: dragonflydb/dragonfly src/server/server_family.cc @f8eca6d0
 data:
-  - {path: /data, uid: 999}
+  - {path: /data}

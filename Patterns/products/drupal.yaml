@@ -14,5 +14,5 @@ harmless:
   - says: "Could not reliably determine the server's fully qualified domain name"
     why: Printed by every Apache without a ServerName.
 data:
-  - {path: /var/www/html/sites, uid: 33}
-  - {path: /opt/drupal/web/sites, uid: 33}
+  - {path: /var/www/html/sites}
+  - {path: /opt/drupal/web/sites}

@@ -35,7 +35,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The server may not read or write this path.
-    fix: 'Give the data folder to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:0 /usr/share/elasticsearch/data`'
+    fix: 'Give the data folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:0 /usr/share/elasticsearch/data`'
     source: seen in public reports
   - says: 'memory locking requested for elasticsearch process but memory is not locked'
     class: kernel-setting
@@ -47,7 +47,7 @@ refuses:
     class: path-not-permitted
     object: /usr/share/elasticsearch/data
     means: The data folder belongs to somebody else, or a second node uses it; the exception below tells which (AccessDenied or lock held).
-    fix: 'One node only may use the folder, and it must belong to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:0 /usr/share/elasticsearch/data`'
+    fix: 'One node only may use the folder, and it must belong to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:0 /usr/share/elasticsearch/data`'
     source: elastic/elasticsearch#85463
   - says: 'cannot upgrade a node from version [{from}] directly to version [{to}], upgrade to version [{between}] first.'
     class: data-version

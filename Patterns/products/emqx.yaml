@@ -56,5 +56,5 @@ harmless:
   - says: 'Default (insecure) Erlang cookie is in use.'
     why: Set EMQX_NODE__COOKIE before others can reach the ports.
 data:
-  - {path: /opt/emqx/data, uid: 1000}
-  - {path: /opt/emqx/log, uid: 1000}
+  - {path: /opt/emqx/data}
+  - {path: /opt/emqx/log}

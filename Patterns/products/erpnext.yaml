@@ -27,4 +27,4 @@ harmless:
   - says: 'Site frontend already exists, skipping creation'
     why: Ordinary at each later start.
 data:
-  - {path: /home/frappe/frappe-bench/sites, uid: 1000}
+  - {path: /home/frappe/frappe-bench/sites}

@@ -42,5 +42,5 @@ harmless:
   - says: 'Creating cache directory'
     why: Normal; mount /cache to keep it.
 data:
-  - {path: /config, uid: 0}
-  - {path: /cache, uid: 0}
+  - {path: /config}
+  - {path: /cache}

@@ -44,7 +44,7 @@ refuses:
     class: cluster-membership
     object: '--data-dir'
     means: This member was taken out of the cluster.
-    fix: Add it again with member add, and start it with an empty data folder; its data comes from the others.
+    fix: Check with etcdctl member list on another member that this one was removed and that the others are healthy. Only then move its data folder aside, and add it again with member add.
     source: etcd-io/etcd server/etcdserver/server.go @c34dc7ee
   - says: 'failed to recover v3 backend from snapshot'
     class: data-damaged

@@ -5,9 +5,9 @@ refuses:
     class: path-not-permitted
     object: /database/filebrowser.db
     means: The folder of the database belongs to another user.
-    fix: 'Give it to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /database`'
+    fix: 'Give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /database`'
     source: golang/go
 data:
-  - {path: /srv, uid: 1000}
+  - {path: /srv}
   - {path: /database, uid: 1000}
   - {path: /config, uid: 1000}

@@ -16,4 +16,4 @@ refuses:
     fix: Set DB_HOST to the name of the database service.
     source: php/php-src
 data:
-  - {path: /var/www/html/storage/upload, uid: 33}
+  - {path: /var/www/html/storage/upload}

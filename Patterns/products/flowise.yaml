@@ -10,4 +10,4 @@ refuses:
     fix: Check DATABASE_TYPE, DATABASE_HOST, DATABASE_USER and DATABASE_PASSWORD.
     source: FlowiseAI/Flowise packages/server/src/index.ts @ababf4c8
 data:
-  - {path: /root/.flowise, uid: 0}
+  - {path: /root/.flowise}

@@ -41,8 +41,5 @@ refuses:
     means: Data is thrown away after the last try.
     fix: Repair the target; raise Retry_Limit.
     source: fluent/fluent-bit src/flb_engine.c @d55459d4
-harmless:
-  - says: "[engine] failed to flush chunk '{}', retry in {} seconds"
-    why: One failed try.
 data:
-  - {path: /fluent-bit/etc, uid: 0, note: configuration}
+  - {path: /fluent-bit/etc, note: configuration}

@@ -33,7 +33,5 @@ refuses:
 harmless:
   - says: 'define <match fluent.**> to capture fluentd logs in top level is deprecated. Use <label @FLUENT_LOG> instead'
     why: A hint.
-  - says: 'no patterns matched'
-    why: Those messages are thrown away; add a match if you want them.
 data:
-  - {path: /fluentd/log, uid: 999, note: uid 100 in Alpine tags}
+  - {path: /fluentd/log, note: uid 100 in Alpine tags}

@@ -51,8 +51,5 @@ refuses:
     means: The folder of the migrations is not found.
     fix: Mount it at /flyway/sql or set FLYWAY_LOCATIONS.
     source: flyway/flyway flyway-core/src/main/java/org/flywaydb/core/internal/scanner/classpath/ClassPathScanner.java @flyway-13.0.0
-harmless:
-  - says: 'No migrations found. Are your locations set up correctly?'
-    why: Harmless only if there are none.
 data:
-  - {path: /flyway/sql, uid: 0}
+  - {path: /flyway/sql}

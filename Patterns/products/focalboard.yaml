@@ -31,4 +31,4 @@ refuses:
     fix: Set it, or start without -single-user.
     source: mattermost-community/focalboard server/main/main.go @de5e5cc4
 data:
-  - {path: /opt/focalboard/data, uid: 65534}
+  - {path: /opt/focalboard/data}

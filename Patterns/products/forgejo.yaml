@@ -23,5 +23,5 @@ refuses:
     fix: 'Set USER_UID and USER_GID, not user: root.'
     source: seen in public reports
 data:
-  - {path: /data, uid: 1000, note: USER_UID}
-  - {path: /var/lib/gitea, uid: 1000, note: rootless tags}
+  - {path: /data, note: USER_UID}
+  - {path: /var/lib/gitea, note: rootless tags}

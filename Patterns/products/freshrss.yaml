@@ -45,5 +45,5 @@ harmless:
   - says: 'FreshRSS user already exists; no change performed.'
     why: As above.
 data:
-  - {path: /var/www/FreshRSS/data, uid: 33}
-  - {path: /var/www/FreshRSS/extensions, uid: 33}
+  - {path: /var/www/FreshRSS/data}
+  - {path: /var/www/FreshRSS/extensions}

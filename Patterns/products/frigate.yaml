@@ -49,5 +49,5 @@ harmless:
   - says: 'Auth is enabled, but no users exist.'
     why: The first password is printed below it.
 data:
-  - {path: /config, uid: 0}
-  - {path: /media/frigate, uid: 0}
+  - {path: /config}
+  - {path: /media/frigate}

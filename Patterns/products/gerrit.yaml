@@ -25,7 +25,7 @@ harmless:
   - says: 'Initializing Gerrit site ...'
     why: Ordinary at the first start.
 data:
-  - {path: /var/gerrit/git, uid: 1000}
-  - {path: /var/gerrit/etc, uid: 1000}
-  - {path: /var/gerrit/db, uid: 1000}
-  - {path: /var/gerrit/index, uid: 1000}
+  - {path: /var/gerrit/git}
+  - {path: /var/gerrit/etc}
+  - {path: /var/gerrit/db}
+  - {path: /var/gerrit/index}

@@ -47,4 +47,4 @@ harmless:
   - says: 'Ghost is shutting down'
     why: Follows a stop.
 data:
-  - {path: /var/lib/ghost/content, uid: 1000}
+  - {path: /var/lib/ghost/content}

@@ -61,5 +61,5 @@ harmless:
   - says: 'Backing off for {} seconds'
     why: Normal while the database starts.
 data:
-  - {path: /data, uid: 1000, note: USER_UID}
-  - {path: /var/lib/gitea, uid: 1000, note: rootless tags}
+  - {path: /data, note: USER_UID}
+  - {path: /var/lib/gitea, note: rootless tags}

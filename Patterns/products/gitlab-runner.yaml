@@ -10,4 +10,4 @@ refuses:
     fix: 'Register it once: `docker compose -f {compose-file} run --rm {service} register`'
     source: seen in public reports
 data:
-  - {path: /etc/gitlab-runner, uid: 0}
+  - {path: /etc/gitlab-runner}

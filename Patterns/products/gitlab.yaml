@@ -55,6 +55,6 @@ harmless:
   - says: '/proc/sys/fs/file-max: Read-only file system'
     why: Ordinary in a container.
 data:
-  - {path: /etc/gitlab, uid: 0}
-  - {path: /var/opt/gitlab, uid: 998, note: 'uid: 998 and others'}
-  - {path: /var/log/gitlab, uid: 0}
+  - {path: /etc/gitlab}
+  - {path: /var/opt/gitlab, note: 'uid: 998 and others'}
+  - {path: /var/log/gitlab}

@@ -24,8 +24,5 @@ refuses:
     means: The container has no network device for the VPN.
     fix: 'Add devices: [/dev/net/tun:/dev/net/tun] and cap_add: [NET_ADMIN].'
     source: qdm12/gluetun internal/tun/tun.go @b1193252
-harmless:
-  - says: 'restarting VPN because it failed to pass the healthcheck'
-    why: The provider did not answer for a moment; when it repeats, choose another server.
 data:
   - {path: /gluetun}

@@ -7,7 +7,7 @@ refuses:
     class: path-not-permitted
     object: /var/lib/grafana
     means: The user of the image, 472, may not write the mounted folder.
-    fix: 'Give the folder to uid 472: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
+    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
     source: grafana/grafana-docker run.sh @984f4e02
   - says: "mkdir: can't create directory '{path}': Permission denied"
     class: path-not-permitted
@@ -19,7 +19,7 @@ refuses:
     class: path-not-permitted
     object: /var/lib/grafana/grafana.db
     means: The database file does not belong to the user of Grafana.
-    fix: 'Give the folder to uid 472: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
+    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
     source: seen in public reports
   - says: "GF_PATHS_CONFIG='{file}' is not readable."
     class: path-not-permitted
@@ -31,7 +31,7 @@ refuses:
     class: setting-invalid
     object: uid
     means: The file gives a data source another uid than the one that the database already has for this name.
-    fix: 'Add the old name under deleteDatasources: in the same file, so that it is made again; dashboards keep working by the new uid.'
+    fix: Give the data source in the provisioning file the uid that it already has in Grafana.
     source: seen in public reports
   - says: 'migration failed (id = {migration})'
     class: data-version

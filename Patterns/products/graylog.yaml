@@ -21,4 +21,4 @@ refuses:
     fix: Remove one of the two.
     source: Graylog2/graylog-docker docker-entrypoint.sh @94968e4a
 data:
-  - {path: /usr/share/graylog/data, uid: 1100}
+  - {path: /usr/share/graylog/data}

@@ -69,4 +69,4 @@ harmless:
   - says: ": 'option httplog' not usable with"
     why: A warning; another log format is used.
 data:
-  - {path: /usr/local/etc/haproxy, uid: 99, note: 'uid 99 (haproxy), configuration only'}
+  - {path: /usr/local/etc/haproxy, note: 'uid 99 (haproxy), configuration only'}

@@ -65,4 +65,4 @@ harmless:
   - says: 'Please do NOT set --with-notary, as notary has been deprecated and removed.'
     why: Only the help text of the installer.
 data:
-  - {path: /data, uid: 10000}
+  - {path: /data}

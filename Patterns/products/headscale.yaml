@@ -16,5 +16,5 @@ refuses:
     fix: 'Set dns: base_domain: in config.yaml; it must differ from server_url.'
     source: juanfont/headscale hscontrol/types/config.go @f20f1f12
 data:
-  - {path: /var/lib/headscale, uid: 0}
-  - {path: /etc/headscale, uid: 0}
+  - {path: /var/lib/headscale}
+  - {path: /etc/headscale}

@@ -33,4 +33,4 @@ harmless:
   - says: 'Login attempt or request with invalid authentication'
     why: Somebody typed a wrong password, or an old app asks with an old token.
 data:
-  - {path: /config, uid: 0}
+  - {path: /config}

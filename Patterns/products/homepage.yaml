@@ -20,7 +20,7 @@ refuses:
     class: setting-invalid
     object: '{file}'
     means: The containers cannot be listed.
-    fix: Correct {file}, or mount /var/run/docker.sock and let the container read it.
+    fix: Correct {file}, and check that the Docker socket or proxy that it names can be reached.
     source: gethomepage/homepage src/utils/config/api-response.js @b2a52ff2
 data:
   - {path: /app/config, uid: 0, note: 'PUID, root by default'}

@@ -63,4 +63,4 @@ harmless:
   - says: 'AH01630: client denied by server configuration:'
     why: A request for a closed path was refused, as scanners make them. If it names your own pages, add Require all granted for that folder.
 data:
-  - {path: /usr/local/apache2/htdocs, uid: 33, note: 'workers run as www-data, 33 in Debian and 82 in Alpine tags'}
+  - {path: /usr/local/apache2/htdocs, note: 'workers run as www-data, 33 in Debian and 82 in Alpine tags'}

@@ -64,5 +64,5 @@ harmless:
   - says: 'The {} extension is no longer needed, but could not be dropped.'
     why: The old vector extension stays; nothing breaks.
 data:
-  - {path: /data, uid: 0}
-  - {path: /usr/src/app/upload, uid: 0, note: older releases}
+  - {path: /data}
+  - {path: /usr/src/app/upload, note: older releases}

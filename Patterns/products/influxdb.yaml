@@ -34,7 +34,7 @@ refuses:
   - says: 'Failed opening bolt'
     class: path-not-permitted
     means: 'The file with users and buckets cannot be opened: rights, or a lock by a second container (error timeout).'
-    fix: 'Let one container only use the folder, and give it to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/influxdb2`'
+    fix: 'Let one container only use the folder, and give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/influxdb2`'
     versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
   - says: 'Incompatible InfluxDB 2.0 metadata found. File must be moved before influxd will start.'
@@ -93,11 +93,9 @@ harmless:
     why: First start without setup; the web page asks for it.
   - says: 'found existing boltdb file, skipping setup wrapper'
     why: Ordinary second start; the INIT variables are not used.
-  - says: 'cleaning bolt and engine files to prevent conflicts on retry'
-    why: After a failed first start, so that the next one is fresh.
   - says: 'initialization complete, shutting down background influxd'
     why: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
 data:
   - {path: /var/lib/influxdb2, uid: 1000, note: "2.x, with /etc/influxdb2 for the client's settings"}
-  - {path: /var/lib/influxdb, uid: 0, note: 1.x}
+  - {path: /var/lib/influxdb, note: 1.x}
   - {path: /var/lib/influxdb3, note: version 3 core}

@@ -32,4 +32,4 @@ refuses:
     fix: 'Remove network_mode: host, or stop the program that has this port.'
     source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
 data:
-  - {path: /badger, uid: 10001, note: only with badger; memory is the default and is lost at a restart}
+  - {path: /badger, note: only with badger; memory is the default and is lost at a restart}

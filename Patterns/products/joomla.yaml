@@ -26,4 +26,4 @@ harmless:
   - says: "Could not reliably determine the server's fully qualified domain name"
     why: Printed by every Apache without a ServerName.
 data:
-  - {path: /var/www/html, uid: 33}
+  - {path: /var/www/html}

@@ -7,7 +7,7 @@ refuses:
     class: refused-by-policy
     object: 'user: root'
     means: The server refuses to run as root.
-    fix: Use the image's own user (NB_UID), or add --allow-root.
+    fix: Run as the image's own user (NB_UID).
     source: jupyter-server/jupyter_server jupyter_server/serverapp.py @9a4d6eea2
   - says: 'the Jupyter server could not be started because no available port could be found.'
     class: port-taken
@@ -37,4 +37,4 @@ harmless:
   - says: 'Use start-notebook.py instead'
     why: Old command name; it works.
 data:
-  - {path: /home/jovyan, uid: 1000, note: 'uid: 1000 (NB_UID)'}
+  - {path: /home/jovyan, note: 'uid: 1000 (NB_UID)'}

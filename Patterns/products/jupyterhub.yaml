@@ -43,7 +43,7 @@ refuses:
     class: refused-by-policy
     object: Authenticator.allow_all
     means: No user is allowed to log in.
-    fix: Set c.Authenticator.allowed_users or, where everybody may, c.Authenticator.allow_all = True.
+    fix: List the users in c.Authenticator.allowed_users.
     source: jupyterhub/jupyterhub jupyterhub/auth.py @2841153d
   - says: "Server at {url} didn't respond in {seconds} seconds"
     class: peer-unreachable
@@ -61,4 +61,4 @@ harmless:
   - says: 'Running JupyterHub without SSL.'
     why: Ordinary behind a reverse proxy that does https.
 data:
-  - {path: /srv/jupyterhub, uid: 0, note: 'cookie secret and SQLite database, unless configured otherwise'}
+  - {path: /srv/jupyterhub, note: 'cookie secret and SQLite database, unless configured otherwise'}

@@ -9,7 +9,7 @@ refuses:
     class: kernel-setting
     object: cgroup
     means: The container does not see the cgroups that it needs.
-    fix: 'Add privileged: true and cgroup: host to the service; in rootless Docker let systemd delegate cpu and memory.'
+    fix: 'Set privileged: true for the service, as the compose file of k3s does. This gives the container control of the host.'
     source: k3s-io/k3s#8971
   - says: 'bootstrap data already found and encrypted with different token'
     class: cluster-membership
@@ -21,4 +21,4 @@ harmless:
   - says: 'Failed to get system container stats for'
     why: It works.
 data:
-  - {path: /var/lib/rancher/k3s, uid: 0}
+  - {path: /var/lib/rancher/k3s}

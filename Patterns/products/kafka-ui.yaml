@@ -27,7 +27,7 @@ refuses:
     class: setting-missing
     object: AUTH_OAUTH2_CLIENT
     means: The login by OAuth2 has no provider.
-    fix: 'Configure auth: oauth2: client:, or set AUTH_TYPE=DISABLED.'
+    fix: 'Configure auth: oauth2: client:.'
     source: kafbat/kafka-ui api/src/main/java/io/kafbat/ui/config/auth/OAuthSecurityConfig.java @ab8c9ceb
   - says: 'Dynamic file path is a directory, but should be a file path'
     class: setting-invalid

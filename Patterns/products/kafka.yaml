@@ -51,20 +51,20 @@ refuses:
     class: cluster-membership
     object: meta.properties
     means: 'The data folder belongs to another cluster: ZooKeeper was made anew and Kafka kept its volume, or the other way round.'
-    fix: 'Keep both volumes or renew both. If the messages are not needed, remove both volumes: that deletes all topics.'
+    fix: Mount the ZooKeeper data that belongs to this broker. A new ZooKeeper volume has another cluster id; deleting the volume of the broker loses all topics.
     versions: "<4"
     source: seen in public reports
   - says: 'Invalid cluster.id in: {path}. Expected {new}, but read {old}'
     class: cluster-membership
     object: cluster.id
     means: CLUSTER_ID changed since the volume was formatted.
-    fix: Set the old id again (it is the last word of the line); a fresh volume works too but loses the topics.
+    fix: Set the old id again (it is the last word of the line).
     source: apache/kafka metadata/src/main/java/org/apache/kafka/metadata/properties/MetaPropertiesEnsemble.java @1eb76443
   - says: 'No `meta.properties` found in {path} (have you run `kafka-storage.sh` to format the directory?)'
     class: file-missing
     object: meta.properties
     means: The log folder was never formatted, for instance when the start script of the image is replaced.
-    fix: Keep the image's own command, or run kafka-storage format with a cluster id first.
+    fix: Check that the volume with the existing data is mounted at {path}. For a new broker, keep the command of the image, which formats the folder.
     source: apache/kafka core/src/main/scala/kafka/server/KafkaRaftServer.scala @1eb76443
   - says: 'Failed to acquire lock on file .lock in {path}. A Kafka instance in another process or thread is using this directory.'
     class: data-locked
@@ -76,7 +76,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The user of the image (appuser, uid 1000) cannot write there.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/kafka/data`'
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R appuser:root /var/lib/kafka/data`'
     source: apache/kafka docker/docker_official_images/3.7.0/jvm/resources/common-scripts/configure @1eb76443
   - says: 'Socket server failed to bind to {host}:{port}: Address already in use.'
     class: port-taken

@@ -46,7 +46,7 @@ refuses:
     class: data-locked
     object: databasechangeloglock
     means: An earlier start was killed while it prepared the database, so the lock is still set.
-    fix: 'If no other Keycloak runs, clear the lock in its database: UPDATE databasechangeloglock SET locked=false, lockgranted=null, lockedby=null;'
+    fix: Check whether another Keycloak is migrating the same database, and wait for it.
     source: liquibase/liquibase
 harmless:
   - says: 'Running the server in development mode. DO NOT use this configuration in production'
@@ -58,4 +58,4 @@ harmless:
   - says: 'type="LOGIN_ERROR"'
     why: Somebody typed a wrong password.
 data:
-  - {path: /opt/keycloak/data, uid: 1000, note: only with the file database of start-dev}
+  - {path: /opt/keycloak/data, note: only with the file database of start-dev}

@@ -57,7 +57,7 @@ refuses:
     class: data-locked
     object: .kibana
     means: An earlier upgrade was cut off, or two instances start at once.
-    fix: 'Run only one instance. If nothing else runs, delete the newest index .kibana_N that the line names: it is the unfinished copy.'
+    fix: 'Run only one instance. If no other one runs, take a snapshot, then delete exactly the index that the line names: it is the unfinished copy.'
     source: seen in public reports
   - says: 'Reason: missing authentication credentials'
     class: wrong-credentials
@@ -81,4 +81,4 @@ harmless:
   - says: 'Kibana server is not ready yet'
     why: It still starts or waits for Elasticsearch; the log says for what.
 data:
-  - {path: /usr/share/kibana/data, uid: 1000, note: holds only an id and a few keys}
+  - {path: /usr/share/kibana/data, note: holds only an id and a few keys}

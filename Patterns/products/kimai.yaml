@@ -38,5 +38,5 @@ harmless:
   - says: 'APP_SECRET: generated a new unique secret'
     why: It is kept in the volume of var/data.
 data:
-  - {path: /opt/kimai/var/data, uid: 33}
-  - {path: /opt/kimai/var/plugins, uid: 33}
+  - {path: /opt/kimai/var/data}
+  - {path: /opt/kimai/var/plugins}

@@ -100,4 +100,4 @@ harmless:
   - says: 'PHP Notice: '
     why: A hint for the developer.
 data:
-  - {path: /var/www/html, uid: 33, note: 'uid: 33 (Debian) or 82 (Alpine)'}
+  - {path: /var/www/html, note: 'uid: 33 (Debian) or 82 (Alpine)'}

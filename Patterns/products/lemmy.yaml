@@ -25,4 +25,4 @@ refuses:
     fix: Put back the backup of the database and the earlier image, and read the rest of the line.
     source: LemmyNet/lemmy crates/db_schema
 data:
-  - {path: /mnt, uid: 991, note: 'volume of the pictrs container'}
+  - {path: /mnt, note: 'volume of the pictrs container'}

@@ -40,4 +40,4 @@ refuses:
     fix: Start the main container first; the dispatcher then works after a restart.
     source: librenms/docker rootfs/etc/cont-init.d/05-svc-dispatcher.sh @548aab2c
 data:
-  - {path: /data, uid: 1000, note: 'PUID'}
+  - {path: /data, note: 'PUID'}

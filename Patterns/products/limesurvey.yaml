@@ -35,4 +35,4 @@ harmless:
   - says: 'Warning: No encryption keys were provided'
     why: It makes its own; keep the file security.php in a volume.
 data:
-  - {path: /var/www/html/upload, uid: 33}
+  - {path: /var/www/html/upload}

@@ -33,8 +33,5 @@ refuses:
     means: The search server does not answer.
     fix: Start meilisearch on the same network, with the same MEILI_MASTER_KEY.
     source: linkwarden/linkwarden apps/worker/workers/linkIndexing.ts @7550ebb8
-harmless:
-  - says: 'getLinkBatch error, returning empty array instead'
-    why: It tries again a little later.
 data:
   - {path: /data/data}

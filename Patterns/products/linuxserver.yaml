@@ -62,4 +62,4 @@ harmless:
   - says: '**** permissions for {} are good ****'
     why: Good news in loud letters.
 data:
-  - {path: /config, uid: 911, note: 'uid: PUID (default 911)'}
+  - {path: /config, note: 'uid: PUID (default 911)'}

@@ -14,7 +14,7 @@ refuses:
     class: data-locked
     object: DATABASECHANGELOGLOCK
     means: Somebody holds the lock; it is a fault if it repeats for minutes.
-    fix: 'Normal for a moment. If it repeats and no other program prepares the database, clear the lock: UPDATE DATABASECHANGELOGLOCK SET LOCKED=FALSE, LOCKGRANTED=NULL, LOCKEDBY=NULL;'
+    fix: Normal for a moment. If it repeats, check whether another program is migrating the database, or was killed while it did.
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly
   - says: 'Validation Failed:'
     class: data-version

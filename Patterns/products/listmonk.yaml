@@ -7,7 +7,7 @@ refuses:
     class: database-not-prepared
     object: '--install'
     means: The tables were never made.
-    fix: "Create them once: `docker compose -f {compose-file} run --rm {service} ./listmonk --install --idempotent --yes --config ''`"
+    fix: 'Check that it points to the right database: the installation drops existing listmonk tables. Only on an empty one, run once: `docker compose -f {compose-file} run --rm {service} ./listmonk --install --idempotent --yes --config ''''`'
     source: knadh/listmonk cmd/main.go @911e0b77
   - says: 'there are {count} pending database upgrade(s)'
     class: data-version

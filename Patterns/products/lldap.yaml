@@ -60,4 +60,4 @@ harmless:
   - says: 'WARNING: A key_seed was given, we will ignore the key_file'
     why: Set so on purpose.
 data:
-  - {path: /data, uid: 1000}
+  - {path: /data}

@@ -10,4 +10,4 @@ refuses:
     fix: Set LOCALSTACK_AUTH_TOKEN, or use an older tag of localstack/localstack.
     source: seen in public reports
 data:
-  - {path: /var/lib/localstack, uid: 0}
+  - {path: /var/lib/localstack}

@@ -35,7 +35,7 @@ refuses:
   - says: 'Logstash could not be started because there is already another instance using the configured data directory.'
     class: data-locked
     means: Two instances share path.data, or a killed one left its .lock.
-    fix: Give each its own volume; remove the file .lock if nothing runs.
+    fix: Give each instance its own volume for path.data.
     source: elastic/logstash logstash-core/locales/en.yml @5e535656
   - says: 'Logstash tried to bind to port {port}, but the port is already in use.'
     class: port-taken
@@ -60,5 +60,5 @@ refuses:
     fix: Correct {reason}.
     source: elastic/logstash logstash-core/locales/en.yml @5e535656
 data:
-  - {path: /usr/share/logstash/data, uid: 1000, note: persistent queue}
-  - {path: /usr/share/logstash/pipeline, uid: 1000, note: 'pipelines, read-only is fine'}
+  - {path: /usr/share/logstash/data, note: persistent queue}
+  - {path: /usr/share/logstash/pipeline, note: 'pipelines, read-only is fine'}

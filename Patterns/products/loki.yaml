@@ -32,7 +32,7 @@ refuses:
     class: path-not-permitted
     object: /loki
     means: The data folder cannot be written.
-    fix: 'Give the folder to uid 10001: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /loki`'
+    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /loki`'
     source: grafana/loki pkg/storage/chunk/client/testutils/inmemory_storage_client.go @65e30f84
   - says: 'msg="validating config"'
     class: setting-invalid

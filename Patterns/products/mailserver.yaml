@@ -34,6 +34,6 @@ refuses:
     fix: Correct what the line names in mailserver.env.
     source: docker-mailserver/docker-mailserver target/scripts @c9b015dd
 data:
-  - {path: /var/mail, uid: 5000}
-  - {path: /var/mail-state, uid: 0}
-  - {path: /tmp/docker-mailserver, uid: 0}
+  - {path: /var/mail}
+  - {path: /var/mail-state}
+  - {path: /tmp/docker-mailserver}

@@ -7,7 +7,7 @@ refuses:
     class: setting-missing
     object: MARIADB_ROOT_PASSWORD
     means: The data folder is empty and no way to set the root password was chosen.
-    fix: Set MARIADB_ROOT_PASSWORD (MYSQL_ROOT_PASSWORD also works), MARIADB_RANDOM_ROOT_PASSWORD or MARIADB_ALLOW_EMPTY_ROOT_PASSWORD.
+    fix: Set MARIADB_ROOT_PASSWORD under environment. If the database should exist already, check its volume first.
     source: MariaDB/mariadb-docker 10.11-ubi/docker-entrypoint.sh @1b6429ba
   - says: 'mariadbd failed while attempting to check config'
     class: setting-invalid
@@ -113,7 +113,7 @@ refuses:
     class: database-not-prepared
     object: /docker-entrypoint-initdb.d
     means: A script of the first start failed at that line, so the database is only half prepared; it is not tried again on later starts.
-    fix: 'Correct the script, then run the rest of it by hand. If nothing is in the database yet, start again with an empty volume: that deletes all that is in it.'
+    fix: 'Correct the script, then run the rest of it by hand: the image runs its scripts only at the first start.'
     source: seen in public reports
 harmless:
   - says: 'unable to change ownership of {}, functionality unavailable to MariaDB'
@@ -140,5 +140,5 @@ harmless:
     why: A client went away without saying so.
 data:
   - {path: /var/lib/mysql, uid: 999}
-  - {path: /config, uid: 1000, note: 'linuxserver image, uid from PUID'}
+  - {path: /config, uid: 911, note: 'linuxserver image, uid from PUID'}
   - {path: /bitnami/mariadb, uid: 1001, note: Bitnami images}

@@ -7,7 +7,7 @@ refuses:
     class: setting-missing
     object: ACTIVE_RECORD_ENCRYPTION_PRIMARY_KEY
     means: The three encryption keys are missing.
-    fix: Make them with bin/rails db:encryption:init, put them into .env.production and keep them for ever.
+    fix: 'Set the three variables that the line lists. An existing installation needs its old values: other keys cannot decrypt its data.'
     versions: ">=4.3"
     source: mastodon/mastodon config/initializers/active_record_encryption.rb @0a1fa5bb44ff
   - says: 'Migrations are pending. To resolve this issue, run:'
@@ -44,4 +44,4 @@ harmless:
   - says: 'Sidekiq: Upgrade to Sidekiq Pro for more features and support'
     why: Advertisement.
 data:
-  - {path: /mastodon/public/system, uid: 991}
+  - {path: /mastodon/public/system}

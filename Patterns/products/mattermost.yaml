@@ -7,7 +7,7 @@ refuses:
     class: path-not-permitted
     object: /mattermost/config
     means: The mounted folders belong to another user.
-    fix: 'Give them to uid 2000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 2000:2000 /mattermost`'
+    fix: 'Give them to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 2000:2000 /mattermost`'
     source: seen in public reports
   - says: 'Failed to ping DB, server will exit.'
     class: connection-refused

@@ -52,6 +52,6 @@ harmless:
   - says: 'Mautic is not installed, skipping migrations.'
     why: Ordinary before the installation in the browser.
 data:
-  - {path: /var/www/html/config, uid: 33}
-  - {path: /var/www/html/var/logs, uid: 33}
-  - {path: /var/www/html/docroot/media, uid: 33}
+  - {path: /var/www/html/config}
+  - {path: /var/www/html/var/logs}
+  - {path: /var/www/html/docroot/media}

@@ -11,4 +11,4 @@ refuses:
     fix: Check POSTGRES_SERVER, POSTGRES_USER and POSTGRES_PASSWORD.
     source: mealie-recipes/mealie mealie/db/init_db.py @b5643a93
 data:
-  - {path: /app/data, uid: 911, note: PUID}
+  - {path: /app/data, note: PUID}

@@ -59,4 +59,4 @@ harmless:
   - says: 'No master key was found. The server will accept unidentified requests.'
     why: A test system.
 data:
-  - {path: /meili_data, uid: 0}
+  - {path: /meili_data}

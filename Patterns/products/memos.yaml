@@ -14,7 +14,7 @@ refuses:
     class: path-not-permitted
     object: /var/opt/memos
     means: The data folder cannot be written, so notes go to a place that is lost with the container.
-    fix: 'Give the mounted folder to uid 10001: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /var/opt/memos`'
+    fix: 'Give the mounted folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /var/opt/memos`'
     source: usememos/memos internal/profile/profile.go @76a76292
   - says: 'unable to access data folder {path}: {cause}'
     class: path-not-permitted

@@ -22,4 +22,4 @@ refuses:
     fix: Put etcd on a fast disk; let the service restart by itself.
     source: milvus-io/milvus#31175
 data:
-  - {path: /var/lib/milvus, uid: 0, note: with the volumes of etcd and minio; keep all three together}
+  - {path: /var/lib/milvus, note: with the volumes of etcd and minio; keep all three together}

@@ -76,4 +76,4 @@ harmless:
   - says: 'Advanced terminal features are not available in this environment'
     why: Ordinary in a container.
 data:
-  - {path: /data, uid: 1000, note: 'uid: 1000 (UID)'}
+  - {path: /data, note: 'uid: 1000 (UID)'}

@@ -29,7 +29,7 @@ refuses:
   - says: 'MinIO only supports fresh drive paths'
     class: data-version
     means: The folder has files that are not from this storage, or data of the old gateway or file-system mode that releases since 2022 cannot open.
-    fix: Start an old release (RELEASE.2022-10-24), copy the objects out with mc mirror, and start afresh with the new one.
+    fix: Check that the right folder is mounted. Data of another MinIO version or layout needs the release that wrote it; do not empty the folder.
     source: minio/minio internal/config/errors.go @7aac2a2c
   - says:
       - 'Specified port is already in use'
@@ -82,5 +82,5 @@ harmless:
   - says: 'Detected default credentials'
     why: Change them before others can reach the port.
 data:
-  - {path: /data, uid: 0, note: 'as given in command: server /data'}
-  - {path: /bitnami/minio/data, uid: 1001, note: Bitnami images}
+  - {path: /data, note: 'as given in command: server /data'}
+  - {path: /bitnami/minio/data, note: Bitnami images}

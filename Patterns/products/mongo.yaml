@@ -64,7 +64,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The data folder cannot be written.
-    fix: 'Remove :ro from the mount, or give the folder to uid 999: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 999:999 /data/db`'
+    fix: 'Remove :ro from the mount, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 999:999 /data/db`'
     source: mongodb/mongo storage_engine_lock_file_posix.cpp
   - says: 'unexpected "js-yaml.js" output while parsing config:'
     class: setting-invalid
@@ -87,13 +87,13 @@ refuses:
     class: data-damaged
     object: /data/db
     means: 'The store met an error from which it cannot go on; the lines before say which: a full disk, a damaged file or too many open files.'
-    fix: Look at the lines before. Copy the volume, then try `mongod --repair` on the copy; it can lose documents.
+    fix: Read the lines before, and check disk space and owner. Copy the volume before you try any repair, or restore a backup.
     source: seen in public reports
   - says: 'Our replica set config is invalid or we are not a member of it'
     class: cluster-membership
     object: rs.initiate
     means: The name under which this server was added to the replica set is not its name any more.
-    fix: 'Give the container the old host name, or correct the member with rs.reconfig(cfg, {force: true}).'
+    fix: Give the container the host name that the replica set configuration has for it.
     source: seen in public reports
   - says: 'Could not find host matching read preference'
     class: cluster-membership

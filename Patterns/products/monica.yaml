@@ -26,4 +26,4 @@ harmless:
   - says: 'Waiting for database to settle...'
     why: It tries again each second.
 data:
-  - {path: /var/www/html/storage, uid: 33}
+  - {path: /var/www/html/storage}

@@ -14,7 +14,7 @@ refuses:
     class: wrong-credentials
     object: allow_anonymous
     means: The client gave no or a wrong login; with an own listener anonymous clients are refused by default.
-    fix: Add password_file and a user, or allow_anonymous true.
+    fix: Give the client a user and password that password_file has.
     source: eclipse-mosquitto/mosquitto src/loop.c @7b8aba10
   - says: 'Unable to open config file {file}'
     class: file-missing
@@ -44,7 +44,7 @@ refuses:
     class: path-not-permitted
     object: '{file}'
     means: The log folder cannot be written.
-    fix: 'Write log_dest stdout, or give the folder to uid 1883: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1883:1883 /mosquitto/log`'
+    fix: 'Write log_dest stdout, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1883:1883 /mosquitto/log`'
     source: eclipse-mosquitto/mosquitto src/logging.c @7b8aba10
   - says: 'Error: Address in use'
     class: port-taken
@@ -67,7 +67,7 @@ refuses:
     class: data-damaged
     object: mosquitto.db
     means: The saved state is damaged or from another version.
-    fix: Move mosquitto.db away; retained messages and queues are lost.
+    fix: 'Read the line before: mosquitto.db may be unreadable for uid 1883, or damaged. Copy it before you change anything; it holds the retained messages and queues.'
     source: eclipse-mosquitto/mosquitto src/mosquitto.c @7b8aba10
 harmless:
   - says: 'File {} has world readable permissions. Future versions will refuse to load this file.'

@@ -7,7 +7,7 @@ refuses:
     class: setting-missing
     object: MYSQL_ROOT_PASSWORD
     means: The data folder is empty and none of the three ways to set the root password was chosen.
-    fix: Set MYSQL_ROOT_PASSWORD, MYSQL_RANDOM_ROOT_PASSWORD or MYSQL_ALLOW_EMPTY_PASSWORD under environment.
+    fix: Set MYSQL_ROOT_PASSWORD under environment. If the database should exist already, check its volume first.
     source: docker-library/mysql 8.4/docker-entrypoint.sh @7f30fdb0
   - says: 'MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user'
     class: setting-invalid
@@ -44,7 +44,7 @@ refuses:
     class: data-damaged
     object: ib_logfile0
     means: The first start was cut off, or the log files were deleted after a crash.
-    fix: 'Restore a backup. If this was the very first start and nothing is in the database, empty the data folder and start again: that deletes all that is in it.'
+    fix: Copy the data folder, then restore a backup.
     source: seen in public reports
   - says: 'Cannot boot server version {to} on data directory built by version {from}. Downgrade is not supported'
     class: data-version
@@ -69,13 +69,13 @@ refuses:
   - says: '--initialize specified but the data directory has files in it. Aborting.'
     class: data-damaged
     means: 'The folder is not empty but has no finished database: a first start that was cut off, lost+found, or a volume mounted one level too deep.'
-    fix: Mount the volume exactly at /var/lib/mysql and empty it if nothing in it is needed; this deletes what is in it.
+    fix: 'Check what the folder mounted at /var/lib/mysql holds: another database, or the rest of a first start that failed. Mount the right folder, or a new volume beside the old one.'
     source: docker-library/mysql#1078
   - says: "Could not open file '{path}' for error logging: Permission denied"
     class: path-not-permitted
     object: '{path}'
     means: The mysql user may not write the log file that the configuration names.
-    fix: 'Remove log-error from the configuration, or give the folder to mysql: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
+    fix: 'Remove log-error from the configuration, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc
   - says: 'Unable to lock ./ibdata1 error: 11'
     class: data-locked
@@ -156,17 +156,13 @@ refuses:
     class: database-not-prepared
     object: /docker-entrypoint-initdb.d
     means: A script of the first start failed at that line, so the database is only half prepared; it is not tried again on later starts.
-    fix: 'Correct the script, then run the rest of it by hand. If nothing is in the database yet, start again with an empty volume: that deletes all that is in it.'
+    fix: 'Correct the script, then run the rest of it by hand: the image runs its scripts only at the first start.'
     source: seen in public reports
 harmless:
-  - says: 'MYSQL_USER specified, but missing MYSQL_PASSWORD; MYSQL_USER will not be created'
-    why: The server starts, but that user will be missing later.
   - says: 'Starting temporary server'
     why: 'First start: a private server runs the init scripts, stops, and the public one follows. Connection refused in this time is normal.'
   - says: 'MySQL init process done. Ready for start up.'
     why: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
-  - says: "World-writable config file '{}' is ignored"
-    why: 'The file is not used, because everybody may change it: set mode 0644 when the settings in it matter.'
   - says: 'CA certificate ca.pem is self signed'
     why: The server makes its own certificate on the first start.
   - says: "The syntax '--skip-host-cache' is deprecated"

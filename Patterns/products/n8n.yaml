@@ -32,7 +32,7 @@ refuses:
     class: path-not-permitted
     object: /home/node/.n8n
     means: The mounted folder does not belong to uid 1000.
-    fix: 'Give the folder to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /home/node/.n8n`'
+    fix: Give /home/node/.n8n to the user that the container runs as.
     source: libuv/libuv include/uv.h @6179e7af8
   - says: 'Failed to start worker because of missing encryption key.'
     class: setting-missing
@@ -48,4 +48,4 @@ harmless:
   - says: 'Last session crashed'
     why: The last stop was not clean; it starts again.
 data:
-  - {path: /home/node/.n8n, uid: 1000}
+  - {path: /home/node/.n8n}

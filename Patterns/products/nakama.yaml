@@ -49,4 +49,4 @@ harmless:
   - says: 'insecure default parameter value, change this for production!'
     why: It runs; change the keys before others can reach it.
 data:
-  - {path: /nakama/data, uid: 0}
+  - {path: /nakama/data}

@@ -58,4 +58,4 @@ harmless:
   - says: "parser ERROR, state={}, i={}: proto='{}'"
     why: Something else than NATS spoke to the port, often a health check by HTTP on 4222 instead of 8222.
 data:
-  - {path: /data, uid: 0, note: only with -sd /data; the official image runs as root and stores in /tmp/nats without it}
+  - {path: /data, note: only with -sd /data; the official image runs as root and stores in /tmp/nats without it}

@@ -7,8 +7,8 @@ refuses:
     class: path-not-permitted
     object: /data/navidrome.db
     means: The database file cannot be opened.
-    fix: 'Give the data folder to the user: of the service: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /data`'
+    fix: Give /data to the user in user:, and check that it is not mounted read-only.
     source: navidrome/navidrome db/db.go @295886cb
 data:
-  - {path: /data, uid: 1000, note: 'the user: of the service'}
+  - {path: /data, note: 'the user: of the service'}
   - {path: /music}

@@ -13,4 +13,4 @@ harmless:
   - says: 'Waiting on DB...'
     why: It waits for the database.
 data:
-  - {path: /opt/netbox/netbox/media, uid: 999}
+  - {path: /opt/netbox/netbox/media}

@@ -44,6 +44,6 @@ harmless:
   - says: 'Unable to change permissions without errors.'
     why: Ordinary in a container without that right.
 data:
-  - {path: /var/lib/netdata, uid: 201}
-  - {path: /var/cache/netdata, uid: 201}
-  - {path: /etc/netdata, uid: 201}
+  - {path: /var/lib/netdata}
+  - {path: /var/cache/netdata}
+  - {path: /etc/netdata}

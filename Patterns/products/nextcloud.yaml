@@ -84,7 +84,7 @@ refuses:
     class: path-not-permitted
     object: config/config.php
     means: config.php belongs to another user than the one that runs the program.
-    fix: 'Give the files to www-data: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:www-data /var/www/html`'
+    fix: 'Give the files to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:www-data /var/www/html`'
     source: seen in public reports
 harmless:
   - says: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"

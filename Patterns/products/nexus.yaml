@@ -34,8 +34,5 @@ refuses:
     means: The blob folder on the (network) disk cannot be written.
     fix: Correct the rights of that mount.
     source: sonatype/docker-nexus#56
-harmless:
-  - says: 'Permission denied for files below /opt/sonatype/nexus/etc'
-    why: Log noise in 3.0 versions (sonatype/docker-nexus3#47).
 data:
   - {path: /nexus-data, uid: 200}

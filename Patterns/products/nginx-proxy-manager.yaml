@@ -47,7 +47,7 @@ refuses:
     class: setting-invalid
     object: keys.json
     means: The key file is damaged.
-    fix: Remove it; users log in again.
+    fix: 'Check the owner of {file}. If its JSON is damaged, move it away: new keys are made, and users log in again.'
     source: NginxProxyManager/nginx-proxy-manager backend/lib/config.js @a62c2a6d
   - says: 'bind() to {address}:{port} failed (98: Address already in use)'
     class: port-taken
@@ -90,5 +90,5 @@ harmless:
   - says: 'Changing ownership of certbot directories, this may take some time ...'
     why: Can take minutes on slow disks.
 data:
-  - {path: /data, uid: 0, note: uid from PUID}
-  - {path: /etc/letsencrypt, uid: 0, note: certificates}
+  - {path: /data, note: uid from PUID}
+  - {path: /etc/letsencrypt, note: certificates}

@@ -223,5 +223,5 @@ harmless:
   - says: 'client closed connection while waiting for request'
     why: A client went away.
 data:
-  - {path: /usr/share/nginx/html, uid: 101, note: workers run as uid 101}
+  - {path: /usr/share/nginx/html, note: workers run as uid 101}
   - {path: /etc/nginx/conf.d, note: configuration}

@@ -35,5 +35,5 @@ refuses:
     fix: 'Mount it at {file}.'
     source: apache/nifi nifi-docker/dockerhub/sh/secure.sh @60319e26
 data:
-  - {path: /opt/nifi/nifi-current/conf, uid: 1000}
-  - {path: /opt/nifi/nifi-current/flowfile_repository, uid: 1000}
+  - {path: /opt/nifi/nifi-current/conf}
+  - {path: /opt/nifi/nifi-current/flowfile_repository}

@@ -31,5 +31,5 @@ refuses:
     class: setting-missing
     object: OAUTH2_PROXY_EMAIL_DOMAINS
     means: It is not said who may log in.
-    fix: Set OAUTH2_PROXY_EMAIL_DOMAINS=* to allow all users of the provider.
+    fix: Set OAUTH2_PROXY_EMAIL_DOMAINS to your domain. * admits every account of the provider.
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951

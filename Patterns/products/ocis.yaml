@@ -5,7 +5,7 @@ refuses:
     class: setting-missing
     object: ocis init
     means: 'There is no finished configuration: init was not run, or its file cannot be read or written.'
-    fix: Run the image once with the command init and the same volumes, and give these folders to uid 1000.
+    fix: Mount the configuration folder with the existing ocis.yaml. A new installation needs the init step of the image first.
     source: owncloud/ocis#5059
   - says: 'The {setting} has not been set properly in your config for {program}.'
     class: setting-missing
@@ -22,5 +22,5 @@ refuses:
     fix: Give the mounted folders of configuration and data to uid 1000 on the host.
     source: owncloud/ocis#11513
 data:
-  - {path: /etc/ocis, uid: 1000, note: 'configuration with the secrets'}
-  - {path: /var/lib/ocis, uid: 1000}
+  - {path: /etc/ocis, note: 'configuration with the secrets'}
+  - {path: /var/lib/ocis}

@@ -29,6 +29,6 @@ refuses:
     fix: 'Give it back: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R odoo:odoo /var/lib/odoo`'
     source: seen in public reports
 data:
-  - {path: /var/lib/odoo, uid: 101, note: uid 100 in newer tags; files and sessions}
+  - {path: /var/lib/odoo, uid: odoo, note: uid 100 in newer tags; files and sessions}
   - {path: /etc/odoo}
   - {path: /mnt/extra-addons}

@@ -49,4 +49,4 @@ harmless:
   - says: 'no compatible GPUs were discovered'
     why: It computes on the processor; that is slow, but works.
 data:
-  - {path: /root/.ollama, uid: 0}
+  - {path: /root/.ollama}

@@ -47,5 +47,5 @@ harmless:
   - says: 'Variable {} is deprecated. Use'
     why: The old name still works.
 data:
-  - {path: /var/www/onlyoffice/Data, uid: 0, note: 'certificates'}
-  - {path: /var/lib/onlyoffice, uid: 0}
+  - {path: /var/www/onlyoffice/Data, note: 'certificates'}
+  - {path: /var/lib/onlyoffice}

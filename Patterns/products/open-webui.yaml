@@ -28,4 +28,4 @@ harmless:
   - says: "CORS_ALLOW_ORIGIN IS SET TO '*'"
     why: Printed by every start with the default.
 data:
-  - {path: /app/backend/data, uid: 0}
+  - {path: /app/backend/data}

@@ -29,6 +29,6 @@ harmless:
   - says: 'TZ environment variable is not set. Skipping time zone configuration.'
     why: It uses UTC.
 data:
-  - {path: /openhab/conf, uid: 9001, note: 'uid: USER_ID'}
-  - {path: /openhab/userdata, uid: 9001, note: 'uid: USER_ID'}
-  - {path: /openhab/addons, uid: 9001, note: 'uid: USER_ID'}
+  - {path: /openhab/conf, note: 'uid: USER_ID'}
+  - {path: /openhab/userdata, note: 'uid: USER_ID'}
+  - {path: /openhab/addons, note: 'uid: USER_ID'}

@@ -7,13 +7,13 @@ refuses:
     class: data-damaged
     object: /etc/ldap/slapd.d
     means: Only one of the two folders is kept in a volume.
-    fix: 'Mount both /var/lib/ldap and /etc/ldap/slapd.d from the same time, or empty both for a new start: that deletes the entries.'
+    fix: Mount both /var/lib/ldap and /etc/ldap/slapd.d of the same installation. Do not empty the folder that still has files.
     source: osixia/docker-openldap image/service/slapd/startup.sh @635034a7
   - says: 'the database directory (/var/lib/ldap) is empty but not the config directory'
     class: data-damaged
     object: /var/lib/ldap
     means: Only one of the two folders is kept in a volume.
-    fix: 'Mount both /var/lib/ldap and /etc/ldap/slapd.d from the same time, or empty both for a new start: that deletes the entries.'
+    fix: Mount both /var/lib/ldap and /etc/ldap/slapd.d of the same installation. Do not empty the folder that still has files.
     source: osixia/docker-openldap image/service/slapd/startup.sh @635034a7
   - says: 'does not match LDAP_DOMAIN'
     class: setting-invalid
@@ -28,6 +28,6 @@ refuses:
     fix: Set LDAP_TLS=true again.
     source: osixia/docker-openldap image/service/slapd/startup.sh @635034a7
 data:
-  - {path: /var/lib/ldap, uid: 911, note: osixia}
-  - {path: /etc/ldap/slapd.d, uid: 911, note: osixia}
-  - {path: /bitnami/openldap, uid: 1001, note: Bitnami images}
+  - {path: /var/lib/ldap, note: osixia}
+  - {path: /etc/ldap/slapd.d, note: osixia}
+  - {path: /bitnami/openldap, note: Bitnami images}

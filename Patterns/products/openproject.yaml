@@ -19,5 +19,5 @@ harmless:
   - says: 'existing PostgreSQL cluster found in'
     why: The ordinary start with data.
 data:
-  - {path: /var/openproject/assets, uid: 1000}
+  - {path: /var/openproject/assets}
   - {path: /var/openproject/pgdata, note: 'only in the all-in-one image'}

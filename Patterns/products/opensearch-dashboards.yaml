@@ -18,7 +18,7 @@ refuses:
     class: protocol-mismatch
     object: https
     means: http is spoken to a TLS port.
-    fix: Write https:// in OPENSEARCH_HOSTS, or set DISABLE_SECURITY_PLUGIN=true at opensearch and DISABLE_SECURITY_DASHBOARDS_PLUGIN=true here.
+    fix: Write https:// in OPENSEARCH_HOSTS.
     source: opensearch-project/OpenSearch-Dashboards#326
   - says: '[ResponseError]: Response Error'
     class: wrong-credentials
@@ -36,4 +36,4 @@ harmless:
   - says: 'Disabling OpenSearch Security Dashboards Plugin'
     why: As asked for by DISABLE_SECURITY_DASHBOARDS_PLUGIN.
 data:
-  - {path: /usr/share/opensearch-dashboards/config, uid: 1000, note: configuration only; dashboards are stored in OpenSearch}
+  - {path: /usr/share/opensearch-dashboards/config, note: configuration only; dashboards are stored in OpenSearch}

@@ -10,7 +10,7 @@ refuses:
     class: setting-missing
     object: OPENSEARCH_INITIAL_ADMIN_PASSWORD
     means: From 2.12 on the demo setup wants a password for admin before the first start.
-    fix: Set OPENSEARCH_INITIAL_ADMIN_PASSWORD to a strong one, or DISABLE_SECURITY_PLUGIN=true in a test system.
+    fix: Set OPENSEARCH_INITIAL_ADMIN_PASSWORD to a strong password.
     versions: ">=2.12"
     source: opensearch-project/security src/main/java/org/opensearch/security/tools/democonfig/SecuritySettingsConfigurer.java @bb55e64d
   - says: 'failed validation: "{}". Please re-try with a minimum'
@@ -29,7 +29,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The server may not read or write this path.
-    fix: 'Give the data folder to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /usr/share/opensearch/data`'
+    fix: Give /usr/share/opensearch/data to the user that the container runs as.
     source: seen in public reports
   - says: 'memory locking requested for opensearch process but memory is not locked'
     class: kernel-setting
@@ -41,7 +41,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The data folder is not writable for uid 1000 or a second node uses it.
-    fix: 'One node only may use the folder, and it must belong to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /usr/share/opensearch/data`'
+    fix: Let only one node use the folder, and give /usr/share/opensearch/data to the user that the container runs as.
     source: blacktop/docker-elastic-stack#11 (same text of the common ancestor)
   - says: 'OpenSearch cannot run as root. Please start your container as another user.'
     class: start-command-broken
@@ -53,7 +53,7 @@ refuses:
     class: database-not-prepared
     object: .opendistro_security
     means: The index with users and roles is not there yet, or the cluster has no master.
-    fix: Wait for the first start; if it stays run securityadmin.sh or set plugins.security.allow_default_init_securityindex=true.
+    fix: Wait for the first start to finish. If it stays, check that the cluster has formed and that the right data volume is mounted.
     source: opensearch-project/security src/main/java/org/opensearch/security/auth/BackendRegistry.java @bb55e64d
   - says: 'Empty file path for {setting}'
     class: tls
@@ -64,7 +64,7 @@ refuses:
     class: tls
     object: plugins.security.ssl
     means: The security plugin is on but has no certificates, as DISABLE_INSTALL_DEMO_CONFIG=true was set without own ones.
-    fix: Mount certificates and name them in opensearch.yml, or use DISABLE_SECURITY_PLUGIN=true.
+    fix: Mount certificates and name them in opensearch.yml.
     source: opensearch-project/security src/main/java/org/opensearch/security/ssl/SslSettingsManager.java @bb55e64d
   - says: 'Is a directory: {path} Expected a file for {setting}'
     class: file-missing
@@ -95,4 +95,4 @@ harmless:
   - says: 'seems to be already configured for Security. Quit.'
     why: The demo certificates are already there.
 data:
-  - {path: /usr/share/opensearch/data, uid: 1000}
+  - {path: /usr/share/opensearch/data}

@@ -39,4 +39,4 @@ harmless:
   - says: 'Sysctl error for all forwarding, please run docker with'
     why: IPv4 works.
 data:
-  - {path: /etc/openvpn, uid: 0, note: 'keys and configuration'}
+  - {path: /etc/openvpn, note: 'keys and configuration'}

@@ -36,7 +36,7 @@ refuses:
     class: path-not-permitted
     object: /opt/oracle/oradata
     means: The mounted folder belongs to somebody else.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 54321:54321 /opt/oracle/oradata`'
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R oracle:oinstall /opt/oracle/oradata`'
     source: coreutils/coreutils src/copy.c @aa0c0de3
 harmless:
   - says: 'ORACLE_PASSWORD has been specified but the database is already initialized. The password will be ignored.'
@@ -46,4 +46,4 @@ harmless:
   - says: 'CONTAINER: uncompressing database data files, please wait...'
     why: First start; takes a while.
 data:
-  - {path: /opt/oracle/oradata, uid: 54321}
+  - {path: /opt/oracle/oradata}

@@ -56,4 +56,4 @@ harmless:
   - says: 'Enforced https was disabled with FORCE_HTTPS env variable'
     why: Your own setting.
 data:
-  - {path: /var/lib/outline/data, uid: 1001}
+  - {path: /var/lib/outline/data}

@@ -8,7 +8,7 @@ refuses:
     class: path-not-permitted
     object: /app/config/{path}
     means: The folder of the settings belongs to another user.
-    fix: 'Give it to uid 1000: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /app/config`'
+    fix: 'Give /app/config to the user in user: or PUID.'
     source: nodejs/node
 data:
-  - {path: /app/config, uid: 1000}
+  - {path: /app/config}

@@ -78,6 +78,6 @@ harmless:
   - says: 'Attempt {} failed! Trying again in {} seconds...'
     why: Normal while the database starts.
 data:
-  - {path: /usr/src/paperless/data, uid: 1000, note: 'uid: 1000 or USERMAP_UID'}
-  - {path: /usr/src/paperless/media, uid: 1000, note: 'uid: 1000 or USERMAP_UID'}
-  - {path: /usr/src/paperless/consume, uid: 1000, note: 'uid: 1000 or USERMAP_UID'}
+  - {path: /usr/src/paperless/data, note: 'uid: 1000 or USERMAP_UID'}
+  - {path: /usr/src/paperless/media, note: 'uid: 1000 or USERMAP_UID'}
+  - {path: /usr/src/paperless/consume, note: 'uid: 1000 or USERMAP_UID'}

@@ -33,5 +33,5 @@ harmless:
   - says: 'is deprecated, point your docker volume to'
     why: The old path still works.
 data:
-  - {path: /etc/passbolt/gpg, uid: 33, note: 'the key of the server, back it up'}
-  - {path: /etc/passbolt/jwt, uid: 33}
+  - {path: /etc/passbolt/gpg, note: 'the key of the server, back it up'}
+  - {path: /etc/passbolt/jwt}

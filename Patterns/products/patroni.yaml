@@ -49,5 +49,3 @@ refuses:
 harmless:
   - says: 'waiting for leader to bootstrap'
     why: A replica waits for the first node.
-  - says: 'failed to update leader lock'
-    why: One late answer of the store; a fault only if it repeats.

@@ -21,10 +21,10 @@ refuses:
     class: path-not-permitted
     object: /var/lib/pgadmin
     means: The data folder belongs to another user.
-    fix: 'Give it to uid 5050: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 5050:5050 /var/lib/pgadmin`'
+    fix: Give /var/lib/pgadmin to the user that the container runs as.
     source: pgadmin-org/pgadmin4 web/pgadmin/setup/data_directory.py @bc58657d
 harmless:
   - says: 'postfix/postlog: starting the Postfix mail system'
     why: Ordinary at the start.
 data:
-  - {path: /var/lib/pgadmin, uid: 5050}
+  - {path: /var/lib/pgadmin}

@@ -75,4 +75,4 @@ harmless:
   - says: 'kernel file descriptor limit: {} (hard: {}); max_client_conn: {}, max expected fd use:'
     why: Information; a warning if the limit is lower.
 data:
-  - {path: /etc/pgbouncer, uid: 70, note: configuration only}
+  - {path: /etc/pgbouncer, note: configuration only}

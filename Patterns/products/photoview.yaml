@@ -30,4 +30,4 @@ harmless:
   - says: 'No .env file found. If Photoview runs in Docker, this is expected and correct.'
     why: It says so itself.
 data:
-  - {path: /home/photoview/media-cache, uid: 999}
+  - {path: /home/photoview/media-cache}

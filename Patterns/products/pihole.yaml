@@ -22,7 +22,7 @@ refuses:
     class: kernel-setting
     object: capabilities
     means: The container may not give rights to its server.
-    fix: Set DNSMASQ_USER=root, or allow the capabilities.
+    fix: Give back the capabilities that cap_drop takes away.
     source: pi-hole/docker-pi-hole src/bash_functions.sh @dd91b484
   - says: 'Cannot parse config file: {cause}'
     class: setting-invalid
@@ -34,7 +34,7 @@ refuses:
     class: refused-by-policy
     object: FTLCONF_dns_listeningMode
     means: Queries from other networks are dropped, as seen through Docker's address translation.
-    fix: Set FTLCONF_dns_listeningMode=all.
+    fix: 'Set FTLCONF_dns_listeningMode=all, but only if port 53 is closed to the internet: it then answers everybody.'
     source: pi-hole/FTL src/dnsmasq/forward.c @8d1add8d
   - says: 'Rate-limiting {client} for at least {} seconds'
     class: refused-by-policy

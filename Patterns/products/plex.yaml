@@ -22,4 +22,4 @@ harmless:
   - says: 'Critical: libusb_init failed'
     why: Plex looks for a TV tuner on USB; without one it says this.
 data:
-  - {path: /config, uid: 1000, note: 'uid: 1000 or PLEX_UID'}
+  - {path: /config, note: 'uid: 1000 or PLEX_UID'}

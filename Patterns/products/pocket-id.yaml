@@ -41,4 +41,4 @@ refuses:
     fix: Mount the file and give its path inside the container.
     source: pocket-id/pocket-id backend/internal/common/env_config.go @d258d952
 data:
-  - {path: /app/data, uid: 1000, note: 'PUID and PGID change the owner'}
+  - {path: /app/data, note: 'PUID and PGID change the owner'}

@@ -50,7 +50,7 @@ refuses:
     class: file-missing
     object: /var/run/docker.sock
     means: The Docker socket is not mounted.
-    fix: Mount /var/run/docker.sock.
+    fix: Mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
     source: portainer/portainer api/cli/cli.go @cc751674
   - says: 'the Portainer instance timed out for security purposes. To re-enable your Portainer instance, you will need to restart Portainer.'
     class: not-ready-yet
@@ -70,4 +70,4 @@ harmless:
   - says: 'proceeding without encryption key'
     why: The same.
 data:
-  - {path: /data, uid: 0}
+  - {path: /data}

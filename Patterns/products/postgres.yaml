@@ -26,7 +26,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The server does not run as the user who owns the data folder.
-    fix: 'Remove a user: line that does not fit, or give the folder to postgres: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R postgres:postgres /var/lib/postgresql`'
+    fix: 'Remove a user: line that does not fit, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R postgres:postgres /var/lib/postgresql`'
     source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
   - says: 'data directory "{path}" has invalid permissions'
     class: path-not-permitted
@@ -44,7 +44,7 @@ refuses:
     class: setting-invalid
     object: '{path}'
     means: 'The folder has files in it but no PG_VERSION: a lost+found of a fresh disk, a .gitkeep, or a first start that was cut off.'
-    fix: Set PGDATA to a subfolder of the mount, for instance /var/lib/postgresql/data/pgdata. Emptying the folder works too, but deletes what is in it.
+    fix: Set PGDATA to a subfolder of the mount, for instance /var/lib/postgresql/data/pgdata. Check first that the folder holds no database of its own.
     source: orioledb/postgres src/bin/initdb/initdb.c @6aeb4e48
   - says: "chown: changing ownership of '{path}': Operation not permitted"
     class: path-not-permitted
@@ -62,7 +62,7 @@ refuses:
     class: wrong-credentials
     object: '{user}'
     means: A client sent another password than the one stored in the data folder, or that role is not there.
-    fix: 'POSTGRES_PASSWORD only counts for the first start on an empty volume: change it with ALTER ROLE, or make the client use the old one; deleting the volume also works but loses the data.'
+    fix: 'POSTGRES_PASSWORD only counts for the first start on an empty volume: change it with ALTER ROLE, or make the client use the old one.'
     source: orioledb/postgres src/backend/libpq/auth.c @6aeb4e48
   - says: 'role "{user}" does not exist'
     class: database-not-prepared
@@ -74,7 +74,7 @@ refuses:
     class: database-not-prepared
     object: /docker-entrypoint-initdb.d/{script}
     means: A script of the first start failed, so the database is only half prepared; it is not tried again on later starts.
-    fix: 'Correct the script, then run the rest of it by hand. If nothing is in the database yet, start again with an empty volume: that deletes all that is in it.'
+    fix: 'Correct the script, then run the rest of it by hand: the image runs its scripts only at the first start.'
     source: seen in public reports
   - says: 'database "{database}" does not exist'
     class: database-not-prepared
@@ -116,7 +116,7 @@ refuses:
     class: data-damaged
     object: pg_wal
     means: The write-ahead log is damaged or incomplete, typical after a copy of a running database or a full disk.
-    fix: Restore a backup; pg_resetwal lets it start again but loses the latest transactions and may leave inconsistent data, so copy the folder first.
+    fix: Copy the data folder, then restore a backup. Do not delete files in pg_wal.
     source: orioledb/postgres src/backend/access/transam/xlogrecovery.c @6aeb4e48
   - says: 'could not write to file "{file}": No space left on device'
     class: disk-full
@@ -248,6 +248,6 @@ harmless:
   - says: 'could not accept SSL connection'
     why: A port probe, or a client that does not trust the certificate.
 data:
-  - {path: /var/lib/postgresql/data, uid: 999, note: up to 17; uid 70 in Alpine tags}
-  - {path: /var/lib/postgresql, uid: 999, note: '18 and later; data in {major}/docker below it'}
+  - {path: /var/lib/postgresql/data, uid: postgres, note: up to 17; uid 70 in Alpine tags}
+  - {path: /var/lib/postgresql, uid: postgres, note: '18 and later; data in {major}/docker below it'}
   - {path: /bitnami/postgresql, uid: 1001, note: Bitnami images}

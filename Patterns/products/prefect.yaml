@@ -11,4 +11,4 @@ refuses:
     fix: Set PREFECT_API_URL=http://prefect-server:4200/api with the name of the server.
     source: PrefectHQ/prefect @ce79dd3d
 data:
-  - {path: /root/.prefect, uid: 0}
+  - {path: /root/.prefect}

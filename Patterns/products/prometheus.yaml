@@ -34,7 +34,7 @@ refuses:
   - says: 'Encountered WAL read error, attempting repair'
     class: data-damaged
     means: The log was cut by a hard stop; it is repaired by dropping the damaged end.
-    fix: Nothing, unless it stops afterwards; then remove the wal folder, which loses the last two hours.
+    fix: 'Nothing, if "Successfully repaired WAL" follows. Otherwise copy the data folder first: the wal folder holds the newest samples.'
     source: prometheus/prometheus tsdb/db.go @d15adb9a
   - says: 'Unable to start web listener'
     class: port-taken
@@ -43,8 +43,6 @@ refuses:
     fix: 'Remove network_mode: host, or set --web.listen-address.'
     source: prometheus/prometheus cmd/prometheus/main.go @d15adb9a
 harmless:
-  - says: 'This filesystem is not supported and may lead to data corruption and data loss.'
-    why: True for network shares; it still starts.
   - says: 'Found healthy block'
     why: Ordinary.
   - says: 'Error on ingesting out-of-order samples'

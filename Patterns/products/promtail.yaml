@@ -26,7 +26,7 @@ refuses:
   - says: 'failed to tail file'
     class: path-not-permitted
     means: A log file cannot be opened.
-    fix: Mount /var/log and /var/lib/docker/containers read-only and run as root.
+    fix: Check that the file is mounted, and that the user of the container may read it.
     source: grafana/loki clients/pkg/promtail/targets/file/filetarget.go @v3.6.0
   - says: 'Unable to refresh target groups{cause}'
     class: path-not-permitted
@@ -38,4 +38,4 @@ harmless:
   - says: 'finished transferring logs'
     why: A container stopped.
 data:
-  - {path: /tmp/positions.yaml, uid: 0, note: 'keep it on a volume, else all logs are read again'}
+  - {path: /tmp/positions.yaml, note: 'keep it on a volume, else all logs are read again'}

@@ -7,10 +7,10 @@ refuses:
     class: path-not-permitted
     object: '/pulsar/data'
     means: The data folder does not belong to the user of the image, 10000; older images ran as root.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10000:0 /pulsar/data`'
+    fix: Give /pulsar/data to the user that the container runs as.
     source: apache/pulsar#15647
 harmless:
   - says: 'An illegal reflective access operation has occurred'
     why: A hint of Java for programmers.
 data:
-  - {path: /pulsar/data, uid: 10000}
+  - {path: /pulsar/data}

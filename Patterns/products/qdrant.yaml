@@ -49,4 +49,4 @@ harmless:
   - says: 'There is a potential issue with the filesystem for storage path'
     why: Network shares can damage data.
 data:
-  - {path: /qdrant/storage, uid: 0, note: 1000 in unprivileged tags}
+  - {path: /qdrant/storage, note: 1000 in unprivileged tags}

@@ -13,4 +13,4 @@ harmless:
   - says: "chown: changing ownership of '/var/lib/questdb/conf/"
     why: Settings mounted read-only; they can be read.
 data:
-  - {path: /var/lib/questdb, uid: 10001}
+  - {path: /var/lib/questdb}

@@ -14,7 +14,7 @@ refuses:
     class: path-not-permitted
     object: /var/lib/rabbitmq/.erlang.cookie
     means: The shared secret file can be read by others, mostly after a bind mount, a copy or a changed mode.
-    fix: 'Set mode 400 on the file and give it to rabbitmq: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
+    fix: 'Set mode 400 on the file and give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
     source: erlang/otp lib/kernel/src/auth.erl @0252b3c7
   - says: 'Error when reading {path}: eacces'
     class: path-not-permitted
@@ -68,7 +68,7 @@ refuses:
     class: cluster-membership
     object: '{nodes}'
     means: This node was stopped before the others and waits for them, or the container got a new host name so that the old one counts as a lost peer.
-    fix: Start the other nodes first; for a single node set a fixed hostname:. rabbitmqctl force_boot starts it alone but may lose what the others wrote.
+    fix: Start the other nodes first; for a single node set a fixed hostname:.
     source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl @5b09e556
   - says: 'Error while waiting for Mnesia tables: {cause}'
     class: cluster-membership

@@ -70,6 +70,3 @@ refuses:
     means: A gem is not installed, or a mounted folder hides the gems of the image.
     fix: Build the image again after a change of the Gemfile.
     source: rubygems/bundler
-harmless:
-  - says: 'Early termination of worker'
-    why: Follows a stop during the start.

@@ -36,7 +36,7 @@ refuses:
     class: data-version
     object: '{version}'
     means: dump.rdb was written by a newer server (or by Valkey or KeyDB of another line).
-    fix: Use an image at least as new as the one that wrote the file; deleting dump.rdb also lets it start but loses the data.
+    fix: Use an image at least as new as the one that wrote the file. Do not delete dump.rdb.
     source: redis/redis src/rdb.c @4f8cdc2a
   - says: 'Fatal error loading the DB, check server logs. Exiting.'
     class: data-damaged
@@ -115,7 +115,7 @@ refuses:
     class: setting-missing
     object: ALLOW_EMPTY_PASSWORD
     means: The Bitnami image wants a password before it starts.
-    fix: Set REDIS_PASSWORD, or ALLOW_EMPTY_PASSWORD=yes for tests.
+    fix: Set REDIS_PASSWORD.
     source: bitnami/containers
   - says: 'Wrong signature trying to load DB from file'
     class: data-damaged

@@ -16,4 +16,4 @@ harmless:
   - says: 'no *SECRET_KEY_BASE set'
     why: A secret is made by itself; logins end when the container is replaced.
 data:
-  - {path: /usr/src/redmine/files, uid: 999}
+  - {path: /usr/src/redmine/files}

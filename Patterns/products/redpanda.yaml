@@ -46,4 +46,4 @@ harmless:
   - says: 'below recommended:'
     why: Fine for tests.
 data:
-  - {path: /var/lib/redpanda/data, uid: 101}
+  - {path: /var/lib/redpanda/data}

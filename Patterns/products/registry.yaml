@@ -51,4 +51,4 @@ harmless:
   - says: 'error authorizing context: basic authentication challenge'
     why: 'Ordinary: each docker login begins with a question for the password.'
 data:
-  - {path: /var/lib/registry, uid: 0}
+  - {path: /var/lib/registry}

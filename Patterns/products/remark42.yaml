@@ -24,7 +24,7 @@ refuses:
     class: path-not-permitted
     object: '/srv/var'
     means: 'The database file cannot be opened: rights, or another container has it open.'
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1001:1001 /srv/var`'
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R app:app /srv/var`'
     source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
   - says: "the required flag `--secret' was not specified"
     class: setting-missing
@@ -46,4 +46,4 @@ harmless:
   - says: '/srv/var ownership change failed, if application will fail that might be the reason'
     why: Harmless where the user can write.
 data:
-  - {path: /srv/var, uid: 1001}
+  - {path: /srv/var}

@@ -7,7 +7,7 @@ refuses:
     class: file-missing
     object: '/data/.htpasswd'
     means: The file with users and passwords cannot be read.
-    fix: 'Put it at {file} with create_user, or set DISABLE_AUTHENTICATION=1 in a closed network.'
+    fix: Put it at {file} with create_user.
     source: restic/rest-server mux.go @2f31e10c
   - says: 'touch: /data/.htpasswd: Permission denied'
     class: path-not-permitted
@@ -32,7 +32,5 @@ refuses:
 harmless:
   - says: "**WARNING** No user exists, please 'docker exec"
     why: It serves, but nobody can log in before create_user was run.
-  - says: 'fsync is not supported by the data storage.'
-    why: It works; a crash of the storage can lose the last files.
 data:
-  - {path: /data, uid: 0}
+  - {path: /data}

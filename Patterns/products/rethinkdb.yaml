@@ -31,4 +31,4 @@ harmless:
   - says: 'Ignoring --initial-password option because the admin'
     why: The password was set at the first start.
 data:
-  - {path: /data, uid: 0}
+  - {path: /data}

@@ -10,4 +10,4 @@ refuses:
     fix: Run only one container on the volume of server/data, or use PostgreSQL or MySQL.
     source: rundeck/rundeck#5972
 data:
-  - {path: /home/rundeck/server/data, uid: 1000}
+  - {path: /home/rundeck/server/data}

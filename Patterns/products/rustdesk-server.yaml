@@ -16,5 +16,5 @@ refuses:
     fix: Let hbbs and hbbr share the folder with id_ed25519, and copy its .pub text into the clients.
     source: rustdesk/rustdesk-server src/relay_server.rs @538aef71
 data:
-  - {path: /root, uid: 0, note: 'in the classic image'}
-  - {path: /data, uid: 0, note: 'in the s6 image'}
+  - {path: /root, note: 'in the classic image'}
+  - {path: /data, note: 'in the s6 image'}

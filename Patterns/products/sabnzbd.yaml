@@ -10,4 +10,4 @@ refuses:
     fix: Add {host} to host_whitelist in /config/sabnzbd.ini and restart.
     source: sabnzbd/sabnzbd @5f933ddc
 data:
-  - {path: /config, uid: 1000, note: PUID}
+  - {path: /config, note: PUID}

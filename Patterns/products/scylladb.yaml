@@ -37,4 +37,4 @@ harmless:
   - says: 'continuing since running in developer mode'
     why: Fine on a test machine.
 data:
-  - {path: /var/lib/scylla, uid: 999}
+  - {path: /var/lib/scylla}

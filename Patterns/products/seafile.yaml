@@ -33,4 +33,4 @@ harmless:
   - says: 'Skip running setup-seafile-mysql.py because there is existing seafile-data folder.'
     why: The ordinary start with data.
 data:
-  - {path: /shared, uid: 0}
+  - {path: /shared}

@@ -17,4 +17,4 @@ refuses:
     fix: 'Correct settings.yml; start from use_default_settings: true.'
     source: searxng/searxng searx/settings_defaults.py @9fea4120
 data:
-  - {path: /etc/searxng, uid: 977}
+  - {path: /etc/searxng}

@@ -38,4 +38,4 @@ refuses:
     fix: 'Copy the whole key, with base64: in front, and without quotes in an env file.'
     source: grokability/snipe-it#8390
 data:
-  - {path: /var/lib/snipeit, uid: 10000, note: 'uploads, keys and backups'}
+  - {path: /var/lib/snipeit, note: 'uploads, keys and backups'}

@@ -43,6 +43,6 @@ harmless:
   - says: 'Embedded database should be used for evaluation purposes only'
     why: Fine for a test; use PostgreSQL later.
 data:
-  - {path: /opt/sonarqube/data, uid: 1000}
-  - {path: /opt/sonarqube/extensions, uid: 1000}
-  - {path: /opt/sonarqube/logs, uid: 1000}
+  - {path: /opt/sonarqube/data}
+  - {path: /opt/sonarqube/extensions}
+  - {path: /opt/sonarqube/logs}

@@ -45,7 +45,7 @@ refuses:
     class: data-damaged
     object: logs.db
     means: Only the log database cannot be opened.
-    fix: Delete logs.db in /config; only old log lines are lost.
+    fix: Check that /config is writable and has free space. Only if the exception says that logs.db is corrupt, move that file away; it holds old log lines.
     source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
   - says: 'Postgres MainDbConnectionString is set but LogDbConnectionString is not. Both must be set or neither.'
     class: setting-missing

@@ -31,7 +31,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: From 2019 on the server runs as the user mssql, who may not write the folder.
-    fix: 'Give the folder to uid 10001: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
+    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
     versions: ">=2019"
     source: microsoft/mssql-docker#739
   - says: 'Setup FAILED copying system data file ''C:\templatedata\master.mdf'' to ''{path}'':  2(The system cannot find the file specified.)'

@@ -7,7 +7,7 @@ refuses:
     class: path-not-permitted
     object: '{file}'
     means: The folder of the log belongs to another user.
-    fix: 'Give it to the user proxy: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R proxy:proxy /var/log/squid`'
+    fix: Give /var/log/squid to the user that the container runs as.
     source: seen in public reports
   - says: 'FATAL: Bungled {file} line {line}'
     class: setting-invalid
@@ -16,4 +16,4 @@ refuses:
     fix: Correct {file}, line {line}.
     source: seen in public reports
 data:
-  - {path: /var/spool/squid, uid: 13}
+  - {path: /var/spool/squid}

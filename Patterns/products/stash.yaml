@@ -38,7 +38,7 @@ harmless:
   - says: "Couldn't find FFmpeg"
     why: It can be fetched on the page of the settings.
 data:
-  - {path: /root/.stash, uid: 0, note: 'configuration and database'}
-  - {path: /generated, uid: 0}
-  - {path: /metadata, uid: 0}
-  - {path: /cache, uid: 0}
+  - {path: /root/.stash, note: 'configuration and database'}
+  - {path: /generated}
+  - {path: /metadata}
+  - {path: /cache}

@@ -13,7 +13,7 @@ refuses:
     class: path-not-permitted
     object: '/home/step'
     means: The folder does not belong to the user of the image, 1000.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /home`'
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R step /home/step`'
     source: smallstep/certificates docker/entrypoint.sh @1c44aeca
   - says: 'error reading /home/step/secrets/password'
     class: file-missing
@@ -30,7 +30,5 @@ refuses:
 harmless:
   - says: 'No database is configured. ACME provisioners are disabled.'
     why: It signs; only ACME needs a database.
-  - says: 'failed to initialize {} provisioner'
-    why: The other provisioners work.
 data:
-  - {path: /home/step, uid: 1000, note: 'holds the keys of the CA'}
+  - {path: /home/step, note: 'holds the keys of the CA'}

@@ -11,5 +11,5 @@ harmless:
   - says: 'Standard Commons Logging discovery in action with spring-jcl'
     why: A hint for its programmers.
 data:
-  - {path: /configs, uid: 1000, note: 'settings.yml and the database of users'}
-  - {path: /logs, uid: 1000}
+  - {path: /configs, note: 'settings.yml and the database of users'}
+  - {path: /logs}

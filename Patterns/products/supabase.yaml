@@ -8,7 +8,7 @@ refuses:
     class: database-not-prepared
     object: _analytics
     means: The scripts that prepare the database did not run; they only run on an empty data folder.
-    fix: 'Take the whole folder docker/volumes of the same release. If nothing is in the database yet, empty volumes/db/data and start again: that deletes all that is in it.'
+    fix: Take the whole folder docker/volumes of the same release; its scripts create the schemas at the first start of the database.
     source: supabase/supabase#16442
   - says: 'database "_supabase" does not exist'
     class: database-not-prepared
@@ -20,7 +20,7 @@ refuses:
     class: database-not-prepared
     object: auth schema
     means: The auth service could not change its schema, as when the first scripts of the database image did not run.
-    fix: Those scripts run only on an empty data folder; with a new installation stop the stack, remove that folder and start again (all data is lost).
+    fix: Check that the scripts in docker/volumes/db are mounted. They run only at the first start of the database; on an existing one, run them by hand.
     source: supabase/auth cmd/migrate_cmd.go @bc32168e
   - says: 'checking database connection: {cause}'
     class: connection-refused

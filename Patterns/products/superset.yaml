@@ -32,4 +32,4 @@ harmless:
   - says: 'versioning: ENABLE_VERSIONING_CAPTURE is False;'
     why: A notice of new versions.
 data:
-  - {path: /app/superset_home, uid: 1000}
+  - {path: /app/superset_home}

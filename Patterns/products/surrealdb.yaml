@@ -10,4 +10,4 @@ refuses:
     fix: Make a backup, then run surreal fix with the path of the data.
     source: surrealdb/surrealdb surrealdb/core/src/err/mod.rs @a97d3af8
 data:
-  - {path: /data, uid: 65532, note: as given in the start command}
+  - {path: /data, note: as given in the start command}

@@ -45,4 +45,4 @@ harmless:
   - says: 'The cert is either expired or it expires within the next day. Attempting to renew.'
     why: Renewal follows.
 data:
-  - {path: /config, uid: 911, note: 'uid: PUID'}
+  - {path: /config, note: 'uid: PUID'}

@@ -31,7 +31,7 @@ refuses:
     class: path-not-permitted
     object: /data/{file}
     means: The data folder belongs to another user.
-    fix: 'Give it to uid 991: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 991:991 /data`'
+    fix: 'Give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 991:991 /data`'
     source: seen in public reports
 data:
   - {path: /data, uid: 991, note: UID and GID change it}

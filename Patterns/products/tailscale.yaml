@@ -16,4 +16,4 @@ refuses:
     fix: Make a new key in the admin page and set TS_AUTHKEY.
     source: seen in public reports
 data:
-  - {path: /var/lib/tailscale, uid: 0}
+  - {path: /var/lib/tailscale}

@@ -26,5 +26,5 @@ refuses:
     fix: Use a folder on a local disk or a named volume for /opt/recipes/mediafiles.
     source: TandoorRecipes/recipes boot.sh @d206eddb
 data:
-  - {path: /opt/recipes/mediafiles, uid: 0}
-  - {path: /opt/recipes/staticfiles, uid: 0}
+  - {path: /opt/recipes/mediafiles}
+  - {path: /opt/recipes/staticfiles}

@@ -34,7 +34,5 @@ refuses:
 harmless:
   - says: 'Web server authentication is disabled!'
     why: A hint on safety.
-  - says: 'Disabled HTTPS because of missing certificate and key.'
-    why: It serves http.
 data:
-  - {path: /config, uid: 1000, note: 'uid: PUID'}
+  - {path: /config, note: 'uid: PUID'}

@@ -5,7 +5,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The mounted folder does not belong to the user of the image, 1000.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 {path}`'
+    fix: Give {path} to the container's user (uid 1000 in the image).
     source: JetBrains/teamcity-docker-images#13
   - says: 'TeamCity URL is not provided, but is required.'
     class: setting-missing

@@ -53,4 +53,4 @@ harmless:
   - says: 'Collection took longer than expected; not complete after interval of'
     why: One slow source.
 data:
-  - {path: /etc/telegraf, uid: 0, note: configuration}
+  - {path: /etc/telegraf, note: configuration}

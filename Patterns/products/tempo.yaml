@@ -16,4 +16,4 @@ refuses:
     fix: Give the folder on the host to uid 10001, or use a named volume.
     source: golang/go
 data:
-  - {path: /var/tempo, uid: 10001}
+  - {path: /var/tempo}

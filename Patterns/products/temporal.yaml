@@ -58,7 +58,5 @@ refuses:
     fix: Do what the rest of the line says; mostly the database does not answer.
     source: temporalio/temporal cmd/server/main.go @6805caea59
 harmless:
-  - says: 'timed out waiting for Elasticsearch to start up. Skipping index creation.'
-    why: Only the advanced search lacks its index.
   - says: 'TEMPORAL_ADDRESS is not set, setting it to'
     why: Normal.

@@ -7,7 +7,7 @@ refuses:
     class: database-not-prepared
     object: '{table}'
     means: The tables were not made yet.
-    fix: 'Make them once: `docker compose -f {compose-file} run --rm -e INSTALL_TB=true -e LOAD_DEMO=false {service}`'
+    fix: Check that it points to the right database. A new one needs the installation step of the image first.
     source: postgres/postgres
 data:
-  - {path: /data, uid: 799}
+  - {path: /data}

@@ -23,4 +23,4 @@ harmless:
   - says: 'The web application [{}] appears to have started a thread named [{}] but has failed to stop it.'
     why: A leak at a stop; harmless for the run.
 data:
-  - {path: /usr/local/tomcat/webapps, uid: 0}
+  - {path: /usr/local/tomcat/webapps}

@@ -19,9 +19,6 @@ refuses:
     means: The configuration has an error, or a folder was made in its place by the mount.
     fix: Create the file on the host before the first start; write & as &amp; in the address of the database.
     source: traccar/traccar src/main/java/org/traccar/config/Config.java @9e5c458a
-harmless:
-  - says: 'disabled due to conflict'
-    why: Only this protocol lacks its port.
 data:
-  - {path: /opt/traccar/data, uid: 0}
-  - {path: /opt/traccar/logs, uid: 0}
+  - {path: /opt/traccar/data}
+  - {path: /opt/traccar/logs}

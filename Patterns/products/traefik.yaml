@@ -19,19 +19,19 @@ refuses:
     class: path-not-permitted
     object: /var/run/docker.sock
     means: The user in the container may not use the socket, or SELinux forbids it.
-    fix: 'Do not set user:, or add the group of the socket; with SELinux use security_opt: label=disable or a socket proxy.'
+    fix: Add the group of the socket with group_add:, or use a socket proxy.
     source: moby/moby client/request.go @b985e231
   - says: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock'
     class: file-missing
     object: /var/run/docker.sock
     means: Traefik cannot ask Docker for the containers.
-    fix: 'Mount the socket: /var/run/docker.sock:/var/run/docker.sock:ro'
+    fix: Mount /var/run/docker.sock, or use a socket proxy. The socket gives control of the host, also with :ro.
     source: seen in public reports
   - says: 'Failed to retrieve information of the docker client and server host'
     class: connection-refused
     object: /var/run/docker.sock
     means: The Docker engine cannot be reached; the reason follows.
-    fix: Mount /var/run/docker.sock:/var/run/docker.sock:ro, or point the endpoint at the socket proxy by its service name.
+    fix: 'Read the reason in the line: the socket or its proxy is unreachable, or the engine is too new for this Traefik.'
     source: traefik/traefik pkg/provider/docker/pdocker.go @fd5a576d
   - says: 'field not found, node: {option}'
     class: setting-invalid
@@ -139,4 +139,4 @@ harmless:
   - says: 'http: TLS handshake error from'
     why: A scanner or a client without trust in the certificate.
 data:
-  - {path: /letsencrypt, uid: 0, note: or wherever storage= points; acme.json with mode 600}
+  - {path: /letsencrypt, note: or wherever storage= points; acme.json with mode 600}

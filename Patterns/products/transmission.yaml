@@ -38,7 +38,7 @@ refuses:
     class: data-locked
     object: '{path}'
     means: Another Transmission has locked the same config folder.
-    fix: Let only one container use the folder; delete the lock only when none runs.
+    fix: Let only one container use the folder.
     source: transmission/transmission daemon/daemon.cc @85fc9d915
   - says: "Couldn't save '{path}': {cause} ("
     class: path-not-permitted

@@ -39,4 +39,4 @@ harmless:
   - says: 'No USER_GID specified, leaving 1000'
     why: The default.
 data:
-  - {path: /home/node/trilium-data, uid: 1000, note: 'uid: USER_UID'}
+  - {path: /home/node/trilium-data, note: 'uid: USER_UID'}

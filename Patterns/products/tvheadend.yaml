@@ -25,5 +25,5 @@ harmless:
   - says: 'Illegal instruction handler (might be OK)'
     why: It says so itself.
 data:
-  - {path: /config, uid: 911, note: 'uid: PUID'}
-  - {path: /recordings, uid: 911, note: 'uid: PUID'}
+  - {path: /config, note: 'uid: PUID'}
+  - {path: /recordings, note: 'uid: PUID'}

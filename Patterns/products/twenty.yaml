@@ -10,7 +10,5 @@ refuses:
     fix: 'Set REDIS_URL=redis://redis:6379 for the server and the worker.'
     source: twentyhq/twenty#7768
 harmless:
-  - says: 'Failed to register background jobs, but continuing startup'
-    why: It serves; some syncs do not run.
   - says: 'Database setup and migrations are disabled, skipping'
     why: A setting of yours.

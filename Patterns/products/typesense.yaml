@@ -36,7 +36,7 @@ refuses:
     class: cluster-membership
     object: peering
     means: Most members are away, or all got new addresses after a restart.
-    fix: Start them again with fixed names; for a single node use --reset-peers-on-error.
+    fix: Start all nodes again, with the addresses that the nodes file lists. Resetting the peers can lose writes.
     source: typesense/typesense src/raft_server.cpp @4a092b04
   - says: 'Not Ready or Lagging'
     class: not-ready-yet
@@ -49,4 +49,4 @@ refuses:
     fix: Free some.
     source: typesense/typesense src/batched_indexer.cpp @4a092b04
 data:
-  - {path: /data, uid: 0}
+  - {path: /data}

@@ -42,4 +42,4 @@ harmless:
   - says: 'validation failure {} {} IN'
     why: One domain has a faulty signature; the server is well. When all names fail, look at the clock of the machine.
 data:
-  - {path: /opt/unbound/etc/unbound, uid: 0, note: path of mvance; others differ}
+  - {path: /opt/unbound/etc/unbound, note: path of mvance; others differ}

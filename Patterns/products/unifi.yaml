@@ -8,4 +8,4 @@ refuses:
     fix: Check that the service {host} runs and is on the same network; it must be a separate container.
     source: seen in public reports
 data:
-  - {path: /config, uid: 1000, note: PUID}
+  - {path: /config, note: PUID}

@@ -60,4 +60,4 @@ harmless:
   - says: 'Migrating Aggregate Table'
     why: The first start of version 2 with old data can take hours; do not stop it.
 data:
-  - {path: /app/data, uid: 1000, note: 'uid: 1000 (rootless) or 0'}
+  - {path: /app/data, note: 'uid: 1000 (rootless) or 0'}

@@ -36,7 +36,7 @@ refuses:
     class: data-version
     object: '{version}'
     means: dump.rdb was written by a newer server (or by Redis 7.4 and later, whose files Valkey does not read).
-    fix: Use an image at least as new as the one that wrote the file; deleting dump.rdb also lets it start but loses the data.
+    fix: Use an image at least as new as the one that wrote the file. Do not delete dump.rdb.
     source: valkey-io/valkey src/rdb.c @55bbbe09
   - says: 'Fatal error loading the DB, check server logs. Exiting.'
     class: data-damaged
@@ -113,7 +113,7 @@ refuses:
     class: setting-missing
     object: ALLOW_EMPTY_PASSWORD
     means: The Bitnami image wants a password before it starts.
-    fix: Set VALKEY_PASSWORD, or ALLOW_EMPTY_PASSWORD=yes for tests.
+    fix: Set VALKEY_PASSWORD.
     source: bitnami/containers
   - says: 'Wrong signature trying to load DB from file'
     class: data-damaged

@@ -18,7 +18,7 @@ refuses:
   - says: 'Error initializing storage of type {type}: {cause}'
     class: path-not-permitted
     means: The data folder cannot be made or written, or its service does not answer.
-    fix: 'Start the storage service first, or give the folder to vault: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R vault:vault /vault/file`'
+    fix: 'Start the storage service first, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R vault:vault /vault/file`'
     source: openbao/openbao internal/command/server.go @df6ce2ce
   - says: 'Error initializing listener of type {type}: {cause}'
     class: port-taken

@@ -82,4 +82,4 @@ harmless:
   - says: 'plain text `ADMIN_TOKEN` which is insecure'
     why: A hint on safety; it runs.
 data:
-  - {path: /data, uid: 0}
+  - {path: /data}

@@ -51,7 +51,5 @@ refuses:
 harmless:
   - says: 'Healthcheck disabled.'
     why: As configured.
-  - says: 'Retrying after error.'
-    why: One request failed and is tried again.
 data:
-  - {path: /var/lib/vector, uid: 0}
+  - {path: /var/lib/vector}

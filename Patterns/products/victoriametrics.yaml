@@ -10,4 +10,4 @@ refuses:
     fix: Let only one container mount it.
     source: VictoriaMetrics/VictoriaMetrics lib/fs @b7ef6cc3
 data:
-  - {path: /victoria-metrics-data, uid: 0, note: as given in -storageDataPath}
+  - {path: /victoria-metrics-data, note: as given in -storageDataPath}

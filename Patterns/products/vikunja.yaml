@@ -16,5 +16,5 @@ refuses:
     fix: Set VIKUNJA_SERVICE_PUBLICURL=https://tasks.example.com/
     source: go-vikunja/vikunja pkg @762dc4eb
 data:
-  - {path: /app/vikunja/files, uid: 1000}
-  - {path: /db, uid: 1000}
+  - {path: /app/vikunja/files}
+  - {path: /db}

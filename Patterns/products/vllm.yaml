@@ -29,4 +29,4 @@ refuses:
     fix: Take a smaller or quantised model, or more GPUs with --tensor-parallel-size.
     source: seen in public reports
 data:
-  - {path: /root/.cache/huggingface, uid: 0}
+  - {path: /root/.cache/huggingface}

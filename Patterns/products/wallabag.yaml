@@ -13,5 +13,5 @@ harmless:
   - says: 'Waiting for database ...'
     why: It waits for the database.
 data:
-  - {path: /var/www/wallabag/data, uid: 65534}
-  - {path: /var/www/wallabag/web/assets/images, uid: 65534}
+  - {path: /var/www/wallabag/data}
+  - {path: /var/www/wallabag/web/assets/images}

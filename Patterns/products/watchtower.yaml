@@ -19,7 +19,7 @@ refuses:
     class: file-missing
     object: /var/run/docker.sock
     means: It cannot speak with Docker.
-    fix: 'Mount the socket: /var/run/docker.sock:/var/run/docker.sock'
+    fix: Mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
     source: moby/moby
 data:
-  - {path: /var/run/docker.sock, uid: 0}
+  - {path: /var/run/docker.sock}

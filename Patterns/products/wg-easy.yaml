@@ -39,8 +39,8 @@ refuses:
     class: refused-by-policy
     object: INSECURE
     means: Version 15 refuses logins over plain http.
-    fix: Put TLS in front, or set INSECURE=true.
+    fix: Put a proxy with TLS in front of it.
     versions: ">=15"
     source: wg-easy/wg-easy src/i18n/locales/en.json @bc05e0ea (shown on the page)
 data:
-  - {path: /etc/wireguard, uid: 0}
+  - {path: /etc/wireguard}

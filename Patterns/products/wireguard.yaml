@@ -45,4 +45,4 @@ harmless:
   - says: 'contains non-alphanumeric characters and thus will be skipped.'
     why: Only this peer has no file; use letters and digits.
 data:
-  - {path: /config, uid: 911, note: 'uid: PUID'}
+  - {path: /config, note: 'uid: PUID'}

@@ -79,4 +79,4 @@ harmless:
   - says: 'WOODPECKER_FORCE_IGNORE_SERVICE_FAILURE is true by default. To prepare for v4.0.0, set it to false and update your pipeline definitions if needed.'
     why: A notice about a later version.
 data:
-  - {path: /var/lib/woodpecker, uid: 1000, note: 'uid: 1000 (rootless image)'}
+  - {path: /var/lib/woodpecker, note: 'uid: 1000 (rootless image)'}

@@ -27,7 +27,7 @@ refuses:
     class: data-locked
     object: /var/www/html/.maintenance
     means: An update of core or a plugin runs, or was cut off and left its marker.
-    fix: 'Wait ten minutes, or remove the mark: `docker compose -f {compose-file} exec {service} rm /var/www/html/.maintenance`'
+    fix: 'Wait ten minutes: WordPress ignores an older maintenance mark.'
     source: WordPress/WordPress wp-includes/load.php @001ffe81fbec
   - says: 'mysqli_real_connect(): (HY000/1045): Access denied for user'
     class: wrong-credentials
@@ -63,4 +63,4 @@ harmless:
   - says: 'PHP Notice: '
     why: A plugin or theme is old; it works.
 data:
-  - {path: /var/www/html, uid: 33, note: 'uid: 33 (Debian) or 82 (Alpine)'}
+  - {path: /var/www/html, note: 'uid: 33 (Debian) or 82 (Alpine)'}

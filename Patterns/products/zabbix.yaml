@@ -16,7 +16,7 @@ refuses:
     class: database-not-prepared
     object: DB_SERVER_DBNAME
     means: The first start was cut off before the database was filled.
-    fix: If nothing is in the database yet, drop it and start the server again, so that it is filled. Dropping deletes all that is in it.
+    fix: Check that the server points to its own database and not to that of a proxy, and that the first import of the schema has finished.
     source: seen in public reports
   - says: 'server is not available. Waiting {} seconds...'
     class: connection-refused

@@ -22,7 +22,7 @@ refuses:
   - says: 'Unable to load database on disk'
     class: data-damaged
     means: The stored tree cannot be read, mostly after a full disk.
-    fix: In an ensemble empty the folder of this member and let it copy from the others; alone, restore a backup.
+    fix: 'Read the exception after this line: a wrong owner or a full disk gives it too. Copy /data and /datalog before you change anything; restore a backup if they are damaged.'
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
   - says: 'My id {} not in the peer list'
     class: setting-invalid
