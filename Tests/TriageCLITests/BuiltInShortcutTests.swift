@@ -25,6 +25,7 @@ import Testing
       var whole = try file.product()
       for place in whole.refusals.indices {
         (whole.refusals[place].means, whole.refusals[place].fix) = ("", "")
+        whole.refusals[place].versions = nil
       }
       #expect(try file.briefProduct() == whole, "\(source.id)")
     }
