@@ -35,6 +35,8 @@ refuted-by:
   - finding: container/upstream-listens-elsewhere
     because: 'the proxy is the client'
 risk-when:
+  - finding: check/published-port-closed
+    explanation: 'nothing listens on its published port, so the host cannot reach it'
   - finding: compose/peer-port-differs
     explanation: 'a setting has a port that the service does not listen on'
 leads-to:

@@ -32,6 +32,8 @@ requires:
   - prometheus/data-not-writable
   - shell/cannot-create
 refuted-by:
+  - finding: check/path-not-writable
+    because: 'the folder is a mount, not a part of the image'
   - finding: redis/saves-into-system-folder
     because: 'an attacker set that folder; Redis should not write there'
   - finding: app/read-only

@@ -58,11 +58,11 @@ extension EngineRecords {
   ///
   /// One that confirms a complaint takes its times, so that it is over when the complaint is.
   func checkFinding(
-    _ name: String, _ title: String, service: String, observed: String,
+    _ name: String, _ observed: String, service: String,
     values: [String: [String]], severity: Severity = .warning, confirming complaint: Finding? = nil
   ) -> Finding {
     Finding(
-      id: "check/" + name, kind: .container, severity: severity, title: title,
+      id: "check/" + name, kind: .container, severity: severity, title: observed,
       subject: .service(service), first: complaint?.first, last: complaint?.last,
       samples: [Evidence(source: checks.source, text: observed)], values: values)
   }

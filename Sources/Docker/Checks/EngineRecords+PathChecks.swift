@@ -18,10 +18,9 @@ extension EngineRecords {
           let mode = String(status.mode, radix: 8)
           return checkFinding(
             isForWriting ? "path-not-writable" : "path-not-readable",
-            "Its user may not \(isForWriting ? "write to" : "read") \(mount.destination)",
+            "It runs as \(user.text) and may not \(isForWriting ? "write to" : "read") "
+              + "\(mount.destination), which belongs to \(owner) with mode \(mode)",
             service: container.service,
-            observed: "\(mount.destination) belongs to \(owner) with mode \(mode); "
-              + "the process runs as \(user.text)",
             values: [
               "path": [mount.destination], "mount": [mount.destination], "current-owner": [owner],
               "mode": [mode],
@@ -67,8 +66,7 @@ extension EngineRecords {
         ? "no free inodes" : "\(space.freeBytes >> 20) of \(space.totalBytes >> 20) MiB free"
       return checkFinding(
         complaint == nil ? "disk-nearly-full" : "disk-full",
-        "The file system of \(path) is \(complaint == nil ? "nearly " : "")full",
-        service: service, observed: "\(path) has \(free)", values: ["mount": [path]],
+        "\(path) has \(free)", service: service, values: ["mount": [path]],
         confirming: complaint)
     }
   }
@@ -89,8 +87,8 @@ extension EngineRecords {
         return nil
       }
       return checkFinding(
-        fault.name, "Its entrypoint \(fault.text)", service: container.service,
-        observed: "\(path) \(fault.text)", values: ["entrypoint": [path]])
+        fault.name, "Its entrypoint \(path) \(fault.text)", service: container.service,
+        values: ["entrypoint": [path]])
     }
   }
 
@@ -113,8 +111,8 @@ extension EngineRecords {
     else { return [] }
     return suspects.map { container, _ in
       checkFinding(
-        "mount-hides-nothing", "The image has no files below the mount", service: container.service,
-        observed: "no layer of the image has a file in \(container.workingDirectory)",
+        "mount-hides-nothing", "Its image has no files in \(container.workingDirectory)",
+        service: container.service,
         values: [:], severity: .neutral)
     }
   }

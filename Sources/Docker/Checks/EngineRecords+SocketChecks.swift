@@ -32,12 +32,13 @@ extension EngineRecords {
   func socketFindings(for findings: [Finding]) -> [Finding] {
     let listeners = settledListeners
     let confirmed = findings.compactMap { finding -> Finding? in
-      guard let (name, title) = Self.confirmations[finding.id], let subject = finding.subject?.name
+      guard let name = Self.confirmations[finding.id], let subject = finding.subject?.name
       else { return nil }
       let server = finding.values["service"]?.first ?? subject
       guard let sockets = listeners[server] else { return nil }
+      let asked = (finding.values["peer"] ?? finding.values["port"] ?? []).prefix(1).joined()
       return checkFinding(
-        name, title, service: subject, observed: Self.describe(server, sockets),
+        name, "It connects to \(asked), but \(Self.describe(server, sockets))", service: subject,
         values: finding.values, confirming: finding)
     }
     return confirmed
@@ -47,14 +48,11 @@ extension EngineRecords {
   }
 
   /// The verdicts of `ConnectionSurvey` that rest on a service's sockets, with the check's name.
-  private static let confirmations: [String: (name: String, title: String)] = [
-    "container/peer-listens-elsewhere": ("port-closed", "The port that it connects to is closed"),
-    "container/upstream-listens-elsewhere":
-      ("upstream-port-closed", "The port of its upstream is closed"),
-    "container/peer-listens-on-loopback":
-      ("loopback-only", "The port is open on the loopback address only"),
-    "container/healthcheck-asks-other-port":
-      ("healthcheck-port-closed", "The port of its health check is closed"),
+  private static let confirmations: [String: String] = [
+    "container/peer-listens-elsewhere": "port-closed",
+    "container/upstream-listens-elsewhere": "upstream-port-closed",
+    "container/peer-listens-on-loopback": "loopback-only",
+    "container/healthcheck-asks-other-port": "healthcheck-port-closed",
   ]
 
   /// A service of whose published ports none can be reached. Publishing a spare port is common.
@@ -70,18 +68,15 @@ extension EngineRecords {
     let wrong = (hidden.isEmpty ? ports : hidden).sorted().map(String.init)
     return checkFinding(
       hidden.isEmpty ? "published-port-closed" : "published-port-on-loopback",
-      hidden.isEmpty
-        ? "Nothing listens on its published port"
-        : "Its published port is open on the loopback address only",
-      service: container.service,
-      observed: "\(wrong.joined(separator: ", ")) is published; "
-        + Self.describe(container.service, sockets),
+      "Port \(wrong.joined(separator: ", ")) is published, but "
+        + Self.describe(container.service, sockets), service: container.service,
       values: ["port": wrong, "listening": reachable.map(String.init)].filter { !$0.value.isEmpty })
   }
 
   private static func describe(_ service: String, _ sockets: [ListeningSocket]) -> String {
     var texts: [String] = []
     for socket in sockets where !texts.contains(socket.text) { texts.append(socket.text) }
-    return "\(service) listens on \(texts.prefix(12).joined(separator: ", "))"
+    return "\(service) listens only on \(texts.prefix(12).joined(separator: ", "))"
+      + (texts.count > 12 ? " and \(texts.count - 12) more" : "")
   }
 }

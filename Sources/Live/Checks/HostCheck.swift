@@ -31,10 +31,11 @@ struct HostCheck {
       readProcess(folder, of: container, into: &check)
     }
     for mount in container.checkedMounts where mount.source.hasPrefix("/") {
-      // A volume with driver options is mounted on its folder only while a container uses it.
-      guard mount.type == "bind" || container.hasProcess else { continue }
       var result = PathCheck()
-      if hasHostIDs { result.status = HostFiles.status(mount.source) }
+      // A volume with driver options is mounted on its folder only while a container uses it.
+      if hasHostIDs, mount.type == "bind" || container.hasProcess {
+        result.status = HostFiles.status(mount.source)
+      }
       if mount.isWritable { result.space = HostFiles.space(mount.source) }
       if mount.type == "bind", mount.destination == container.workingDirectory {
         result.coversImageFiles = Self.hasFiles(at: mount.destination, in: container.imageLayers)
