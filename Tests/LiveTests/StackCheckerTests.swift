@@ -20,7 +20,7 @@ import Testing
       """
       #!/bin/sh
       cd "$(dirname "$0")"
-      [ "$2" = slow ] && exec sleep 600
+      case "$2" in slow*) exec sleep 600 ;; esac
       case "$1 $3" in
         "cp -") path=root${2#*:}
           [ -e "$path" ] || { echo "Error: No such container:path: $2" >&2; exit 1; }
