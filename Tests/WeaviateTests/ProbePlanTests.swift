@@ -42,6 +42,28 @@ struct ProbePlanTests {
     #expect(factor == 3)
   }
 
+  private func watched(_ cluster: FakeCluster) -> [String]? {
+    if case .ready(_, _, let nodes, _) = plan(cluster) { nodes } else { nil }
+  }
+
+  @Test func `A stopped node that only RAFT remembers is watched too`() {
+    let cluster = FakeCluster(2) { nodes in
+      for index in nodes.indices { nodes[index].members = ["node1", "node2", "node3"] }
+    }
+    #expect(watched(cluster) == ["node1", "node2", "node3"])
+  }
+
+  @Test(arguments: [([2], "node3"), ([0, 2], ProbeRecord.unknownHolder)])
+  func `Without replication only the holder is named`(holders: [Int], name: String) {
+    let cluster = FakeCluster { nodes in
+      for index in nodes.indices {
+        nodes[index].schema = ["Article": 1]
+        nodes[index].shards = ["Article": holders.contains(index) ? ["shard\(index)"] : []]
+      }
+    }
+    #expect(watched(cluster) == [name])
+  }
+
   @Test func `A split cluster is refused with the reason, and forced on demand`() {
     #expect(refusal(plan(Self.split()))?.contains("3 separate RAFT clusters") == true)
     #expect(refusal(plan(Self.split()) { $0.isForced = true }) == nil)

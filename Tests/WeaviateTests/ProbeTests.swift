@@ -94,6 +94,15 @@ struct ProbeTests {
     #expect(!report.isGood)
   }
 
+  @Test func `Fewer known nodes than the factor are not all replicas`() throws {
+    let cluster = try cluster(.stopped("node3"))
+    let report = Probe(
+      record, through: NodeEndpoint(service: "one", base: cluster.servers[0].base),
+      nodes: ["node1", "node2"], factor: 3, settings: ProbeSettings(), transport: transport
+    ).run()
+    #expect(report.shownBy.count == 2 && !report.isGood)
+  }
+
   @Test func `A node that holds no replica has nothing to prove`() throws {
     let cluster = try cluster { _, request in
       request.query["node_name"] == "node3"

@@ -32,7 +32,7 @@ package struct Probe: Sendable {
     self.settings = settings
     self.transport = transport
     self.isInterrupted = isInterrupted
-    replicas = min(factor, nodes.count)
+    replicas = factor
   }
 
   package func run() -> ProbeReport {

@@ -39,14 +39,31 @@ package enum ProbePlan: Equatable, Sendable {
     try refuseCallingOut(schema, settings)
     let tenant = try tenant(schema, cluster, settings)
     let seen = cluster.listing.flatMap { ($0.nodes ?? []).map(\.name) }
-    let nodes = Set(seen + cluster.expectedNames).sorted()
+    // A stopped node is missing from the lists of nodes, but stays a member of RAFT.
+    let members = cluster.members.values.flatMap(\.members)
+    let nodes = Set(seen + members + cluster.expectedNames).sorted()
     guard !nodes.isEmpty else {
       throw Refusal(why: "no node could say which nodes there are, so nothing could be proven")
     }
     let record = ProbeRecord(
       collection: collection, tenant: tenant,
       property: schema.textProperties.first(where: NodeInquiry.isPlain))
-    return .ready(record, through: through, nodes: nodes, factor: schema.factor)
+    let watched = schema.factor == 1 ? [holder(schema, tenant, cluster, nodes)] : nodes
+    return .ready(record, through: through, nodes: watched, factor: schema.factor)
+  }
+
+  /// The node that holds a record without replication.
+  ///
+  /// At factor 1 a server ignores `node_name` and shows the record for any name, so the holder is
+  /// taken from the shards. No response says which of several shards gets an id.
+  private static func holder(
+    _ schema: CollectionSchema, _ tenant: String?, _ cluster: ClusterView, _ nodes: [String]
+  ) -> String {
+    let shards = (Placement(cluster).collections.first { $0.name == schema.name }?.shards ?? [])
+      .filter { tenant == nil || $0.name == tenant }
+    let areAllListed = shards.count >= (tenant == nil ? schema.desiredShards ?? 1 : 1)
+    let holders = Set(areAllListed && !shards.isEmpty ? shards.flatMap(\.nodes) : nodes)
+    return holders.count == 1 ? holders.joined() : ProbeRecord.unknownHolder
   }
 
   private static func refuseBroken(

@@ -1,6 +1,9 @@
 extension ProbeRecord {
   private static let longestAnswer = 1 << 20
 
+  /// Stands for the name of the one node that holds the record, where that is not known.
+  package static let unknownHolder = "the node of its shard"
+
   /// Writes it; the class stands in the body, because `/v1/objects/{class}` takes no POST (405).
   ///
   /// No vector is sent: the first one would settle the dimensions of an empty collection.
@@ -20,8 +23,10 @@ extension ProbeRecord {
   func read(
     from node: String, through base: String, _ settings: ProbeSettings
   ) -> HTTPRequest {
-    HTTPRequest(
-      .get, path(base, "node_name=\(Self.escaped(node))"), bearer: settings.bearer,
+    let query =
+      node == Self.unknownHolder ? "consistency_level=ONE" : "node_name=\(Self.escaped(node))"
+    return HTTPRequest(
+      .get, path(base, query), bearer: settings.bearer,
       timeout: settings.patience, longestAnswer: Self.longestAnswer)
   }
 
