@@ -38,7 +38,7 @@ struct ClusterCopyCommandTests {
     let outcome = nodes.copy([])
     #expect(outcome.status == 1)
     #expect(outcome.output.contains("add --yes"))
-    #expect(outcome.output.contains("Notes: would be made"))
+    #expect(outcome.output.contains("Notes (collection): would be made"))
     #expect(nodes.target.settings("Notes") == nil)
   }
 
@@ -67,6 +67,25 @@ struct ClusterCopyCommandTests {
     let keys = Set(nodes.target.requests.map { $0.headers["authorization"] })
     #expect(keys == ["Bearer swordfish"])
     #expect(!(outcome.output + outcome.errors).contains("swordfish"))
+  }
+
+  @Test func `The source can have a key of its own`() throws {
+    let nodes = try Nodes()
+    let keys = ["WEAVIATE_API_KEY": "swordfish", "WEAVIATE_SOURCE_API_KEY": "marlin"]
+    #expect(nodes.copy(["--yes"], keys).status == 0)
+    #expect(Set(nodes.source.requests.map { $0.headers["authorization"] }) == ["Bearer marlin"])
+    #expect(Set(nodes.target.requests.map { $0.headers["authorization"] }) == ["Bearer swordfish"])
+  }
+
+  @Test(arguments: ["Token", "Passwords"])
+  func `A collection named like a secret keeps its counts`(name: String) throws {
+    let nodes = try Nodes()
+    nodes.source.add(name)
+    #expect(nodes.copy(["--yes"]).output.contains("\(name) (collection): 0 copied, 0 were there"))
+  }
+
+  @Test func `The report says that roles and users are not copied`() throws {
+    #expect(try Nodes().copy(["--yes"]).output.contains("Roles, users"))
   }
 
   @Test func `A server that is not there is incomplete input`() throws {

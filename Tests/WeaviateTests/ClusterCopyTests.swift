@@ -17,7 +17,8 @@ struct ClusterCopyTests {
 
   @Test func `An object keeps its id, properties and vectors`() throws {
     let cluster = try CopyCluster()
-    cluster.source.add("Rooms")
+    let vector = ["vectorIndexType": "flat"]
+    cluster.source.add("Rooms", ["vectorConfig": ["photo": vector, "plan": vector]])
     cluster.source.put(
       CopyCluster.id(7), in: "Rooms",
       [
@@ -51,7 +52,8 @@ struct ClusterCopyTests {
     cluster.target.add("Notes")
     cluster.target.put(CopyCluster.id(1), in: "Notes", ["properties": ["title": "changed since"]])
     let report = cluster.run()
-    #expect(report.total == CopyTally(copied: 2, present: 1))
+    #expect(report.total.copied == 2 && report.total.kept == 1 && report.total.different == 1)
+    #expect(!report.isWhole)
     let kept = cluster.target.object(CopyCluster.id(1), in: "Notes")?["properties"] as? NSDictionary
     #expect(kept == ["title": "changed since"])
   }
@@ -75,7 +77,8 @@ struct ClusterCopyTests {
     cluster.fill("Notes", 60)
     cluster.run()
     let before = cluster.writes.count
-    #expect(cluster.run().total == CopyTally(copied: 0, present: 60))
+    let report = cluster.run()
+    #expect(report.isWhole && report.total.present == 60)
     #expect(cluster.writes.count == before)
   }
 
@@ -111,7 +114,7 @@ struct ClusterCopyTests {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 4)
     let plan = cluster.plan()
-    #expect(plan.collections.map(\.source.total) == [4])
+    #expect(plan.collections.flatMap(\.sources).map(\.total) == [4])
     #expect(plan.hasWork)
     #expect(cluster.writes.isEmpty)
   }

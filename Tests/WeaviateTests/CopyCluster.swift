@@ -9,6 +9,10 @@ final class CopyCluster: Sendable {
   let target: ObjectNode
   /// Seconds that copies have rested; none of them is waited for.
   let rested = Mutex(0.0)
+  /// Whether a signal has come.
+  let isInterrupted = Mutex(false)
+  /// What copies have told before they wrote.
+  let notices = Mutex<[String]>([])
 
   /// The source wrote first, so that whatever the target has is newer.
   init(version: String = "1.32.5") throws {
@@ -35,9 +39,10 @@ final class CopyCluster: Sendable {
 
   private var copy: ClusterCopy {
     var copy = ClusterCopy(
-      from: source.base, to: [target.base],
+      from: [source.base], to: [target.base],
       transport: WebTransport(environment: [:], perHost: 16),
-      rest: { [weak self] seconds in self?.rested.withLock { $0 += seconds } })
+      rest: { [weak self] seconds in self?.rested.withLock { $0 += seconds } },
+      isInterrupted: { [weak self] in self?.isInterrupted.withLock { $0 } ?? false })
     copy.answerTime = 20
     return copy
   }
@@ -46,7 +51,9 @@ final class CopyCluster: Sendable {
   @discardableResult func run(_ change: (inout ClusterCopy) -> Void = { _ in }) -> CopyReport {
     var copy = copy
     change(&copy)
-    return copy.run { _ in }
+    return copy.run { [self] news in
+      if case .notice(_, let text) = news { notices.withLock { $0.append(text) } }
+    }
   }
 
   func plan() -> CopyReport { copy.plan() }
@@ -55,5 +62,13 @@ final class CopyCluster: Sendable {
   var writes: [String] {
     target.requests.filter { $0.method != "GET" && $0.path != "/v1/graphql" }
       .map { "\($0.method) \($0.path)" }
+  }
+}
+
+extension CopyReport {
+  /// Whether a refusal, a gap or a sample has some words.
+  func names(_ words: String) -> Bool {
+    let own = collections.flatMap { $0.gaps + $0.tally.samples + [$0.refusal ?? ""] }
+    return (gaps + own).contains { $0.contains(words) }
   }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Synchronization
 import TestSupport
 import Testing
 import Weaviate
@@ -57,6 +58,59 @@ struct CopyTenantTests {
     #expect(cluster.run().stopped != nil)
     #expect(cluster.source.states("Letters") == ["ben": "COLD"])
     #expect(cluster.target.states("Letters") == ["ben": "COLD"])
+  }
+
+  @Test func `States are put back after a signal, and were named before`() throws {
+    let cluster = try cluster(["ben": "COLD"])
+    cluster.target.intercept { request in
+      if request.path == "/v1/batch/objects" { cluster.isInterrupted.withLock { $0 = true } }
+      return nil
+    }
+    defer { cluster.target.intercept(nil) }
+    #expect(cluster.run().stopped == "interrupted")
+    #expect(
+      [cluster.source, cluster.target].allSatisfy { $0.states("Letters") == ["ben": "COLD"] })
+    #expect(cluster.notices.withLock { $0 }.contains { $0.contains("killed (ben)") })
+  }
+
+  @Test func `Active tenants need no notice`() throws {
+    let cluster = try cluster(["anna": "HOT"])
+    cluster.run()
+    #expect(cluster.notices.withLock { $0 }.isEmpty)
+  }
+
+  @Test func `A state that cannot be put back is named`() throws {
+    let cluster = try cluster(["ben": "COLD"])
+    cluster.source.intercept { $0.body.contains("COLD") ? .init(422) : nil }
+    #expect(cluster.run().names("may still be active"))
+  }
+
+  @Test(arguments: [("*", true), ("Let*", true), ("Other", false)])
+  func `A key that may not list the tenants is noticed`(scope: String, isWhole: Bool) throws {
+    let cluster = try cluster([:])
+    let permissions = [
+      #"{"action":"read_collections","collections":{"collection":"*"}}"#,
+      #"{"action":"read_aliases","aliases":{"alias":"*","collection":"*"}}"#,
+      #"{"action":"read_tenants","tenants":{"collection":"\#(scope)","tenant":"*"}}"#,
+    ]
+    let info = #"{"roles":[{"permissions":[\#(permissions.joined(separator: ","))]}]}"#
+    cluster.source.intercept { $0.path == "/v1/users/own-info" ? .init(200, text: info) : nil }
+    let report = cluster.run { $0.bearer = "key" }
+    #expect(report.isWhole == isWhole)
+    #expect(report.names("read_tenants") != isWhole)
+  }
+
+  @Test func `Without a leader the active tenants are copied, and the rest is named`() throws {
+    let cluster = try cluster(["anna": "HOT", "ben": "COLD"])
+    let words = "failed to execute query: leader not found, can not resolve nodes [node3,node2]"
+    cluster.source.intercept { request in
+      guard request.path.hasSuffix("/tenants") else { return nil }
+      return request.headers["consistency"] == "false"
+        ? .init(200, text: "[]") : .init(422, text: #"{"error":[{"message":"\#(words)"}]}"#)
+    }
+    let report = cluster.run()
+    #expect(cluster.target.count("Letters", tenant: "anna") == 1)
+    #expect(!report.isWhole && report.names("no leader"))
   }
 
   @Test func `More tenants than fit into one request`() throws {

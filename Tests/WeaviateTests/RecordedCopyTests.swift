@@ -48,6 +48,41 @@ struct RecordedCopyTests {
     return node
   }
 
+  @Test(arguments: ["reference-routes", "reference-routes-tenants"], ["1.32.5", "1.39.0"])
+  func `A node changes references as recorded`(name: String, version: String) throws {
+    let shared = try #require(Repository.shared)
+    let data = try Data(
+      contentsOf: shared.appending(path: "copy-transcripts/\(name)@\(version).json"))
+    let node = try ObjectNode(version: version)
+    let tenant = name.hasSuffix("tenants") ? "a" : nil
+    for (collection, numbers) in [("Article", [1]), ("Author", [2, 3, 4])] {
+      node.add(collection, ["multiTenancyConfig": ["enabled": tenant != nil]])
+      node.set("a", of: collection, "HOT")
+      for number in numbers {
+        node.put(
+          "0000000\(number)-0000-4000-8000-00000000000\(number)", in: collection, tenant: tenant,
+          [:])
+      }
+    }
+    func beacons(_ body: [UInt8]) -> [String]? {
+      JSONValue(body)?["properties"]?["by"]?.elements.compactMap { $0["beacon"]?.string }
+    }
+    // The routes before the first PUT are those that a copy does not use.
+    let exchanges = (JSONValue(data)?["exchanges"]?.elements ?? [])
+      .drop { $0["request"]?.string?.hasPrefix("PUT") != true }
+    for exchange in exchanges {
+      let words = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)
+      let method = try #require(HTTPRequest.Method(rawValue: words[0]))
+      let body =
+        method == .get ? nil : String(decoding: exchange["body"]?.bytes ?? [], as: UTF8.self)
+      let request = HTTPRequest(method, node.base + words[1], body: body)
+      let reply = try #require(WebTransport(environment: [:]).send([request]).first)
+      #expect((reply.status == 200) == (exchange["status"]?.integer == 200), "\(words)")
+      #expect(beacons(reply.body) == beacons(Array((exchange["answer"]?.string ?? "").utf8)))
+    }
+    #expect(exchanges.count > 10)
+  }
+
   @Test(arguments: transcripts)
   func `A node answers a copy as recorded`(file: String) throws {
     let shared = try #require(Repository.shared)

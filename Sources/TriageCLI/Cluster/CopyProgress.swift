@@ -27,6 +27,7 @@ final class CopyProgress: Sendable {
   /// Takes a piece of news, and shows it if the last one was long enough ago.
   func take(_ news: ClusterCopy.News) {
     let line = InertText.line(Self.words(news))
+    if case .notice = news { return show((columns == nil ? "" : Self.erase) + line + "\n") }
     let isDue = state.withLock { state in
       let now = ContinuousClock.now
       guard now >= state.next else { return false }
@@ -46,10 +47,16 @@ final class CopyProgress: Sendable {
   static func words(_ news: ClusterCopy.News) -> String {
     switch news {
     case .waiting(let why): return why
-    case .collection(let collection):
-      let (done, all) = (collection.tally.read, collection.expected)
+    case .notice(let collection, let note): return "note on \(collection): \(note)"
+    case .progress(let pass, let collection, let done, let all):
       let share = all >= done && all > 0 ? " of \(all) objects (\(done * 100 / all) %)" : " objects"
-      return "\(collection.name): \(done)\(share)"
+      let work =
+        switch pass {
+        case .objects: ""
+        case .references: "references of "
+        case .comparison: "compared "
+        }
+      return "\(collection): \(work)\(done)\(share)"
     }
   }
 }

@@ -31,6 +31,19 @@ enum Interruption {
     signal(SIGUSR1) { _ in Interruption.wasReportAsked = 1 }
   }
 
+  /// As `holdAll`, and a closed terminal or pipe, or any other request to end, waits too.
+  ///
+  /// A signal that is ignored, as SIGHUP under `nohup`, stays so.
+  static func holdEverySignal() {
+    holdAll()
+    for number in [SIGHUP, SIGQUIT, SIGPIPE, SIGALRM, SIGUSR2, SIGXCPU] {
+      let previous = signal(number) { _ in Interruption.wasAsked = 1 }
+      if unsafeBitCast(previous, to: Int.self) == unsafeBitCast(SIG_IGN, to: Int.self) {
+        signal(number, SIG_IGN)
+      }
+    }
+  }
+
   /// Whether SIGUSR1 came since the last time that was asked.
   static func takeReportRequest() -> Bool {
     defer { wasReportAsked = 0 }

@@ -1,11 +1,14 @@
 import Weaviate
 
-/// `logtriage cluster copy`: brings what one node holds into a cluster, and counts both sides.
+/// `logtriage cluster copy`: copies what some nodes hold into a cluster, and compares both sides.
 package enum ClusterCopyCommand: Command {
   package static let syntax = CommandSyntax(
     "cluster", "copy", summary: "copy the data of one node into a Weaviate cluster",
     options: [
-      OptionSyntax("--from", .text("URL"), summary: "the source node, as http://HOST:PORT"),
+      OptionSyntax(
+        "--from", .text("URL"), isRepeatable: true,
+        summary: "a source node, as http://HOST:PORT; of several, the newest version of an object "
+          + "wins"),
       OptionSyntax(
         "--to", .text("URL"), isRepeatable: true,
         summary: "a node of the target cluster; data is sent to the first one, and objects are "
@@ -13,24 +16,29 @@ package enum ClusterCopyCommand: Command {
       OptionSyntax(
         "--collection", .text("NAME"), isRepeatable: true, summary: "copy only this collection"),
       OptionSyntax("--yes", summary: "copy the data (default: only show what would be copied)"),
+      OptionSyntax(
+        "--source-key-file", .file,
+        summary: "read the key of the sources from FILE (default: use $WEAVIATE_SOURCE_API_KEY, "
+          + "else the target's key)"),
     ] + ClusterArguments.options.filter { kept.contains($0.name) },
     discussion: [
       "Use this to recover data from a detached node, or to move collections. It creates "
-        + "missing collections and tenants with their settings, and copies objects with their IDs "
-        + "and vectors.",
-      "It deletes nothing. It skips an object if the cluster already has it with the same or "
-        + "a newer update time. You can safely run it again: it continues where it stopped.",
+        + "missing collections and tenants, copies objects with their IDs and vectors, then "
+        + "references, then aliases. At the end it reads both sides and compares every object.",
+      "It deletes nothing, and keeps what the cluster wrote later than the source. You can "
+        + "safely run it again: it continues where it stopped.",
       "All replicas must be running. Inactive tenants are activated while they are read. "
-        + "Copying sets an object's update time to the current time. So if two source nodes "
-        + "differ, start with the node that has the most recent writes.",
+        + "Roles and users are not copied. An object's creation and update times become the time "
+        + "of the copy, so name all sources in one command to let the newest version win.",
     ],
     examples: [
       "logtriage cluster copy --from localhost:18080 --to localhost:8080",
       "logtriage cluster copy --from localhost:18080 --to localhost:8080 --yes",
     ],
     statuses: [
-      .init(.nothingFound, "the cluster has all of the node's data"),
-      .init(.found, "some data was not copied, or --yes was not given"),
+      .init(.nothingFound, "the comparison found all of the sources' data in the cluster"),
+      .init(
+        .found, "something differs, could not be seen or cannot be kept, or --yes was not given"),
       .init(.usage, "usage error"),
       .init(.incomplete, "the copy stopped early (run the same command again)"),
     ],
@@ -41,7 +49,8 @@ package enum ClusterCopyCommand: Command {
   package static func run(
     _ words: CommandWords, _ surroundings: Surroundings
   ) -> CommandLineProgram.Outcome {
-    guard let first = words["--from"], !words.all("--to").isEmpty else {
+    let (sources, targets) = (words.all("--from"), words.all("--to"))
+    guard !sources.isEmpty, !targets.isEmpty else {
       return refusal("--from URL and --to URL are required")
     }
     let terminal = surroundings.terminal
@@ -51,22 +60,27 @@ package enum ClusterCopyCommand: Command {
     } catch {
       return refusal("\(error)")
     }
-    let bases = ([first] + words.all("--to")).compactMap { NodeEndpoint($0)?.base }
-    guard bases.count == words.all("--to").count + 1 else {
+    let bases = (sources + targets).compactMap { NodeEndpoint($0)?.base }
+    guard bases.count == sources.count + targets.count else {
       return refusal("--from and --to must be http://HOST:PORT without a password")
     }
     guard Set(bases).count == bases.count else { return refusal("an address is given twice") }
     let transport = WebTransport(
       environment: terminal.environment, authorityFile: arguments.authorityFile, perHost: 16)
     var copy = ClusterCopy(
-      from: bases[0], to: Array(bases.dropFirst()), transport: transport, rest: Interruption.rest,
+      from: Array(bases.prefix(sources.count)), to: Array(bases.suffix(targets.count)),
+      transport: transport, rest: Interruption.rest,
       isInterrupted: surroundings.isInterrupted)
     copy.collections = words.all("--collection")
     copy.answerTime = arguments.patience
+    var keys = arguments
     do {
-      copy.bearer = try arguments.key(terminal.environment, readFile: surroundings.readFile)
+      copy.bearer = try keys.key(terminal.environment, readFile: surroundings.readFile)
+      keys.keyFile = words["--source-key-file"]
+      let own = ["WEAVIATE_API_KEY": terminal.environment["WEAVIATE_SOURCE_API_KEY"] ?? ""]
+      copy.sourceBearer = try keys.key(own, readFile: surroundings.readFile)
     } catch {
-      return ("", "error: \(arguments.keyFile ?? ""): cannot be read\n", 3)
+      return ("", "error: \(keys.keyFile ?? ""): cannot be read\n", 3)
     }
     let report = words.has("--yes") ? run(copy, terminal) : copy.plan()
     let page = CopyPage(report, copy, width: arguments.width ?? terminal.width)
@@ -74,8 +88,8 @@ package enum ClusterCopyCommand: Command {
   }
 
   private static func run(_ copy: ClusterCopy, _ terminal: Terminal) -> CopyReport {
-    // From here on ctrl-C ends it between two pages, with tenants in the state that they had.
-    Interruption.holdAll()
+    // From here on a signal ends it between two pages, with tenants in the state that they had.
+    Interruption.holdEverySignal()
     let progress = CopyProgress(
       columns: terminal.errorsAreTerminal ? terminal.width : nil, show: CommandLineProgram.tell)
     defer { progress.finish() }

@@ -6,9 +6,12 @@ struct AliasList {
   private(set) var collections: [String: String] = [:]
   /// Why the list could not be read; nil if it was, or if the version (before 1.32) has no aliases.
   private(set) var problem: String?
+  /// Whether the server's version has aliases.
+  let isSupported: Bool
 
   init(on server: CopyServer) throws(CopyStop) {
     let reply = try server.optional("/v1/aliases")
+    isSupported = reply.status != 404
     if ![200, 404].contains(reply.status) { problem = reply.message }
     for entry in JSONValue(reply.body)?["aliases"]?.elements ?? [] {
       guard let alias = entry["alias"]?.string else { continue }

@@ -1,9 +1,9 @@
 import JSON
 
-/// The settings of one collection as a server states them, for making it again elsewhere.
+/// The settings of one collection as a server states them, for creating it again elsewhere.
 struct CollectionSettings {
   let schema: CollectionSchema
-  private let text: JSONValue
+  private var members: [String: JSONValue]
 
   var name: String { schema.name }
 
@@ -11,70 +11,131 @@ struct CollectionSettings {
   init?(_ value: JSONValue) {
     guard let schema = CollectionSchema(value) else { return nil }
     self.schema = schema
-    text = value
+    members = value.members
   }
 
-  /// Reads what `creation` wrote.
-  init?(_ text: String) {
-    guard let value = JSONValue(Array(text.utf8)) else { return nil }
-    self.init(value)
+  /// The collections of an answer of `/v1/schema` by name; nil where it is none.
+  static func all(_ body: [UInt8]) -> [String: CollectionSettings]? {
+    JSONValue(body)?["classes"].map { list in
+      Dictionary(list.elements.compactMap(CollectionSettings.init).map { ($0.name, $0) }) { $1 }
+    }
   }
 
-  /// The collections of an answer of `/v1/schema`; nil where it is none.
-  static func all(_ body: [UInt8]) -> [CollectionSettings]? {
-    JSONValue(body)?["classes"].map { $0.elements.compactMap(CollectionSettings.init) }
+  /// Adds the properties and named vectors that only another source has.
+  mutating func merge(_ other: CollectionSettings) {
+    members["properties"] = .array(properties + other.properties(missingIn: self))
+    let vectors = namedVectors.merging(other.namedVectors) { first, _ in first }
+    if !vectors.isEmpty { members["vectorConfig"] = .object(vectors) }
+  }
+
+  /// The number of shards of a collection without tenants.
+  var shardCount: Int { members["shardingConfig"]?["actualCount"]?.integer ?? 0 }
+
+  /// Whether objects expire by a time that every write sets anew.
+  var expiresByWriteTime: Bool {
+    let expiry = members["objectTtlConfig"]
+    return expiry?["enabled"]?.bool == true && expiry?["deleteOn"]?.string?.hasPrefix("_") == true
+  }
+
+  /// Where its objects are, apart from a tenant.
+  var place: CopyPlace {
+    var place = CopyPlace(collection: name)
+    for property in properties where !Self.targets(property).isEmpty {
+      guard let name = property["name"]?.string, NodeInquiry.isPlain(name) else { continue }
+      place.references[name] = Self.targets(property).filter(NodeInquiry.isPlain)
+    }
+    place.derivedVectors = Set(vectors.filter(\.value.isDerived).keys)
+    place.droppedVectors = Set(namedVectors.keys).subtracting(vectors.keys)
+    return place
   }
 
   // MARK: Properties
 
-  private var properties: [JSONValue] { text["properties"]?.elements ?? [] }
+  var properties: [JSONValue] { members["properties"]?.elements ?? [] }
+
+  /// The data types of a property.
+  static func types(_ property: JSONValue) -> [String] {
+    (property["dataType"]?.elements ?? []).compactMap(\.string)
+  }
 
   /// The collections that a property refers to; none for a property with a value.
   private static func targets(_ property: JSONValue) -> [String] {
-    (property["dataType"]?.elements ?? []).compactMap(\.string)
-      .filter { $0.utf8.first.map { (0x41...0x5a).contains($0) } == true }
+    types(property).filter { $0.utf8.first.map { (0x41...0x5a).contains($0) } == true }
   }
 
-  /// The properties that refer to other objects.
-  var references: Set<String> {
-    Set(properties.filter { !Self.targets($0).isEmpty }.compactMap { $0["name"]?.string })
+  /// The property of a name; a server does not tell names apart by case.
+  func property(_ name: String?) -> JSONValue? {
+    properties.first { $0["name"]?.string?.lowercased() == name?.lowercased() }
   }
 
-  /// The properties that another one lacks, each as a text that adds it.
-  ///
-  /// Left to itself, a server adds them with the first object and guesses their settings.
-  func properties(missingIn other: CollectionSettings?) -> [(name: String, text: String)] {
-    // Names differ by the case of their first letter only between what was said and what is kept.
-    let known = Set((other?.properties ?? []).compactMap { $0["name"]?.string?.lowercased() })
-    return properties.compactMap { property in
-      guard let name = property["name"]?.string, !known.contains(name.lowercased()) else {
-        return nil
-      }
-      return (name, String(decoding: property.bytes, as: UTF8.self))
+  /// The properties that another collection lacks.
+  func properties(missingIn other: CollectionSettings) -> [JSONValue] {
+    properties.filter { other.property($0["name"]?.string) == nil }
+  }
+
+  // MARK: Vectors
+
+  /// The settings of one vector.
+  struct Vector {
+    /// The module that computes it; nil where the client brings it.
+    var module: String?
+    var model: String?
+    var distance: String?
+
+    /// Whether it is computed from references.
+    var isDerived: Bool { module?.hasPrefix("ref2vec") == true }
+    /// The module that is called for an object that is written without this vector.
+    var provider: String? { isDerived ? nil : module }
+  }
+
+  private var namedVectors: [String: JSONValue] { members["vectorConfig"]?.members ?? [:] }
+
+  /// The vectors that have an index, by their key in `StoredObject.vectors`.
+  var vectors: [String: Vector] {
+    func vector(_ settings: JSONValue, _ module: String?, _ options: JSONValue?) -> Vector {
+      Vector(
+        module: module == "none" || module == "" ? nil : module,
+        model: module.flatMap { options?[$0]?["model"]?.string },
+        distance: settings["vectorIndexConfig"]?["distance"]?.string)
     }
+    var result = namedVectors.filter { $0.value["vectorIndexType"]?.string != "none" }
+      .mapValues { vector($0, $0["vectorizer"]?.members.keys.min(), $0["vectorizer"]) }
+    if namedVectors.isEmpty || members["vectorIndexType"]?.string?.isEmpty == false {
+      result[StoredObject.unnamedVector] = vector(
+        .object(members), members["vectorizer"]?.string, members["moduleConfig"])
+    }
+    return result
   }
 
-  // MARK: Making it again
+  // MARK: Requests
 
-  /// What makes the collection, without what refers to others: these may come later.
-  var creation: String {
-    var members = text.members
+  /// The body that creates the collection without references and without some named vectors.
+  func creation(without deferred: [String]) -> String {
+    var members = members
     // A server that has tenants states sharding and refuses it.
     if schema.hasTenants { members["shardingConfig"] = nil }
-    members["properties"] = .array(properties.filter { Self.targets($0).isEmpty })
+    let kept = vectors.filter { !deferred.contains($0.key) }
+    let named = namedVectors.filter { kept[$0.key] != nil }
+    members["vectorConfig"] = named.isEmpty ? nil : .object(named)
+    // Without any vector the server's default vectorizer would apply.
+    if kept.isEmpty { members["vectorizer"] = .string("none") }
+    let unused = Set(namedVectors.values.flatMap { ($0["vectorizer"]?.members ?? [:]).keys })
+      .subtracting(kept.values.map { $0.module ?? "none" })
+    members["properties"] = .array(
+      properties.filter { Self.targets($0).isEmpty }.map { property in
+        var property = property.members
+        let modules = (property["moduleConfig"]?.members ?? [:]).filter { !unused.contains($0.key) }
+        property["moduleConfig"] = modules.isEmpty ? nil : .object(modules)
+        return .object(property)
+      })
     return String(decoding: JSONValue.object(members).bytes, as: UTF8.self)
   }
 
-  /// Why objects of this collection would not fit into another one of its name; nil if they do.
-  func conflict(with other: CollectionSettings) -> String? {
-    if schema.hasTenants != other.schema.hasTenants {
-      return schema.hasTenants
-        ? "it has tenants, and the one of its name there has none"
-        : "it has no tenants, and the one of its name there has some"
-    }
-    let lacking = Set((text["vectorConfig"]?.members ?? [:]).keys)
-      .subtracting((other.text["vectorConfig"]?.members ?? [:]).keys).sorted()
-    return lacking.isEmpty
-      ? nil : "the one of its name there has no vectors called \(lacking.joined(separator: ", "))"
+  /// The body that updates this collection with a named vector of another one.
+  func update(adding vector: String, of other: CollectionSettings) -> String {
+    var (members, named) = (members, namedVectors)
+    named[vector] = other.namedVectors[vector]
+    members["vectorConfig"] = .object(named)
+    return String(decoding: JSONValue.object(members).bytes, as: UTF8.self)
   }
 }

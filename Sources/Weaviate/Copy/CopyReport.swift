@@ -1,12 +1,14 @@
 /// What a copy did, or would do.
 package struct CopyReport: Equatable, Sendable {
-  /// Objects counted in one or several steps; not whole where one of them had no answer.
+  /// The objects that one node holds itself; not whole where a request for them had no answer.
   package struct Count: Equatable, Sendable {
+    package var server: String
     package var total = 0
     package var isWhole = true
 
     mutating func add(_ count: Int?) {
-      total += count ?? 0
+      // A server's number is input: it must not overflow the sum.
+      total += max(0, min(count ?? 0, 1 << 40))
       if count == nil { isWhole = false }
     }
   }
@@ -17,50 +19,46 @@ package struct CopyReport: Equatable, Sendable {
     /// Whether the target had no collection of this name.
     package var isNew = false
     package var tally = CopyTally()
-    /// How many objects there should be in the end, as far as that is known; for showing progress.
-    package var expected = 0
-    /// What the source holds itself.
-    package var source = Count()
-    /// What each node of the target holds itself.
-    package var targets: [(server: String, count: Count)]
+    package var sources: [Count] = []
+    package var targets: [Count] = []
     /// Why it was not copied, or not to its end.
     package var refusal: String?
+    /// What differs, could not be seen or cannot be kept, apart from single objects.
+    package var gaps: [String] = []
+    /// Side effects that the user should know of; they are no failure.
+    package var notes: [String] = []
 
-    init(name: String, targets: [String]) {
-      self.name = name
-      self.targets = targets.map { ($0, Count()) }
+    /// The nodes of the target that hold fewer objects than the sources listed.
+    package var short: [Count] { targets.filter { $0.isWhole && $0.total < tally.compared } }
+
+    /// The sources that count more objects than they listed.
+    package var unlisted: [Count] {
+      refusal == nil ? sources.filter { $0.isWhole && $0.total > tally.compared } : []
     }
 
-    package static func == (left: Collection, right: Collection) -> Bool {
-      left.name == right.name && left.isNew == right.isNew && left.tally == right.tally
-        && left.source == right.source && left.refusal == right.refusal
-        && left.targets.elementsEqual(right.targets) { $0 == $1 }
-    }
-
-    /// The nodes that hold fewer objects than the source.
-    package var short: [(server: String, count: Count)] {
-      guard source.isWhole else { return [] }
-      return targets.filter { $0.count.isWhole && $0.count.total < source.total }
-    }
-
-    /// Whether everything that the source holds is there.
+    /// Whether the comparison found everything of the sources on the target.
     package var isWhole: Bool {
-      refusal == nil && tally.failed == 0 && short.isEmpty
-        && (!source.isWhole || tally.read >= source.total)
+      refusal == nil && gaps.isEmpty && tally.isWhole && short.isEmpty && unlisted.isEmpty
     }
   }
 
   /// Whether it only tells what a copy would do.
   package var isPlan = false
   package var collections: [Collection] = []
+  /// What could not be seen or copied and belongs to no single collection.
+  package var gaps: [String] = []
   /// Why it ended before its end; nil when it did not.
   package var stopped: String?
 
-  package var isWhole: Bool { stopped == nil && collections.allSatisfy(\.isWhole) }
+  package var isWhole: Bool { stopped == nil && gaps.isEmpty && collections.allSatisfy(\.isWhole) }
 
   /// Whether there is anything to copy, or something that cannot be.
   package var hasWork: Bool {
-    collections.contains { $0.refusal != nil || !$0.source.isWhole || $0.source.total > 0 }
+    !gaps.isEmpty
+      || collections.contains { collection in
+        collection.refusal != nil || !collection.gaps.isEmpty
+          || collection.sources.contains { !$0.isWhole || $0.total > 0 }
+      }
   }
 
   /// What became of the objects of all collections.

@@ -1,3 +1,5 @@
+import JSON
+
 /// One server of a copy, asked with patience: while it is away, it is asked again.
 struct CopyServer: Sendable {
   /// How long a copy waits, and who is told.
@@ -40,7 +42,7 @@ struct CopyServer: Sendable {
       .get, base + path, headers: headers, bearer: bearer, timeout: patience.answer,
       longestAnswer: Self.longestAnswer)
     let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
-    try refuseStranger([reply])
+    try expectAccess([reply])
     guard reply.status == 200 else {
       throw CopyStop(
         words: "\(base) does not answer as a ready Weaviate does: \(reply.message); is the address "
@@ -49,35 +51,82 @@ struct CopyServer: Sendable {
     return reply
   }
 
-  /// Asks all paths, again and again while the server is away.
-  func get(_ paths: [String], headers: [String] = []) throws(CopyStop) -> [HTTPReply] {
-    var replies = Array(repeating: HTTPReply(status: 0), count: paths.count)
-    var waiting = Array(paths.indices)
+  /// A path, and the body that is sent there.
+  typealias Call = (path: String, body: String?)
+
+  /// Sends requests that may be repeated, again and again while the server is away.
+  private func exchange(_ method: HTTPRequest.Method, _ calls: [Call]) throws(CopyStop)
+    -> [HTTPReply]
+  {
+    var replies = Array(repeating: HTTPReply(status: 0), count: calls.count)
+    var waiting = Array(calls.indices)
+    var wait = Wait()
+    while !waiting.isEmpty {
+      let requests = waiting.map { index in
+        HTTPRequest(
+          method, base + calls[index].path, bearer: bearer, body: calls[index].body,
+          timeout: patience.answer, longestAnswer: Self.longestAnswer)
+      }
+      for (index, reply) in zip(waiting, transport.send(requests)) { replies[index] = reply }
+      try expectAccess(waiting.map { replies[$0] })
+      waiting = waiting.filter { Self.isAway(replies[$0]) }
+      if let first = waiting.first { try pause(&wait, replies[first].message) }
+    }
+    return replies
+  }
+
+  func get(_ path: String) throws(CopyStop) -> HTTPReply {
+    try exchange(.get, [(path, nil)])[0]
+  }
+
+  func sendUntilAnswered(_ method: HTTPRequest.Method, _ path: String, _ body: String)
+    throws(CopyStop) -> HTTPReply
+  {
+    try exchange(method, [(path, body)])[0]
+  }
+
+  /// Reads objects until each response is 200 or 404: a guess could replace a newer version.
+  func lookUp(_ paths: [String]) throws(CopyStop) -> [HTTPReply] {
     var wait = Wait()
     while true {
-      let requests = waiting.map { place in
-        HTTPRequest(
-          .get, base + paths[place], headers: headers, bearer: bearer, timeout: patience.answer,
-          longestAnswer: Self.longestAnswer)
+      let replies = try exchange(.get, paths.map { ($0, nil) })
+      guard let unsure = replies.first(where: { ![200, 404].contains($0.status) }) else {
+        return replies
       }
-      for (place, reply) in zip(waiting, transport.send(requests)) { replies[place] = reply }
-      try refuseStranger(waiting.map { replies[$0] })
-      waiting = waiting.filter { Self.isAway(replies[$0]) }
-      guard let first = waiting.first else { return replies }
-      try pause(&wait, replies[first].message)
+      try pause(&wait, unsure.message)
     }
   }
 
-  func get(_ path: String, headers: [String] = []) throws(CopyStop) -> HTTPReply {
-    try get([path], headers: headers)[0]
+  /// Sends PUT requests, and a few more times those that fail because a replica is away.
+  func put(_ calls: [Call]) throws(CopyStop) -> [HTTPReply] {
+    var replies = try exchange(.put, calls)
+    var wait = Wait()
+    for _ in 0..<4 {
+      let failed = replies.indices.filter {
+        replies[$0].status != 200 && BatchAnswer.mayPass(replies[$0].message)
+      }
+      guard let first = failed.first else { break }
+      try pause(&wait, replies[first].message)
+      for (index, reply) in zip(failed, try exchange(.put, failed.map { calls[$0] })) {
+        replies[index] = reply
+      }
+    }
+    return replies
   }
 
-  /// Asks once for something that an old version, or a key with few permissions, does not give.
+  /// Asks for what an old version, a node without a leader or a restricted key does not give.
+  ///
+  /// Only a server that gives no response of its own is asked again, and only a few times.
   func optional(_ path: String) throws(CopyStop) -> HTTPReply {
     let request = HTTPRequest(
       .get, base + path, bearer: bearer, timeout: patience.answer,
       longestAnswer: Self.longestAnswer)
-    return transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
+    var wait = Wait()
+    while true {
+      let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
+      guard [0, 502, 503, 504].contains(reply.status), wait.waited < 3 else { return reply }
+      try pause(&wait, reply.message)
+    }
   }
 
   /// Sends something once: whether it may be sent again is for the sender to find out.
@@ -88,7 +137,7 @@ struct CopyServer: Sendable {
       method, base + path, bearer: bearer, body: body, timeout: patience.answer,
       longestAnswer: Self.longestAnswer)
     let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
-    try refuseStranger([reply])
+    try expectAccess([reply])
     return reply
   }
 
@@ -103,13 +152,24 @@ struct CopyServer: Sendable {
     }
   }
 
-  private func refuseStranger(_ replies: [HTTPReply]) throws(CopyStop) {
+  /// Fails for refusals that waiting does not end: a usage limit, or a key that is not accepted.
+  private func expectAccess(_ replies: [HTTPReply]) throws(CopyStop) {
+    let limited = replies.first { reply in
+      reply.status == 429 && JSONValue(reply.body)?["errorCode"]?.string == "USAGE_LIMIT_EXCEEDED"
+    }
+    if let limited {
+      throw CopyStop(
+        words: "\(base) is at a usage limit (\(limited.message)); raise it, and give the same "
+          + "command again",
+        isPartial: true)
+    }
     guard let refused = replies.first(where: { [401, 403].contains($0.status) }),
       !Self.isAway(refused)
     else { return }
     let next =
       bearer == nil
-      ? "give its key with WEAVIATE_API_KEY or --key-file" : "the key may not do this; try another"
+      ? "give its key with WEAVIATE_API_KEY or --key-file"
+      : "the key may not do this; try another (--source-key-file gives the source its own)"
     throw CopyStop(
       words: "\(base) refuses to answer (\(refused.status)): \(refused.message); \(next)")
   }

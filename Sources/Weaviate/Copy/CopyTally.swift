@@ -1,31 +1,58 @@
 /// What became of the objects of a collection.
 package struct CopyTally: Equatable, Sendable {
   package var copied = 0
-  /// Already there, with the same or a newer time.
+  /// Already there, with the same properties and vectors.
   package var present = 0
+  /// Not replaced, because the target has other content that was written later.
+  package var kept = 0
+  /// Objects that the target refused, and tenants that could not be read.
   package var failed = 0
-  /// Some of the failures, as `id: words`.
+  /// Objects that the final comparison read from the sources.
+  package var compared = 0
+  /// Those of `compared` that the target lacks or has with other content.
+  package var different = 0
+  /// References that were left out because their object exists nowhere.
+  package var danglingReferences = 0
+  /// Objects that were copied without a vector whose index was dropped.
+  package var droppedVectors = 0
+  /// The first failures and differences, as `id: words`.
   package var samples: [String] = []
 
-  /// How many failures are told one by one.
-  private static let mostSamples = 5
+  private static let maxSamples = 10
 
-  package init(copied: Int = 0, present: Int = 0) {
-    self.copied = copied
-    self.present = present
-  }
+  /// The objects that the writing pass has handled.
+  package var read: Int { copied + present + kept + failed }
 
-  package var read: Int { copied + present + failed }
+  /// Whether nothing failed, differs or was left out.
+  package var isWhole: Bool { failed + different + danglingReferences + droppedVectors == 0 }
 
   mutating func fail(_ id: String, _ words: String) {
     failed += 1
-    if samples.count < Self.mostSamples { samples.append("\(id): \(words)") }
+    name(id, words)
+  }
+
+  /// Adds a sample; the first words about an id stay, as they give the reason.
+  mutating func name(_ id: String, _ words: String) {
+    add(sample: "\(id): \(words)")
+  }
+
+  private mutating func add(sample: String) {
+    let id = sample.prefix { $0 != ":" } + ":"
+    guard samples.count < Self.maxSamples, !samples.contains(where: { $0.hasPrefix(id) }) else {
+      return
+    }
+    samples.append(sample)
   }
 
   mutating func add(_ other: CopyTally) {
     copied += other.copied
     present += other.present
+    kept += other.kept
     failed += other.failed
-    samples += other.samples.prefix(max(0, Self.mostSamples - samples.count))
+    compared += other.compared
+    different += other.different
+    danglingReferences += other.danglingReferences
+    droppedVectors += other.droppedVectors
+    for sample in other.samples { add(sample: sample) }
   }
 }

@@ -5,36 +5,61 @@ struct StoredObject: Equatable, Sendable {
   /// In lower case, as servers write it.
   var id: String
   /// Milliseconds since 1970.
-  var updated: Int
-  /// The JSON text of its properties.
-  var properties: [UInt8]
-  /// `,"vector":[…]` and `,"vectors":{…}`, as far as it has them.
-  var vectors: [UInt8]
+  var updated = 0
+  /// The JSON text of each property that is no reference.
+  var values: [String: ArraySlice<UInt8>] = [:]
+  /// The list of each reference property; one that was never written has no entry.
+  var references: [String: [Beacon]] = [:]
+  /// The JSON text of each vector.
+  var vectors: [String: ArraySlice<UInt8>] = [:]
+  /// Whether it still has a vector whose index was dropped; that one is not in `vectors`.
+  var hasDroppedVector = false
+
+  /// The key in `vectors` of the vector without a name.
+  static let unnamedVector = ""
 
   /// The objects of one page (`/v1/objects?class=…`); nil for an answer of another shape.
-  static func page(_ body: [UInt8]) -> [StoredObject]? {
+  static func page(_ body: [UInt8], in place: CopyPlace) -> [StoredObject]? {
     let list = JSONPieces(body).members?.first { $0.name == "objects" }?.value.elements
     guard let list else { return nil }
-    let objects = list.compactMap(StoredObject.init)
+    let objects = list.compactMap { StoredObject($0, in: place) }
     return objects.count == list.count ? objects : nil
   }
 
   /// Nil without an id that may stand in a path.
-  init?(_ text: JSONPieces) {
+  init?(_ text: JSONPieces, in place: CopyPlace) {
     guard let members = text.members,
       let id = members.first(where: { $0.name == "id" })?.value.plain, Self.isID(id)
     else { return nil }
     self.id = id.lowercased()
-    updated = 0
-    properties = Array("{}".utf8)
-    vectors = []
     for (name, value) in members where !value.isNull {
       switch name {
       case "lastUpdateTimeUnix": updated = value.plain.flatMap { Int($0) } ?? 0
-      case "properties": properties = Array(value.bytes)
-      case "vector", "vectors": vectors += Array(",\"\(name)\":".utf8) + value.bytes
+      case "properties": readProperties(value, place)
+      case "vector": readVector(Self.unnamedVector, value, place)
+      case "vectors": for (name, vector) in value.members ?? [] { readVector(name, vector, place) }
       default: break
       }
+    }
+  }
+
+  private mutating func readProperties(_ text: JSONPieces, _ place: CopyPlace) {
+    for (name, value) in text.members ?? [] where !value.isNull {
+      if place.references[name] == nil {
+        values[name] = value.bytes
+      } else {
+        references[name] = (JSONValue(value.bytes)?.elements ?? [])
+          .compactMap { $0["beacon"]?.string.map(Beacon.init) }
+      }
+    }
+  }
+
+  private mutating func readVector(_ name: String, _ text: JSONPieces, _ place: CopyPlace) {
+    guard !text.isNull, !text.bytes.elementsEqual("[]".utf8) else { return }
+    if place.droppedVectors.contains(name) {
+      hasDroppedVector = true
+    } else {
+      vectors[name] = text.bytes
     }
   }
 
@@ -45,59 +70,25 @@ struct StoredObject: Equatable, Sendable {
       }
   }
 
-  /// The text that makes it again in a collection, with its id.
-  func text(in place: CopyPlace) -> [UInt8] {
-    let tenant = place.tenant.map { ",\"tenant\":\"\($0)\"" } ?? ""
-    let head = "{\"class\":\"\(place.collection)\",\"id\":\"\(id)\"\(tenant),\"properties\":"
-    return Array(head.utf8) + properties + vectors + Array("}".utf8)
+  // MARK: Comparing
+
+  /// The properties and vectors of `original` that this object does not have, as words.
+  ///
+  /// References are not compared. A vector that only this object has is no difference: a
+  /// vectorizer adds it.
+  func differences(from original: StoredObject, ignoring ignored: Set<String> = []) -> [String] {
+    let properties = Set(values.keys).union(original.values.keys)
+      .filter { !Self.isEqual(values[$0], original.values[$0]) }
+    let names = original.vectors.keys
+      .filter { !ignored.contains($0) && !Self.isEqual(vectors[$0], original.vectors[$0]) }
+    return properties.sorted().map { "property \($0)" }
+      + names.sorted().map { $0 == Self.unnamedVector ? "the vector" : "vector \($0)" }
   }
 
-  /// The body of a batch.
-  static func batch(_ objects: [StoredObject], in place: CopyPlace) -> String {
-    var text = Array("{\"objects\":[".utf8)
-    for (number, object) in objects.enumerated() {
-      if number > 0 { text.append(UInt8(ascii: ",")) }
-      text += object.text(in: place)
-    }
-    return String(decoding: text + Array("]}".utf8), as: UTF8.self)
+  /// Texts are parsed only if their bytes differ, as with another order of members.
+  private static func isEqual(_ left: ArraySlice<UInt8>?, _ right: ArraySlice<UInt8>?) -> Bool {
+    if left == right { return true }
+    guard let left, let right, let value = JSONValue(left) else { return false }
+    return value == JSONValue(right)
   }
-
-  /// One reference of an object to another one.
-  struct Reference: Equatable {
-    var property: String
-    /// The address of the other one: `weaviate://localhost/Collection/id`.
-    var beacon: String
-  }
-
-  /// The object without its references, and these.
-  func split(references names: Set<String>) -> (object: StoredObject, references: [Reference]) {
-    let members = JSONPieces(properties).members ?? []
-    var bare = self
-    let kept = members.filter { !names.contains($0.name) }
-      .map { Array("\"\($0.name)\":".utf8) + $0.value.bytes }
-    bare.properties =
-      Array("{".utf8) + Array(kept.joined(separator: [UInt8(ascii: ",")])) + Array("}".utf8)
-    let references = members.filter { names.contains($0.name) }.flatMap { name, value in
-      (JSONValue(Array(value.bytes))?.elements ?? []).compactMap { reference in
-        reference["beacon"]?.string.map { Reference(property: name, beacon: $0) }
-      }
-    }
-    return (bare, references)
-  }
-}
-
-/// Where objects are copied: a collection, or one of its tenants.
-struct CopyPlace: Equatable, Sendable {
-  /// A plain name; see `NodeInquiry.isPlain`.
-  var collection: String
-  /// Letters, digits, `-` and `_` only.
-  var tenant: String?
-  /// The properties that refer to other objects.
-  var references: Set<String> = []
-
-  /// What follows a query to name the tenant.
-  var tenantQuery: String { tenant.map { "&tenant=\($0)" } ?? "" }
-
-  /// As a person reads it.
-  var words: String { tenant.map { "\(collection), tenant \($0)" } ?? collection }
 }

@@ -12,6 +12,8 @@ struct TenantStates {
   let server: CopyServer
   let collection: String
   private(set) var states: [String: State] = [:]
+  /// False without a leader: then only the active tenants are known.
+  private(set) var isComplete = true
   /// The most tenants that servers take in one request.
   static let mostAtOnce = 100
 
@@ -19,10 +21,19 @@ struct TenantStates {
   init(of collection: String, on server: CopyServer) throws(CopyStop) {
     self.server = server
     self.collection = collection
-    let reply = try server.get("/v1/schema/\(collection)/tenants")
+    // With the header `consistency: false` this list would always be empty.
+    let reply = try server.optional("/v1/schema/\(collection)/tenants")
+    if reply.message.contains("leader not found"),
+      let shards = try ClusterMembers.shards(of: collection, on: server)
+    {
+      isComplete = false
+      for name in shards where Self.isPlain(name) { states[name] = .active }
+      return
+    }
     guard reply.status == 200, let list = JSONValue(reply.body) else {
       throw CopyStop(
-        words: "the tenants cannot be read from \(server.base): \(reply.message)", isPartial: true)
+        words: "the tenants cannot be read from \(server.base): \(reply.message)",
+        isPartial: !CopyServer.isAway(reply))
     }
     for tenant in list.elements {
       guard let name = tenant["name"]?.string, Self.isPlain(name) else { continue }
@@ -40,40 +51,48 @@ struct TenantStates {
     NodeInquiry.isPlain(name.replacing("-", with: "_"))
   }
 
-  /// Makes tenants that are not there, in the state that is given for each.
+  /// Creates the tenants that are not there, in the state that is given for each.
   mutating func add(_ wanted: [String: State]) throws(CopyStop) {
-    try change(.post, wanted.filter { states[$0.key] == nil })
+    let missing = wanted.filter { states[$0.key] == nil }
+    try change(.post, missing)
+    states.merge(missing) { $1 }
   }
 
-  /// Makes tenants active, or inactive again.
-  mutating func set(_ names: [String], to state: State) throws(CopyStop) {
-    let different = names.filter { states[$0].map { $0 != state } == true }
-    try change(.put, Dictionary(different.map { ($0, state) }) { first, _ in first })
+  /// Activates the inactive ones of some tenants; `states` keeps what they were.
+  func activate(_ names: [String]) throws(CopyStop) {
+    try change(.put, inactive(names).mapValues { _ in .active })
   }
 
-  private mutating func change(
-    _ method: HTTPRequest.Method, _ wanted: [String: State]
-  ) throws(CopyStop) {
-    var rest = wanted.keys.sorted()[...]
+  /// Undoes `activate`, also where its response was lost; returns what went wrong.
+  func restore(_ names: [String]) -> String? {
+    let wanted = inactive(names)
+    do {
+      try change(.put, wanted)
+      return nil
+    } catch {
+      return "tenants of \(collection) that were inactive may still be active on \(server.base) "
+        + "(\(wanted.keys.sorted().joined(separator: ", "))): \(error.words)"
+    }
+  }
+
+  private func inactive(_ names: [String]) -> [String: State] {
+    Dictionary(names.filter { states[$0] == .inactive }.map { ($0, State.inactive) }) { $1 }
+  }
+
+  private func change(_ method: HTTPRequest.Method, _ wanted: [String: State]) throws(CopyStop) {
+    var rest = wanted.sorted { $0.key < $1.key }[...]
     while !rest.isEmpty {
-      let some = rest.prefix(Self.mostAtOnce)
-      let list = some.map { name in
-        #"{"name":"\#(name)","activityStatus":"\#((wanted[name] ?? .active).rawValue)"}"#
+      let list = rest.prefix(Self.mostAtOnce).map { name, state in
+        #"{"name":"\#(name)","activityStatus":"\#(state.rawValue)"}"#
       }
-      let body = "[\(list.joined(separator: ","))]"
-      var wait = CopyServer.Wait()
       // The same state may be asked for twice; a tenant that is there already is passed over.
-      var reply = try server.send(method, "/v1/schema/\(collection)/tenants", body)
-      while CopyServer.isAway(reply) {
-        try server.pause(&wait, reply.message)
-        reply = try server.send(method, "/v1/schema/\(collection)/tenants", body)
-      }
+      let reply = try server.sendUntilAnswered(
+        method, "/v1/schema/\(collection)/tenants", "[\(list.joined(separator: ","))]")
       guard reply.status == 200 else {
         throw CopyStop(
           words: "\(server.base) does not change the tenants: \(reply.message)", isPartial: true)
       }
-      for name in some { states[name] = wanted[name] }
-      rest = rest.dropFirst(some.count)
+      rest = rest.dropFirst(list.count)
     }
   }
 }

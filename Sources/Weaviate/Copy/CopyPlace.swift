@@ -1,0 +1,32 @@
+/// Where objects are copied: a collection, or one of its tenants.
+struct CopyPlace: Equatable, Sendable {
+  /// A plain name; see `NodeInquiry.isPlain`.
+  var collection: String
+  /// Letters, digits, `-` and `_` only.
+  var tenant: String?
+  /// The reference properties, each with the collections that it may refer to.
+  var references: [String: [String]] = [:]
+  /// The vectors that a server computes from references (ref2vec), whatever a write contains.
+  var derivedVectors: Set<String> = []
+  /// The named vectors whose index was dropped; no server accepts them.
+  var droppedVectors: Set<String> = []
+
+  /// What follows a query to name the tenant.
+  var tenantQuery: String { tenant.map { "&tenant=\($0)" } ?? "" }
+
+  /// As a person reads it.
+  var words: String { tenant.map { "\(collection), tenant \($0)" } ?? collection }
+
+  /// The path of one page of objects in id order, with vectors.
+  func pagePath(after: String, limit: Int) -> String {
+    "/v1/objects?class=\(collection)&limit=\(limit)&after=\(after)\(tenantQuery)&include=vector"
+  }
+
+  /// The path of one object as most replicas have it.
+  func objectPath(_ id: String) -> String {
+    "/v1/objects/\(collection)/\(id)?consistency_level=QUORUM\(tenantQuery)&include=vector"
+  }
+
+  /// An object's name in a report.
+  func label(_ id: String) -> String { tenant.map { "\(id) of tenant \($0)" } ?? id }
+}
