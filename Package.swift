@@ -97,8 +97,8 @@ let package = Package(
     tests(
       "TriageCLITests",
       [
-        "Compose", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "LogStream",
-        "Report", "Signatures", "Templates", "TriageCLI", "Weaviate", "YAML",
+        "Compose", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Live",
+        "LogStream", "Report", "Signatures", "Templates", "TriageCLI", "Weaviate", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

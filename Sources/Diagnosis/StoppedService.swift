@@ -10,6 +10,7 @@ enum StoppedService {
     "app/unresolved", "container/exited-nonzero", "container/not-running",
     "container/peer-not-running", "container/restart-loop", "container/service-down",
     "container/service-removed", "container/start-dependency-unhealthy",
+    "container/start-dependency-failed",
     "container/unhealthy", "dotnet/uncaught", "go/panic",
     "haproxy/*", "http/*", "java/application-failed",
     "java/link-failure", "java/pool-exhausted", "java/uncaught",

@@ -65,6 +65,7 @@ extension ContainerInspection {
     networks = json["NetworkSettings"]["Networks"].members
       .map { ContainerNetwork(name: $0.key, json: $0.value) }.sorted { $0.name < $1.name }
     publishedPorts = PublishedPort.list(json: host["PortBindings"])
+    boundPorts = PublishedPort.list(json: json["NetworkSettings"]["Ports"])
     droppedCapabilities = host["CapDrop"].texts
     addedCapabilities = host["CapAdd"].texts
     hasReadOnlyRoot = host["ReadonlyRootfs"].flag

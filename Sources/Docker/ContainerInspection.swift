@@ -45,7 +45,10 @@ package struct ContainerInspection: Equatable, Sendable {
   package var imageLayers: [String] = []
   package var networks: [ContainerNetwork] = []
   package var networkMode = ""
+  /// The ports as they were asked for; the host port may be empty or a range.
   package var publishedPorts: [PublishedPort] = []
+  /// The ports as the engine bound them; empty unless the container runs.
+  package var boundPorts: [PublishedPort] = []
   package var droppedCapabilities: [String] = []
   package var addedCapabilities: [String] = []
   package var hasReadOnlyRoot = false
@@ -60,6 +63,13 @@ package struct ContainerInspection: Equatable, Sendable {
     guard let project else { return image }
     let built = ["-", "_"].map { (project + $0 + service).lowercased() }
     return built.contains { image == $0 || image == $0 + ":latest" } ? service : image
+  }
+
+  /// The TCP ports of the engine's machine that lead to the container, each with one number.
+  package var reachablePorts: [PublishedPort] {
+    (boundPorts.isEmpty ? publishedPorts : boundPorts).filter {
+      $0.containerPort.hasSuffix("/tcp") && (UInt16($0.hostPort) ?? 0) > 0
+    }
   }
 
   /// The value of an environment variable; nil where it is not set at all.

@@ -35,9 +35,20 @@ package struct EngineMessage: Equatable, Sendable {
       || text.contains("dependency failed to start") || text.hasPrefix("failed to solve")
       || text.hasPrefix("env file ") || text.hasPrefix("no matching manifest")
       || text.contains("declared as external, but could not be found")
+      || isOwnError(text)
     guard isComplaint else { return nil }
     return EngineMessage(
       meaning: .failure(StartFailure(text)), name: named(text), text: text, line: line)
+  }
+
+  /// Whether compose prints an error without any mark, alone or behind `Container NAME Error`.
+  private static func isOwnError(_ text: String) -> Bool {
+    let words = text.split(separator: " ", maxSplits: 4)
+    let start = words.prefix(3).firstIndex(of: "Error").map { $0 + 1 } ?? 0
+    let error = words.dropFirst(start).joined(separator: " ")
+    return error.hasPrefix("service \"") && error.contains("\" didn't complete successfully")
+      || error.hasPrefix("external volume \"") && error.hasSuffix(" not found")
+      || error.hasPrefix("failed to resolve reference \"")
   }
 
   /// The variable that v1 (`The X variable`) or v2 (`The \"X\" variable`) names.
@@ -53,7 +64,7 @@ package struct EngineMessage: Equatable, Sendable {
     for mark in ["Cannot start service ", "Cannot create container for service ", "ERROR: for "] {
       if let found = word(after: mark, in: text) { return found }
     }
-    for mark in ["on endpoint ", "failed to start: container ", "Container "] {
+    for mark in ["on endpoint ", "failed to start: container ", "service \"", "Container "] {
       if let found = word(after: mark, in: text) { return found }
     }
     return ""

@@ -131,13 +131,19 @@ package struct ListedContainer: Equatable, Sendable {
       && parts.last?.utf8.count == 12 && parts.last?.allSatisfy(\.isHexDigit) == true
   }
 
-  /// A label of compose in a map, or in a list `KEY=VALUE,KEY=VALUE` (`docker ps --format json`); a
-  /// value may hold commas, but the names of services and projects cannot.
+  /// A label of compose in a map, or in a list `KEY=VALUE,KEY=VALUE` (`docker ps --format json`).
+  ///
+  /// The list does not escape commas, so a value goes on until the next `,KEY=`.
   private static func label(_ name: String, in labels: JSONValue) -> String? {
     let key = "com.docker.compose.\(name)"
     guard let text = labels.text else { return labels[key].text }
-    return text.split(separator: ",").first { $0.hasPrefix(key + "=") }
-      .map { String($0.dropFirst(key.count + 1)) }
+    let pieces = text.split(separator: ",", omittingEmptySubsequences: false)
+      .drop { !$0.hasPrefix(key + "=") }
+    guard let first = pieces.first else { return nil }
+    let rest = pieces.dropFirst().prefix { piece in
+      !piece.contains("=") || piece.prefix { $0 != "=" }.contains(" ")
+    }
+    return ([first.dropFirst(key.count + 1)] + rest).joined(separator: ",")
   }
 
   /// `Up 18 seconds (healthy)`, `Exited (137) 1 second ago`, `Restarting (1) 8 seconds ago`.

@@ -16,6 +16,7 @@ package enum StartFailure: String, CaseIterable, Sendable {
   case nameTaken = "start-name-taken"
   case environmentFileMissing = "start-env-file-missing"
   case dependencyUnhealthy = "start-dependency-unhealthy"
+  case dependencyFailed = "start-dependency-failed"
   case other = "start-failed"
 
   /// What the finding of this failure is called.
@@ -55,6 +56,7 @@ package enum StartFailure: String, CaseIterable, Sendable {
     Rule(all: ["pull access denied"], failure: .imageMissing),
     Rule(all: ["manifest unknown"], failure: .imageMissing),
     Rule(all: ["manifest for ", " not found"], failure: .imageMissing),
+    Rule(all: ["failed to resolve reference", ": not found"], failure: .imageMissing),
     Rule(all: ["No such image"], failure: .imageMissing),
     Rule(
       all: ["network", "declared as external, but could not be found"], failure: .networkMissing),
@@ -65,6 +67,7 @@ package enum StartFailure: String, CaseIterable, Sendable {
     Rule(all: ["is already in use by container"], failure: .nameTaken),
     Rule(all: ["find env file"], failure: .environmentFileMissing),
     Rule(all: ["env file ", " not found"], failure: .environmentFileMissing),
+    Rule(all: ["didn't complete successfully"], failure: .dependencyFailed),
     Rule(all: ["is unhealthy"], failure: .dependencyUnhealthy),
     Rule(all: ["dependency failed to start"], failure: .dependencyUnhealthy),
   ]
@@ -88,6 +91,7 @@ package enum StartFailure: String, CaseIterable, Sendable {
     case .nameTaken: "Another container has its name"
     case .environmentFileMissing: "Its env file does not exist"
     case .dependencyUnhealthy: "It was not started because a dependency is not healthy"
+    case .dependencyFailed: "It did not complete, so services that wait for it were not started"
     case .other: "The engine could not start it"
     }
   }

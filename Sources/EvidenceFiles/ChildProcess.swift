@@ -25,10 +25,11 @@ package final class ChildProcess {
   ///   - input: Becomes its standard input; `/dev/null` if nil.
   ///   - environment: `NAME=value`; nothing else is inherited.
   ///   - joinsErrors: Whether what it writes to standard error is read as well.
+  ///   - errors: Otherwise becomes its standard error; `/dev/null` if nil.
   /// - Throws: Why it cannot be started.
   package init(
     program: String, arguments: [String], input: Int32?, environment: [String] = ["LC_ALL=C"],
-    joinsErrors: Bool = false
+    joinsErrors: Bool = false, errors: Int32? = nil
   ) throws(LogStreamError) {
     name = program
     var ends: [Int32] = [0, 0]
@@ -50,8 +51,8 @@ package final class ChildProcess {
       posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0)
     }
     posix_spawn_file_actions_adddup2(&actions, ends[1], 1)
-    if joinsErrors {
-      posix_spawn_file_actions_adddup2(&actions, ends[1], 2)
+    if let errors = joinsErrors ? ends[1] : errors {
+      posix_spawn_file_actions_adddup2(&actions, errors, 2)
     } else {
       posix_spawn_file_actions_addopen(&actions, 2, "/dev/null", O_WRONLY, 0)
     }

@@ -4,6 +4,15 @@ final class ContainerFollower {
   private(set) var child: ChildStream?
   private var window = ResumeWindow()
   private var partial: [UInt8] = []
+  private var filter = LogLineFilter()
+  /// Whether the last bytes handed out were the start of a line that is too long.
+  private var isInLine = false
+  /// Whether the log has a record that the engine cannot read past.
+  private var isDamaged = false
+  /// When to read again after the stream broke; nil if it did not.
+  private(set) var retryAt: ContinuousClock.Instant?
+  /// How often the stream broke since the last new line.
+  private(set) var breaks = 0
   /// Started again while the end of the last run was still being read.
   private var isDue = false
   /// Lines handed out so far.
@@ -26,15 +35,16 @@ final class ContainerFollower {
   ///   - since: For the first time: the earliest time that is wanted.
   /// - Returns: Whether the program could be started.
   func start(_ program: DockerProgram, tail: Int?, since: String?) -> Bool {
-    runs += 1
+    if retryAt == nil { runs += 1 }
     guard child == nil else {
       isDue = true
       return true
     }
-    isDue = false
+    (isDue, retryAt, filter) = (false, nil, LogLineFilter())
     let place = window.resume()
-    child = program.start(
-      .logs(id, since: place ?? since, tail: place == nil ? tail : nil, isFollowed: true))
+    // The engine reads a log from its start even with `--since`; only `--tail 0` passes damage.
+    let wanted = isDamaged ? 0 : place == nil ? tail : nil
+    child = program.start(.logs(id, since: place ?? since, tail: wanted, isFollowed: true))
     return child != nil
   }
 
@@ -44,6 +54,8 @@ final class ContainerFollower {
     case idle
     /// The log has ended: the container stopped, or the engine did.
     case ended
+    /// The stream ended with an error, and is read again at `retryAt`.
+    case broken(why: String, losesLines: Bool)
   }
 
   /// Takes what there is, at most one chunk, and hands out whole lines as one stretch of bytes.
@@ -64,8 +76,20 @@ final class ContainerFollower {
       }
       child.wait()
       self.child = nil
-      return .ended
+      return end(status: child.status)
     }
+  }
+
+  private func end(status: Int32?) -> Outcome {
+    // A response of the engine is final: the container is gone, or its driver keeps no log.
+    let isFinal = ["Error response from daemon", "Error: "].contains {
+      filter.message?.hasPrefix($0) == true
+    }
+    guard filter.isDamaged || status != 0 && !isFinal else { return .ended }
+    isDamaged = isDamaged || filter.isDamaged
+    retryAt = .now + .milliseconds(250 << min(breaks, 6))
+    breaks += 1
+    return .broken(why: filter.message ?? "exit status \(status ?? 0)", losesLines: isDamaged)
   }
 
   /// Whether it must be started again at once, because the next run has begun.
@@ -74,7 +98,7 @@ final class ContainerFollower {
   /// Lets go of the program that reads.
   func stop() {
     child?.end()
-    child = nil
+    (child, retryAt) = (nil, nil)
   }
 
   private func take(
@@ -104,12 +128,7 @@ final class ContainerFollower {
     let cut = partial + [0x0a]
     partial = []
     cut.withUnsafeBytes { handOut($0, body) }
-  }
-
-  /// Whether the program that reads the log speaks, and not the container: no stamp is in front.
-  private static func isComplaint(_ line: UnsafeRawBufferPointer) -> Bool {
-    line.first == UInt8(ascii: "E") && line.starts(with: "Error response from daemon: ".utf8)
-      || line.first == UInt8(ascii: "e") && line.starts(with: "error from daemon in stream: ".utf8)
+    isInLine = true
   }
 
   /// Hands out lines that are new; neighbours stay in one stretch.
@@ -120,8 +139,11 @@ final class ContainerFollower {
     var line = 0
     while line < bytes.count, let end = bytes[line...].firstIndex(of: 0x0a) {
       let text = UnsafeRawBufferPointer(rebasing: bytes[line..<end])
-      if !Self.isComplaint(text), window.admits(text) {
+      let isContinued = isInLine
+      isInLine = false
+      if isContinued || filter.admits(text), window.admits(text) {
         lines += 1
+        breaks = 0
       } else {
         if stretch < line { body(UnsafeRawBufferPointer(rebasing: bytes[stretch..<line])) }
         stretch = end + 1

@@ -20,24 +20,26 @@ package struct DockerProgram: Sendable {
   package let name: String
   private let environment: [String]
 
-  /// Variables that choose the engine, and what the program needs to find its settings.
-  private static let inherited = [
-    "PATH", "HOME", "DOCKER_HOST", "DOCKER_CONTEXT", "DOCKER_CONFIG", "DOCKER_TLS_VERIFY",
-    "DOCKER_CERT_PATH", "DOCKER_API_VERSION", "XDG_RUNTIME_DIR", "XDG_CONFIG_HOME",
-    "CONTAINER_HOST", "CONTAINER_CONNECTION", "CONTAINER_SSHKEY", "CONTAINERS_CONF",
-    "CONTAINERS_STORAGE_CONF", "SSH_AUTH_SOCK",
+  /// Variables that choose the engine, and what the program needs to reach it or find its settings.
+  private static let inherited: Set<String> = [
+    "PATH", "HOME", "USER", "LOGNAME", "TMPDIR", "SSH_AUTH_SOCK", "SSL_CERT_FILE", "SSL_CERT_DIR",
+    "DBUS_SESSION_BUS_ADDRESS", "HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "NO_PROXY", "http_proxy",
+    "https_proxy", "all_proxy", "no_proxy",
   ]
+  private static let inheritedPrefixes = ["DOCKER_", "CONTAINER_", "CONTAINERS_", "XDG_"]
 
   package init(environment: [String: String]) {
     name = environment["LOGTRIAGE_DOCKER"].flatMap { $0.isEmpty ? nil : $0 } ?? "docker"
-    self.environment = Self.inherited.compactMap { key in
-      environment[key].map { "\(key)=\($0)" }
-    }
+    self.environment = environment.filter { name, _ in
+      Self.inherited.contains(name) || Self.inheritedPrefixes.contains(where: name.hasPrefix)
+    }.map { "\($0.key)=\($0.value)" }.sorted()
   }
 
   /// Starts a question whose answer goes on; nil where it cannot be started.
   func start(_ question: DockerQuestion) -> ChildStream? {
-    question.arguments.flatMap { ChildStream([name] + $0, environment: environment) }
+    question.arguments.flatMap {
+      ChildStream([name] + $0, environment: environment, joinsErrors: question.answersOnBothOutputs)
+    }
   }
 
   /// Asks and waits for the whole answer.
@@ -46,15 +48,25 @@ package struct DockerProgram: Sendable {
   ///   - question: What is asked.
   ///   - seconds: After so many the program is killed.
   ///   - limit: Bytes of the answer at most.
-  /// - Returns: What it printed on both outputs.
+  /// - Returns: What it printed on standard output.
   /// - Throws: Why there is no answer, in its own words where it has any.
   package func ask(
     _ question: DockerQuestion, seconds: Double = 20, limit: Int = 64 << 20
   ) throws(Failure) -> [UInt8] {
-    guard question.arguments != nil else {
+    guard let arguments = question.arguments else {
       throw Failure(reason: "this is no name of a container or project")
     }
-    guard let child = start(question) else {
+    return try run(
+      arguments, seconds: seconds, limit: limit, joinsErrors: question.answersOnBothOutputs)
+  }
+
+  func run(
+    _ arguments: [String], seconds: Double, limit: Int, joinsErrors: Bool = false
+  ) throws(Failure) -> [UInt8] {
+    guard
+      let child = ChildStream(
+        [name] + arguments, environment: environment, joinsErrors: joinsErrors)
+    else {
       throw Failure(
         reason: "the program `\(name)` cannot be run; install it, or name another one"
           + " (LOGTRIAGE_DOCKER=podman)")
@@ -76,7 +88,9 @@ package struct DockerProgram: Sendable {
         _ = poll(&waited, 1, 50)
       case .end:
         child.wait()
-        guard child.status == 0 else { throw Failure(reason: Self.words(output, name)) }
+        guard child.status == 0 else {
+          throw Failure(reason: Self.words(child.errors.isEmpty ? output : child.errors, name))
+        }
         return output
       }
     }

@@ -29,7 +29,8 @@ package enum DockerQuestion: Hashable, Sendable {
     case .info: return ["info", "--format", "{{json .}}"]
     case .list(let choice):
       guard let filters = choice.filters else { return nil }
-      return ["ps", "--all", "--no-trunc", "--format", "{{json .}}"] + filters
+      // The template uses `.Size`, for which the engine would measure every container's files.
+      return ["ps", "--all", "--no-trunc", "--size=false", "--format", "{{json .}}"] + filters
     case .inspect(let ids):
       guard !ids.isEmpty, ids.allSatisfy(Self.isName) else { return nil }
       return ["inspect", "--type", "container"] + ids
@@ -52,6 +53,11 @@ package enum DockerQuestion: Hashable, Sendable {
       return ["events", "--format", "{{json .}}", "--filter", "type=container"] + filters
         + (since.map { ["--since", $0] } ?? []) + (until.map { ["--until", $0] } ?? [])
     }
+  }
+
+  /// Whether standard error belongs to the answer: a container's own comes out there.
+  var answersOnBothOutputs: Bool {
+    if case .logs = self { true } else { false }
   }
 
   /// The commands for the README, with placeholders.

@@ -17,48 +17,115 @@ package enum LogTail {
     package var problem: String?
   }
 
-  /// Reads a log to its end and keeps its last whole lines.
+  /// Reads the last whole lines of a log.
+  ///
+  /// A log is read from its start first. Only one that takes too long for that, or is damaged, is
+  /// read from its end with `--tail`: on a damaged log of the driver `local`, that option can
+  /// crash an engine (seen with 20.10).
   ///
   /// - Parameters:
   ///   - id: The container.
   ///   - program: Speaks to the engine.
+  ///   - driver: The container's log driver.
   ///   - since: The earliest time that is wanted, as docker takes it.
-  ///   - limit: Bytes that are kept at most; memory is about twice as much.
+  ///   - limit: Bytes that are kept at most; memory is a few times as much.
   ///   - seconds: After so many reading ends.
   /// - Returns: What was read, also when something went wrong on the way.
   package static func read(
-    _ id: String, _ program: DockerProgram, since: String?, limit: Int, seconds: Double
+    _ id: String, _ program: DockerProgram, driver: String, since: String?, limit: Int,
+    seconds: Double
   ) -> Part {
-    var part = Part()
-    guard let child = program.start(.logs(id, since: since, tail: nil, isFollowed: false)) else {
-      part.problem = "the program `\(program.name)` cannot be run"
-      return part
+    let start = ContinuousClock.now
+    func run(tail: Int?, within seconds: Double) -> Run {
+      Run(
+        .logs(id, since: since, tail: tail, isFollowed: false), program, limit: limit,
+        until: start + .seconds(seconds))
     }
-    let deadline = ContinuousClock.now + .seconds(seconds)
-    var chunk = [UInt8](repeating: 0, count: 1 << 17)
-    while true {
-      guard ContinuousClock.now < deadline else {
-        part.problem = "not read to its end within \(Int(seconds)) s"
-        break
-      }
-      switch chunk.withUnsafeMutableBytes({ child.read(into: $0) }) {
-      case .bytes(let count):
-        part.total += count
-        part.bytes += chunk[..<count]
-        if part.bytes.count > 2 * limit { keepNewest(&part.bytes, limit) }
-        continue
-      case .nothing:
-        var waited = pollfd(fd: child.descriptor, events: Int16(POLLIN), revents: 0)
-        _ = poll(&waited, 1, 50)
-        continue
-      case .end:
-        child.wait()
-        if child.status != 0 { part.problem = DockerProgram.words(part.bytes, program.name) }
-      }
+    let forward = run(tail: nil, within: seconds / 10)
+    if forward.end == .timeout {
+      return newest(limit: limit, seen: forward.part) { run(tail: $0, within: seconds) }
+    }
+    var part = forward.part
+    guard forward.end == .damage, driver == "json-file" else { return part }
+    // The longest tail that does not reach back to the damage.
+    for tail in [10_000, 1000, 100, 10, 1] {
+      let rest = run(tail: tail, within: seconds)
+      guard rest.end == .complete else { continue }
+      part.bytes += rest.part.bytes
+      part.total += rest.part.total
       break
     }
     keepNewest(&part.bytes, limit)
     return part
+  }
+
+  /// Reads longer and longer tails, until one fills the limit or is the whole log.
+  private static func newest(limit: Int, seen: Part, _ run: (Int) -> Run) -> Part {
+    var best: Part?
+    var tail = 1000
+    while true {
+      let next = run(tail)
+      guard next.end == .complete else {
+        var part = best ?? (next.part.bytes.isEmpty ? seen : next.part)
+        let reason = next.part.problem ?? ""
+        part.problem = best == nil ? reason : "only its newest lines were read: \(reason)"
+        return part
+      }
+      var part = next.part
+      // `--tail` counts records, and the engine stores a long line in records of 16 KiB.
+      let records = part.bytes.count { $0 == 0x0a } + part.bytes.count / (16 << 10)
+      let (isWhole, isFull) = (records < tail, part.total > limit)
+      let needed = limit / max(1, part.bytes.count / tail) * 5 / 4
+      part.total = max(part.total, seen.total)
+      if isWhole || isFull { return part }
+      best = part
+      tail = min(max(needed, tail * 2), tail * 16)
+    }
+  }
+
+  /// One run of `docker logs`.
+  private struct Run {
+    enum End { case complete, timeout, damage, failure }
+
+    var part = Part()
+    var end = End.timeout
+
+    init(
+      _ question: DockerQuestion, _ program: DockerProgram, limit: Int,
+      until deadline: ContinuousClock.Instant
+    ) {
+      guard let child = program.start(question) else {
+        (end, part.problem) = (.failure, "the program `\(program.name)` cannot be run")
+        return
+      }
+      var output: [UInt8] = []
+      var chunk = [UInt8](repeating: 0, count: 1 << 17)
+      while child.status == nil, ContinuousClock.now < deadline {
+        switch chunk.withUnsafeMutableBytes({ child.read(into: $0) }) {
+        case .bytes(let count):
+          part.total += count
+          output += chunk[..<count]
+          if output.count > 2 * limit { keepNewest(&output, limit) }
+        case .nothing:
+          var waited = pollfd(fd: child.descriptor, events: Int16(POLLIN), revents: 0)
+          _ = poll(&waited, 1, 50)
+        case .end: child.wait()
+        }
+      }
+      var filter = LogLineFilter()
+      part.bytes = filter.lines(of: output)
+      part.total -= output.count - part.bytes.count
+      keepNewest(&part.bytes, limit)
+      if filter.isDamaged {
+        (end, part.problem) = (.damage, "damaged, so lines are missing: \(filter.message ?? "")")
+      } else if child.status == nil {
+        part.problem = "not read to its end within the time limit"
+      } else if child.status != 0 {
+        (end, part.problem) = (.failure, DockerProgram.words(output, program.name))
+      } else {
+        end = .complete
+      }
+    }
   }
 
   /// Drops the oldest lines, so that no more than the limit is left.

@@ -15,6 +15,8 @@ package enum StackNews {
   case lines(container: String, UnsafeRawBufferPointer)
   /// A container's log has ended for now.
   case runEnded(container: String)
+  /// A container's log stream ended with an error and is opened again.
+  case logBroken(container: String, why: String, losesLines: Bool)
   /// An event of a container, with the line that told it.
   case event(ContainerEvent, line: [UInt8])
   /// The engine does not answer; tried again after so many seconds.
@@ -140,6 +142,11 @@ package final class StackFollower {
     _ milliseconds: Int32, others: [Int32] = [], _ body: (StackNews) -> Void
   ) -> [Int32] {
     if let retryAt, ContinuousClock.now >= retryAt { retry(body) }
+    // While the engine is away, its return restarts every log.
+    for follower in followers.values where retryAt == nil {
+      guard let time = follower.retryAt, ContinuousClock.now >= time else { continue }
+      _ = follower.start(program, tail: tail, since: since)
+    }
     let open = followers.values.filter { $0.child != nil }
     var polled = open.map { follower in
       pollfd(fd: follower.child?.descriptor ?? -1, events: Int16(POLLIN), revents: 0)
@@ -156,8 +163,15 @@ package final class StackFollower {
 
   private func read(_ follower: ContainerFollower, _ body: (StackNews) -> Void) {
     let outcome = follower.read(chunk) { body(.lines(container: follower.id, $0)) }
-    guard case .ended = outcome else { return }
-    body(.runEnded(container: follower.id))
+    switch outcome {
+    case .more, .idle: return
+    case .ended: body(.runEnded(container: follower.id))
+    case .broken(let why, let losesLines):
+      // Of repeated breaks only the first is told, and none while the whole engine is away.
+      if losesLines || follower.breaks == 1 && retryAt == nil {
+        body(.logBroken(container: follower.id, why: why, losesLines: losesLines))
+      }
+    }
     if leaving.remove(follower.id) != nil { followers[follower.id] = nil }
     if follower.mustGoOn { _ = follower.start(program, tail: tail, since: since) }
   }

@@ -8,11 +8,14 @@ import Testing
     arguments: [
       (.version, ["version", "--format", "{{.Server.Version}}"]),
       (.info, ["info", "--format", "{{json .}}"]),
-      (.list(ContainerChoice()), ["ps", "--all", "--no-trunc", "--format", "{{json .}}"]),
+      (
+        .list(ContainerChoice()),
+        ["ps", "--all", "--no-trunc", "--size=false", "--format", "{{json .}}"]
+      ),
       (
         .list(ContainerChoice(project: "shop", labels: ["a=b"])),
         [
-          "ps", "--all", "--no-trunc", "--format", "{{json .}}", "--filter",
+          "ps", "--all", "--no-trunc", "--size=false", "--format", "{{json .}}", "--filter",
           "label=com.docker.compose.project=shop", "--filter", "label=a=b",
         ]
       ),

@@ -59,7 +59,7 @@ extension DockerProgram {
           let output = running[index].output
           responses[request.question] = BatchResponse(
             output: output, isComplete: true,
-            failure: child.status == 0 ? "" : Self.words(output, name))
+            failure: child.status == 0 ? "" : Self.words(child.errors, name))
         }
         running.remove(at: index)
       }

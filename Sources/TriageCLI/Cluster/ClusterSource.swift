@@ -3,6 +3,7 @@ import Compose
 import Diagnosis
 import Docker
 import Findings
+import Live
 import LogStream
 import Signatures
 import Weaviate
@@ -85,6 +86,7 @@ struct ClusterSource {
       notices.append("skipped a separate cluster: \(names); use --node to check it")
     }
     let isNamed = !endpoints.isEmpty
+    let location = EngineLocation(environment: environment)
     for member in members {
       expected.append(
         ExpectedNode(service: member.service, node: member.node, version: member.version))
@@ -94,11 +96,17 @@ struct ClusterSource {
         }
         continue
       }
-      let base = "http://localhost:\(port)"
       if let place = endpoints.firstIndex(where: { $0.base.hasSuffix(":\(port)") }) {
         endpoints[place].service = member.service
         endpoints[place].node = member.node
       } else if !isNamed {
+        let address = project.services.first { $0.name == member.service }?.ports
+          .first { $0.published?.contains(port) == true }?.hostAddress
+        guard let host = location.host(boundTo: address ?? "") else {
+          notices.append("\(member.service): no route to it on the engine's machine; use --node")
+          continue
+        }
+        let base = "http://\(host == "127.0.0.1" ? "localhost" : host):\(port)"
         endpoints.append(NodeEndpoint(service: member.service, node: member.node, base: base))
       }
     }

@@ -97,15 +97,14 @@ struct Collection {
     parts += readCompose(evidence)
     parts += readEngine()
     progress("asking nodes")
-    parts += readAnswers()
+    parts += readAnswers() + unreachedNodes()
     // All logs together are held in memory.
     let limit = min(logLimit, Self.allLogsLimit / max(1, chosen.count))
     for container in chosen {
       progress("reading the log of \(container.name)")
       parts.append(readLog(container, limit))
     }
-    parts.append(
-      Member(name: "host.json", bytes: Self.json(HostFacts.read(folders: ["/var/lib/docker"]))))
+    parts.append(readHost(info: parts.first { $0.name == "engine-info.json" }?.bytes ?? []))
     members = redacted(parts)
     members.append(Member(name: "manifest.json", bytes: manifest()))
   }
@@ -146,8 +145,10 @@ struct Collection {
   }
 
   private func readLog(_ container: ListedContainer, _ limit: Int) -> Member {
+    let driver = inspections.first { $0.id == container.id }?.logDriver ?? ""
     let part = LogTail.read(
-      container.id, source.program, since: since, limit: limit, seconds: Self.logSeconds)
+      container.id, source.program, driver: driver, since: since, limit: limit,
+      seconds: Self.logSeconds)
     let service = inspections.first { $0.id == container.id }?.service ?? container.service
     let isAlone = inspections.count { $0.service == service } <= 1
     let name = service.isEmpty || !isAlone ? container.name : service
@@ -167,6 +168,22 @@ struct Collection {
         Member(name: "\(stem).status", bytes: Array("\(answer.status)\n".utf8)),
       ]
     }
+  }
+
+  private func unreachedNodes() -> [Member] {
+    source.nodes(inspections).filter { $0.endpoint == nil }.map { node in
+      Member(
+        name: "api/\(Self.fileName(node.service))/not-asked", bytes: [],
+        problem: "this machine has no route to its API; publish its port, or use `logtriage "
+          + "cluster --node URL`")
+    }
+  }
+
+  private func readHost(info: [UInt8]) -> Member {
+    let facts = HostFacts.read(
+      of: EngineInfo(json: info), at: EngineLocation(environment: source.environment))
+    let note = ["note": "the engine runs on another machine; see engine-info.json"]
+    return Member(name: "host.json", bytes: facts.map { Self.json($0) } ?? Self.json(note))
   }
 
   /// The compose files, what they include, their env files and the small files that they mount.

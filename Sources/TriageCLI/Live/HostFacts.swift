@@ -1,3 +1,6 @@
+import Docker
+import Live
+
 #if canImport(FoundationEssentials)
 import FoundationEssentials
 #else
@@ -29,8 +32,25 @@ struct HostFacts: Encodable {
     var inodesFree: UInt64
   }
 
+  /// The facts of the engine's machine; nil if that is another one, or a virtual one on this.
+  static func read(
+    of engine: EngineInfo, at location: EngineLocation, ownName: String = ownName
+  ) -> HostFacts? {
+    guard location == .local, !engine.isDesktop, (engine.hostName ?? ownName) == ownName else {
+      return nil
+    }
+    return read(folders: [engine.dataFolder].compactMap { $0 })
+  }
+
+  static var ownName: String {
+    var name = [CChar](repeating: 0, count: 256)
+    _ = gethostname(&name, name.count - 1)
+    return String(
+      decoding: name.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
+  }
+
   /// Reads them; what is not there is left out.
-  static func read(folders: [String]) -> HostFacts {
+  private static func read(folders: [String]) -> HostFacts {
     var disks: [String: Disk] = [:]
     for folder in Set(["/"] + folders) {
       var status = statvfs()

@@ -74,8 +74,13 @@ struct LiveEvidence {
     for container in inspections {
       guard let list = container.labels[filesLabel] else { continue }
       let folder = container.labels[folderLabel] ?? ""
-      let files = list.split(separator: ",").map { file in
-        file.hasPrefix("/") || folder.isEmpty ? String(file) : "\(folder)/\(file)"
+      // Compose 2 writes absolute paths, in which a comma may stand.
+      let names =
+        list.hasPrefix("/")
+        ? list.dropFirst().split(separator: ",/").map { "/\($0)" }
+        : list.split(separator: ",").map(String.init)
+      let files = names.map { file in
+        file.hasPrefix("/") || folder.isEmpty ? file : "\(folder)/\(file)"
       }
       let found = files.filter { FileManager.default.isReadableFile(atPath: $0) }
       if !found.isEmpty, found.count == files.count { return found }
@@ -107,44 +112,34 @@ struct LiveEvidence {
 
   // MARK: Nodes
 
-  /// Where the REST API of a Weaviate container is reached from this machine.
-  static func endpoint(of container: ContainerInspection) -> NodeEndpoint? {
-    guard container.state.isRunning, StackFacts.isWeaviate(container) else {
-      return nil
-    }
-    let published = container.publishedPorts.first { port in
-      port.containerPort == "8080/tcp" && !port.hostPort.isEmpty
-    }
-    let base: String
-    if let published {
-      base = "http://127.0.0.1:\(published.hostPort)"
-    } else if let address = container.networks.flatMap(\.addresses).first(where: {
-      !$0.contains(":")
-    }) {
-      base = "http://\(address):8080"
-    } else {
-      return nil
-    }
-    return NodeEndpoint(
-      service: container.service, node: container.variable("CLUSTER_HOSTNAME"), base: base)
-  }
-
-  /// The nodes that run: containers of a known image, and services that the compose file has as
-  /// Weaviate with a published port, whatever their image is called.
-  func endpoints(_ inspections: [ContainerInspection]) -> [NodeEndpoint] {
-    var endpoints = inspections.compactMap(Self.endpoint)
+  /// The running nodes, each with its address from this machine or nil.
+  ///
+  /// They are the containers of a known image, and the services that the compose file has as
+  /// Weaviate, whatever their image is called.
+  func nodes(_ inspections: [ContainerInspection]) -> [(service: String, endpoint: NodeEndpoint?)] {
     var evidence = StackEvidence()
     readCompose(inspections, into: &evidence)
     let members = evidence.project?.weaviateClusters.max { $0.count < $1.count } ?? []
-    let running = Set(inspections.filter(\.state.isRunning).map(\.service))
-    for member in members where running.contains(member.service) {
-      guard let port = member.restPort, !endpoints.contains(where: { $0.service == member.service })
-      else { continue }
-      endpoints.append(
-        NodeEndpoint(
-          service: member.service, node: member.node, base: "http://127.0.0.1:\(port)"))
+    let containers = inspections.filter { container in
+      container.state.isRunning
+        && (StackFacts.isWeaviate(container)
+          || members.contains { $0.service == container.service })
     }
-    return endpoints
+    guard !containers.isEmpty else { return [] }
+    let routes = NodeRoutes(program, environment)
+    return containers.map { container in
+      let member = members.first { $0.service == container.service }
+      let node = container.variable("CLUSTER_HOSTNAME") ?? member?.node
+      let endpoint = routes.base(of: container, declared: member?.restPort).map {
+        NodeEndpoint(service: container.service, node: node, base: $0)
+      }
+      return (container.service, endpoint)
+    }
+  }
+
+  /// The running nodes that this machine reaches.
+  func endpoints(_ inspections: [ContainerInspection]) -> [NodeEndpoint] {
+    nodes(inspections).compactMap(\.endpoint)
   }
 
   /// The responses of the running nodes, with a timeout in seconds for each.

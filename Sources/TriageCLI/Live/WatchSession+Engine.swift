@@ -142,6 +142,18 @@ extension WatchSession {
       if course.container(id).map({ !$0.wasAskedToEnd }) ?? (lastWords[service] == nil) {
         lastWords[service] = logs.lastWords(of: service)
       }
+    case .logBroken(let id, let why, let losesLines):
+      let reason = redactor?.redact(why) ?? why
+      let name = logs.service(of: id)
+      if losesLines {
+        let text = "the log of \(name) is damaged (\(reason)); lines are missing, new ones are read"
+        if damagedLogs[id] == nil { display.note(text) }
+        damagedLogs[id] = text
+        problem = text
+        changes()
+      } else {
+        display.note("the log of \(name) broke off (\(reason)); it continues where it stopped")
+      }
     case .event(let event, _): take(event)
     case .engineLost(let delay, let why):
       display.note("the engine does not answer (\(why)); retrying in \(delay) s")

@@ -58,6 +58,8 @@ final class WatchSession {
   var answersOf: Timestamp?
   var measured: ContinuousClock.Instant?
   var loads: [String: ContainerLoad] = [:]
+  /// What is lost of each container's log, by id.
+  var damagedLogs: [String: String] = [:]
   var wantsInspection = false
   var wantsNodes = true
 
@@ -214,6 +216,7 @@ final class WatchSession {
     }
     evidence.bearing = bearing
     evidence.inputs = logs.inputs
+    evidence.problems += damagedLogs.values.filter { !evidence.problems.contains($0) }.sorted()
     let outcome = conclusion.outcome(of: evidence, logs.pass)
     let diagnosis = PresentDiagnosis(outcome, course, now: now, lastWords: lastWords)
     present = diagnosis

@@ -1,0 +1,35 @@
+import Foundation
+import Live
+import Testing
+
+/// What reaches the docker program, and what is taken as its answer.
+struct DockerProgramTests {
+  private func answer(_ script: String, _ variables: [String: String] = [:]) throws -> String {
+    let engine = try ScriptedEngine(script)
+    defer { withExtendedLifetime(engine) {} }
+    return String(decoding: try engine.program(variables).ask(.info), as: UTF8.self)
+  }
+
+  @Test func `A warning is no part of the answer`() throws {
+    #expect(try answer("echo 'WARNING: Error parsing config file' >&2; echo '[]'") == "[]\n")
+  }
+
+  @Test func `More warnings than a pipe holds do not block the answer`() throws {
+    #expect(try answer("head -c 300000 /dev/zero >&2; echo '[]'") == "[]\n")
+  }
+
+  @Test func `A failure is told by standard error`() {
+    let failure = #expect(throws: DockerProgram.Failure.self) {
+      try answer("echo 'Error: No such container: x' >&2; echo '[]'; exit 1")
+    }
+    #expect(failure?.reason.hasSuffix("No such container: x") == true)
+  }
+
+  @Test(arguments: [
+    ("DOCKER_TLS", true), ("DOCKER_CUSTOM_HEADERS", true), ("HTTPS_PROXY", true),
+    ("no_proxy", true), ("WEAVIATE_API_KEY", false), ("AWS_SECRET_ACCESS_KEY", false),
+  ])
+  func `It gets the variables that it needs, and no others`(name: String, isPassed: Bool) throws {
+    #expect(try answer("echo \"$\(name)\"", [name: "x"]) == (isPassed ? "x\n" : "\n"))
+  }
+}

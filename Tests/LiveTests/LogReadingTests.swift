@@ -1,0 +1,102 @@
+import Foundation
+import Live
+import Testing
+
+/// Logs that are large, damaged, or mixed with the messages of the docker program.
+struct LogReadingTests {
+  private static let stamp = ScriptedEngine.stamp
+  private static let damage = "Error grabbing logs: invalid character"
+
+  private func read(
+    _ engine: ScriptedEngine, driver: String = "json-file", limit: Int = 1 << 20,
+    seconds: Double = 600
+  ) -> (lines: [String], problem: String?) {
+    defer { withExtendedLifetime(engine) {} }
+    let part = LogTail.read(
+      "a1", engine.program(), driver: driver, since: nil, limit: limit, seconds: seconds)
+    let lines = String(decoding: part.bytes, as: UTF8.self).split(separator: "\n")
+    return (lines.map { String($0.dropFirst(Self.stamp.count + 1)) }, part.problem)
+  }
+
+  @Test func `A warning of the program is no line of the log, one of the container is`() throws {
+    let engine = try ScriptedEngine(
+      "echo 'WARNING: Error parsing config file' >&2; echo '\(Self.stamp) WARNING: own' >&2")
+    let log = read(engine)
+    #expect(log.lines == ["WARNING: own"] && log.problem == nil)
+    #expect(engine.asked == ["logs --timestamps a1"])
+  }
+
+  @Test(arguments: [(100_000, false), (1 << 20, true)])
+  func `A log that takes too long from its start is read from its end`(limit: Int, isWhole: Bool)
+    throws
+  {
+    let engine = try ScriptedEngine(
+      """
+      [ "$3" = --tail ] || { echo '\(Self.stamp) 1'; exec sleep 600; }
+      seq -f '\(Self.stamp) %g' 9000 | tail -n "$4"
+      """)
+    let log = read(engine, limit: limit, seconds: 30)
+    #expect(log.lines.last == "9000" && log.problem == nil)
+    #expect(isWhole ? log.lines.count == 9000 : (2700..<2800).contains(log.lines.count))
+  }
+
+  @Test(arguments: [("json-file", ["before", "after"]), ("local", ["before"])])
+  func `A damaged log is named, and read from its end only where that is safe`(
+    driver: String, lines: [String]
+  ) throws {
+    let engine = try ScriptedEngine(
+      """
+      [ "$3" = --tail ] && [ "$4" -le 100 ] && { echo '\(Self.stamp) after'; exit; }
+      echo '\(Self.stamp) before'; echo '\(Self.damage)'
+      """)
+    let log = read(engine, driver: driver)
+    #expect(log.lines == lines)
+    #expect(log.problem?.contains("damaged") == true)
+  }
+
+  /// Follows one container until a line says "after", or its log has ended for good.
+  private func follow(ending: String) throws -> (text: String, breaks: [Bool], asked: [String]) {
+    let engine = try ScriptedEngine(
+      """
+      case "$*" in
+        ps*) echo '{"ID":"a1","Names":"app","State":"running"}' ;;
+        events*) exec sleep 600 ;;
+        *--since*) echo '\(Self.stamp) after'; exec sleep 600 ;;
+        *) echo '\(Self.stamp) before'; \(ending) ;;
+      esac
+      """)
+    let follower = StackFollower(
+      program: engine.program(), choice: ContainerChoice(), names: [], tail: nil, since: nil)
+    defer { follower.stop() }
+    _ = try follower.start()
+    var (text, breaks) = ("", [Bool]())
+    for _ in 0..<1200 where !text.contains("after") && (follower.active > 0 || !breaks.isEmpty) {
+      _ = follower.turn(50) { news in
+        if case .lines(_, let bytes) = news { text += String(decoding: bytes, as: UTF8.self) }
+        if case .logBroken(_, _, let losesLines) = news { breaks.append(losesLines) }
+      }
+    }
+    return (text.replacing(Self.stamp + " ", with: ""), breaks, engine.asked)
+  }
+
+  @Test(arguments: [
+    "echo 'error from daemon in stream: \(damage)' >&2; exit 1", "echo '\(damage)'",
+  ])
+  func `A followed log goes on behind damage, and the loss is told`(ending: String) throws {
+    let log = try follow(ending: ending)
+    #expect(log.text == "before\nafter\n" && log.breaks == [true])
+    #expect(log.asked.last?.contains("--tail 0") == true)
+  }
+
+  @Test func `A followed log whose connection breaks resumes where it was`() throws {
+    let log = try follow(ending: "echo 'read: connection reset by peer' >&2; exit 1")
+    #expect(log.text == "before\nafter\n" && log.breaks == [false])
+    #expect(log.asked.last?.contains("--tail") == false)
+  }
+
+  @Test(arguments: ["exit 0", "echo 'Error response from daemon: No such container' >&2; exit 1"])
+  func `A log that has ended is not followed again`(ending: String) throws {
+    let log = try follow(ending: ending)
+    #expect(log.text == "before\n" && log.breaks.isEmpty)
+  }
+}
