@@ -40,7 +40,8 @@ let package = Package(
     module("EvidenceFiles", ["LogStream"]),
     module("YAML"),
     module("JSON"),
-    module("Failures", ["Findings", "YAML"]),
+    module("Health", ["Findings"]),
+    module("Failures", ["Findings", "Health", "YAML"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.
@@ -60,11 +61,11 @@ let package = Package(
     module("Templates", ["Findings", "LogStream"]),
     module("Compose", ["Findings", "YAML"]),
     module("Weaviate", ["Findings", "JSON"]),
-    module("Docker", ["Findings", "JSON", "LogStream"]),
+    module("Docker", ["Findings", "Health", "JSON", "LogStream"]),
 
     module("Live", ["Docker", "EvidenceFiles", "Findings", "LogStream"]),
 
-    module("Diagnosis", ["Findings", "YAML"]),
+    module("Diagnosis", ["Findings", "Health", "YAML"]),
     module("Remedies", ["Compose", "Diagnosis", "Findings"]),
     .target(
       name: "Report", dependencies: ["Diagnosis", "Findings"],
@@ -72,8 +73,8 @@ let package = Package(
     module(
       "TriageCLI",
       [
-        "Compose", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "JSON", "Live",
-        "LogStream", "Remedies", "Report", "Signatures", "Templates", "Weaviate", "YAML",
+        "Compose", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Health", "JSON",
+        "Live", "LogStream", "Remedies", "Report", "Signatures", "Templates", "Weaviate", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
@@ -90,8 +91,9 @@ let package = Package(
     tests("WeaviateTests", ["Weaviate", "Findings", "JSON"]),
     tests("DockerTests", ["Docker", "Findings", "LogStream"]),
     tests("LiveTests", ["Live", "Docker", "Findings"]),
-    tests("FailuresTests", ["Failures", "Findings", "YAML"]),
-    tests("DiagnosisTests", ["Diagnosis", "Findings", "YAML"]),
+    tests("HealthTests", ["Health", "Findings"]),
+    tests("FailuresTests", ["Failures", "Findings", "Health", "YAML"]),
+    tests("DiagnosisTests", ["Diagnosis", "Findings", "Health", "YAML"]),
     tests("RemediesTests", ["Remedies", "Compose", "Diagnosis", "Findings"]),
     tests("ReportTests", ["Report", "Diagnosis", "Findings"], exclude: ["Goldens", "Secrets"]),
     tests(

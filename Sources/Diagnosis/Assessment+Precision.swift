@@ -1,18 +1,17 @@
 package import Findings
+import Health
 
 extension Assessment {
-  /// Kinds of faults that one cause may show in several ways.
-  private static let ofPeers: Set<FailureClass> = [
-    .nameNotResolved, .connectionRefused, .peerUnreachable, .notReadyYet,
-  ]
-
-  /// Takes over what the first decisive line tells more precisely than the cause's file can.
+  /// Takes over what the decisive line of an incident tells more precisely than its cause's file.
   package mutating func precise(by lines: [DecisiveLine]) {
-    guard let line = lines.first, let cause = causes.first else { return }
-    if cause.objects.isEmpty { causes[0].objects = line.objects }
-    guard let known = cause.failureClass, let said = line.failureClass,
-      Self.ofPeers.contains(known), Self.ofPeers.contains(said)
-    else { return }
-    causes[0].failureClass = said
+    var refined: Set<String?> = []
+    for (index, cause) in causes.enumerated() where refined.insert(cause.incident).inserted {
+      guard let line = lines.first(where: { $0.service == cause.incident }) else { continue }
+      if cause.objects.isEmpty { causes[index].objects = line.objects }
+      // One cause may show as a refusal, a timeout or an unknown name.
+      if cause.failureClass?.isAboutPeer == true, line.failureClass?.isAboutPeer == true {
+        causes[index].failureClass = line.failureClass
+      }
+    }
   }
 }

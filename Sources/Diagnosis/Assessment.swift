@@ -30,6 +30,8 @@ package struct Assessment: Equatable, Sendable {
   package var services: [ServiceStatus] = []
   /// The faults that are going on, the most important first.
   package var incidents: [Incident] = []
+  /// Causes that rest only on a similarity to known messages. They are never the answer.
+  package var guesses: [CauseJudgement] = []
 
   package init(
     verdict: Verdict, summary: String, causes: [CauseJudgement] = [],
@@ -113,8 +115,6 @@ package struct CauseJudgement: Equatable, Sendable {
   package var service: String?
   /// The root of the incident that the cause explains.
   package var incident: String?
-  /// The service that was restarted after the last sign of the cause.
-  var silentSinceStartOf: String?
 
   package init(
     id: String, confidence: Confidence, probability: Double, title: String, explanation: String,

@@ -1,167 +1,106 @@
 import Findings
+import Health
 
-/// Writes the conclusion: verdict, summary, remedies, risks and what was ruled out.
+/// Puts the diagnoses of all incidents together: causes, remedies, risks, and the verdict.
 struct AssessmentWriter {
-  let library: CauseLibrary
-  let base: EvidenceBase
-  let observations: Observations
-  let sorting: CandidateSorting
+  private let library: CauseLibrary
+  private let base: EvidenceBase
+  private let diagnoses: [IncidentDiagnosis]
+  /// Of the whole stack.
+  private let observations: Observations
+
+  init(library: CauseLibrary, base: EvidenceBase, diagnoses: [IncidentDiagnosis]) {
+    self.library = library
+    self.base = base
+    self.diagnoses = diagnoses
+    observations = Observations(base)
+  }
 
   private var text: PassageText { PassageText(base: base, observations: observations) }
 
-  func assessment(
-    causes: [CauseJudgement], accepted: [CauseJudgement], past: [CauseJudgement]
-  ) -> Assessment {
-    let recovered = past.filter { episode in !accepted.contains { $0.id == episode.id } }
-    let standing = risks(beside: accepted)
-    let risks =
-      standing
-      + recovered.compactMap(risk).filter { risk in !standing.contains { $0.id == risk.id } }
-    let verdict = verdict(accepted: accepted, possible: causes, recovered: recovered)
-    let episodes = recovered.map { episode in
-      RecoveredEpisode(
-        id: episode.id, explanation: episode.title, first: episode.first, last: episode.last,
-        evidence: episode.supporting)
-    }
-    let incident = IncidentTimeline(library: library, base: base, observations: observations)
-    let timeline = incident.entries(
-      causes: accepted.isEmpty ? causes : accepted, recovered: episodes)
-    return Assessment(
-      verdict: verdict,
-      summary: summary(verdict, causes: causes, recovered: recovered, risks: risks),
-      causes: causes, ruledOut: ruledOut(beside: causes, accepted: accepted), risks: risks,
-      recovered: episodes,
-      remedies: remedies(accepted),
-      nextCheck: NextCheckChoice(library: library, text: text).best(causes, accepted: accepted)
-        ?? (verdict == .unknown ? WantedEvidence(base: base).check : nil),
-      timeline: timeline, onset: incident.onset(timeline),
-      isFaultSeen: verdict == .faulty || !trouble.isEmpty || hasLoudErrors || !causes.isEmpty)
+  private func text(of diagnosis: IncidentDiagnosis) -> PassageText {
+    PassageText(base: diagnosis.scope.base, observations: diagnosis.observations)
   }
 
-  // MARK: Verdict
-
-  /// State findings that mean that something does not work now, whatever the cause.
-  ///
-  /// Errors of a compose file count where nothing else was given: beside logs it may be an excerpt.
-  private var trouble: [Finding] {
-    observations.current.values.joined().filter { finding in
-      finding.severity == .error
-        && (finding.kind == .api || finding.kind == .container || finding.values["ended"] != nil
-          || finding.values["failing"] != nil
-          || finding.kind == .compose && base.inputs == ["compose"])
-    }
+  var assessment: Assessment {
+    var result = Assessment(verdict: .unknown, summary: "")
+    addCauses(to: &result)
+    let accepted = result.causes.filter { $0.confidence > .possible }
+    let past = diagnoses.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
+      .distinct(by: \.id)
+    result.recovered = past.isEmpty ? result.services.compactMap(episode) : past.map(episode)
+    result.risks = (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
+    result.ruledOut = diagnoses.flatMap { ruledOut(in: $0, beside: result.causes) }
+      .distinct(by: \.id)
+    let timeline = IncidentTimeline(library: library, base: base, observations: observations)
+    result.timeline = timeline.entries(
+      causes: accepted.isEmpty ? result.causes : accepted, recovered: result.recovered)
+    result.onset = timeline.onset(result.timeline)
+    let decision = VerdictTable(base: base, assessment: result).decision
+    (result.verdict, result.summary) = (decision.verdict, decision.summary)
+    result.isFaultSeen = decision.isFaultSeen
+    let isOpen = result.verdict == .unknown || result.verdict == .faulty && accepted.isEmpty
+    result.nextCheck =
+      diagnoses.lazy.compactMap { diagnosis in
+        NextCheckChoice(library: library, text: text(of: diagnosis))
+          .best(diagnosis.causes, accepted: diagnosis.causes.filter { $0.confidence > .possible })
+      }.first ?? (isOpen ? WantedEvidence(base: base).check : nil)
+    return result
   }
 
-  /// Errors in logs that still hold and that no cause which is over or excluded accounts for.
-  private var loudLogs: [Finding] {
-    let settled = sorting.past + sorting.refuted.map(\.cause)
-    let accounted = settled.flatMap { $0.evidence.map(\.finding) + $0.explains }.map(Pattern.init)
-    return observations.current.values.joined().filter { finding in
-      finding.kind == .log && finding.severity == .error
-        && !accounted.contains { $0.matches(finding.id) }
-    }
-  }
-
-  private func verdict(
-    accepted: [CauseJudgement], possible: [CauseJudgement], recovered: [CauseJudgement]
-  ) -> Assessment.Verdict {
-    if !accepted.isEmpty { return .faulty }
-    if !trouble.isEmpty { return possible.isEmpty ? .unknown : .faulty }
-    if base.inputs.isDisjoint(with: ["logs", "api", "inspect", "compose"]) { return .unknown }
-    // A quiet loss, such as data that went with its container, shows in no error.
-    if hasLoudErrors || !possible.isEmpty { return .unknown }
-    if !recovered.isEmpty { return .recovered }
-    return base.isShownWell ? .healthy : .unknown
-  }
-
-  private func summary(
-    _ verdict: Assessment.Verdict, causes: [CauseJudgement], recovered: [CauseJudgement],
-    risks: [Risk]
-  ) -> String {
-    switch verdict {
-    case .faulty where causes.first?.confidence == .possible:
-      return "Something is broken, perhaps this: \(causes[0].title)."
-    case .faulty:
-      let titles = causes.filter { $0.confidence > .possible }.prefix(2).map(\.title)
-      return titles.isEmpty ? "Something is broken." : titles.joined(separator: ". Also: ") + "."
-    case .recovered:
-      let titles = recovered.prefix(2).map(\.title).joined(separator: "; ")
-      return "Nothing is broken now. It was: \(titles)."
-    case .healthy:
-      let tail =
-        risks.isEmpty
-        ? "" : " \(risks.count) setting\(risks.count == 1 ? " is a risk" : "s are risks")."
-      return "Nothing is broken in what was looked at." + UnexplainedErrors(base: base).reservation
-        + uncompared + tail
-    case .unknown:
-      if let first = causes.first, let service = first.silentSinceStartOf {
-        return "Not seen since \(service) was restarted: \(first.title). "
-          + "Try what failed once more: if it works now, these errors are old."
+  /// Adds the causes in the order of their incidents, the accepted ones first, with their remedies.
+  private func addCauses(to result: inout Assessment) {
+    var health = base.health
+    var found: [(cause: CauseJudgement, remedy: Remedy?)] = []
+    for diagnosis in diagnoses {
+      for var cause in diagnosis.causes {
+        let plan = cause.confidence > .possible ? library.cause(cause.id)?.remedy : nil
+        let remedy = plan.map { RemedyWriter(text: text(of: diagnosis)).remedy($0, for: cause) }
+        cause.service = diagnosis.service(of: cause, changes: remedy?.changes ?? [])
+        if cause.confidence > .possible, let name = cause.incident ?? cause.service {
+          cause.incident = health.addProvenFault(cause.title, of: name, since: cause.first)
+        }
+        found.append((cause, remedy))
       }
-      if let first = causes.first {
-        return isGuess(first)
-          ? "Perhaps this: \(first.title). This is a guess from similar messages."
-          : "\(first.title), as far as the log tells."
+      for var guess in diagnosis.guesses {
+        guess.service = diagnosis.service(of: guess, changes: [])
+        result.guesses.append(guess)
       }
-      if trouble.isEmpty, !hasLoudErrors { return unshown }
-      let rest =
-        base.inputs == ["compose"]
-        ? "The compose file has errors." : "No known cause explains this evidence."
-      return (troubleByService + [rest]).joined(separator: " ")
-        + UnexplainedErrors(base: base).sentence
-        + NovelErrors(base: base).sentence
     }
-  }
-
-  /// Nodes that hold different objects or schemas log nothing about it.
-  private var uncompared: String {
-    guard !base.inputs.contains("api"),
-      base.coverage.count(where: { $0.what.hasPrefix("api/") }) > 1
-    else { return "" }
-    return " Whether the nodes hold the same data is not known: `logtriage cluster` compares them."
-  }
-
-  /// What does not work, in a sentence for each of the first few services.
-  private var troubleByService: [String] {
-    Dictionary(grouping: trouble) { $0.subject.map { "\($0.name): " } ?? "" }
-      .sorted { $0.key < $1.key }.prefix(3).map { name, findings in
-        name
-          + Set(findings.map(\.title)).sorted().prefix(2)
-          .map { $0.hasSuffix("?") ? $0 : $0 + "." }.joined(separator: " ")
-      }
-  }
-
-  /// Whether logs say at error level what nothing accounts for.
-  private var hasLoudErrors: Bool {
-    !loudLogs.isEmpty || !UnexplainedErrors(base: base).logs.isEmpty
-      || !NovelErrors(base: base).lines.isEmpty
-  }
-
-  /// Whether nothing but a likeness to known messages speaks for a cause.
-  private func isGuess(_ cause: CauseJudgement) -> Bool {
-    let findings = cause.supporting.flatMap { observations.current[$0] ?? [] }
-    return !findings.isEmpty && findings.allSatisfy { $0.values["example"] != nil }
-  }
-
-  /// Nothing wrong was found, and nothing shows that all is well.
-  private var unshown: String {
-    let lines = base.logs.reduce(0) { $0 + $1.records }
-    let what = lines == 0 ? "what was given" : lines == 1 ? "this record" : "these \(lines) records"
-    return "No fault in \(what), and nothing there shows that the stack works."
-  }
-
-  // MARK: Parts
-
-  /// Two causes may be healed by the same steps, which are to be done once.
-  private func remedies(_ accepted: [CauseJudgement]) -> [Remedy] {
-    accepted.reduce(into: []) { remedies, judgement in
-      guard let plan = library.cause(judgement.id)?.remedy else { return }
-      let next = RemedyWriter(text: text).remedy(plan, for: judgement)
-      let isTold = remedies.contains {
+    // A proven fault goes before a mere doubt about another service.
+    let isDoubt = { (incident: Incident) in
+      [.suspect, .recovering].contains(health.services[incident.root]?.status.state)
+    }
+    result.incidents = health.incidents.filter { !isDoubt($0) } + health.incidents.filter(isDoubt)
+    result.services = health.statuses
+    func rank(_ cause: CauseJudgement) -> (Int, Int) {
+      let index = result.incidents.firstIndex { $0.root == cause.incident }
+      return (cause.confidence > .possible ? 0 : 1, index ?? result.incidents.count)
+    }
+    found.sort { rank($0.cause) < rank($1.cause) }
+    result.causes = found.map(\.cause)
+    // Two causes may be healed by the same steps, which are to be done once.
+    for next in found.compactMap(\.remedy) {
+      let isTold = result.remedies.contains {
         $0.steps == next.steps && $0.changes == next.changes && $0.danger == next.danger
       }
-      if !isTold { remedies.append(next) }
+      if !isTold { result.remedies.append(next) }
     }
+  }
+
+  private func episode(_ cause: CauseJudgement) -> RecoveredEpisode {
+    RecoveredEpisode(
+      id: cause.id, explanation: cause.title, first: cause.first, last: cause.last,
+      evidence: cause.supporting)
+  }
+
+  /// Trouble that is over and had no known cause.
+  private func episode(_ service: ServiceStatus) -> RecoveredEpisode? {
+    guard service.state == .recovered, let trouble = base.health.services[service.name]?.pastTrouble
+    else { return nil }
+    return RecoveredEpisode(
+      id: trouble.wasCrash ? "container/crashes" : "failure/unexplained",
+      explanation: "\(service.name) \(trouble.text)", first: trouble.first, last: trouble.last)
   }
 
   private func risk(after episode: CauseJudgement) -> Risk? {
@@ -185,9 +124,12 @@ struct AssessmentWriter {
     }
   }
 
-  private func ruledOut(
-    beside causes: [CauseJudgement], accepted: [CauseJudgement]
-  ) -> [RuledOutCause] {
+  private func ruledOut(in diagnosis: IncidentDiagnosis, beside causes: [CauseJudgement])
+    -> [RuledOutCause]
+  {
+    let accepted = diagnosis.causes.filter { $0.confidence > .possible }
+    let (observations, sorting) = (diagnosis.observations, diagnosis.sorting)
+    let text = text(of: diagnosis)
     var result: [RuledOutCause] = []
     for judgement in accepted {
       for confusion in library.cause(judgement.id)?.confusedWith ?? [] {
@@ -213,5 +155,13 @@ struct AssessmentWriter {
           evidence: entry.evidence))
     }
     return result
+  }
+}
+
+extension Sequence {
+  /// The first element for each key.
+  fileprivate func distinct(by key: (Element) -> String) -> [Element] {
+    var seen: Set<String> = []
+    return filter { seen.insert(key($0)).inserted }
   }
 }

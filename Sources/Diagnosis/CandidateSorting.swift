@@ -11,7 +11,6 @@ struct CandidateSorting {
 
   init(library: CauseLibrary, base: EvidenceBase, observations: Observations) {
     let everything = observations.includingEnded
-    let refusals = PastRefusals(base: base, observations: observations)
     for cause in library.causes {
       guard Self.isSupported(cause, everything), Self.applies(cause, base) else { continue }
       let meetsRequirement = everything.containsEach(cause.requires)
@@ -20,7 +19,7 @@ struct CandidateSorting {
         continue
       } else if let first = refutations.first {
         refuted.append((cause, first.because, refutations.map(\.finding)))
-      } else if cause.overWhen.contains(where: observations.contains) || refusals.ends(cause)
+      } else if cause.overWhen.contains(where: observations.contains)
         || !Self.isSupported(cause, observations) || !observations.containsEach(cause.requires)
       {
         past.append(cause)

@@ -4,9 +4,13 @@ extension Diagnostician {
   /// The arithmetic behind one cause in one run, as lines for a person.
   ///
   /// Says why a cause is no candidate where it is none. The module's page explains the terms.
-  package func explanation(of id: String, in base: EvidenceBase) -> [String] {
-    guard let cause = library.cause(id) else { return ["\(id): no cause of this name is known"] }
-    let observations = Observations(base, library)
+  package func explanation(of id: String, in whole: EvidenceBase) -> [String] {
+    guard let cause = library.cause(id) else {
+      return ["\(id): no cause or service of this name is known"]
+    }
+    let scopes = IncidentScope.all(in: whole).map(\.base)
+    let base = scopes.first { CandidateSorting.mayHold(cause, $0, Observations($0)) } ?? whole
+    let observations = Observations(base)
     let sorting = CandidateSorting(library: library, base: base, observations: observations)
     guard sorting.present.contains(where: { $0.id == id }) else {
       return [absence(cause, sorting, observations)]

@@ -4,24 +4,13 @@ import Findings
 struct Observations {
   /// Findings that hold, or of which nothing says that they ended.
   let current: [String: [Finding]]
-  /// Findings that later lines, or the state of an API, show to be over.
+  /// Findings that the health table shows to be over.
   let ended: [String: [Finding]]
 
-  init(_ base: EvidenceBase, _ library: CauseLibrary = CauseLibrary([])) {
-    var current: [String: [Finding]] = [:]
-    var ended: [String: [Finding]] = [:]
+  init(_ base: EvidenceBase) {
     let all = base.findings.all
-    let endings = Endings(all, rules: base.endings)
-    let isRepaired = Repairs(base: base).endedByRequests(library)
-    for finding in all {
-      if base.isOver(finding) || endings.isOver(finding) || isRepaired(finding) {
-        ended[finding.id, default: []].append(finding)
-      } else {
-        current[finding.id, default: []].append(finding)
-      }
-    }
-    self.current = current
-    self.ended = ended
+    current = Dictionary(grouping: all.filter { !base.ended.contains($0) }, by: \.id)
+    ended = Dictionary(grouping: all.filter(base.ended.contains), by: \.id)
   }
 
   private init(current: [String: [Finding]], ended: [String: [Finding]]) {

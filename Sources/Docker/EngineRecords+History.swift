@@ -131,21 +131,9 @@ extension EngineRecords {
   /// A listing knows their last ends, but not how often they were started again.
   func endFindings(_ history: ContainerHistory, _ now: Timestamp?) -> [Finding] {
     guard inspections.isEmpty else { return [] }
-    return history.runs.flatMap { service, runs -> [Finding] in
-      guard let last = runs.last, !history.destroyed.contains(last.container) else { return [] }
-      let own = runs.filter { $0.container == last.container }
-      var container = ContainerInspection()
-      (container.id, container.service, container.image) = (last.container, service, last.image)
-      let ends = own.count { $0.end != nil && !$0.wasAskedToEnd }
-      let isDown = last.end != nil
-      container.state.isRunning = !isDown
-      container.state.isRestarting = isDown && ends > 1 && !last.wasAskedToEnd
-      container.state.status =
-        container.state.isRestarting ? "restarting" : isDown ? "exited" : "running"
-      container.state.started = last.start
-      container.state.exitCode = last.exitCode ?? 0
-      let life = ContainerLife(
-        container: container, runs: own, now: now, inspectSource: events.source,
+    return history.containers.flatMap { container, runs in
+      let life = ContainerFindings(
+        container: container, runs: runs, now: now, inspectSource: events.source,
         eventSource: events.source)
       return life.findings().filter { finding in
         finding.severity >= .warning

@@ -44,7 +44,7 @@ package struct EngineRecords: Sendable {
     for container in inspections.values where !container.isOneOff {
       let runs = history.runs[container.service, default: []]
         .filter { $0.container == container.id || container.id.isEmpty }
-      let life = ContainerLife(
+      let life = ContainerFindings(
         container: container, runs: runs, now: now, inspectSource: inspections.source,
         eventSource: events.source)
       for finding in life.findings() { all.insert(finding) }
@@ -58,22 +58,6 @@ package struct EngineRecords: Sendable {
     for finding in sharingFindings() { all.insert(finding) }
     for finding in messageFindings() { all.insert(finding) }
     return all.all
-  }
-
-  /// When each running service was started, unless its restart policy did that.
-  package var startedByHand: [String: Timestamp] {
-    let starts = inspections.values.filter { $0.state.isRunning && $0.restartCount == 0 }
-      .compactMap { container in container.state.started.map { (container.service, $0) } }
-    return Dictionary(starts, uniquingKeysWith: min)
-  }
-
-  /// When the newest container took over; the one that it replaces may run until it starts.
-  package var newestContainer: Timestamp? {
-    let newest = inspections.values.filter { $0.state.started != nil }
-      .max { $0.created?.nanoseconds ?? 0 < $1.created?.nanoseconds ?? 0 }
-    guard let created = newest?.created, let started = newest?.state.started else { return nil }
-    // A later start than a stop can take is a restart.
-    return newest?.restartCount == 0 && started.seconds(since: created) < 30 ? started : created
   }
 
   /// The best-known moment at which these records were made: the latest time in any of them.

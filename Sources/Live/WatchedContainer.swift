@@ -52,13 +52,17 @@ package struct WatchedContainer: Equatable, Sendable {
       inspection.restartCount = max(restarts, newer.restartCount)
       if inspection.state.error.isEmpty { inspection.state.error = newer.state.error }
     }
+    // The engine's history lacks its last second, so a start may have come without an event.
+    if inspection.state.isUp, inspection.state.started != state.started { wasAskedToEnd = false }
     isInspected = true
   }
 
   mutating func start(at time: Timestamp?) {
     changed = time
     let state = inspection.state
-    if state.finished != nil, !wasAskedToEnd, isInspected, !hasCounted {
+    if wasAskedToEnd {
+      inspection.restartCount = 0
+    } else if state.finished != nil, isInspected, !hasCounted {
       inspection.restartCount += 1
     }
     hasCounted = false

@@ -22,7 +22,11 @@ package struct JSONRenderer: Sendable {
       "tool": .object(tool(report)),
       "verdict": .string(assessment.verdict.rawValue),
       "summary": .string(assessment.summary),
-      "causes": .array(assessment.causes.map(cause)),
+      "services": .array(assessment.services.map(service)),
+      "incidents": .array(assessment.incidents.map(incident)),
+      "causes": .array(
+        assessment.causes.map { cause($0, isGuess: false) }
+          + assessment.guesses.map { cause($0, isGuess: true) }),
       "decisive": .array(report.decisive.map(decisive)),
       "ruledOut": .array(assessment.ruledOut.map(ruledOut)),
       "risks": .array(assessment.risks.map(risk)),
@@ -59,7 +63,23 @@ package struct JSONRenderer: Sendable {
 }
 
 extension JSONRenderer {
-  private func cause(_ cause: CauseJudgement) -> JSONOutput {
+  private func service(_ service: ServiceStatus) -> JSONOutput {
+    .members([
+      "name": .string(service.name), "state": .string(service.state.rawValue),
+      "reason": .string(service.reason), "since": time(service.since),
+      "rule": .string(service.rule), "dependsOn": .strings(service.dependsOn),
+      "notes": .strings(service.notes),
+    ])
+  }
+
+  private func incident(_ incident: Incident) -> JSONOutput {
+    .members([
+      "root": .string(incident.root), "affected": .strings(incident.affected),
+      "since": time(incident.since),
+    ])
+  }
+
+  private func cause(_ cause: CauseJudgement, isGuess: Bool) -> JSONOutput {
     .members([
       "id": .string(cause.id),
       "confidence": .string(cause.confidence.rawValue),
@@ -68,6 +88,9 @@ extension JSONRenderer {
       "explanation": .string(cause.explanation),
       "class": .optional(cause.failureClass?.rawValue),
       "objects": .strings(cause.objects),
+      "service": .optional(cause.service),
+      "incident": .optional(cause.incident),
+      "guess": .bool(isGuess),
       "subjects": .array(cause.subjects.map(subject)),
       "first": time(cause.first),
       "last": time(cause.last),

@@ -1,4 +1,5 @@
 import Findings
+import Health
 import Testing
 
 @testable import Diagnosis
@@ -20,11 +21,13 @@ import Testing
 
   private static func assess(
     _ causes: [Cause], _ findings: [Finding], inputs: Set<String> = ["logs"],
-    products: [String: [SoftwareVersion]] = [:], endings: [String: [String]] = [:]
+    products: [String: [SoftwareVersion]] = [:], endings: [String: [String]] = [:],
+    health: StackHealth = StackHealth()
   ) -> Assessment {
-    Diagnostician(CauseLibrary(causes)).assess(
-      EvidenceBase(
-        findings: FindingSet(findings), products: products, inputs: inputs, endings: endings))
+    var base = EvidenceBase(findings: FindingSet(findings), products: products, inputs: inputs)
+    base.ended = FindingSet(findings.filter(Endings(findings, rules: endings).isOver))
+    base.health = health
+    return Diagnostician(CauseLibrary(causes)).assess(base)
   }
 
   private static func disk() throws -> Cause {
@@ -48,23 +51,54 @@ import Testing
       """)
   }
 
-  @Test(arguments: [(["like"], "Perhaps this: x."), ([], "x, as far as")])
-  func whatALogOnlyReadsLikeIsCalledThat(example: [String], summary: String) throws {
-    let cause = try Self.cause(
-      "x", "prior: normal\nevidence: [{finding: f, strength: usually, leak: uncommon}]")
+  /// Services whose containers have ended with a status, or run where it is nil.
+  private static func health(_ statuses: [String: Int?]) -> StackHealth {
+    let timelines = statuses.map { name, status in
+      var timeline = ServiceTimeline(name)
+      timeline.container = ContainerTimeline(status == nil ? .running : .exited)
+      timeline.container?.exitCode = status ?? 0
+      return timeline
+    }
+    return StackHealth(timelines, now: nil)
+  }
+
+  private static func weak() throws -> Cause {
+    try cause("x", "prior: normal\nevidence: [{finding: f, strength: usually, leak: uncommon}]")
+  }
+
+  @Test(arguments: [true, false])
+  func aGuessIsNoCause(isGuess: Bool) throws {
     var finding = Self.finding("f")
-    if !example.isEmpty { finding.values["example"] = example }
-    #expect(Self.assess([cause], [finding]).summary.hasPrefix(summary))
+    if isGuess { finding.values["guess"] = ["yes"] }
+    let result = Self.assess([try Self.weak()], [finding], health: Self.health(["a": 1]))
+    #expect(result.causes.map(\.id) == (isGuess ? [] : ["x"]))
+    #expect(result.guesses.map(\.id) == (isGuess ? ["x"] : []))
   }
 
   @Test func aFaultWhoseCauseIsOnlyPossibleIsNotNamedAsIfItWereSure() throws {
-    let cause = try Self.cause(
-      "x", "prior: normal\nevidence: [{finding: f, strength: usually, leak: uncommon}]")
-    var finding = Self.finding("f")
-    finding.values["ended"] = ["yes"]
-    let result = Self.assess([cause], [finding])
+    let result = Self.assess([try Self.weak()], [Self.finding("f")], health: Self.health(["a": 1]))
     #expect(result.verdict == .faulty)
-    #expect(result.summary == "Something is broken, perhaps this: x.")
+    #expect(result.summary == "a has crashed: exit status 1. Perhaps this: x.")
+  }
+
+  @Test(arguments: [("a", Confidence.confirmed), ("b", .likely)])
+  func theEvidenceOfTwoIncidentsDoesNotAddUp(full: String, confidence: Confidence) throws {
+    let findings = [
+      Self.finding("log/no-space"),
+      Self.finding("container/volume-full", .container, service: full),
+    ]
+    let result = Self.assess([try Self.disk()], findings, health: Self.health(["a": 1, "b": 1]))
+    #expect(result.causes.first?.confidence == confidence)
+    #expect(result.causes.first?.service == "a")
+  }
+
+  @Test(arguments: [(Finding.Kind.compose, Assessment.Verdict.healthy), (.api, .faulty)])
+  func aSettingAloneProvesNoFaultOfARunningService(kind: Finding.Kind, verdict: Assessment.Verdict)
+    throws
+  {
+    let cause = try Self.cause("x", "evidence: [{finding: f, strength: always, leak: specific}]")
+    let result = Self.assess([cause], [Self.finding("f", kind)], health: Self.health(["a": nil]))
+    #expect(result.verdict == verdict)
   }
 
   // MARK: Arithmetic
@@ -228,13 +262,14 @@ import Testing
       requires: [log/f]
       risk-when: [{finding: compose/x, explanation: it is fragile}]
       """)
-    let result = Self.assess([cause], [Self.finding("compose/x", .compose, .warning)])
+    let result = Self.assess(
+      [cause], [Self.finding("compose/x", .compose, .warning)], health: Self.health(["a": nil]))
     #expect(result.verdict == .healthy)
     #expect(result.risks.map(\.explanation) == ["it is fragile"])
   }
 
   @Test func nothingFoundIsHealthyAndNothingReadIsUnknown() {
-    #expect(Self.assess([], []).verdict == .healthy)
+    #expect(Self.assess([], [], health: Self.health(["a": nil])).verdict == .healthy)
     #expect(Self.assess([], [], inputs: []).verdict == .unknown)
   }
 

@@ -1,4 +1,5 @@
 import Findings
+import Health
 import Testing
 
 @testable import Diagnosis
@@ -15,6 +16,9 @@ import Testing
         sample: Evidence(source: "a.log", line: 1, time: Timestamp(nanoseconds: 1)),
         isUnexplained: isUnexplained)
     ]
+    var service = ServiceTimeline("a")
+    service.container = ContainerTimeline(.running)
+    base.health = StackHealth([service], now: nil)
     return Diagnostician(CauseLibrary([])).assess(base)
   }
 

@@ -1,6 +1,5 @@
 import Findings
 import Testing
-import YAML
 
 @testable import Failures
 
@@ -13,10 +12,8 @@ import YAML
     let finding = Finding(
       id: "app/broom", kind: .log, severity: .error, title: "", proves: "",
       subject: .service(service), count: 1, samples: [sample], values: [:])
-    let speech = ServiceSpeech(service: service, tally: Speech.tally([line] + others))
-    return FailureCourse.withoutNoise(
-      FindingSet([finding]), [speech], knowledge: Deferred(made: Speech.knowledge)
-    ).all.count
+    let log = AnalysedLog(Speech.tally([line] + others), service: service)
+    return log.analysis.isNoise(finding) ? 0 : 1
   }
 
   @Test func noiseOfTheProductIsNoFinding() {

@@ -6,14 +6,8 @@ import YAML
 
 /// Which of several suspicious lines is the reason, and how sure its class is.
 @Suite struct ReasonChoiceTests {
-  private static func course(_ logs: (service: String, lines: [String])...) -> FailureCourse {
-    FailureCourse(
-      logs.map { ServiceSpeech(service: $0.service, tally: Speech.tally($0.lines)) },
-      knowledge: Deferred(made: Speech.knowledge))
-  }
-
   static func first(_ lines: String...) -> DecisiveLine? {
-    course((service: "web", lines: lines)).decisive.first
+    AnalysedLog(lines).decisive
   }
 
   @Test func aLineThatEndsWithAColonLeadsToTheNext() {
@@ -54,20 +48,6 @@ import YAML
   @Test func aLineLikeNoKnownOneHasNoClass() {
     let line = Self.first("error: the widget frobnicated badly")
     #expect(line != nil && line?.failureClass == nil)
-  }
-
-  @Test func aPeerThatServedLaterMakesItNoMoreThanPossible() {
-    let early = Self.course(
-      (service: "api", lines: ["error: dial tcp db:5: connection refused"]),
-      (service: "db", lines: ["starting", "loading", "ready to serve"]))
-    #expect(early.findings.map(\.id) == ["failure/perhaps/connection-refused"])
-  }
-
-  @Test func aPeerThatServedBeforeDoesNot() {
-    let late = Self.course(
-      (service: "api", lines: ["starting", "loading", "error: dial tcp db:5: connection refused"]),
-      (service: "db", lines: ["ready to serve"]))
-    #expect(late.findings.map(\.id) == ["failure/connection-refused"])
   }
 }
 

@@ -1,6 +1,5 @@
 import Findings
 import Testing
-import YAML
 
 @testable import Failures
 
@@ -8,30 +7,23 @@ import YAML
 @Suite struct RestartLoopTests {
   private static let run = ["Starting shop version 1", "reading the till", "opening the door"]
 
-  private static func course(_ lines: [String]) -> FailureCourse {
-    FailureCourse(
-      [ServiceSpeech(service: "web", tally: Speech.tally(lines))],
-      knowledge: Deferred(made: Speech.knowledge))
-  }
-
   @Test func aLogThatBeginsAnewShowsIt() {
-    let course = Self.course((1...5).flatMap { _ in Self.run })
-    #expect(course.findings.map(\.id) == ["container/restart-loop"])
-    #expect(course.serving.isEmpty)
+    let log = AnalysedLog((1...5).flatMap { _ in Self.run })
+    #expect(log.findings == ["container/restart-loop"])
   }
 
   @Test func aFewStartsAreNone() {
-    #expect(Self.course((1...3).flatMap { _ in Self.run }).findings.isEmpty)
+    #expect(AnalysedLog((1...3).flatMap { _ in Self.run }).findings.isEmpty)
   }
 
   @Test func itIsOverWhereTheProgramGoesOn() {
     let work = (1...40).map { "sold \($0) things" }
-    #expect(Self.course((1...5).flatMap { _ in Self.run } + work).findings.isEmpty)
+    #expect(AnalysedLog((1...5).flatMap { _ in Self.run } + work).findings.isEmpty)
   }
 
   @Test func requestsAreNoStarts() {
     let lines = (1...20).flatMap { _ in ["Started GET / for a client", "Completed 200 OK"] }
-    #expect(Self.course(lines).findings.isEmpty)
+    #expect(AnalysedLog(lines).findings.isEmpty)
   }
 
   private static let rounds = [
@@ -42,6 +34,6 @@ import YAML
   @Test(arguments: [(4, true), (2, false)])
   func aSupervisorTellsOfTheLoopOfOneProgram(times: Int, isLoop: Bool) {
     let lines = ["shop opens", "shop is swept"] + (0..<times).flatMap { _ in Self.rounds }
-    #expect((Self.course(lines).findings.map(\.id) == ["container/restart-loop"]) == isLoop)
+    #expect((AnalysedLog(lines).findings == ["container/restart-loop"]) == isLoop)
   }
 }

@@ -1,3 +1,6 @@
+import Findings
+import Health
+
 @testable import Failures
 
 /// Made-up knowledge and logs.
@@ -49,5 +52,29 @@ enum Speech {
           text: text, message: text, loudness: loudness, source: "a.log", line: number),
         known: phrases)
     }
+  }
+}
+
+/// What the log of one container shows, with no engine beside it.
+struct AnalysedLog {
+  let analysis: LogAnalysis
+  private let statuses: [SymptomStatus]
+
+  init(_ tally: FailureTally, service: String = "web", images: [String] = []) {
+    analysis = LogAnalyzer(Speech.knowledge)
+      .analysis(of: LogAnalysis.Service(service, images: images), tally)
+    var timeline = ServiceTimeline(service)
+    (timeline.log, timeline.symptoms) = (analysis.log, analysis.symptoms)
+    statuses = StackHealth([timeline], now: nil).services[service]?.symptoms.map(\.status) ?? []
+  }
+
+  init(_ lines: [String]) { self.init(Speech.tally(lines)) }
+
+  private var failure: ServiceFailure? { ServiceFailure(analysis, statuses: statuses) }
+
+  var decisive: DecisiveLine? { failure?.decisive }
+
+  var findings: [String] {
+    (analysis.findings(statuses: statuses) + [failure?.finding].compactMap { $0 }).map(\.id)
   }
 }

@@ -50,9 +50,10 @@ import Testing
     #expect(try Self.exitStatus(file, as: "compose.yaml") == status)
   }
 
-  @Test(arguments: [("FATAL", 1), ("ERROR", 0)] as [(String, Int32)])
-  func oneUnknownErrorOfAServerIsNoFaultUnlessFatal(level: String, status: Int32) throws {
-    let log = "Server listening on 0.0.0.0:80\n2026-01-02 03:04:05 \(level) zork blorb"
-    #expect(try Self.exitStatus(log) == status)
+  @Test(arguments: [(0, 1), (30, 0)] as [(Int, Int32)])
+  func oneUnknownErrorOfAServerCountsOnlyNearTheEnd(later: Int, status: Int32) throws {
+    let log = "Server listening on 0.0.0.0:80\n2026-01-02 03:04:05 ERROR zork blorb"
+    let work = String(repeating: "\n2026-01-02 03:04:06 INFO job done", count: later)
+    #expect(try Self.exitStatus(log + work) == status)
   }
 }

@@ -67,6 +67,6 @@ import Testing
     let answer = try Self.answer([
       "api-1  | hello", "api-1  | bye", erase + "api-1 exited with code 3",
     ])
-    #expect(answer.hasPrefix("UNKNOWN  api: It exited") && answer.contains("SAYS  api,"))
+    #expect(answer.hasPrefix("FAULTY  api has crashed") && answer.contains("SAYS  api,"))
   }
 }

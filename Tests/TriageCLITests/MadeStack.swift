@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 
 @testable import TriageCLI
@@ -44,11 +45,20 @@ struct MadeStack {
       """
   }
 
-  func report() throws -> String {
+  func report(_ options: String...) throws -> String { try report(options) }
+
+  func json(_ options: String...) throws -> [String: Any] {
+    let text = try report(options + ["--json"])
+    return try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any] ?? [:]
+  }
+
+  private func report(_ options: [String]) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("inspect.json", "[\(containers.joined(separator: ","))]")
     for (path, text) in files { try folder.write(path, text) }
-    return withExtendedLifetime(folder) { AnalyzeCommand.run(arguments: [folder.path]).output }
+    return withExtendedLifetime(folder) {
+      AnalyzeCommand.run(arguments: [folder.path] + options).output
+    }
   }
 
   func verdict() throws -> Substring { try report().prefix { $0 != " " } }

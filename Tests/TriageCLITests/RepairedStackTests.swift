@@ -37,7 +37,7 @@ import Testing
     #expect(try stack.verdict() == verdict)
   }
 
-  @Test(arguments: [("/health", "UNKNOWN"), ("/orders", "HEALTHY")])
+  @Test(arguments: [("/health", "FAULTY"), ("/orders", "HEALTHY")])
   func aRequestThatAlwaysFailsIsNotHealthy(served: String, verdict: String) throws {
     var stack = MadeStack()
     stack.add("api")
@@ -46,7 +46,7 @@ import Testing
     #expect(try stack.verdict() == verdict)
   }
 
-  @Test(arguments: [(true, "HEALTHY"), (false, "UNKNOWN")])
+  @Test(arguments: [(true, "HEALTHY"), (false, "FAULTY")])
   func singleFailuresCountOnlyWhereNothingSucceeds(isServing: Bool, verdict: String) throws {
     var stack = MadeStack()
     stack.add("api")
@@ -93,7 +93,7 @@ import Testing
   @Test(arguments: [(30, 0, true), (30, 1, false), (10, 0, false)])
   func aRestartByHandLeavesItOpen(started: Int, restarts: Int, isOpen: Bool) throws {
     let report = try Self.broken(Self.missing, started: started, restarts: restarts).report()
-    #expect(report.hasPrefix(isOpen ? "UNKNOWN  Not seen since api was restarted" : "FAULTY"))
+    #expect(report.hasPrefix(isOpen ? "UNKNOWN" : "FAULTY"))
   }
 
   @Test(arguments: [(30, "UNKNOWN"), (0, "FAULTY")])

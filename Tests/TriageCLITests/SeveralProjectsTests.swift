@@ -43,7 +43,7 @@ import Testing
     #expect(HomeProject.otherClusters(nodes, members: []).isEmpty)
   }
 
-  @Test(arguments: [(200, "HEALTHY"), (503, "UNKNOWN")])
+  @Test(arguments: [(200, "HEALTHY"), (503, "FAULTY")])
   func anotherClusterThatIsNotReadyIsNotHealthy(status: Int, verdict: String) throws {
     var stack = MadeStack()
     for (service, project) in [("a", "shop"), ("b", "shop"), ("c", "blog")] {

@@ -66,7 +66,7 @@ import Testing
     ] {
       stack.log("cache", at: 1, "1:M 01 Jan 2026 10:00:01.000 " + line)
     }
-    #expect(try stack.report().hasPrefix("UNKNOWN"))
+    #expect(try stack.verdict() == "FAULTY")
     #expect(try !stack.report().contains("[failure/"))
   }
 }

@@ -20,7 +20,8 @@ import Testing
   }
 
   private static func report(
-    _ lines: [String], started: String = "10:00", health: String = "", image: String = "shop"
+    _ lines: [String], started: String = "10:00", health: String = "", image: String = "shop",
+    format: String = "terminal"
   ) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("app.log", lines.map { "2026-01-01T10:01:00.000000000Z \($0)\n" }.joined())
@@ -31,7 +32,7 @@ import Testing
       "State":{"Status":"running","Running":true,"StartedAt":"2026-01-01T\(started):00Z"\(health)}}]
       """)
     return withExtendedLifetime(folder) {
-      AnalyzeCommand.run(arguments: [folder.path]).output
+      AnalyzeCommand.run(arguments: [folder.path, "--format", format]).output
     }
   }
 
@@ -71,13 +72,16 @@ import Testing
 
   @Test(arguments: [([], true), (work, false)])
   func aLastErrorIsMentioned(behind: [String], isMentioned: Bool) throws {
-    let report = try Self.report([Self.ready, #"{"level":"error","msg":"zork"}"#] + behind)
-    #expect(report.contains("--verbose") == isMentioned)
+    let report = try Self.report(
+      [Self.ready, #"{"level":"error","msg":"zork"}"#] + behind, format: "json")
+    #expect(report.contains("has logged an error lately") == isMentioned)
   }
 
   @Test(arguments: [("ENOTFOUND", true), ("PageNotFound", false)])
   func aWordingDoesNotBeginWithinAName(code: String, isNamed: Bool) throws {
-    #expect(try Self.report(["FATAL: zork \(code)"]).contains("name-not-resolved") == isNamed)
+    #expect(
+      try Self.report(["FATAL: zork \(code)"], format: "json").contains("name-not-resolved")
+        == isNamed)
   }
 
   @Test func wordsOfAnEarlierRunDoNotCount() throws {

@@ -30,21 +30,16 @@ evidence:
     strength: sometimes
   - finding: container/start-entrypoint-missing
     strength: sometimes
-# The mount alone is how most people develop.
+# The mount alone is how most people develop. Something that a build puts there must be missing.
 requires:
   - [container/mount-over-workdir]
   - - container/missing-in-mount
-    - python/module-missing
     - node/module-missing
     - node/entry-file-missing
     - python/entry-file-missing
     - php/class-missing
-    - shell/entrypoint-missing
     - ruby/gem-missing
     - java/main-missing
-    - shell/script-missing
-    - container/start-entrypoint-missing
-    - container/crashes
 refuted-by:
   - finding: check/mount-hides-nothing
     because: 'the image has no files below the mount'

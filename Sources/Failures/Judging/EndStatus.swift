@@ -1,9 +1,15 @@
 import Findings
+import Health
 
 /// What the status tells with which a container ended.
 enum EndStatus {
-  /// Those of a program that is done, or that was asked to stop by SIGINT or SIGTERM.
-  static let orderly: Set = [0, 130, 143]
+  /// The error status that compose reported last, unless the program has run for long since.
+  static func errorStatus(of tally: FailureTally) -> Int? {
+    tally.ends.last { end in
+      end.status != 0 && !ContainerTimeline.signalStatuses.contains(end.status)
+        && tally.records - end.record < HealthPolicy.manyRecords
+    }?.status
+  }
 
   /// The kind of fault that a status stands for, and whether it is sure.
   ///

@@ -61,22 +61,7 @@ package struct JudgedLine: Sendable {
   var isFrame = false
   /// Whether the reason stands in the next line.
   var leadsOn = false
-  /// Whether the program went on for long after it came last.
-  var isOutlived = false
   /// When it came last, and where that stands.
   var lastTime: Timestamp?
   var lastLine = 0
-
-  /// Whether a server may say it of a client; a health check of its own is one, too.
-  var isOfClient: Bool {
-    [.databaseNotPrepared, .wrongCredentials, .protocolMismatch, .refusedByPolicy].contains(
-      failureClass)
-  }
-
-  /// Whether the reason mostly lies in another service.
-  var isOfOthers: Bool {
-    [.connectionRefused, .nameNotResolved, .peerUnreachable, .notReadyYet].contains(failureClass)
-  }
-
-  var isAboutPeers: Bool { isOfOthers || failureClass == .clusterMembership }
 }

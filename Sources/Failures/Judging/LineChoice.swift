@@ -25,12 +25,6 @@ struct LineChoice {
   /// So many records are the last words.
   static let last = 3
 
-  /// A program has outlived a line after so many more records, or seconds.
-  static let manyRecords = 100
-  private static let longTime = 3600.0
-  /// Seconds in which a program that ends may write any number of records.
-  private static let shutdown = 30.0
-
   /// So much less a line may score, and so many are shown.
   private static let nearness = 2.0
   private static let mostNear = 2
@@ -40,8 +34,7 @@ struct LineChoice {
     guard let best = ranked.first else { return [] }
     var shown = [best] + [first].compactMap { $0 }
     for line in ranked.dropFirst() {
-      guard line.score > best.score - nearness, line.isOutlived == best.isOutlived,
-        shown.count <= mostNear
+      guard line.score > best.score - nearness, shown.count <= mostNear
       else { break }
       if !line.isPlain, !shown.contains(where: { says($0, theSameAs: line) }) { shown.append(line) }
     }
@@ -63,8 +56,6 @@ struct LineChoice {
   }
 
   /// The lines with their whole scores, the best first; of equals the first.
-  ///
-  /// A fresh line that speaks of a failure stands before all that the program has outlived.
   func ranked(_ lines: [JudgedLine]) -> [JudgedLine] {
     let lines = withLastNoise(lines)
     let loud = Set(
@@ -73,7 +64,6 @@ struct LineChoice {
     for line in lines where line.leadsOn { leading[line.first, default: []].append(line.offset) }
     // Places in the code tell nothing where anything else is said.
     let isTelling = lines.contains { !$0.isHarmless && !$0.isFrame }
-    let end = lines.max { $0.last < $1.last }?.lastTime
     return lines.filter { !$0.isHarmless && !($0.isFrame && isTelling) }.map { line in
       var line = line
       if line.isLoud, !(line.first - Self.row..<line.first).contains(where: loud.contains) {
@@ -89,10 +79,9 @@ struct LineChoice {
       if ready > 0, line.last != ready {
         line.score += line.last < ready ? Weight.beforeReady : Weight.behindReady
       }
-      line.isOutlived = isOutlived(line, until: end)
       return line
     }.sorted {
-      (Self.rank($1), $0.first, $0.offset) < (Self.rank($0), $1.first, $1.offset)
+      ($1.score, $0.first, $0.offset) < ($0.score, $1.first, $1.offset)
     }
   }
 
@@ -109,19 +98,8 @@ struct LineChoice {
     }
   }
 
-  private func isOutlived(_ line: JudgedLine, until end: Timestamp?) -> Bool {
-    let isFar = records - line.last >= Self.manyRecords
-    guard let time = line.lastTime, let age = end?.seconds(since: time) else { return isFar }
-    return age >= (isFar ? Self.shutdown : Self.longTime)
-  }
-
   /// Lines that score less say nothing that is worth showing.
   static let least = 2.0
-
-  /// What was outlived ranks between the fresh lines that are worth showing and the other ones.
-  static func rank(_ line: JudgedLine) -> Double {
-    line.isOutlived && line.score > least ? least - 1 / (100 * line.score) : line.score
-  }
 }
 
 /// What the words of one line show, each with its weight.

@@ -1,4 +1,5 @@
 import Findings
+import Health
 import YAML
 
 /// Judges lines of one container by the wordings that are known.
@@ -52,7 +53,7 @@ struct LineJudge {
         source: judged.evidence.source, line: judged.evidence.line, time: judged.evidence.time,
         text: ([judged.evidence.text] + details.map(String.init)).joined(separator: " "))
     }
-    if spoken.isHarmless || judged.isOfClient && spoken.isSteady {
+    if spoken.isHarmless || judged.failureClass?.isAboutClient == true && spoken.isSteady {
       judged.isClear = false
     }
     if judged.objects.isEmpty {
@@ -157,7 +158,9 @@ struct LineJudge {
 
   private static func distinct(_ names: [String]) -> [String] {
     var result: [String] = []
-    for name in names where !name.isEmpty && !result.contains(name) { result.append(name) }
+    for name in names where NamedObjects.isObject(name) && !result.contains(name) {
+      result.append(name)
+    }
     return Array(result.prefix(NamedObjects.most))
   }
 

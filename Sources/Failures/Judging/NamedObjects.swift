@@ -8,7 +8,9 @@ enum NamedObjects {
     var objects: [String] = []
     func add(_ object: some StringProtocol) {
       let name = String(object.drop(while: isEdge).reversed().drop(while: isEdge).reversed())
-      if name.count > 1, name.count <= 120, !objects.contains(name) { objects.append(name) }
+      if name.count > 1, name.count <= 120, isObject(name), !objects.contains(name) {
+        objects.append(name)
+      }
     }
     for quoted in quoted(in: text) where isName(quoted) { add(quoted) }
     for word in text.split(whereSeparator: { $0.isWhitespace || "\"'`,;()[]{}<>|=".contains($0) })
@@ -24,6 +26,13 @@ enum NamedObjects {
   static func name(in value: String) -> String {
     guard value.contains(" ") else { return value }
     return (quoted(in: value).first ?? value.split(separator: ": ").last).map(String.init) ?? value
+  }
+
+  /// Whether a captured value may be an object: a time or mere punctuation is none.
+  static func isObject(_ name: String) -> Bool {
+    let form = String(name.prefix(10).map { $0.isNumber ? "0" : $0 })
+    let isTime = ["0000-00-00", "0000/00/00", "00:00:00"].contains(where: form.hasPrefix)
+    return !isTime && name.contains { $0.isLetter || $0.isNumber }
   }
 
   private static func isEdge(_ character: Character) -> Bool { ".,:;!?".contains(character) }

@@ -12,26 +12,16 @@ enum RestartLoop {
   /// The line with which each start begins; nil where the log shows no loop that still goes on.
   ///
   /// The engine knows better whether a container restarts, but not what a supervisor in it does.
-  static func line(of speech: ServiceSpeech) -> SpokenLine? {
-    guard speech.state == .unknown || speech.state == .running else { return nil }
-    let tally = speech.tally
-    return (tally.readyLines + tally.suspects).first { line in
+  static func line(of tally: FailureTally, isEngineKnown: Bool) -> SpokenLine? {
+    (tally.readyLines + tally.suspects).first { line in
       if isOfSupervisor(line), tally.records - line.last <= longestEnd { return true }
-      guard speech.state == .unknown, line.first <= 3, line.count >= fewest, !line.isSteady,
+      guard !isEngineKnown, line.first <= 3, line.count >= fewest, !line.isSteady,
         isOfAStart(line.said),
         (line.gaps?.upperBound ?? 0) <= longestRun
       else { return false }
       let run = (line.last - line.first) / (line.count - 1)
       return run > 1 && tally.records - line.last <= 2 * run
     }
-  }
-
-  /// Whether a program gets ready and fails fatally in turns, and the log ends within such a turn.
-  static func alternates(_ line: JudgedLine, with ready: SpokenLine?, records: Int) -> Bool {
-    guard line.isFatal, line.count > 1, let ready, ready.count > line.count,
-      (ready.gaps?.upperBound ?? 0) <= longestRun
-    else { return false }
-    return records - line.last < (line.last - line.first) / (line.count - 1)
   }
 
   /// Records that may follow the last end of a program that its supervisor starts again.

@@ -1,4 +1,5 @@
 package import Findings
+import Health
 
 /// What of a container's log may tell why it is broken: kept while the log is read, in bounded
 /// memory, and judged when all of it is there.
@@ -46,6 +47,13 @@ package struct FailureTally: Codable, Sendable {
     }
   }
 
+  /// One suspicious record.
+  private struct Occurrence: Codable, Equatable {
+    var shape: UInt64
+    var record: Int
+    var time: Timestamp?
+  }
+
   /// Records of the container, those that were only counted, too.
   package private(set) var records = 0
   private var failures = KeptLines()
@@ -56,6 +64,8 @@ package struct FailureTally: Codable, Sendable {
   private var tail = LastWords()
   package private(set) var ends: [End] = []
   private(set) var requests = RequestTally()
+  /// The last suspicious records of any kind: they tell how each kind has repeated lately.
+  private var occurrences = RecentItems<Occurrence>()
   /// Whether it is one of very many, of which each may keep only little.
   private var isOneOfMany = false
 
@@ -72,8 +82,17 @@ package struct FailureTally: Codable, Sendable {
 
   /// The kinds of lines that may say what went wrong, in the order of the log.
   package var suspects: [SpokenLine] {
-    let lines = Array(
-      failures.lines.merging(latest.lines(most: most)) { first, _ in first }.values)
+    let recent = Dictionary(grouping: occurrences.items, by: \.shape)
+    let lines = failures.lines.merging(latest.lines(most: most)) { first, _ in first }.map {
+      shape, line in
+      var line = line
+      line.recent = (recent[shape] ?? []).map { Moment(record: $0.record, time: $0.time) }
+      // A kind that came too late to be counted is known by its last occurrences only.
+      if let first = line.recent.first, line.recent.count > line.count {
+        (line.count, line.first, line.firstTime) = (line.recent.count, first.record, first.time)
+      }
+      return line
+    }
     let others = tail.lines(most: mostLast).filter { line in
       !lines.contains { $0.line == line.line && $0.source == line.source }
     }
@@ -86,15 +105,12 @@ package struct FailureTally: Codable, Sendable {
       .sorted { $0.first < $1.first }
   }
 
-  /// When a request failed last, if it is the same request again and again and it never succeeds.
-  package var requestsStillFailing: Timestamp? { requests.stillFailing }
-
   // MARK: Reading
 
   /// Counts records that were not handed out.
   package mutating func pass(_ count: Int) {
     records += count
-    if count > 0 { requests.hasGaps = true }
+    if count > 0 { requests.skipLines() }
   }
 
   /// Notes how the container ended.
@@ -111,7 +127,7 @@ package struct FailureTally: Codable, Sendable {
     signatures: @autoclosure () -> [String] = []
   ) {
     records += 1
-    if !isOneOfMany { requests.take(record.text, at: record.time) }
+    if !isOneOfMany { requests.take(record, number: records) }
     // Some servers write the reason of their end at the level of a note.
     let loudness = record.loudness == .quiet && !reasons.isEmpty ? .unknown : record.loudness
     if Self.isAddition(record.message),
@@ -143,7 +159,8 @@ package struct FailureTally: Codable, Sendable {
     if isOneOfMany {
       tail.hear(record.text.firstLine, record.message, frame, most: mostLast)
     } else {
-      latest.hear(kind, record, reasons: reasons, frame, most: most)
+      latest.hear(kind, record, reasons: reasons, frame, signatures: signatures, most: most)
+      occurrences.append(Occurrence(shape: kind, record: records, time: record.time))
     }
     guard !failures.repeats(kind, at: record.time, record: records, line: record.line),
       failures.takes(frame.loudness)
@@ -227,7 +244,11 @@ package struct FailureTally: Codable, Sendable {
       return end
     }
     ends = Array(ends.suffix(Self.mostEnds))
-    requests.merge(next.requests)
+    requests.append(next.requests, records: records, lines: lines)
+    for var occurrence in next.occurrences.items {
+      occurrence.record += records
+      occurrences.append(occurrence)
+    }
     records += next.records
   }
 }
@@ -235,7 +256,7 @@ package struct FailureTally: Codable, Sendable {
 extension FailureTally {
   /// Kinds of lines are written in the order of their numbers, so that equal tallies are equal bytes.
   private enum CodingKeys: String, CodingKey {
-    case records, failures, latest, ready, activity, tail, ends, requests, isOneOfMany
+    case records, failures, latest, ready, activity, tail, ends, requests, occurrences, isOneOfMany
   }
 
   private struct KindOfLine: Codable {
@@ -259,6 +280,9 @@ extension FailureTally {
     tail = LastWords(try values.decode([SpokenLine].self, forKey: .tail))
     ends = try values.decode([End].self, forKey: .ends)
     requests = try values.decodeIfPresent(RequestTally.self, forKey: .requests) ?? RequestTally()
+    occurrences =
+      try values.decodeIfPresent(RecentItems.self, forKey: .occurrences) ?? RecentItems()
+    requests.placeUnnumbered(before: records)
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -275,5 +299,6 @@ extension FailureTally {
     try values.encode(tail.lines(most: mostLast), forKey: .tail)
     try values.encode(ends, forKey: .ends)
     if requests != RequestTally() { try values.encode(requests, forKey: .requests) }
+    if !occurrences.items.isEmpty { try values.encode(occurrences, forKey: .occurrences) }
   }
 }

@@ -20,7 +20,8 @@ struct LatestFailures: Sendable {
 
   /// Notes a record in place of the last one of its kind, else of the oldest.
   mutating func hear(
-    _ kind: UInt64, _ record: FailureTally.Spoken, reasons: [String], _ frame: SpokenLine, most: Int
+    _ kind: UInt64, _ record: FailureTally.Spoken, reasons: [String], _ frame: SpokenLine,
+    signatures: () -> [String], most: Int
   ) {
     var place = slots.firstIndex { $0.kind == kind } ?? slots.count
     if place >= most {
@@ -31,6 +32,7 @@ struct LatestFailures: Sendable {
     }
     slots[place] = (kind, frame.last)
     heard[place].frame = frame
+    heard[place].frame.signatures = signatures()
     heard[place].reasons = reasons
     Self.copyEnds(of: record.text, to: &heard[place].text)
     Self.copyEnds(of: record.message, to: &heard[place].message)

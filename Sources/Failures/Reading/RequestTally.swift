@@ -1,119 +1,110 @@
 import Findings
 
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+/// The last requests of an access log or of a client's log.
+struct RequestTally: Equatable, Sendable {
+  struct Request: Codable, Equatable, Sendable {
+    /// See `LoggedRequest.kind`.
+    var kind: UInt64
+    var status: Int
+    /// The number of its record; 0 in parts of earlier releases.
+    var record: Int
+    var time: Timestamp?
 
-/// When each kind of request in an access log last failed, and when it last succeeded.
-struct RequestTally: Codable, Equatable, Sendable {
-  /// The newest kinds, by a hash of method and path, each with its last time in nanoseconds.
-  struct Kinds: Codable, Equatable, Sendable {
-    private var times: [UInt64: Int64] = [:]
+    var isSuccess: Bool { status < 400 }
+    /// A body that is too large is refused by a limit of the server.
+    var isServerError: Bool { status >= 500 || status == 413 }
+  }
 
-    static let most = 128
+  /// Of a long log only some lines are read, and more failures than successes among them. So these
+  /// are the requests since the last lines that were skipped.
+  private(set) var requests = RecentItems<Request>()
+  private var hasGaps = false
+  /// The last line with a server error, and the last with any other error.
+  private(set) var lastFailure: Evidence?
+  private(set) var lastRefusal: Evidence?
 
-    /// The same in whatever order they were noted.
-    var newest: [(kind: UInt64, time: Int64)] {
-      times.sorted { ($0.value, $0.key) > ($1.value, $1.key) }.prefix(Self.most).map { ($0, $1) }
+  /// Takes a record; one that reports no request is ignored.
+  mutating func take(_ record: FailureTally.Spoken, number: Int) {
+    guard let logged = LoggedRequest(record.text) else { return }
+    let request = Request(
+      kind: logged.kind, status: logged.status, record: number, time: record.time)
+    requests.append(request)
+    guard !request.isSuccess else { return }
+    let text = record.text.firstLine.bounded(SpokenLine.longestWritten, joint: " … ")
+    let line = Evidence(source: record.source, line: record.line, time: record.time, text: text)
+    if request.isServerError { lastFailure = line } else { lastRefusal = line }
+  }
+
+  /// Notes that lines were counted and not read.
+  mutating func skipLines() {
+    requests.removeAll()
+    (hasGaps, lastFailure, lastRefusal) = (true, nil, nil)
+  }
+
+  /// Appends the later part of the same log, which begins after so many records and lines.
+  mutating func append(_ next: RequestTally, records: Int, lines: Int) {
+    if next.hasGaps { skipLines() }
+    for var request in next.requests.items {
+      request.record += records
+      requests.append(request)
     }
-
-    init() {}
-
-    mutating func note(_ kind: UInt64, at time: Int64) {
-      times[kind] = max(times[kind] ?? time, time)
-      if times.count > 4 * Self.most { times = Dictionary(uniqueKeysWithValues: newest) }
+    func moved(_ line: Evidence?) -> Evidence? {
+      guard var line else { return nil }
+      line.line = line.line.map { $0 + lines }
+      return line
     }
+    lastFailure = moved(next.lastFailure) ?? lastFailure
+    lastRefusal = moved(next.lastRefusal) ?? lastRefusal
+  }
 
-    mutating func merge(_ other: Kinds) {
-      for (kind, time) in other.times { note(kind, at: time) }
+  /// Gives the requests of an earlier release's part the last records of their log.
+  mutating func placeUnnumbered(before end: Int) {
+    let all = requests.items
+    guard all.contains(where: { $0.record == 0 }) else { return }
+    requests.removeAll()
+    for (index, var request) in all.enumerated() {
+      request.record = max(1, end - all.count + index + 1)
+      requests.append(request)
     }
+  }
+}
 
-    private struct Entry: Codable {
-      var kind: UInt64
-      var time: Int64
-    }
+extension RequestTally: Codable {
+  private enum CodingKeys: String, CodingKey {
+    case requests, hasGaps, lastFailure, lastRefusal
+    /// Parts of earlier releases have the last failure and success of each kind, and a total.
+    case failed, served, failures
+  }
 
-    init(from decoder: any Decoder) throws {
-      for entry in try [Entry](from: decoder) { note(entry.kind, at: entry.time) }
-    }
+  private struct LastOfKind: Decodable {
+    var kind: UInt64
+    var time: Int64
+  }
 
-    func encode(to encoder: any Encoder) throws {
-      try newest.map(Entry.init).encode(to: encoder)
+  init(from decoder: any Decoder) throws {
+    let values = try decoder.container(keyedBy: CodingKeys.self)
+    hasGaps = try values.decodeIfPresent(Bool.self, forKey: .hasGaps) ?? false
+    lastFailure = try values.decodeIfPresent(Evidence.self, forKey: .lastFailure)
+    lastRefusal = try values.decodeIfPresent(Evidence.self, forKey: .lastRefusal)
+    requests = try values.decodeIfPresent(RecentItems.self, forKey: .requests) ?? RecentItems()
+    guard !hasGaps, let failed = try values.decodeIfPresent([LastOfKind].self, forKey: .failed)
+    else { return }
+    let served = try values.decode([LastOfKind].self, forKey: .served)
+    let total = try values.decode(Int.self, forKey: .failures)
+    let each = min(max(1, total / max(1, failed.count)), RecentItems<Request>.capacity)
+    let all = failed.flatMap { Array(repeating: ($0, 500), count: each) } + served.map { ($0, 200) }
+    for (last, status) in all.sorted(by: { $0.0.time < $1.0.time }) {
+      requests.append(
+        Request(kind: last.kind, status: status, record: 0, time: Timestamp(nanoseconds: last.time))
+      )
     }
   }
 
-  private(set) var failed = Kinds()
-  private(set) var served = Kinds()
-  private(set) var failures = 0
-  private(set) var firstFailure: Int64?
-  /// Whether lines were only counted: of a long log the failures are read, and the successes are not.
-  var hasGaps = false
-
-  private static let fewestFailures = 3
-  /// Nanoseconds of other requests after which a failure is no longer the news.
-  private static let recent: Int64 = 60_000_000_000
-
-  /// The time of the last failed request, if that kind has not succeeded since failures began.
-  var stillFailing: Timestamp? {
-    guard !hasGaps, failures >= Self.fewestFailures, let first = firstFailure,
-      let (kind, time) = failed.newest.first
-    else { return nil }
-    let successes = served.newest.filter { $0.time >= first }
-    // A busy site fails single requests all day, and its successes push each other out of the list.
-    let isSporadic =
-      !successes.isEmpty && failures < Self.fewestFailures * failed.newest.count
-      || successes.count == Kinds.most
-    let isAnswered = successes.contains { $0.kind == kind || $0.time &- time > Self.recent }
-    return isSporadic || isAnswered ? nil : Timestamp(nanoseconds: time)
-  }
-
-  /// Takes a line such as `… "GET /orders/7?x=1 HTTP/1.1" 502 …`, and ignores any other.
-  mutating func take(_ line: UnsafeRawBufferPointer, at time: Timestamp?) {
-    guard let time = time?.nanoseconds, let (request, status) = Self.request(in: line) else {
-      return
-    }
-    // Words with a digit do not count, so the ids in a path make no new kind.
-    let kind = FailureTally.shape(of: request)
-    switch status {
-    case 200..<400: served.note(kind, at: time)
-    // Other client errors are what scanners get all day.
-    case 413, 500..<600:
-      failed.note(kind, at: time)
-      failures &+= 1
-      firstFailure = min(firstFailure ?? time, time)
-    default: break
-    }
-  }
-
-  mutating func merge(_ other: RequestTally) {
-    failed.merge(other.failed)
-    served.merge(other.served)
-    hasGaps = hasGaps || other.hasGaps
-    failures &+= other.failures
-    firstFailure = [firstFailure, other.firstFailure].compactMap { $0 }.min()
-  }
-
-  /// Method and path, and the status.
-  private static func request(
-    in line: UnsafeRawBufferPointer
-  ) -> (UnsafeRawBufferPointer, Int)? {
-    guard let start = line.baseAddress, let quote = memchr(start, 0x22, min(line.count, 256))
-    else { return nil }
-    let open = UnsafeRawPointer(quote) - start + 1
-    guard let close = line[open...].prefix(2048).firstIndex(of: 0x22) else { return nil }
-    let version = close - " HTTP/1.1".utf8.count
-    guard version > open, close + 4 < line.count, line[close + 1] == 0x20,
-      line[version...].starts(with: " HTTP/".utf8)
-    else { return nil }
-    let request = line[open..<version].prefix { $0 != UInt8(ascii: "?") }
-    let digits = line[(close + 2)...(close + 4)]
-    guard digits.allSatisfy(\.isDigit) else { return nil }
-    return (
-      UnsafeRawBufferPointer(rebasing: request), digits.reduce(0) { $0 * 10 + Int($1 - 0x30) }
-    )
+  func encode(to encoder: any Encoder) throws {
+    var values = encoder.container(keyedBy: CodingKeys.self)
+    try values.encode(requests, forKey: .requests)
+    try values.encode(hasGaps, forKey: .hasGaps)
+    try values.encodeIfPresent(lastFailure, forKey: .lastFailure)
+    try values.encodeIfPresent(lastRefusal, forKey: .lastRefusal)
   }
 }

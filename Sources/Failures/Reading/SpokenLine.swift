@@ -1,4 +1,5 @@
 package import Findings
+import Health
 
 /// How loud a record is by its own level.
 package enum Loudness: Int, Codable, Comparable, Sendable {
@@ -31,6 +32,15 @@ package struct SpokenLine: Codable, Equatable, Sendable {
   package var gaps: ClosedRange<Int64>?
   /// The ids of the signatures that match its first record.
   package var signatures: [String]?
+  /// Its last occurrences, and the time of the first where `time` is that of a later one.
+  /// `FailureTally.suspects` fills both; they are not stored.
+  var recent: [Moment] = []
+  var firstTime: Timestamp?
+
+  private enum CodingKeys: String, CodingKey {
+    case source, line, lastLine, time, loudness, isHarmless, written, said, count, first, last
+    case lastTime, gaps, signatures
+  }
 
   static let longestWritten = 600
   static let longestSaid = 1600

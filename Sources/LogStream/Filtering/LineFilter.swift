@@ -20,9 +20,11 @@ final class LineFilter {
   /// Lines without a header or an indent behind one that was marked, which may go on there.
   private static let mostFollowing = 16
   /// Lines of a container that are kept until it is known whether they matter.
-  private static let mostKept = 64
-  /// The last lines of a container in each block that are read.
-  private static let lastLines = 6
+  private static let mostKept = 96
+  /// The last lines of each block are read: they show the successes, which no prefilter looks for.
+  /// Its containers share them, and each gets the minimum.
+  private static let lastLines = 48
+  private static let minLastLines = 6
 
   /// So many first bytes of the source are read whole.
   init(_ prefilter: any Prefilter, _ intake: LineIntake, wholeBytes: Int) {
@@ -74,8 +76,9 @@ final class LineFilter {
 
   /// Reads the last lines of each container, before the block goes.
   func end(quiet: (QuietLines) -> Void, read: (FramedLine) -> Void) {
+    let share = max(Self.minLastLines, Self.lastLines / max(1, touched.count))
     for container in touched {
-      let last = container.filtering.kept.count - Self.lastLines
+      let last = container.filtering.kept.count - share
       readKept(container, from: min(last, container.filtering.recordStart), quiet, read)
       container.filtering.isTouched = false
       container.filtering.following = 0

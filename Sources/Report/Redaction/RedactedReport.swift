@@ -175,6 +175,11 @@ private struct ReportRedaction {
   private mutating func redact(_ assessment: inout Assessment) {
     hide(&assessment.summary)
     for index in assessment.causes.indices { redact(&assessment.causes[index]) }
+    for index in assessment.guesses.indices { redact(&assessment.guesses[index]) }
+    for index in assessment.services.indices {
+      hide(&assessment.services[index].reason)
+      hide(&assessment.services[index].notes)
+    }
     for index in assessment.ruledOut.indices {
       hide(&assessment.ruledOut[index].title)
       hide(&assessment.ruledOut[index].because)

@@ -55,6 +55,9 @@ extension ReportSchema {
           ],
           "properties": {
             "id": {"type": "string"},
+            "service": {"type": ["string", "null"], "description": "where to make the change"},
+            "incident": {"type": ["string", "null"], "description": "the root that it explains"},
+            "guess": {"type": "boolean", "description": "it rests on similarity alone"},
             "confidence": {"enum": ["confirmed", "likely", "possible"]},
             "probability": {"type": "number", "minimum": 0, "maximum": 1},
             "title": {"type": "string"}, "explanation": {"type": "string"},

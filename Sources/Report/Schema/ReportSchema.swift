@@ -31,6 +31,36 @@ package enum ReportSchema {
           "description": "what holds at the end of the evidence"
         },
         "summary": {"type": "string"},
+        "services": {
+          "type": "array", "description": "the state of each service at the end of the evidence",
+          "items": {
+            "type": "object",
+            "required": ["name", "state", "reason", "since", "rule", "dependsOn", "notes"],
+            "properties": {
+              "name": {"type": "string"}, "reason": {"type": "string"},
+              "state": {
+                "enum": [
+                  "failing", "suspect", "blocked", "stopped", "starting", "recovering",
+                  "recovered", "healthy", "completed", "unknown"
+                ]
+              },
+              "since": {"$ref": "#/$defs/time"},
+              "rule": {"type": "string", "description": "the row of the health table"},
+              "dependsOn": {"$ref": "#/$defs/strings"}, "notes": {"$ref": "#/$defs/strings"}
+            }
+          }
+        },
+        "incidents": {
+          "type": "array", "description": "the faults that are going on, most important first",
+          "items": {
+            "type": "object",
+            "required": ["root", "affected", "since"],
+            "properties": {
+              "root": {"type": "string"}, "affected": {"$ref": "#/$defs/strings"},
+              "since": {"$ref": "#/$defs/time"}
+            }
+          }
+        },
         "causes": {"type": "array", "items": {"$ref": "#/$defs/cause"}, "description": "best first"},
         "decisive": {
           "type": "array", "items": {"$ref": "#/$defs/decisive"},

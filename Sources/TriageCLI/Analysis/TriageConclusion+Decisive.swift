@@ -1,49 +1,65 @@
 import Compose
 import Diagnosis
-import Failures
 import Findings
+import Health
 
 extension TriageConclusion {
-  /// The lines to show first, with what the compose file says of them.
+  /// The lines to show first, in the order of the incidents, with what the compose file says of them.
   static func decisive(
-    _ course: FailureCourse, for assessment: Assessment, _ findings: FindingSet,
-    _ project: ComposeProject?
+    _ judged: JudgedFindings, for assessment: Assessment, _ project: ComposeProject?
   ) -> [DecisiveLine] {
-    var lines = course.decisive
-    let doubted = Set(course.failures.filter(\.isInDoubt).map(\.service))
-    let cause = assessment.causes.first
-    // The line that proves the cause says more than a doubt or a complaint about peers.
-    if let cause, cause.confidence != .possible,
-      lines.first.map({ isAboutPeers($0) || doubted.contains($0.service) }) ?? true,
-      var proof = proof(of: cause, findings),
-      !lines.contains(where: { $0.evidence.location == proof.evidence.location })
-    {
-      if !doubted.contains(proof.service) {
-        proof.also = lines.filter { $0.service == proof.service }.map(\.evidence)
-      }
-      lines = [proof] + lines.filter { $0.service != proof.service }
+    var remaining = judged.decisive
+    var lines: [DecisiveLine] = []
+    let members = Dictionary(grouping: remaining.keys.sorted()) {
+      judged.health.services[$0]?.incident
     }
+    for incident in assessment.incidents {
+      let names = [incident.root] + (members[incident.root] ?? [])
+      let own = names.compactMap { remaining.removeValue(forKey: $0) }
+      let cause = assessment.causes.first { $0.incident == incident.root }
+      lines += withProof(of: cause, own, judged)
+    }
+    let unplaced = assessment.causes.first.flatMap { $0.incident == nil ? $0 : nil }
+    lines += withProof(of: unplaced, remaining.sorted { $0.key < $1.key }.map(\.value), judged)
     let context = FailureContext(project: project)
     return lines.map { line in
       var line = line
       // Other lines are for whoever has to judge himself.
-      if cause?.confidence == .confirmed { line.also = [] }
+      if assessment.causes.first?.confidence == .confirmed { line.also = [] }
       line.context = context.sentences(for: line)
       return line
     }
   }
 
-  private static func isAboutPeers(_ line: DecisiveLine) -> Bool {
-    [.connectionRefused, .peerUnreachable, .notReadyYet, .clusterMembership]
-      .contains(line.failureClass)
+  /// The line that proves a cause says more than a complaint about peers, or a line of no class.
+  private static func withProof(
+    of cause: CauseJudgement?, _ lines: [DecisiveLine], _ judged: JudgedFindings
+  ) -> [DecisiveLine] {
+    let isWeak = lines.first.map { line in
+      line.failureClass.map { $0.isAboutPeer || $0 == .clusterMembership }
+        ?? (judged.health.services[line.service]?.isDown == false)
+    }
+    guard let cause, cause.confidence > .possible, isWeak ?? true,
+      var proof = proof(of: cause, judged)
+    else { return lines }
+    let isDownRoot = lines.first.map { judged.health.services[$0.service]?.isDown == true } ?? false
+    guard !lines.contains(where: { $0.evidence.location == proof.evidence.location }),
+      !isDownRoot || judged.health.services[proof.service]?.status.state != .blocked
+    else { return lines }
+    proof.also = lines.filter { $0.service == proof.service }.map(\.evidence)
+    return [proof] + lines.filter { $0.service != proof.service }
   }
 
   /// The strongest warning or error in a log that speaks for a cause.
-  private static func proof(of cause: CauseJudgement, _ findings: FindingSet) -> DecisiveLine? {
-    let loud = findings.all.filter { $0.kind == .log && $0.severity >= .warning }
-    guard let finding = cause.supporting.compactMap({ id in loud.first { $0.id == id } }).first,
-      let service = finding.subject?.name, let sample = finding.samples.last
-    else { return nil }
+  private static func proof(of cause: CauseJudgement, _ judged: JudgedFindings) -> DecisiveLine? {
+    let findings = cause.supporting.lazy.flatMap { judged.all.all($0) }
+    let finding = findings.first { finding in
+      finding.kind == .log && finding.severity >= .warning && !judged.ended.contains(finding)
+        && finding.subject.map(cause.subjects.contains) == true
+    }
+    guard let service = finding?.subject?.name, let sample = finding?.samples.last else {
+      return nil
+    }
     return DecisiveLine(service: service, evidence: sample, failureClass: cause.failureClass)
   }
 }

@@ -3,6 +3,7 @@ import Diagnosis
 import Docker
 import Failures
 import Findings
+import Health
 import LogStream
 import Report
 import Signatures
@@ -30,8 +31,8 @@ struct StackEvidence {
   var now: Timestamp?
   /// What of the logs was chosen; nil where all of them count.
   var selection: TriageReport.Selection?
-  /// What a watch knows of how far findings still count; nil for evidence that was saved.
-  var bearing: FindingBearing?
+  /// Whether a stopped service that blocks no other is no fault: a watch sees people stop stacks.
+  var isStopExpected = false
 }
 
 /// From evidence to a report: everything that is decided, nothing that is read.
@@ -39,8 +40,10 @@ struct TriageConclusion {
   let library: SignatureLibrary
   let causes: Deferred<CauseLibrary>
   let failures: Deferred<FailureKnowledge>
-  /// The cause whose arithmetic is asked for.
+  /// The cause or service whose judgement `--explain` asks for.
   var explained: String?
+  /// What `--ignore` names.
+  var ignored: [String] = []
 
   /// Concludes from a stack's evidence and its logs so far.
   ///
@@ -48,8 +51,9 @@ struct TriageConclusion {
   func outcome(
     of evidence: StackEvidence, _ pass: LogPass, _ novelty: LogNovelty? = nil
   ) -> TriageRun.Outcome {
-    var engine = evidence.engine
-    engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
+    var evidence = evidence
+    evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
+    let engine = evidence.engine
     var findings = pass.matcher.findings
     let others = HomeProject.otherClusters(
       engine.inspections.values, members: evidence.project?.services.map(\.name) ?? [])
@@ -64,34 +68,20 @@ struct TriageConclusion {
       project: evidence.project, inspections: engine.inspections.values, findings: findings,
       logs: pass.logs, apiServices: Set(answers.map(\.service)).sorted())
     let reading = ClusterReading(ClusterView(expected: stack.expected, answers: answers))
-    addStateFindings(to: &findings, evidence, engine, pass, reading)
+    addStateFindings(to: &findings, evidence, reading)
     findings.merge(
       FindingSet(HomeProject.troubles(of: others, engine.inspections.values, evidence.answers)))
-    // A filter may leave out the requests that still fail.
-    let outage = evidence.selection == nil ? RequestOutage(endedIn: pass.failures.values) : nil
-    let speech = speech(pass, stack, engine, evidence, findings, outage)
-    findings = FailureCourse.withoutNoise(findings, speech, knowledge: failures)
-    let course = FailureCourse(speech, knowledge: failures)
-    let owners = ServiceOwner(engine: engine, project: evidence.project)
-    for finding in course.findings.map(owners.applied) + Self.failingRequests(speech, findings) {
-      findings.insert(finding)
-    }
-    let checkCoverage = addCheckFindings(to: &findings, engine)
-    let causes = causes(for: findings)
-    let weighed = evidence.bearing?.withoutConsequences(findings) ?? findings
-    var base = base(weighed, evidence, pass, stack, reading, causes)
-    base.coverage += checkCoverage
-    base.isOver = evidence.bearing?.isOver ?? Self.isSettled(course.serving)
-    base.logs = withoutNoise(base.logs, speech)
+    let nodes = Set(stack.expected.map(\.service))
+    let ignored = IgnoreList(ignored, evidence.project, causes.value)
+    let judged = judge(findings, evidence, pass, clusterNodes: nodes, ignored)
+    findings = judged.all
+    let causes = ignored.remaining(of: causes.value)
+    var base = base(judged.weighed, evidence, pass, stack, reading, causes)
+    (base.health, base.ended, base.incidental) = (judged.health, judged.ended, judged.incidental)
+    (base.clusterNodes, base.isStopExpected) = (nodes, evidence.isStopExpected)
+    base.coverage += engine.checks.isEmpty ? [] : engine.checkCoverage(for: judged.current)
     base.hasWholeLogs = evidence.selection == nil
     base.novel = novelty?.new ?? []
-    base.isShownWell =
-      course.showsWell || engine.inspections.values.contains { $0.state.isRunning }
-      || evidence.answers.contains { (200..<300).contains($0.status) }
-    base.newestContainer = engine.newestContainer
-    base.outage = outage
-    // A watch sees for itself what follows a restart.
-    if evidence.bearing == nil { base.startedByHand = engine.startedByHand }
     base.stack = stack.known(findings)
     ClusterNames(reading, stack, findings).add(to: &base.stack)
     base.stack.names["weaviate.endpoints"] = reading.endpoints(stack)
@@ -117,77 +107,60 @@ struct TriageConclusion {
           sample: group.sample)
       }, topology: stack.services, coverage: base.coverage,
       inputs: (evidence.inputs + pass.inputs).sorted { $0.path < $1.path })
-    report.decisive = Self.decisive(course, for: assessment, findings, evidence.project)
-    report.assessment.precise(by: course.decisive)
+    report.decisive = Self.decisive(judged, for: assessment, evidence.project)
+    report.assessment.precise(by: Array(judged.decisive.values))
     report.troubles = pass.logs.compactMap { log in
       log.troubles.map { TriageReport.Troubles(service: log.service, histogram: $0) }
     }
     report.novelty = novelty?.summary
+    report.notes += [judged.ignoredNote].compactMap { $0 }
     if let selection = evidence.selection { report.concern(only: selection) }
     report.cluster = evidence.answers.isEmpty ? nil : ClusterMap(reading)
-    return TriageRun.Outcome(
+    var outcome = TriageRun.Outcome(
       report: report, problems: evidence.problems + pass.problems, notices: notices,
-      explanation: explained.map { Diagnostician(causes).explanation(of: $0, in: base) } ?? [],
+      explanation: explained.map { name in
+        judged.explanation(of: name, in: assessment)
+          ?? Diagnostician(causes).explanation(of: name, in: base)
+      } ?? [],
       logs: pass.logs, kinds: base.inputs,
       composeSettings: evidence.project.map(StackSettings.written),
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))
+    outcome.ended = judged.ended
+    return outcome
   }
 
-  /// What each finding shows to be over.
-  var endingRules: [String: [String]] {
-    library.endings.merging(ClusterFindings.endings, uniquingKeysWith: +)
-  }
-
-  /// Errors that a product file calls harmless, or that are over, are not unexplained.
-  private func withoutNoise(_ logs: [ServiceLog], _ speech: [ServiceSpeech]) -> [ServiceLog] {
-    let loud = Set(logs.filter { $0.unexplainedErrors > 0 }.map(\.service))
-    let noisy = Set(
-      speech.filter {
-        loud.contains($0.service)
-          && ($0.areErrorsOver || FailureCourse.logsOnlyNoise($0, knowledge: failures.value))
-      }.map(\.service))
-    return logs.map { log in
-      var log = log
-      if noisy.contains(log.service) { log.unexplainedErrors = 0 }
-      return log
+  /// Decides what is failing now, and which findings still count.
+  private func judge(
+    _ findings: FindingSet, _ evidence: StackEvidence, _ pass: LogPass, clusterNodes: Set<String>,
+    _ ignored: IgnoreList
+  ) -> JudgedFindings {
+    let rules = library.endings.merging(ClusterFindings.endings, uniquingKeysWith: +)
+    let signatures = FindingSymptoms(findings, rules: rules, causes: causes.value, ignored: ignored)
+    let timelines = StackTimelines(
+      evidence, pass, findings, clusterNodes: clusterNodes, analyzer: LogAnalyzer(failures.value),
+      signatures: signatures)
+    let engine = evidence.engine
+    var judged = JudgedFindings(findings, timelines, signatures)
+    let services = evidence.project?.services.map(\.name) ?? []
+    judged.addDerived { findings in
+      let matched = findings.filter { !$0.id.hasPrefix(ServiceFailure.findingPrefix) }
+      let related =
+        engine.pathFindings(for: matched)
+        + engine.connectionFindings(
+          for: matched, services: services, speakers: pass.logs.map(\.service))
+      return related + (engine.checks.isEmpty ? [] : engine.checkFindings(for: findings + related))
     }
-  }
-
-  /// What any program may say while it starts is over once it serves with nothing wrong since.
-  private static func isSettled(_ serving: Set<String>) -> @Sendable (Finding) -> Bool {
-    { finding in
-      finding.kind == .log && ["app/", "container/peer-"].contains(where: finding.id.hasPrefix)
-        && finding.subject.map { serving.contains($0.name) } ?? false
-    }
-  }
-
-  /// The causes that may explain what was found: none where that is nothing.
-  private func causes(for findings: FindingSet) -> CauseLibrary {
-    findings.all.isEmpty && explained == nil ? CauseLibrary([]) : causes.value
+    return judged
   }
 
   /// What the API, the engine and the compose file say, beside what the logs say.
   private func addStateFindings(
-    to findings: inout FindingSet, _ evidence: StackEvidence, _ engine: EngineRecords,
-    _ pass: LogPass, _ reading: ClusterReading
+    to findings: inout FindingSet, _ evidence: StackEvidence, _ reading: ClusterReading
   ) {
+    let engine = evidence.engine
     findings.merge(FindingSet(ClusterFindings.all(of: reading.cluster, reading.placement)))
     findings.merge(FindingSet(engine.findings()))
-    findings.merge(
-      FindingSet(
-        engine.connectionFindings(
-          for: findings.all,
-          services: evidence.project?.services.map(\.name) ?? [],
-          speakers: pass.logs.map(\.service))))
-    // Where a path lies matters only while the complaint about it holds.
-    let endings = Endings(findings.all, rules: endingRules)
-    findings.merge(
-      FindingSet(engine.pathFindings(for: findings.all.filter { !endings.isOver($0) })))
-    // A watch tells of services that are taken down, without calling that a fault.
-    if evidence.bearing == nil {
-      findings.merge(FindingSet(StoppedServices(engine, evidence.project, findings).findings))
-    }
     guard let project = evidence.project else { return }
     findings.merge(ComposeChecks.findings(in: project, readFile: evidence.readFile))
     findings.merge(
@@ -211,7 +184,6 @@ struct TriageConclusion {
       coverage: coverage(reading.cluster, stack, pass.logs, isPart: evidence.selection != nil),
       services: stack.services, logs: pass.logs, products: products,
       inputs: kinds(evidence, pass.logs),
-      endings: endingRules,
       facts: reading.facts(stack, logged: products["weaviate"] ?? []),
       lineIDs: Set(library.ids),
       lineLevels: lineLevels(findings, products.keys, causes))

@@ -16,6 +16,8 @@ struct TriageKnowledge {
   let failures: Deferred<FailureKnowledge>
   /// The signatures, compiled.
   let index: SignatureIndex
+  /// The findings and causes that `--ignore` names.
+  var ignored: [String] = []
   private let readings: Deferred<[Result<Cause, CauseFileError>]>
 
   /// One message for each file that was read and could not be used.
@@ -111,6 +113,7 @@ struct TriageKnowledge {
     var run = TriageRun(
       intake: intake, library: library, index: index, causes: causes, failures: failures,
       explained: explained)
+    run.ignored = ignored
     run.baseline = baseline
     run.threads = threads
     run.selection = selection

@@ -22,6 +22,8 @@ struct TriageRun {
   var failures = Deferred(made: FailureKnowledge())
   /// The cause whose arithmetic is asked for.
   var explained: String?
+  /// What `--ignore` names.
+  var ignored: [String] = []
   /// What a good run wrote, to compare with.
   var baseline: TemplateBaseline?
   /// How many threads read logs.
@@ -45,6 +47,8 @@ struct TriageRun {
     /// Why the lines that were asked for are none.
     var refusal: (reason: String, status: ExitStatus)?
     var logs: [ServiceLog] = []
+    /// The findings that are over.
+    var ended = FindingSet()
     /// The kinds of evidence that were there.
     var kinds: Set<String> = []
     /// What the compose file sets; nil without one.
@@ -66,6 +70,7 @@ struct TriageRun {
     evidence.paths = intake.files.map(\.path)
     let (engine, folders) = engineRecords(&evidence.inputs, &evidence.problems)
     evidence.engine = engine
+    evidence.now = intake.engineTime
     evidence.composeOutput = intake.files(.composeOutput).compactMap { file in
       (try? file.contents(limit: Self.longestOutput)).map { (file.path, $0.bytes) }
     }
@@ -88,7 +93,7 @@ struct TriageRun {
     evidence.selection = chosen?.selection(in: pass)
     evidence.notices += chosen?.notices ?? []
     var outcome = TriageConclusion(
-      library: library, causes: causes, failures: failures, explained: explained
+      library: library, causes: causes, failures: failures, explained: explained, ignored: ignored
     )
     .outcome(of: evidence, pass, novelty)
     outcome.refusal = chosen?.refusal(pass)

@@ -102,16 +102,19 @@ package struct OptionSyntax: Sendable {
   package var summary: String
   /// Whether it may be given several times; otherwise the last one counts.
   package var isRepeatable: Bool
+  /// The value of a number option that is given without one; nil where the value is required.
+  package var impliedValue: String?
 
   package init(
     _ name: String, short: Character? = nil, _ value: ValueSyntax? = nil,
-    isRepeatable: Bool = false, summary: String
+    isRepeatable: Bool = false, impliedValue: String? = nil, summary: String
   ) {
     self.name = name
     self.short = short
     self.value = value
     self.summary = summary
     self.isRepeatable = isRepeatable
+    self.impliedValue = impliedValue
   }
 }
 

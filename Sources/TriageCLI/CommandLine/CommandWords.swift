@@ -61,6 +61,9 @@ package struct CommandWords: Sendable {
       if option.name == "--json" { return options.append(("--format", "json")) }
       return options.append((option.name, ""))
     }
+    if let implied = option.impliedValue, parts.count == 1, rest.first?.first?.isNumber != true {
+      return options.append((option.name, implied))
+    }
     guard let value = parts.count > 1 ? String(parts[1]) : rest.popFirst() else {
       throw CommandLineRefusal("\(name) needs a value")
     }

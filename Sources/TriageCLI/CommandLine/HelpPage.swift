@@ -31,7 +31,8 @@ struct HelpPage {
 
   private func row(_ option: OptionSyntax) -> String {
     let short = option.short.map { "-\($0), " } ?? ""
-    let value = option.value.map { " \($0.label)" } ?? ""
+    let value =
+      option.value.map { option.impliedValue == nil ? " \($0.label)" : " [\($0.label)]" } ?? ""
     let left = "  \(short)\(option.name)\(value)"
     let text = wrapped(Self.summary(option), indent: 24)
     let body = text.split(separator: "\n", omittingEmptySubsequences: false)

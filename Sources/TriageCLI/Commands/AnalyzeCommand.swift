@@ -33,8 +33,14 @@ package struct AnalyzeCommand: Command {
           + "report"),
       OptionSyntax.exec,
       OptionSyntax(
-        "--explain", .text("CAUSE"),
-        summary: "show how the probability of CAUSE was calculated, instead of the report"),
+        "--wait", .text("TIME"), impliedValue: "2m",
+        summary: "wait until the running stack is well (status 0), has failed for good, or TIME is "
+          + "over (status 1); default 2m"),
+      OptionSyntax.ignore,
+      OptionSyntax(
+        "--explain", .text("NAME"),
+        summary: "instead of the report, show which rules gave a service its state, or how the "
+          + "probability of a cause was calculated"),
     ] + ClusterKeyOptions.syntax,
     discussion: [
       "PATH is a folder, a bundle, a log file, a compose file, a folder of saved API "
@@ -68,6 +74,9 @@ package struct AnalyzeCommand: Command {
   private let threads: Int
   private var selection: LineSelection?
   private let linesAround: Int
+  private let ignored: [String]
+  /// In seconds; nil without `--wait`.
+  private let timeout: Double?
 
   private init(_ words: CommandWords) throws(CommandLineRefusal) {
     paths = words.operands
@@ -79,6 +88,11 @@ package struct AnalyzeCommand: Command {
     threads = words["--threads"].flatMap(Int.init) ?? LogReading.processors
     selection = try LineSelection(words)
     linesAround = words["--context"].flatMap(Int.init) ?? 0
+    ignored = words.all("--ignore")
+    timeout = words["--wait"].flatMap(WaitTime.seconds)
+    if words.has("--wait"), timeout == nil {
+      throw CommandLineRefusal("--wait needs a time such as 90s or 5m")
+    }
   }
 
   package static func run(
@@ -95,10 +109,13 @@ package struct AnalyzeCommand: Command {
     }
     do throws(AnalyzeInput.Missing) {
       switch try AnalyzeInput.of(command.paths, terminal) {
+      case .paths where command.timeout != nil:
+        return refusal(
+          "--wait needs a running stack: run it beside a compose file, or name a project")
       case .paths(let paths): return command.run(paths, terminal)
       case .running(var stack, let file):
         stack.allowsExec = words.has("--exec")
-        return command.run(stack.using(keys), orElse: file, terminal)
+        return command.waitAndRun(stack.using(keys), orElse: file, terminal)
       }
     } catch {
       return refusal(error.reason)
@@ -106,6 +123,22 @@ package struct AnalyzeCommand: Command {
   }
 
   // MARK: Running
+
+  private func waitAndRun(
+    _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
+  ) -> CommandLineProgram.Outcome {
+    guard let timeout, var knowledge = try? TriageKnowledge(terminal.environment, adding: patterns)
+    else { return run(stack, orElse: composeFile, terminal) }
+    knowledge.ignored = ignored
+    var wait = StackWait(timeout: timeout)
+    let result = wait.run(stack, knowledge, terminal)
+    var outcome = run(stack, orElse: composeFile, terminal)
+    if result == .timedOut {
+      outcome.errors += "error: the stack was not well after \(Int(timeout)) s\n"
+    }
+    if result != .well { outcome.status = max(outcome.status, ExitStatus.found.rawValue) }
+    return outcome
+  }
 
   private func run(
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
@@ -139,12 +172,13 @@ package struct AnalyzeCommand: Command {
     if paths.contains("-"), terminal.inputIsTerminal {
       CommandLineProgram.tell("reading from standard input; press Ctrl-D to finish\n")
     }
-    let knowledge: TriageKnowledge
+    var knowledge: TriageKnowledge
     do {
       knowledge = try TriageKnowledge(terminal.environment, adding: patterns)
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
     }
+    knowledge.ignored = ignored
     // The process ends with this command: to free all that is known would only delay it.
     _ = Unmanaged.passRetained(Deferred(made: knowledge))
     var good: TemplateBaseline?

@@ -44,7 +44,7 @@ package enum WatchCommand: Command {
     _ words: CommandWords, _ surroundings: Surroundings
   ) -> CommandLineProgram.Outcome {
     let options: WatchOptions
-    let knowledge: TriageKnowledge
+    var knowledge: TriageKnowledge
     do {
       options = try WatchOptions(words)
     } catch {
@@ -61,6 +61,7 @@ package enum WatchCommand: Command {
     } catch {
       return refusal("\(error)")
     }
+    knowledge.ignored = words.all("--ignore")
     let environment = surroundings.environment
     let source = LiveEvidence(
       program: DockerProgram(environment: environment), environment: environment,

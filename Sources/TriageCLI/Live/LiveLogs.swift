@@ -97,23 +97,10 @@ struct LiveLogs {
   /// The last lines of a service as they came, the oldest first.
   func lastLines(of service: String) -> [String] { recent[service]?.lines ?? [] }
 
-  /// What a service said last; nil where it said nothing.
-  func lastWords(of service: String) -> String? {
-    part.failures[service]?.suspects.max { $0.last < $1.last }.map { line in
-      line.said.split(separator: "\n").last { $0.first?.isWhitespace == false }
-        .map(String.init) ?? line.written
-    }
-  }
-
-  /// Begins anew to judge a service, because what it said before is over; findings stay, with their
-  /// times.
-  mutating func beginAnew(_ service: String) {
-    part.failures[service] = nil
-    part.restricted.removeAll { $0.container == service }
-    for place in part.spans.indices where part.spans[place].service == service {
-      part.spans[place].unexplainedErrors = 0
-      part.spans[place].lastUnexplainedError = 0
-    }
+  /// Forgets the symptoms of a service whose new container has not written yet. Findings stay, with
+  /// their times.
+  mutating func forgetSymptoms(of service: String, before container: String) {
+    if readers[container] == nil { part.failures[service] = nil }
   }
 
   // MARK: Reading

@@ -101,6 +101,7 @@ struct WatchOptions {
     OptionSyntax("--verbose", summary: "also show informational findings"),
     OptionSyntax("--no-api", summary: "do not query Weaviate nodes"),
     OptionSyntax("--patterns", .folder, isRepeatable: true, summary: "add signatures and causes"),
+    OptionSyntax.ignore,
     OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
   ]
 }

@@ -30,11 +30,9 @@ extension WatchSession {
     } else if listed.isEmpty {
       display.note("no containers yet; new ones will be added automatically")
     }
-    for event in follower.history() { keep(event) }
-    // The engine's history lacks the last second, in which containers may have gone.
+    // Containers that were removed before the watch began are no part of this stack.
     let there = Set(listed.map(\.id))
-    course.drop(course.containers.filter { !there.contains($0) }, at: now)
-    course.begin()
+    for event in follower.history() where there.contains(event.container) { keep(event) }
     let asked = now
     take(source.read(follower.containers, asksNodes: false), asked: asked)
     wantsInspection = true
@@ -44,7 +42,7 @@ extension WatchSession {
   private func keep(_ event: ContainerEvent) {
     if events.count >= ContainerEvent.mostEvents { events.removeFirst(1000) }
     events.append(event)
-    course.take(event)
+    stack.take(event)
   }
 
   // MARK: Asking
@@ -53,17 +51,17 @@ extension WatchSession {
   func readEngine(_ moment: ContinuousClock.Instant) {
     guard !options.readsInput else { return }
     if let read = inspecting.take() {
-      course.drop(read.gone, at: now)
+      stack.drop(read.gone)
       take(read.reading, asked: read.asked)
     }
     if let read = askingNodes.take() {
-      (evidence.answers, answersOf) = (read.reading.answers, read.asked)
+      evidence.answers = read.answers
       changes()
     }
     if let list = measuring.take() {
       loads = Dictionary(list.map { ($0.id, $0) }) { first, _ in first }
     }
-    let containers = course.containers
+    let containers = stack.containers
     guard !containers.isEmpty else { return }
     if let time = happened, moment - time >= Self.inspectBehind {
       (happened, wantsInspection) = (nil, true)
@@ -85,15 +83,14 @@ extension WatchSession {
       if isBegun { (inspected, wantsInspection) = (moment, false) }
     }
     let isWell = present?.assessment.verdict == .healthy
-    let asked = now
     if options.asksNodes, wantsNodes || !isWell,
       nodesAsked.map({ moment - $0 >= Self.nodesEvery }) ?? true,
-      askingNodes.begin({ [source] in (source.read(containers, asksNodes: true), asked) })
+      askingNodes.begin({ [source] in source.read(containers, asksNodes: true) })
     {
       (nodesAsked, wantsNodes) = (moment, false)
     }
     if display.showsLoad, measured.map({ moment - $0 >= Self.loadEvery }) ?? true {
-      let running = course.inspections.filter(\.state.isUp).map(\.id)
+      let running = stack.inspections.filter(\.state.isUp).map(\.id)
       let isBegun = measuring.begin { [source] in
         (try? source.program.ask(.load(running), seconds: 8)).map { ContainerLoad.list($0) } ?? []
       }
@@ -114,7 +111,7 @@ extension WatchSession {
     for container in reading.inspections {
       logs.note(container.id, service: container.service, image: container.image)
     }
-    course.take(reading.inspections, askedAt: asked)
+    stack.take(reading.inspections, askedAt: asked)
     changes()
   }
 
@@ -135,13 +132,7 @@ extension WatchSession {
   func take(_ news: StackNews) {
     switch news {
     case .lines(let id, let bytes): logs.take(bytes, of: id)
-    case .runEnded(let id):
-      logs.endRun(of: id)
-      let service = logs.service(of: id)
-      // What it said while somebody stopped it is no reason.
-      if course.container(id).map({ !$0.wasAskedToEnd }) ?? (lastWords[service] == nil) {
-        lastWords[service] = logs.lastWords(of: service)
-      }
+    case .runEnded(let id): logs.endRun(of: id)
     case .logBroken(let id, let why, let losesLines):
       let reason = redactor?.redact(why) ?? why
       let name = logs.service(of: id)
@@ -158,7 +149,7 @@ extension WatchSession {
     case .engineLost(let delay, let why):
       display.note("the engine does not answer (\(why)); retrying in \(delay) s")
     case .engineBack(let containers):
-      course.drop(course.containers.filter { !containers.contains($0) }, at: now)
+      stack.drop(stack.containers.filter { !containers.contains($0) })
       display.note("the engine answers again; each log continues where it stopped")
       (wantsInspection, wantsNodes) = (true, true)
     }
@@ -166,7 +157,7 @@ extension WatchSession {
 
   private func take(_ event: ContainerEvent) {
     if let time = event.time { clock.sees(time, at: Self.ownTime) }
-    let before = course.container(event.container)
+    let before = stack.container(event.container)
     keep(event)
     changes()
     happened = .now
@@ -174,9 +165,12 @@ extension WatchSession {
     if let change = change(event, before) { display.show(change) }
     switch event.action {
     case "start":
-      // What was said before somebody replaced or restarted it says nothing of the new run.
-      if before?.inspection.state.started == nil || before?.wasAskedToEnd == true {
-        logs.beginAnew(logs.service(of: event.container))
+      // The lines of a container that was replaced say nothing of the new one.
+      let isReplacement = !stack.inspections.contains {
+        $0.service == event.service && $0.id != event.container && $0.state.isUp
+      }
+      if before?.inspection.state.started == nil, isReplacement {
+        logs.forgetSymptoms(of: logs.service(of: event.container), before: event.container)
       }
       (wantsInspection, wantsNodes) = (true, true)
     case "destroy":
@@ -190,7 +184,7 @@ extension WatchSession {
   /// What an event changes for a reader; nil for events that change nothing.
   private func change(_ event: ContainerEvent, _ before: WatchedContainer?) -> WatchChange? {
     let service = logs.service(of: event.container)
-    let restarts = course.container(event.container)?.inspection.restartCount
+    let restarts = stack.container(event.container)?.inspection.restartCount
     func change(_ word: String, _ text: String) -> WatchChange {
       WatchChange(
         time: event.time, service: service, container: event.name, change: word,
@@ -218,7 +212,7 @@ extension WatchSession {
   func takeRunsOfInput() {
     for (service, records) in silent where logs.records(of: service) > records {
       silent[service] = nil
-      course.take(.told("start", of: service, at: now))
+      keep(.told("start", of: service, at: now))
       changes()
     }
     for end in logs.takeEnds() { take(end: end.status, of: end.service) }
@@ -230,25 +224,12 @@ extension WatchSession {
     silent[service] = logs.records(of: service)
     var event = ContainerEvent.told("die", of: service, at: now)
     event.exitCode = status
-    course.take(event)
-    lastWords[service] = logs.lastWords(of: service)
+    keep(event)
     display.show(
       WatchChange(
         time: now, service: service, container: service, change: "ended", exitCode: status,
         text: "\(service): exit \(status)"))
     changes()
-  }
-
-  /// Sees which services are well again.
-  func settleCourse() {
-    for service in course.settle(now) {
-      logs.beginAnew(service)
-      lastWords[service] = nil
-      display.show(
-        WatchChange(
-          time: now, service: service, container: "", change: "recovered",
-          text: "\(service): well again"))
-    }
   }
 }
 

@@ -2,6 +2,7 @@ import Docker
 import Diagnosis
 import Failures
 import Findings
+import Health
 import Live
 import Report
 
@@ -16,13 +17,18 @@ extension WatchSession {
   // MARK: Findings
 
   /// Tells the findings that are new; those that are over will be told again when they come back.
-  func tell(_ findings: [Finding], _ bearing: FindingBearing) {
+  func tell(_ findings: [Finding]) {
+    let ended = self.present?.outcome.ended
     var present: [Finding] = []
     for finding in findings {
-      if bearing.isOver(finding) { told.forget(finding) } else { present.append(finding) }
+      if ended?.finding(finding.id, about: finding.subject)?.count == finding.count {
+        told.forget(finding)
+      } else {
+        present.append(finding)
+      }
     }
     // What the words of a line only hint at is weighed, and is no news.
-    present.removeAll { $0.id.hasPrefix(FailureCourse.hintPrefix) }
+    present.removeAll { $0.id.hasPrefix(ServiceFailure.hintPrefix) }
     let time = now
     let new = told.new(of: present, least: options.least)
     for finding in new.sorted(by: { ($0.first ?? time) < ($1.first ?? time) }) {
@@ -37,6 +43,19 @@ extension WatchSession {
 
   // MARK: Diagnosis
 
+  /// Tells which services were in trouble at the last diagnosis and work now.
+  func tellRecoveries(_ diagnosis: PresentDiagnosis) {
+    let before = present?.assessment.services ?? []
+    let troubled = Set(before.filter { $0.state.isTrouble && $0.state != .stopped }.map(\.name))
+    for service in diagnosis.assessment.services
+    where troubled.contains(service.name) && [.healthy, .recovered].contains(service.state) {
+      display.show(
+        WatchChange(
+          time: now, service: service.name, container: "", change: "recovered",
+          text: "\(service.name): well again"))
+    }
+  }
+
   /// Tells a diagnosis if it is another than the one before.
   func tell(_ diagnosis: PresentDiagnosis) {
     let isNew = diagnosis.mark != shownMark
@@ -46,7 +65,7 @@ extension WatchSession {
     if isNew { next.since = beginning(of: next, diagnosis) }
     let before = shown
     shown = next
-    if next.isFault, !diagnosis.isOnTrial || worst == nil { worst = next }
+    if next.isFault, !diagnosis.isRecovering || worst == nil { worst = next }
     guard isNew else { return }
     let isFirst = shownMark.isEmpty
     // That one of several troubles is over was told already.
@@ -68,7 +87,7 @@ extension WatchSession {
       return since
     }
     guard next.isFault else { return now }
-    let services = course.services.compactMap { $0.trouble?.first }
+    let services = diagnosis.assessment.incidents.compactMap(\.since)
     let causes = diagnosis.assessment.causes.filter { $0.confidence > .possible }
       .compactMap(\.first)
     let first = (services + causes).min() ?? now
@@ -95,7 +114,7 @@ extension WatchSession {
     }
     rates.take(logs.errors, minute: Int(now.nanoseconds / 60_000_000_000))
     var scene = WatchScene()
-    scene.services = options.readsInput ? spokenServices : services
+    scene.services = services
     let running = scene.services.count { $0.mood != .gone }
     scene.title =
       (options.choice.project.map { "\($0): " } ?? "")
@@ -111,27 +130,17 @@ extension WatchSession {
   }
 
   private var services: [WatchScene.Service] {
-    course.services.map { service in
-      let containers = service.containers.values.map(\.inspection)
-      let load = containers.compactMap { loads[$0.id] ?? loads[String($0.id.prefix(12))] }.first
-      let (state, mood) = service.state(now)
+    let containers = Dictionary(grouping: stack.inspections, by: \.service)
+    let statuses = Dictionary((present?.assessment.services ?? []).map { ($0.name, $0) }) { $1 }
+    let names = options.readsInput ? logs.speakers : containers.keys.sorted()
+    return names.map { name in
+      let own = containers[name] ?? []
+      let load = own.compactMap { loads[$0.id] ?? loads[String($0.id.prefix(12))] }.first
+      let state = statuses[name]?.state ?? .unknown
       return WatchScene.Service(
-        name: service.service, state: state, mood: mood,
-        restarts: max(containers.map(\.restartCount).max() ?? 0, service.trouble?.restarts ?? 0),
-        errors: rates.errors(of: service.service), processor: load?.processor ?? "",
-        memory: load?.memory ?? "")
-    }
-  }
-
-  /// Of a piped log only the voices are known.
-  private var spokenServices: [WatchScene.Service] {
-    let troubled = Dictionary(
-      course.services.filter { $0.trouble != nil }.map { ($0.service, $0.state(now)) }
-    ) { first, _ in first }
-    return logs.speakers.map { name in
-      let (state, mood) = troubled[name] ?? ("speaks", .well)
-      return WatchScene.Service(
-        name: name, state: state, mood: mood, errors: rates.errors(of: name))
+        name: name, state: state.rawValue, mood: state.mood,
+        restarts: own.map(\.restartCount).max() ?? 0, errors: rates.errors(of: name),
+        processor: load?.processor ?? "", memory: load?.memory ?? "")
     }
   }
 
@@ -147,7 +156,7 @@ extension WatchSession {
   func writeReport() { if let path = options.report { writeReport(to: path) } }
 
   private func writeReport(to path: String) {
-    conclude(isLast: true)
+    conclude()
     guard let report = present?.outcome.report else { return }
     do {
       try OutputFile.write(WatchReport.text(report, for: path, redactor), to: path)
@@ -167,45 +176,13 @@ extension WatchSession {
   }
 }
 
-extension ServiceCourse {
-  /// Its state in a few words.
-  fileprivate func state(_ now: Timestamp) -> (String, WatchScene.Service.Mood) {
-    switch standing {
-    case .runs:
-      let health = containers.values.compactMap { $0.inspection.state.health?.status }.first
-      let age = started.map { " " + Self.age(now.seconds(since: $0)) } ?? ""
-      return ("runs\(age)" + (health == "starting" ? ", not ready" : ""), .well)
-    case .triesAgain: return ("tries again", .odd)
-    case .troubled(let trouble): return (trouble.kind.state, .bad)
-    case .stopped: return ("stopped" + (stopped.map { " \($0.minute)" } ?? ""), .gone)
-    case .removed: return ("removed" + (removed.map { " \($0.minute)" } ?? ""), .gone)
-    case .done: return ("done, exit 0", .gone)
-    case .paused: return ("paused", .odd)
-    case .waits: return ("not started", .gone)
-    }
-  }
-
-  private static func age(_ seconds: Double) -> String {
-    switch max(0, Int(seconds)) {
-    case let age where age < 120: "\(age)s"
-    case let age where age < 7200: "\(age / 60)m"
-    case let age where age < 172_800: "\(age / 3600)h"
-    case let age: "\(age / 86_400)d"
-    }
-  }
-}
-
-extension ServiceCourse.Trouble {
-  fileprivate var restarts: Int { kind.isEnd ? times : 0 }
-}
-
-extension ServiceCourse.Trouble.Kind {
-  fileprivate var state: String {
+extension ServiceStatus.State {
+  fileprivate var mood: WatchScene.Service.Mood {
     switch self {
-    case .ends(let code): code.map { "ends with \($0)" } ?? "ends again and again"
-    case .outOfMemory: "out of memory"
-    case .notStarted: "cannot start"
-    case .unhealthy: "unhealthy"
+    case .failing, .blocked: .bad
+    case .suspect, .recovering, .starting: .odd
+    case .stopped, .completed: .gone
+    case .recovered, .healthy, .unknown: .well
     }
   }
 }

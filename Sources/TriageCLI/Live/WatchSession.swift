@@ -33,29 +33,22 @@ final class WatchSession {
   private let conclusion: TriageConclusion
 
   var logs: LiveLogs
-  var course = StackCourse()
+  var stack = WatchedStack()
   var clock = EngineClock()
   var evidence = StackEvidence()
   var events: [ContainerEvent] = []
-  /// What each service said last before it ended.
-  var lastWords: [String: String] = [:]
   /// Records of services whose end compose told and that have not spoken since.
   var silent: [String: Int] = [:]
-  /// The findings that causes rested on while no service was down, with when they did last.
-  var held: [String: Timestamp] = [:]
-  private var over: Set<FindingBearing.Claim> = []
 
   let inspecting = BackgroundReading<
     (reading: LiveEvidence.Reading, asked: Timestamp, gone: [String])
   >()
-  let askingNodes = BackgroundReading<(reading: LiveEvidence.Reading, asked: Timestamp)>()
+  let askingNodes = BackgroundReading<LiveEvidence.Reading>()
   let measuring = BackgroundReading<[ContainerLoad]>()
   var inspected = ContinuousClock.now
   /// When the last event came, until all was asked again behind it.
   var happened: ContinuousClock.Instant?
   var nodesAsked: ContinuousClock.Instant?
-  /// When the nodes were asked for the answers that there are, by the engine's time.
-  var answersOf: Timestamp?
   var measured: ContinuousClock.Instant?
   var loads: [String: ContainerLoad] = [:]
   /// What is lost of each container's log, by id.
@@ -81,6 +74,8 @@ final class WatchSession {
   private let began = ContinuousClock.now
   private var looked = ContinuousClock.now
   private var concluded = ContinuousClock.now
+  /// The records that the last diagnosis saw: requests may fail without any loud line.
+  private var concludedRecords = 0
   private var toldLoud = -1
   private var isStale = true
   private var inputEnded = false
@@ -101,7 +96,8 @@ final class WatchSession {
     self.redactor = redactor
     announcer = options.findingCommand.map { Announcer($0, environment: source.environment) }
     conclusion = TriageConclusion(
-      library: knowledge.library, causes: knowledge.causes, failures: knowledge.failures)
+      library: knowledge.library, causes: knowledge.causes, failures: knowledge.failures,
+      ignored: knowledge.ignored)
     logs = LiveLogs(knowledge.index)
   }
 
@@ -176,7 +172,7 @@ final class WatchSession {
       toldLoud = logs.loud
       looked = now
       isStale = true
-      tell(logs.pass.matcher.findings.all, bearing)
+      tell(logs.pass.matcher.findings.all)
     }
     if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
     if display.isDue { showMoment(now) }
@@ -185,58 +181,38 @@ final class WatchSession {
   /// How long after the last diagnosis the next one is due; nil while nothing can change.
   private var pauseToDiagnosis: Duration? {
     if isStale { return Self.diagnosisEvery }
-    return present?.assessment.verdict == .healthy ? nil : Self.againEvery
-  }
-
-  /// What of the findings still counts by now.
-  private var bearing: FindingBearing { bearing(isLast: false) }
-
-  private func bearing(isLast: Bool) -> FindingBearing {
-    var bearing = FindingBearing(course, now: now, held: held, answersOf: answersOf, isLast: isLast)
-    bearing.over = over
-    return bearing
+    return present?.assessment.verdict == .healthy && logs.records == concludedRecords
+      ? nil : Self.againEvery
   }
 
   /// Something changed that the next diagnosis has to know.
   func changes() { isStale = true }
 
-  /// Diagnoses what holds now, for the screen or, as a last word, for a report.
-  func conclude(isLast: Bool = false) {
-    concluded = .now
+  /// Diagnoses what holds now, exactly as `analyze` would.
+  func conclude() {
+    (concluded, concludedRecords) = (.now, logs.records)
     isStale = false
-    settleCourse()
-    let bearing = bearing(isLast: isLast)
+    evidence.engine.events = .init(events, source: "docker events")
+    evidence.now = now
     if !options.readsInput {
-      evidence.engine.events = .init(events, source: "docker events")
-      evidence.engine.inspections = .init(course.inspections, source: "docker inspect")
-      evidence.now = now
+      evidence.engine.inspections = .init(stack.inspections, source: "docker inspect")
     } else if !logs.composeWords.isEmpty {
       evidence.engine.messages = .init(
         EngineMessage.list(output: logs.composeWords), source: "docker compose")
     }
-    evidence.bearing = bearing
+    evidence.isStopExpected = true
     evidence.inputs = logs.inputs
     evidence.problems += damagedLogs.values.filter { !evidence.problems.contains($0) }.sorted()
-    let outcome = conclusion.outcome(of: evidence, logs.pass)
-    let diagnosis = PresentDiagnosis(outcome, course, now: now, lastWords: lastWords)
+    let diagnosis = PresentDiagnosis(outcome: conclusion.outcome(of: evidence, logs.pass))
+    tellRecoveries(diagnosis)
     present = diagnosis
-    over = Set(outcome.report.findings.filter(bearing.isOver).map(FindingBearing.Claim.init))
-    if !course.hasOutage {
-      for cause in diagnosis.assessment.causes where cause.confidence > .possible {
-        for finding in cause.supporting { held[finding] = now }
-      }
-    }
-    tell(outcome.report.findings, bearing)
-    if course.isInBetween(now) || !isLast && bearing.waits(for: outcome.report.findings) {
-      changes()
-    } else {
-      tell(diagnosis)
-    }
+    tell(diagnosis.outcome.report.findings)
+    if stack.isBetweenRuns(at: now) { changes() } else { tell(diagnosis) }
   }
 
   private func finish() {
     if let read = inspecting.take() { take(read.reading, asked: read.asked) }
-    conclude(isLast: true)
+    conclude()
     display.close()
     announcer?.finish()
     tellAnnouncerProblem()

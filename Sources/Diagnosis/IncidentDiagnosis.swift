@@ -1,0 +1,89 @@
+import Findings
+import Health
+
+/// The causes of one scope, weighed against each other.
+struct IncidentDiagnosis {
+  let scope: IncidentScope
+  let observations: Observations
+  let sorting: CandidateSorting
+  /// The accepted causes, then the likeliest of the possible ones.
+  private(set) var causes: [CauseJudgement] = []
+  /// Causes that rest on nothing but a similarity to known messages.
+  private(set) var guesses: [CauseJudgement] = []
+  private(set) var past: [CauseJudgement] = []
+
+  private static let maxPossible = 3
+
+  init(_ scope: IncidentScope, _ judge: CauseJudge) {
+    self.scope = scope
+    observations = Observations(scope.base)
+    sorting = CandidateSorting(
+      library: judge.library, base: scope.base, observations: observations)
+    let judged = judge.judge(sorting.present, observations, scope.base)
+    var own: [CauseJudgement] = []
+    var hidden: [CauseJudgement] = []
+    for cause in judged {
+      let evidence = evidence(of: cause)
+      if scope.isExplained(by: evidence) {
+        own.append(inIncident(cause))
+      } else if scope.provesHiddenFault(cause, evidence) {
+        if scope.concernsBlamedPeer(evidence) {
+          own.append(inIncident(cause))
+        } else {
+          hidden.append(cause)
+        }
+      }
+    }
+    let all = judge.withoutConsequences(own) + judge.withoutConsequences(hidden)
+    guesses = all.filter(isGuess)
+    causes =
+      all.filter { $0.confidence > .possible }
+      + all.filter { $0.confidence == .possible && !isGuess($0) }.prefix(Self.maxPossible)
+    past = judge.judge(sorting.past, observations.includingEnded, scope.base)
+      .filter { $0.confidence > .possible }
+  }
+
+  func evidence(of cause: CauseJudgement) -> [Finding] {
+    cause.supporting.flatMap { observations.current[$0] ?? [] }
+  }
+
+  private func isGuess(_ cause: CauseJudgement) -> Bool {
+    evidence(of: cause).allSatisfy { $0.values["guess"] != nil }
+  }
+
+  /// A cause that has not shown itself since a restart is only possible, unless the setting that
+  /// brings it about is still there.
+  private func inIncident(_ cause: CauseJudgement) -> CauseJudgement {
+    var cause = cause
+    cause.incident = scope.incident?.root
+    let state = cause.incident.flatMap { scope.base.health.services[$0] }?.status.state
+    let isSet = evidence(of: cause).contains { $0.kind == .compose && $0.severity == .error }
+    if state == .recovering, !isSet {
+      cause.confidence = .possible
+      cause.probability = min(cause.probability, Likelihood.mostAfterRestart)
+    }
+    return cause
+  }
+
+  /// The service where the change is to be made.
+  func service(of cause: CauseJudgement, changes: [SettingChange]) -> String? {
+    let changed = changes.map(\.service)
+    if let root = cause.incident, changed.contains(root) { return root }
+    if let service = changed.first(where: { !$0.isEmpty }) { return service }
+    let evidence = evidence(of: cause)
+    // The client reports it, and the server must listen on another address.
+    if cause.failureClass == .listensElsewhere,
+      let server = evidence.lazy.compactMap({ $0.values["service"]?.first }).first
+    {
+      return server
+    }
+    let services = evidence.compactMap { finding in
+      let node = finding.subject?.kind == .node ? finding.subject?.name : nil
+      return finding.service
+        ?? scope.base.services.first { node != nil && $0.node == node }?.service
+    }
+    guard let root = cause.incident else { return services.first }
+    let isRootDown = scope.base.health.services[root]?.isDown == true
+    return isRootDown || services.contains(root) ? root : services.first ?? root
+  }
+}

@@ -1,0 +1,104 @@
+import Findings
+import Health
+
+/// Folds the states of the services and the causes into the verdict of the stack.
+struct VerdictTable {
+  let base: EvidenceBase
+  /// With its services, causes and past episodes.
+  let assessment: Assessment
+
+  struct Decision {
+    let verdict: Assessment.Verdict
+    /// Whether anything speaks of a fault; it decides the exit status of an unknown stack.
+    let isFaultSeen: Bool
+    let summary: String
+  }
+
+  /// The first row that applies.
+  var decision: Decision {
+    func decided(_ verdict: Assessment.Verdict, _ summary: String, isFaultSeen: Bool) -> Decision {
+      Decision(verdict: verdict, isFaultSeen: isFaultSeen, summary: summary)
+    }
+    let accepted = assessment.causes.filter { $0.confidence > .possible }
+    if !accepted.isEmpty {
+      let titles = accepted.prefix(2).map(\.title).joined(separator: ". Also: ")
+      return decided(.faulty, titles + ".", isFaultSeen: true)
+    }
+    if has(.failing, .blocked) || has(.stopped) && !base.isStopExpected
+      || !stackErrors.isEmpty && !assessment.causes.isEmpty
+    {
+      return decided(.faulty, unproven, isFaultSeen: true)
+    }
+    if has(.suspect, .recovering) || !stackErrors.isEmpty || !assessment.causes.isEmpty
+      || !NovelErrors(base: base).lines.isEmpty
+    {
+      return decided(.unknown, unproven, isFaultSeen: true)
+    }
+    if has(.stopped) { return decided(.unknown, sentences(about: .stopped), isFaultSeen: false) }
+    if has(.starting) { return decided(.unknown, sentences(about: .starting), isFaultSeen: false) }
+    if !assessment.recovered.isEmpty {
+      let titles = assessment.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
+      return decided(.recovered, "Nothing is broken now. It was: \(titles).", isFaultSeen: false)
+    }
+    if has(.healthy, .completed) { return decided(.healthy, well, isFaultSeen: false) }
+    return decided(.unknown, unshown, isFaultSeen: false)
+  }
+
+  private func has(_ states: ServiceStatus.State...) -> Bool {
+    assessment.services.contains { states.contains($0.state) }
+  }
+
+  /// Errors that belong to no service. Those of a compose file count where nothing else was given:
+  /// beside logs the file may be an excerpt.
+  private var stackErrors: [Finding] {
+    base.findings.all.filter { finding in
+      guard finding.severity == .error, !base.ended.contains(finding) else { return false }
+      if finding.kind == .compose { return base.inputs == ["compose"] }
+      return finding.service == nil
+    }
+  }
+
+  // MARK: Summaries
+
+  private func sentences(about state: ServiceStatus.State) -> String {
+    assessment.services.filter { $0.state == state }.prefix(3).map { "\($0.name) \($0.reason)." }
+      .joined(separator: " ")
+  }
+
+  /// What is wrong, where no cause is accepted.
+  private var unproven: String {
+    let roots = assessment.incidents.prefix(3).compactMap { incident in
+      assessment.services.first { $0.name == incident.root }
+    }
+    let facts =
+      roots.map { "\($0.name) \($0.reason)." }
+      + Set(stackErrors.map { $0.title.hasSuffix("?") ? $0.title : $0.title + "." }).sorted()
+      .prefix(2)
+    let cause =
+      if !roots.isEmpty, roots.allSatisfy({ $0.state == .recovering }) {
+        "Try what failed once more: if it works now, these errors are old."
+      } else if let first = assessment.causes.first {
+        "Perhaps this: \(first.title)."
+      } else {
+        base.inputs == ["compose"]
+          ? "The compose file has errors." : "No known cause explains this evidence."
+      }
+    return (facts + [cause]).joined(separator: " ") + NovelErrors(base: base).sentence
+  }
+
+  private var well: String {
+    let risks = assessment.risks.count
+    let tail = risks == 0 ? "" : " \(risks) setting\(risks == 1 ? " is a risk" : "s are risks")."
+    // Nodes that hold different objects or schemas log nothing about it.
+    let isUncompared = !base.inputs.contains("api") && base.clusterNodes.count > 1
+    let comparison =
+      " Whether the nodes hold the same data is not known: `logtriage cluster` compares them."
+    return "Nothing is broken in what was looked at." + (isUncompared ? comparison : "") + tail
+  }
+
+  private var unshown: String {
+    let lines = base.logs.reduce(0) { $0 + $1.records }
+    let what = lines == 0 ? "what was given" : lines == 1 ? "this record" : "these \(lines) records"
+    return "No fault in \(what), and nothing there shows that the stack works."
+  }
+}

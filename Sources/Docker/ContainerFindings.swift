@@ -1,0 +1,222 @@
+import Findings
+import Health
+
+/// The findings about the state of one container. `ContainerTimeline` decides what the state is.
+struct ContainerFindings {
+  let container: ContainerInspection
+  /// Its runs as events tell them; empty without events.
+  let runs: [ContainerRun]
+  let now: Timestamp?
+  let inspectSource: String
+  let eventSource: String
+
+  private var state: ContainerState { container.state }
+  private var timeline: ContainerTimeline { ContainerTimeline(container, runs: runs) }
+  private var crashes: [ContainerTimeline.Run] { timeline.crashes }
+  private var isEnded: Bool { ["exited", "dead"].contains(state.status) }
+  private var wasStopped: Bool { timeline.wasStopped }
+
+  func findings() -> [Finding] {
+    var list: [Finding] = []
+    let loops = timeline.isCrashLoop(at: now)
+    if loops {
+      list.append(loop())
+      if list.last?.id == "container/restart-loop" { list.append(crash()) }
+    } else if state.isRunning && !state.isPaused && !state.isRestarting {
+      list.append(
+        finding("running", .info, "The container runs", values: ["address": addresses]))
+      if container.restartCount > 0 || !crashes.isEmpty { list.append(restartedAndStays()) }
+    }
+    if state.isPaused {
+      list.append(finding("paused", .warning, "The container is paused: its processes are frozen"))
+    }
+    if isEnded { list += endings() }
+    if state.status == "created" { list += neverStarted() }
+    list += memory() + kills() + codes(whileLooping: loops)
+    return list
+  }
+
+  private var addresses: [String] { container.networks.flatMap(\.addresses) }
+
+  // MARK: Restarts
+
+  private func loop() -> Finding {
+    // While the engine waits to start it again, it counts as running and has the last exit code.
+    let isBetweenLives = state.isRestarting || !state.isRunning
+    let lastCode = crashes.last?.exitCode ?? (isBetweenLives ? state.exitCode : nil)
+    let codes = Set(crashes.compactMap(\.exitCode) + [lastCode].compactMap { $0 })
+    let isClean = !codes.isEmpty && codes.allSatisfy { $0 == 0 }
+    let times = max(container.restartCount, crashes.count)
+    return finding(
+      isClean ? "restart-loop-exit-zero" : "restart-loop", .error,
+      isClean
+        ? "It keeps exiting with code 0 and restarting"
+        : "It keeps exiting and restarting",
+      values: ["code": codes.map(String.init), "restarts": [String(times)]],
+      text: "RestartCount \(times), restart: \(policyText), exit code \(codeText(codes))",
+      first: crashes.first?.end, last: crashes.last?.end)
+  }
+
+  /// It crashes, whether or not somebody starts it again.
+  private func crash() -> Finding {
+    finding(
+      "crashes", .error, "It crashes", text: "restart: \(policyText)",
+      first: crashes.first?.end, last: crashes.last?.end)
+  }
+
+  private func restartedAndStays() -> Finding {
+    let codes = Set(crashes.compactMap(\.exitCode))
+    return finding(
+      "restarted-and-stays", .neutral, "It restarted and has stayed up since",
+      values: ["code": codes.map(String.init)],
+      text: "RestartCount \(container.restartCount), exit code \(codeText(codes))",
+      first: crashes.first?.end, last: crashes.last?.end)
+  }
+
+  // MARK: Ends
+
+  private func endings() -> [Finding] {
+    // The engine keeps the reason of a start that failed, also when it came up again itself.
+    if !state.error.isEmpty { return failedStart() }
+    var list: [Finding] = []
+    let code = state.exitCode
+    let text = "exited with \(code), restart: \(policyText)"
+    if wasStopped {
+      list.append(
+        finding("stopped", .neutral, "Somebody stopped it", text: text))
+    } else if code == 0 {
+      list.append(finding("exited-zero", .info, "It exited with code 0", text: text))
+    } else {
+      list.append(
+        finding(
+          "exited-nonzero", .error, "It exited with an error", values: ["code": [String(code)]],
+          text: text))
+      list.append(crash())
+    }
+    if wasStopped || code != 0 {
+      list.append(finding("not-running", .warning, "The container is not running", text: text))
+    }
+    return list
+  }
+
+  private func neverStarted() -> [Finding] {
+    state.error.isEmpty
+      ? [finding("created-not-started", .info, "It was created and never started")]
+      : failedStart()
+  }
+
+  /// What the engine says of a start that it could not make, whatever the restart policy.
+  private func failedStart() -> [Finding] {
+    let failure = StartFailure(state.error)
+    return [
+      finding("not-started", .error, "The engine could not start it", text: state.error),
+      finding(
+        String(failure.rawValue), .error, failure.title, values: failure.values(in: state.error),
+        text: state.error),
+      finding("not-running", .warning, "The container is not running", text: state.error),
+    ]
+  }
+
+  // MARK: Kills
+
+  private func memory() -> [Finding] {
+    let reported = state.wasOutOfMemory || runs.contains { $0.wasOutOfMemory }
+    guard reported else { return [] }
+    let limit = container.limits.memory.map { "\($0 >> 20)m" }
+    let values = ["limit": [limit].compactMap { $0 }]
+    let killed =
+      runs.contains { $0.wasOutOfMemory && $0.exitCode == 137 }
+      || (state.wasOutOfMemory && (state.exitCode == 137 || container.restartCount > 0))
+    let text = "OOMKilled \(state.wasOutOfMemory), memory limit \(limit ?? "none")"
+    if killed {
+      return [
+        finding(
+          "oom-killed", .error, "The kernel killed it for its memory limit",
+          values: values, text: text)
+      ]
+    }
+    return [
+      finding(
+        "memory-limit-reached", .error, "The kernel killed a process in it for its memory limit",
+        values: values, text: text)
+    ]
+  }
+
+  private func kills() -> [Finding] {
+    var list: [Finding] = []
+    for run in runs where run.exitCode == 137 && !run.wasOutOfMemory {
+      if run.hitStopTimeout {
+        list.append(
+          event(
+            "stop-timeout", .warning,
+            "It did not end on SIGTERM and was killed after its grace time",
+            run))
+      } else if run.signals.contains(9) {
+        list.append(event("killed-by-hand", .neutral, "Somebody sent it SIGKILL", run))
+      }
+    }
+    guard isEnded || state.isRestarting, state.exitCode == 137, !state.wasOutOfMemory,
+      !runs.contains(where: \.wasOutOfMemory)
+    else { return list }
+    list.append(
+      finding(
+        "killed-137-not-oom", .warning, "It was killed (137), and not for its memory limit",
+        text: "ExitCode 137, OOMKilled false"))
+    return list
+  }
+
+  /// Exit codes that say something by themselves.
+  private func codes(whileLooping loops: Bool) -> [Finding] {
+    guard !wasStopped else { return [] }
+    let meanings = [
+      126: "not executable", 127: "not found", 132: "illegal instruction", 134: "aborted",
+      135: "bus error", 139: "segmentation fault", 143: "terminated",
+    ]
+    var seen = loops ? Set(crashes.compactMap(\.exitCode)) : []
+    if isEnded || state.status == "restarting" { seen.insert(state.exitCode) }
+    return seen.sorted().compactMap { code in
+      meanings[code].map {
+        finding(
+          "exit-\(code)", .error, "It exited with code \(code): \($0)", text: "exit code \(code)")
+      }
+    }
+  }
+
+  // MARK: Making findings
+
+  private var policyText: String {
+    container.restartPolicy.isEmpty ? "no" : container.restartPolicy
+  }
+
+  private func codeText(_ codes: Set<Int>) -> String {
+    codes.isEmpty ? "unknown" : codes.sorted().map(String.init).joined(separator: ", ")
+  }
+
+  private func finding(
+    _ id: String, _ severity: Severity, _ title: String, values: [String: [String]] = [:],
+    text: String = "", first: Timestamp? = nil, last: Timestamp? = nil
+  ) -> Finding {
+    let words = text.isEmpty ? "status \(state.status)" : text
+    return Finding(
+      id: "container/" + id, kind: .container, severity: severity, title: title,
+      subject: .service(container.service), first: first, last: last,
+      samples: [
+        Evidence(source: inspectSource, time: state.finished ?? state.started, text: words)
+      ],
+      values: values.filter { !$0.value.isEmpty })
+  }
+
+  private func event(
+    _ id: String, _ severity: Severity, _ title: String, _ run: ContainerRun
+  ) -> Finding {
+    let signals = run.signals.map(String.init).joined(separator: ", ")
+    return Finding(
+      id: "container/" + id, kind: .container, severity: severity, title: title,
+      subject: .service(container.service),
+      samples: [
+        Evidence(
+          source: eventSource, line: run.endLine, time: run.end,
+          text: "die with 137 after signals \(signals)")
+      ])
+  }
+}

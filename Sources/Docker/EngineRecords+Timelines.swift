@@ -1,0 +1,113 @@
+package import Findings
+package import Health
+
+extension EngineRecords {
+  /// The end of these records by the engine's clock.
+  package var now: Timestamp? { lastMoment(ContainerHistory(events.values)) }
+
+  /// The container of each service; of several replicas, the one that fares worst.
+  ///
+  /// An inspection describes a container best, then a listing, then its events.
+  package var timelines: [String: ContainerTimeline] {
+    let history = ContainerHistory(events.values)
+    let now = lastMoment(history)
+    var all = inspections.values.filter { !$0.isOneOff }.map { container in
+      let runs = history.runs[container.service, default: []]
+      var timeline = ContainerTimeline(
+        container, runs: runs.filter { $0.container == container.id || container.id.isEmpty })
+      timeline.earlierRuns = runs.filter { history.destroyed.contains($0.container) }.map(
+        \.inTimeline)
+      return (container.service, timeline)
+    }
+    let inspected = Set(inspections.values.map(\.name))
+    for row in listed.values where !row.isOneOff && !inspected.contains(row.name) {
+      guard let timeline = ContainerTimeline(row) else { continue }
+      all.append((row.service.isEmpty ? service(named: row.name) : row.service, timeline))
+    }
+    if inspections.isEmpty {
+      all += history.containers.map { ($0.service, ContainerTimeline($0, runs: $1)) }
+        .filter { listed.isEmpty || $1.isCrashLoop(at: now) }
+    }
+    func rank(_ timeline: ContainerTimeline) -> Int {
+      if timeline.isCrashLoop(at: now) { return 4 }
+      if timeline.phase == .running { return timeline.probe == .failing ? 2 : 1 }
+      // A replica that was stopped beside a running one was scaled down.
+      return timeline.wasStopped || timeline.phase == .exited && timeline.exitCode == 0 ? 0 : 3
+    }
+    return Dictionary(all) { rank($1) > rank($0) ? $1 : $0 }
+  }
+}
+
+extension ContainerHistory {
+  /// The last container of each service that was not removed, as far as events describe it.
+  var containers: [(container: ContainerInspection, runs: [ContainerRun])] {
+    runs.compactMap { service, runs in
+      guard let last = runs.last, !destroyed.contains(last.container) else { return nil }
+      let own = runs.filter { $0.container == last.container }
+      var container = ContainerInspection()
+      (container.id, container.service, container.image) = (last.container, service, last.image)
+      let ends = own.count { $0.end != nil && !$0.wasAskedToEnd }
+      let isDown = last.end != nil
+      container.state.isRunning = !isDown
+      container.state.isRestarting = isDown && ends > 1 && !last.wasAskedToEnd
+      container.state.status =
+        container.state.isRestarting ? "restarting" : isDown ? "exited" : "running"
+      container.state.started = last.start
+      container.state.exitCode = last.exitCode ?? 0
+      return (container, own)
+    }
+  }
+}
+
+extension ContainerTimeline {
+  init(_ container: ContainerInspection, runs: [ContainerRun]) {
+    let state = container.state
+    // The engine calls a container that waits for its restart running, too.
+    if state.isRestarting || state.status == "restarting" {
+      self.init(.restarting)
+    } else if state.isRunning || state.status == "running" || state.status.isEmpty {
+      self.init(state.isPaused ? .paused : .running)
+    } else if !state.error.isEmpty {
+      self.init(.startFailed(state.error))
+    } else {
+      self.init(state.status == "created" ? .created : .exited)
+    }
+    (exitCode, wasOutOfMemory) = (state.exitCode, state.wasOutOfMemory)
+    (created, started, finished) = (container.created, state.started, state.finished)
+    restarts = container.restartCount
+    alwaysRestarts = ["always", "unless-stopped"].contains(container.restartPolicy)
+    self.runs = runs.map(\.inTimeline)
+    guard phase == .running, let health = state.health else { return }
+    probe = Probe(health.status)
+    probeFailsSince = health.probes.suffix(max(1, health.failingStreak)).first?.end
+  }
+
+  /// Nil for a status that is not known.
+  fileprivate init?(_ row: ListedContainer) {
+    let phases: [String: Phase] = [
+      "running": .running, "restarting": .restarting, "paused": .paused, "exited": .exited,
+      "dead": .exited, "created": .created,
+    ]
+    guard let phase = phases[row.status] else { return nil }
+    self.init(phase)
+    exitCode = row.exitCode ?? 0
+    probe = Probe(row.health)
+  }
+}
+
+extension ContainerTimeline.Probe {
+  fileprivate init?(_ status: String) {
+    switch status {
+    case "healthy": self = .passing
+    case "unhealthy": self = .failing
+    case "starting": self = .starting
+    default: return nil
+    }
+  }
+}
+
+extension ContainerRun {
+  fileprivate var inTimeline: ContainerTimeline.Run {
+    ContainerTimeline.Run(start: start, end: end, exitCode: exitCode, wasAskedToEnd: wasAskedToEnd)
+  }
+}

@@ -1,0 +1,144 @@
+import Findings
+package import Health
+
+/// What the log of one service contributes to its timeline: symptoms, and signs of work.
+package struct LogAnalysis: Sendable {
+  /// The service whose log is analysed.
+  package struct Service: Sendable {
+    package var name: String
+    package var images: [String]
+    /// Nil where the engine was not asked.
+    package var isRunning: Bool?
+    /// Whether the engine reports a crash or a failing health check.
+    package var hasFailed: Bool
+
+    package init(
+      _ name: String, images: [String] = [], isRunning: Bool? = nil, hasFailed: Bool = false
+    ) {
+      self.name = name
+      self.images = images
+      self.isRunning = isRunning
+      self.hasFailed = hasFailed
+    }
+  }
+
+  /// A symptom with the lines that it stands for.
+  struct Entry: Sendable {
+    var symptom: Symptom
+    /// The lines of its record, the most telling first; empty for requests.
+    var lines: [JudgedLine] = []
+    /// The last line of a symptom of requests.
+    var request: Evidence?
+    /// The signatures that match it.
+    var signatures: [String] { lines.first?.spoken.signatures ?? [] }
+  }
+
+  let service: Service
+  let judge: LineJudge
+  /// The most telling first.
+  private(set) var entries: [Entry] = []
+  /// The first line of each start, if the log shows that the program starts again and again.
+  let loop: SpokenLine?
+  /// Without the times of its start and end, which the caller knows.
+  package private(set) var log: ServiceTimeline.Log
+  /// Whether the log has a ready line, or any line that is no known noise of its product.
+  let saysMoreThanNoise: Bool
+
+  init(_ service: Service, _ tally: FailureTally, _ judge: LineJudge) {
+    (self.service, self.judge) = (service, judge)
+    let (suspects, ready) = (tally.suspects, judge.lastReady(of: tally))
+    let requests = RequestSymptoms(tally.requests)
+    loop =
+      service.hasFailed ? nil : RestartLoop.line(of: tally, isEngineKnown: service.isRunning != nil)
+    log = ServiceTimeline.Log(end: Moment(record: tally.records))
+    log.ready = ready.map { Moment(record: $0.last, time: $0.lastTime) }
+    log.starts = ready?.count ?? 0
+    log.successes = requests.successes
+    log.exitCode = EndStatus.errorStatus(of: tally)
+    log.loopStarts = loop?.count
+    saysMoreThanNoise =
+      !tally.readyLines.isEmpty
+      || suspects.contains { !judge.knowledge.isNoise($0.said, of: judge.products) }
+
+    let choice = LineChoice(records: tally.records, ready: ready?.last ?? 0, hasEnded: hasEnded)
+    let ranked = choice.ranked(
+      suspects.flatMap(judge.lines) + judge.onLoopback(tally)
+        + [EndStatus.line(of: tally)].compactMap { $0 })
+    var indexOfRecord: [String: Int] = [:]
+    for line in ranked {
+      let record = "\(line.spoken.source):\(line.spoken.line)"
+      if let index = indexOfRecord[record] {
+        entries[index].lines.append(line)
+        entries[index].symptom.level = max(entries[index].symptom.level, level(of: line))
+        if line.isGivenUp { entries[index].symptom.kind = .gaveUp }
+      } else {
+        indexOfRecord[record] = entries.count
+        entries.append(Entry(symptom: symptom(of: line), lines: [line]))
+      }
+    }
+    // A line such as `"GET /failed-jobs HTTP/1.1" 200` is a request, whatever words its path has.
+    let accessLines = Set(tally.requests.requests.items.map(\.record))
+    for index in entries.indices where accessLines.contains(entries[index].symptom.last.record) {
+      let isQuiet = entries[index].lines.first?.loudness ?? .error < .error
+      if isQuiet, entries[index].symptom.failureClass == nil {
+        entries[index].symptom.level = .note
+      }
+    }
+    let worthy = entries.prefix { $0.lines.first?.score ?? 0 >= LineChoice.least }.count
+    entries.insert(
+      contentsOf: requests.symptoms.map { Entry(symptom: $0.symptom, request: $0.line) }, at: worthy
+    )
+  }
+
+  /// The most telling first.
+  package var symptoms: [Symptom] { entries.map(\.symptom) }
+
+  /// The indexes of the symptoms whose lines a signature matches.
+  package func symptoms(matchedBy signature: String) -> [Int] {
+    entries.indices.filter { entries[$0].signatures.contains(signature) }
+  }
+
+  /// Whether the engine or the log says that the program ended with an error.
+  var hasEnded: Bool {
+    service.hasFailed || service.isRunning == nil && log.exitCode != nil || loop != nil
+  }
+
+  private func symptom(of line: JudgedLine) -> Symptom {
+    var symptom = Symptom(
+      level(of: line), String(line.said.drop(while: \.isWhitespace).prefix(Evidence.longestText)),
+      count: line.count,
+      first: Moment(record: line.first, time: line.spoken.firstTime ?? line.spoken.time),
+      last: Moment(record: line.last, time: line.lastTime), recent: line.spoken.recent)
+    if line.isGivenUp { symptom.kind = .gaveUp }
+    symptom.failureClass = line.ground >= .wording ? line.failureClass : nil
+    symptom.persistence = symptom.failureClass?.persistence ?? .attempt
+    symptom.isRoutine = line.spoken.isHarmless && !LineForm(line.said[...]).isReason
+    symptom.isPeriodic = line.spoken.isSteady
+    return symptom
+  }
+
+  private func level(of line: JudgedLine) -> Symptom.Level {
+    // A start script that cannot go on without such a command exits.
+    if line.isPlain || service.isRunning == true && Self.isOfStartScript(line) { return .note }
+    let isKnown = line.ground >= .wording || LineForm(line.said[...]).isReason
+    // PostgreSQL calls each refused login fatal.
+    let isOfOneClient = line.spoken.isHarmless || line.failureClass?.isAboutClient == true
+    if line.isFatal { return isOfOneClient && log.ready != nil ? .error : .fatal }
+    if line.isLoud { return .error }
+    // A line without a level is an error by its words, or as the last of a program that never served.
+    let isLast = log.ready == nil && line.last == log.end.record && line.score >= LineChoice.least
+    if line.loudness == .unknown, line.level == 0, isKnown || isLast { return .error }
+    let isAlarming = line.score >= LineChoice.least && (isKnown || line.loudness != .quiet)
+    return isAlarming ? .warning : .note
+  }
+
+  /// `chown: changing ownership of '/data': Operation not permitted`.
+  private static func isOfStartScript(_ line: JudgedLine) -> Bool {
+    line.said.firstRange(of: ": ").map { commands.contains(line.said[..<$0.lowerBound]) } ?? false
+  }
+
+  private static let commands: Set<Substring> = [
+    "rm", "rmdir", "mkdir", "ln", "mv", "cp", "touch", "chown", "chmod", "chgrp", "cat", "ls",
+    "grep", "find", "sed", "useradd", "usermod", "groupadd", "adduser", "addgroup", "sysctl",
+  ]
+}

@@ -1,0 +1,46 @@
+import Findings
+import Health
+
+/// The requests of a log that have not succeeded since they failed.
+struct RequestSymptoms {
+  /// At most one for server errors and one for refusals, each with its last line.
+  private(set) var symptoms: [(symptom: Symptom, line: Evidence?)] = []
+  let successes: [Moment]
+
+  init(_ tally: RequestTally) {
+    let all = tally.requests.items
+    successes = all.filter(\.isSuccess).map(\.moment)
+    var unanswered: [UInt64: [RequestTally.Request]] = [:]
+    for request in all {
+      if request.isSuccess {
+        unanswered[request.kind] = nil
+      } else {
+        unanswered[request.kind, default: []].append(request)
+      }
+    }
+    let failed = unanswered.values.map { $0.filter(\.isServerError) }.filter { !$0.isEmpty }
+    let start = failed.joined().map(\.record).min() ?? 0
+    // A busy site fails single requests all day. Where others succeed, the same one must fail again.
+    let othersSucceed = successes.contains { $0.record > start }
+    add(.failedRequests, failed.filter { !othersSucceed || $0.count > 1 }, tally.lastFailure)
+    // A scanner asks for each address once.
+    let refused = unanswered.values.map { $0.filter { !$0.isServerError } }.filter { $0.count > 2 }
+    add(.refusedRequests, refused, tally.lastRefusal)
+  }
+
+  private mutating func add(
+    _ kind: Symptom.Kind, _ groups: [[RequestTally.Request]], _ line: Evidence?
+  ) {
+    let requests = groups.joined().sorted { $0.record < $1.record }
+    guard let first = requests.first, let last = requests.last else { return }
+    var symptom = Symptom(
+      .error, line?.text ?? "status \(last.status)", count: requests.count, first: first.moment,
+      last: last.moment, recent: requests.map(\.moment))
+    symptom.kind = kind
+    symptoms.append((symptom, line))
+  }
+}
+
+extension RequestTally.Request {
+  fileprivate var moment: Moment { Moment(record: record, time: time) }
+}

@@ -1,0 +1,175 @@
+package import Findings
+package import Health
+
+/// The line of a service's log that says best what is wrong now, and the findings made of it.
+package struct ServiceFailure: Sendable {
+  /// The ids of findings begin with this; the class follows.
+  package static let findingPrefix = "failure/"
+  /// For classes that the words only hint at.
+  package static let hintPrefix = "failure/perhaps/"
+
+  private let analysis: LogAnalysis
+  private let line: JudgedLine
+  /// The lines that come near it.
+  private let others: [JudgedLine]
+  private let status: SymptomStatus
+
+  /// Chooses among the lines that the health table lets count; nil where there is none.
+  ///
+  /// - Parameters:
+  ///   - analysis: The log.
+  ///   - statuses: The status of each of its symptoms.
+  package init?(_ analysis: LogAnalysis, statuses: [SymptomStatus]) {
+    let entries = Array(zip(analysis.entries, statuses))
+    func lines(_ isWanted: (SymptomStatus) -> Bool) -> [(line: JudgedLine, status: SymptomStatus)] {
+      entries.filter { isWanted($1) }.flatMap { entry, status in entry.lines.map { ($0, status) } }
+        .sorted { ($1.0.score, $0.0.first, $0.0.offset) < ($0.0.score, $1.0.first, $1.0.offset) }
+    }
+    let isWorthy = { (line: JudgedLine) in
+      analysis.hasEnded
+        || !line.isPlain && (analysis.log.ready == nil || line.score >= LineChoice.least)
+    }
+    let all = lines(\.isEvidence)
+    // A service that is known to run has written many lines that do not matter.
+    let current = analysis.service.isRunning == true ? lines { $0 == .current }.first : nil
+    let unresolved = lines { $0 == .current || $0 == .unconfirmed }.first
+    guard let best = current ?? all.first(where: { isWorthy($0.line) }) ?? unresolved else {
+      return nil
+    }
+    var line = analysis.judge.classified(best.line)
+    let ranked = all.map(\.line)
+    let naming = line.objects.isEmpty ? LineChoice.naming(before: best.line, in: ranked) : nil
+    line.objects += naming?.objects ?? []
+    // A bare number is a pid or a count, unless the fault is about a port.
+    if line.failureClass != .portTaken, line.failureClass?.isAboutPeer != true {
+      line.objects.removeAll { $0.allSatisfy(\.isNumber) }
+    }
+    (self.analysis, self.line, status) = (analysis, line, best.status)
+    others = LineChoice.near([best.line] + ranked, first: naming)
+  }
+
+  /// Whether a rule knows the line, and it says more than that a peer does not answer.
+  package var namesOwnFault: Bool {
+    line.ground >= .wording && line.failureClass?.isAboutPeer == false
+  }
+
+  package var decisive: DecisiveLine {
+    var decisive = DecisiveLine(
+      service: analysis.service.name, evidence: line.evidence, failureClass: line.failureClass,
+      objects: line.objects)
+    decisive.also = others.map(\.evidence)
+    return decisive
+  }
+
+  /// What the diagnosis weighs: `failure/CLASS`, `failure/perhaps/CLASS` or `failure/unexplained`.
+  package var finding: Finding? {
+    let subject = Subject.service(analysis.service.name)
+    guard let known = line.failureClass else {
+      guard !analysis.service.hasFailed, analysis.loop == nil,
+        analysis.hasEnded || status == .current
+      else { return nil }
+      return Finding(
+        id: Self.findingPrefix + "unexplained", kind: .log, severity: .error,
+        title: analysis.hasEnded ? "It exited with an error" : "Its log ends with an error",
+        subject: subject, count: line.count, last: line.lastTime, samples: [line.evidence],
+        values: analysis.hasEnded ? ["ended": ["yes"]] : [:])
+    }
+    return Finding(
+      id: (isCertain ? Self.findingPrefix : Self.hintPrefix) + known.rawValue, kind: .log,
+      severity: .error, title: title(known),
+      proves: line.refusal?.means ?? line.example.map { "The line resembles \"\($0)\"." } ?? "",
+      subject: subject, count: line.count, last: line.lastTime, samples: [line.evidence],
+      values: values)
+  }
+
+  /// Whether the class is known well enough to act on.
+  private var isCertain: Bool {
+    // A routine line that dominates a log is no longer routine.
+    let isClear =
+      line.isClear || line.spoken.isHarmless && line.weights.count == 1 && line.count > 2
+    return line.ground >= .wording && isClear && line.loudness != .quiet && status == .current
+  }
+
+  /// What the steps of a remedy can name.
+  private var values: [String: [String]] {
+    let objects = line.objects
+    var values = ["object": objects]
+    values["fix"] = line.refusal.map { [$0.fix] }
+    if analysis.hasEnded { values["ended"] = ["yes"] }
+    if line.ground < .wording { values["guess"] = ["yes"] }
+    values["example"] = line.example.map { [$0] }
+    values["path"] = objects.filter { $0.hasPrefix("/") }
+    values["setting"] = objects.filter { name in
+      name.hasPrefix("--")
+        || name.contains("_") && name.allSatisfy { $0.isUppercase || $0.isNumber || $0 == "_" }
+    }
+    let addresses = objects.filter { object in
+      object.split(separator: ":").count == 2 && object.last?.isNumber == true
+        && !object.contains("/")
+    }
+    values["address"] = addresses
+    values["port"] =
+      addresses.compactMap { $0.split(separator: ":").last.map(String.init) }
+      + objects.filter { Int($0).map { (1...65_535).contains($0) } ?? false }
+    values["host"] = addresses.compactMap { $0.split(separator: ":").first.map(String.init) }
+    // Only of the product's own data is it known whom it must belong to.
+    let judge = analysis.judge
+    let folder = judge.products.sorted().flatMap { judge.knowledge.products[$0].data }.first {
+      folder in
+      (values["path"] ?? []).contains { $0 == folder.path || $0.hasPrefix(folder.path + "/") }
+    }
+    values["data"] = folder.map { [$0.path] }
+    values["owner"] = folder?.owner.map { [$0] }
+    return values.filter { !$0.value.isEmpty }
+  }
+
+  private func title(_ known: FailureClass) -> String {
+    let kind = analysis.judge.knowledge.titles[known] ?? known.rawValue
+    guard let object = line.objects.first else { return kind }
+    // A version or an address in the line is not the name of a setting.
+    if known == .settingInvalid || known == .settingMissing, !object.contains(where: \.isLetter) {
+      return kind
+    }
+    return "\(kind): \(object)"
+  }
+}
+
+extension LogAnalysis {
+  /// The last line of the requests that keep failing, for a log that gives no reason.
+  package func failedRequest(_ statuses: [SymptomStatus]) -> DecisiveLine? {
+    zip(entries, statuses).first { $0.request != nil && $1.isEvidence }?.0.request.map {
+      DecisiveLine(service: service.name, evidence: $0)
+    }
+  }
+
+  /// What the log shows beside its decisive line: a restart loop, and requests that keep failing.
+  ///
+  /// - Parameter statuses: The status of each symptom.
+  package func findings(statuses: [SymptomStatus]) -> [Finding] {
+    let subject = Subject.service(service.name)
+    let restarts = loop.map { line in
+      Finding(
+        id: "container/restart-loop", kind: .log, severity: .error,
+        title: "It starts again and again",
+        proves: "Its log begins anew each time, so it ended before.", subject: subject,
+        count: line.count,
+        samples: [
+          Evidence(source: line.source, line: line.line, time: line.time, text: line.written)
+        ],
+        values: ["ended": ["yes"]])
+    }
+    let requests = zip(entries, statuses).filter { $0.lines.isEmpty && $1 == .current }.map {
+      entry, _ in
+      let isRefused = entry.symptom.kind == .refusedRequests
+      return Finding(
+        id: isRefused ? "http/requests-refused" : "http/requests-failing", kind: .log,
+        severity: .error,
+        title: isRefused
+          ? "Nearly all requests are refused" : "A request keeps failing with a server error",
+        subject: subject, count: entry.symptom.count, first: entry.symptom.first.time,
+        last: entry.symptom.last.time, samples: [entry.request].compactMap { $0 },
+        values: ["failing": ["yes"]])
+    }
+    return [restarts].compactMap { $0 } + requests
+  }
+}

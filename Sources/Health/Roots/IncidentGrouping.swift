@@ -1,0 +1,177 @@
+import Findings
+
+/// Groups the troubled services into incidents, by following each to the one that it depends on.
+///
+/// Every lookup goes through an index: a bundle may hold thousands of broken containers.
+struct IncidentGrouping {
+  /// Why a service belongs to the incident of another.
+  struct Link {
+    enum Role {
+      /// It fails because the other service does.
+      case blocked
+      /// It is a working server that logs the errors of the other service, its client.
+      case witness
+      /// It has the same fault: it is a node of the same cluster, or was stopped with the other.
+      case member
+    }
+
+    let target: String
+    let role: Role
+  }
+
+  private(set) var links: [String: Link] = [:]
+  /// The root of each troubled service.
+  private(set) var roots: [String: String] = [:]
+  private(set) var incidents: [Incident] = []
+
+  private let services: [String: TroubledService]
+  /// The likelier roots first.
+  private let ordered: [TroubledService]
+
+  init(_ troubled: [TroubledService]) {
+    ordered = troubled.sorted { $0.name < $1.name }.sorted { $0.precedes($1) }
+    services = Dictionary(troubled.map { ($0.name, $0) }) { first, _ in first }
+    linkMembers()
+    linkSameMessages()
+    linkDependencies()
+    linkServersOfFailingClients()
+    linkUnaddressedComplaints()
+    for service in ordered { roots[service.name] = root(of: service.name) }
+    incidents = ranked()
+  }
+
+  private func root(of name: String) -> String {
+    var name = name
+    while let link = links[name] { name = link.target }
+    return name
+  }
+
+  /// The first link of a service stays, and no link closes a circle.
+  private mutating func link(
+    _ service: TroubledService, to other: TroubledService, _ role: Link.Role
+  ) {
+    guard links[service.name] == nil, root(of: other.name) != service.name else { return }
+    links[service.name] = Link(target: other.name, role: role)
+  }
+
+  /// The nodes of a cluster, and all stopped services, each follow the first of their group.
+  private mutating func linkMembers() {
+    var first: [String: TroubledService] = [:]
+    for service in ordered {
+      let isStopped = service.severity == .stopped && !service.isWaiting
+      guard let group = service.cluster ?? (isStopped ? "" : nil) else { continue }
+      if let leader = first[group] {
+        link(service, to: leader, .member)
+      } else {
+        first[group] = service
+      }
+    }
+  }
+
+  /// A client's complaint and the server's line about it share their words.
+  private mutating func linkSameMessages() {
+    var first: [String: TroubledService] = [:]
+    for service in ordered {
+      let phrases = service.phrases.sorted()
+      if let other = phrases.lazy.compactMap({ first[$0] }).first { pair(service, other) }
+      for phrase in phrases where first[phrase] == nil { first[phrase] = service }
+    }
+  }
+
+  /// Links two services that log the same failure; `other` is the likelier root.
+  private mutating func pair(_ service: TroubledService, _ other: TroubledService) {
+    let (needs, isNeeded) = (
+      service.dependencies.contains(other.name), other.dependencies.contains(service.name)
+    )
+    let (own, theirs) = (service.symptom?.text ?? "", other.symptom?.text ?? "")
+    // Two programs may crash for a missing file each, and have nothing to do with each other.
+    guard service.isUp || other.isUp || own == theirs else { return }
+    if needs && isNeeded || own == theirs && needs == isNeeded {
+      return link(service, to: other, .member)
+    }
+    // Where nothing shows who calls whom, the client is the one that wraps the other's message.
+    let isClient = needs || !isNeeded && other.isUp && own.count > theirs.count
+    let (client, server) = isClient ? (service, other) : (other, service)
+    // A refused login is repaired where the password is given, and anything else at the server.
+    let isLogin = [client, server].contains { $0.symptom?.failureClass == .wrongCredentials }
+    if isLogin, server.isUp {
+      link(server, to: client, .witness)
+    } else {
+      link(client, to: server, .blocked)
+    }
+  }
+
+  private mutating func linkDependencies() {
+    for service in ordered.reversed() where service.severity != .stopped || service.isWaiting {
+      let others = service.dependencies.union(service.mentioned).sorted().compactMap {
+        services[$0]
+      }
+      .sorted { $0.precedes($1) }
+      // The service that the messages name goes before those that only the settings name.
+      for other in others.filter({ service.named.contains($0.name) }) + others {
+        let failureClass = service.symptom?.failureClass
+        if other.dependencies.contains(service.name), other.precedes(service) {
+          link(service, to: other, service.mayBeBlocked ? .blocked : .member)
+        } else if failureClass?.isAboutPeer == false, failureClass == other.symptom?.failureClass {
+          pair(service, other)
+        } else if explains(other, service) {
+          link(service, to: other, .blocked)
+        }
+      }
+    }
+  }
+
+  /// Whether the trouble of a dependency accounts for that of a service.
+  private func explains(_ dependency: TroubledService, _ service: TroubledService) -> Bool {
+    guard links[dependency.name]?.role != .witness else { return false }
+    let isSure = dependency.severity >= min(service.severity, .failing)
+    if service.mayBeBlocked { return isSure || !dependency.mayBeBlocked }
+    // A running client words the errors of its server in its own way, and they begin together.
+    guard service.isUp, dependency.isUp, isSure, let own = service.since,
+      let theirs = dependency.since
+    else { return false }
+    return abs(own.seconds(since: theirs)) <= HealthPolicy.minQuiet
+  }
+
+  /// `Aborted connection` and `Access denied` at a server are about the client that is failing.
+  private mutating func linkServersOfFailingClients() {
+    for client in ordered {
+      for server in client.dependencies.sorted().compactMap({ services[$0] }) where server.isUp {
+        guard let symptom = server.symptom, symptom.isAboutClient || symptom.isRoutine else {
+          continue
+        }
+        link(server, to: client, .witness)
+      }
+    }
+  }
+
+  /// In logs alone, a complaint often names an address that nothing maps to a service.
+  private mutating func linkUnaddressedComplaints() {
+    guard
+      let root = ordered.first(where: { links[$0.name] == nil && !$0.mayBeBlocked })
+        ?? ordered.first(where: { links[$0.name] == nil && $0.symptom?.isAboutPeer != true })
+    else { return }
+    for service in ordered where service.symptom?.isAboutPeer == true {
+      if service.dependencies.isEmpty { link(service, to: root, .blocked) }
+    }
+  }
+
+  /// Faults before doubts; then one with consequences, the surer one, and the newer one.
+  private func ranked() -> [Incident] {
+    let groups = Dictionary(grouping: ordered) { roots[$0.name] ?? $0.name }
+    return ordered.filter { links[$0.name] == nil }.map { root in
+      let group = groups[root.name] ?? []
+      let affected = group.filter { $0.name != root.name && links[$0.name]?.role != .witness }
+      let incident = Incident(
+        root: root.name, affected: affected.map(\.name).sorted(), since: root.since)
+      // A service that was stopped and blocks nothing may have been stopped on purpose.
+      let severity: TroubledService.Severity =
+        root.severity == .stopped && affected.isEmpty ? .suspect : root.severity
+      let onset = root.since?.nanoseconds ?? .min
+      return (
+        incident: incident,
+        rank: (min(severity, .failing), affected.isEmpty ? 0 : 1, severity, onset)
+      )
+    }.sorted { $0.rank > $1.rank }.map(\.incident)
+  }
+}

@@ -1,0 +1,87 @@
+import Findings
+
+/// A service that is not well, with what the search for roots needs to know of it.
+struct TroubledService {
+  /// How surely the service is broken, the weakest first.
+  enum Severity: Int, Comparable {
+    case recovering, suspect, failing, stopped, crashed
+
+    static func < (left: Severity, right: Severity) -> Bool { left.rawValue < right.rawValue }
+  }
+
+  let name: String
+  let severity: Severity
+  let since: Timestamp?
+  /// What it complains of first; nil where only the engine tells of the trouble.
+  let symptom: Symptom?
+  /// The services that its current symptoms name.
+  let named: Set<String>
+  let dependencies: Set<String>
+  let mentioned: Set<String>
+  let cluster: String?
+  /// Whether compose still waits for a dependency before it starts the container.
+  let isWaiting: Bool
+  let errors: Int
+
+  init(_ facts: ServiceFacts, _ status: ServiceStatus) {
+    let active = facts.symptoms(.current, .unconfirmed, .awaitingRetry)
+    name = status.name
+    severity =
+      switch status.state {
+      case .recovering: .recovering
+      case .suspect: .suspect
+      case .stopped: .stopped
+      default: facts.hasCrashed ? .crashed : .failing
+      }
+    symptom = status.state == .stopped ? nil : facts.leadingSymptom
+    since = [status.since, symptom?.first.time].compactMap { $0 }.min()
+    named = Set(active.flatMap(\.peers)).subtracting([status.name])
+    dependencies = named.union(facts.timeline.dependencies).subtracting([status.name])
+    mentioned = Set(symptom?.mentions ?? []).subtracting([status.name])
+    cluster = facts.timeline.cluster
+    isWaiting = facts.container?.phase == .created
+    errors = active.reduce(0) { $0 + $1.count }
+  }
+
+  var isUp: Bool { severity < .stopped }
+
+  /// Whether its trouble may come from a dependency. A crash with a reason of its own does not.
+  var mayBeBlocked: Bool {
+    guard severity != .stopped else { return isWaiting }
+    guard let symptom else { return isUp }
+    return symptom.isAboutPeer || symptom.failureClass == nil && (isUp || !symptom.peers.isEmpty)
+  }
+
+  /// Of services that blame each other, whether this one is the likelier root.
+  func precedes(_ other: TroubledService) -> Bool {
+    if severity != other.severity { return severity > other.severity }
+    if mayBeBlocked != other.mayBeBlocked { return other.mayBeBlocked }
+    if let since, let theirs = other.since,
+      abs(since.seconds(since: theirs)) > HealthPolicy.sameEvent
+    {
+      return since < theirs
+    }
+    return (other.errors, name) < (errors, other.name)
+  }
+
+  /// The shortest runs of words in its message that are too long to be the same by chance. Words
+  /// with digits are left out, since they vary.
+  var phrases: Set<String> {
+    guard let symptom, !symptom.isAboutPeer else { return [] }
+    // A proxy and its upstream log the same refusals in different forms.
+    guard symptom.kind != .refusedRequests else { return ["refused requests"] }
+    let words = symptom.text.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+      .filter { !$0.contains(where: \.isNumber) }
+    return Set(
+      words.indices.compactMap { start in
+        var phrase = ""
+        for word in words[start...] where phrase.count < Self.minPhraseLength {
+          phrase += word + " "
+        }
+        return phrase.count >= Self.minPhraseLength ? phrase : nil
+      })
+  }
+
+  /// `could not be` stands in unrelated messages, and `space left on device` does not.
+  private static let minPhraseLength = 19
+}

@@ -1,0 +1,156 @@
+package import Findings
+
+/// The status of one symptom, with the name of the row that decided.
+package struct SymptomDecision: Equatable, Sendable {
+  package let status: SymptomStatus
+  package let rule: String
+}
+
+/// Crashes or a series of errors that are over.
+package struct PastTrouble: Equatable, Sendable {
+  /// Words that can follow the name of the service.
+  package let text: String
+  package let wasCrash: Bool
+  package let first: Timestamp?
+  package let last: Timestamp?
+}
+
+/// The health of one service.
+package struct ServiceHealth: Equatable, Sendable {
+  package internal(set) var status: ServiceStatus
+  /// One for each symptom of the timeline, in its order.
+  package let symptoms: [SymptomDecision]
+  /// Whether the program has crashed or does not run.
+  package let isDown: Bool
+  /// Whether what it complains of first is that another service does not answer.
+  package let blamesPeer: Bool
+  package let pastTrouble: PastTrouble?
+  /// The root of the incident that the service takes part in.
+  package internal(set) var incident: String?
+}
+
+/// What is failing now, and where each fault begins.
+package struct StackHealth: Equatable, Sendable {
+  package private(set) var services: [String: ServiceHealth] = [:]
+  /// The most important first.
+  package private(set) var incidents: [Incident] = []
+
+  /// The health of a stack of which nothing is known.
+  package init() {}
+
+  /// Evaluates the timelines at a time. This is the only place that decides what holds now.
+  ///
+  /// - Parameters:
+  ///   - timelines: One for each service.
+  ///   - now: The end of the evidence by the engine's clock; nil where no input has a time.
+  package init(_ timelines: [ServiceTimeline], now: Timestamp?) {
+    let activity = StackActivity(timelines, now: now)
+    var troubled: [TroubledService] = []
+    for timeline in timelines {
+      let facts = Self.facts(of: timeline, in: activity)
+      let row = ServiceTable.row(for: facts)
+      let reason = row.result.reason(facts)
+      let peers = timeline.dependencies.union(timeline.symptoms.flatMap(\.peers))
+      let status = ServiceStatus(
+        name: timeline.name, state: row.result.state, reason: reason.text, since: reason.since,
+        rule: row.name, dependsOn: peers.subtracting([timeline.name]).sorted(),
+        notes: Self.notes(facts))
+      services[timeline.name] = ServiceHealth(
+        status: status, symptoms: facts.decisions, isDown: facts.hasCrashed || facts.isDown,
+        blamesPeer: facts.leadingSymptom?.isAboutPeer == true, pastTrouble: facts.pastTrouble)
+      if status.state.isTrouble { troubled.append(TroubledService(facts, status)) }
+    }
+    apply(IncidentGrouping(troubled))
+  }
+
+  /// The services, sorted by name.
+  package var statuses: [ServiceStatus] {
+    services.values.map(\.status).sorted { $0.name < $1.name }
+  }
+
+  /// The services whose evidence belongs to an incident: the root, the blocked, and their servers.
+  package func members(of incident: Incident) -> Set<String> {
+    Set(services.filter { $0.value.incident == incident.root }.keys)
+  }
+
+  /// Records a fault that a cause proves although the service shows no symptom of it, such as a
+  /// cluster whose nodes each work alone.
+  ///
+  /// - Returns: The root of the incident that the service belongs to.
+  @discardableResult
+  package mutating func addProvenFault(_ title: String, of name: String, since: Timestamp?)
+    -> String
+  {
+    guard var service = services[name] else { return name }
+    let root = service.incident ?? name
+    if service.incident == nil { incidents.append(Incident(root: name, since: since)) }
+    service.incident = root
+    if root == name, ![.failing, .stopped].contains(service.status.state) {
+      if service.status.state != .suspect {
+        (service.status.reason, service.status.since) = ("has a fault: \(title)", since)
+      }
+      (service.status.state, service.status.rule) = (.failing, "cause-proven")
+    }
+    services[name] = service
+    return root
+  }
+
+  private mutating func apply(_ grouping: IncidentGrouping) {
+    incidents = grouping.incidents
+    for (name, root) in grouping.roots { services[name]?.incident = root }
+    for (name, link) in grouping.links {
+      guard var status = services[name]?.status else { continue }
+      switch link.role {
+      case .blocked:
+        (status.state, status.rule) = (.blocked, "needs-failing-service")
+        status.reason += ", because of \(link.target)"
+        status.dependsOn = Set(status.dependsOn + [link.target]).sorted()
+      case .witness:
+        (status.state, status.rule) = (.healthy, "turns-failing-client-away")
+        status.reason = "works, and logs the errors of \(link.target)"
+      case .member: break
+      }
+      services[name]?.status = status
+    }
+  }
+
+  private static func facts(of timeline: ServiceTimeline, in activity: StackActivity)
+    -> ServiceFacts
+  {
+    let hasCrashed = timeline.hasCrashed(at: activity.now)
+    var all = timeline.symptoms.map {
+      SymptomFacts($0, of: timeline, in: activity, hasCrashed: hasCrashed)
+    }
+    // The lines that give the reason of failed requests hold as long as the requests do.
+    for requests in all where requests.symptom.kind == .failedRequests {
+      let status = SymptomTable.row(for: requests).result
+      for index in all.indices where all[index].symptom.level > .note {
+        let apart = all[index].symptom.last.seconds(since: requests.symptom.last).map(abs)
+        if apart ?? .infinity <= HealthPolicy.sameEvent { all[index].requestsBeside = status }
+      }
+    }
+    let decisions = all.map(SymptomTable.row).map {
+      SymptomDecision(status: $0.result, rule: $0.name)
+    }
+    return ServiceFacts(timeline: timeline, hasCrashed: hasCrashed, decisions: decisions)
+  }
+
+  private static let maxNotes = 2
+
+  private static func notes(_ facts: ServiceFacts) -> [String] {
+    var seen: Set<Int> = []
+    let lastWords = facts.symptoms(.minor).filter { symptom in
+      !symptom.isRoutine && facts.timeline.log.end.record - symptom.last.record < 2
+    }
+    return (facts.symptoms(.background) + lastWords)
+      .filter { $0.kind == .line && $0.level >= .error && seen.insert($0.last.record).inserted }
+      .prefix(maxNotes).map(Reason.note)
+  }
+}
+
+extension ServiceStatus.State {
+  /// Whether a service in this state belongs to an incident.
+  package var isTrouble: Bool {
+    [.failing, .suspect, .blocked, .stopped, .recovering].contains(self)
+  }
+}

@@ -1,0 +1,144 @@
+import Findings
+
+/// Why a service has its state, in words that can follow its name.
+struct Reason {
+  let text: String
+  let since: Timestamp?
+
+  init(_ text: String, since: Timestamp? = nil) {
+    self.text = text
+    self.since = since
+  }
+
+  static func accepted(_ facts: ServiceFacts) -> Reason {
+    Reason("has a fault that is ignored on request")
+  }
+
+  static func startFailed(_ facts: ServiceFacts) -> Reason {
+    // The engine wraps the reason in the messages of runc and containerd.
+    var error = Substring(facts.startError ?? "")
+    for wrapper in ["unable to start container process: ", "error during container init: "] {
+      if let range = error.firstRange(of: wrapper) { error = error[range.upperBound...] }
+    }
+    if error.hasSuffix(": unknown") { error = error.dropLast(": unknown".count) }
+    return Reason(
+      "cannot be started: \(error)", since: facts.container?.finished ?? facts.container?.created)
+  }
+
+  static func crashLoop(_ facts: ServiceFacts) -> Reason {
+    let crashes = facts.container?.crashes ?? []
+    let restarts = max(facts.restarts, crashes.count - 1)
+    let status = crashes.last?.exitCode ?? facts.container?.exitCode
+    // A container that runs again has the status 0 in its description.
+    let isKnown = !crashes.isEmpty || facts.container?.phase == .restarting
+    let details =
+      [restarts > 0 ? count(restarts, "restart") : nil, isKnown ? ending(status, facts) : nil]
+      .compactMap { $0 }.joined(separator: ", ")
+    let verb = isKnown && status == 0 ? "keeps exiting" : "keeps crashing"
+    return Reason(
+      details.isEmpty ? verb : "\(verb): \(details)",
+      since: crashes.first?.end ?? facts.leadingSymptom?.first.time)
+  }
+
+  static func crashed(_ facts: ServiceFacts) -> Reason {
+    let status = facts.container?.exitCode ?? facts.timeline.log.exitCode
+    return Reason(
+      "has crashed: \(ending(status, facts) ?? "no exit status")",
+      since: facts.container?.finished ?? facts.timeline.log.end.time)
+  }
+
+  private static func ending(_ status: Int?, _ facts: ServiceFacts) -> String? {
+    if facts.container?.wasOutOfMemory == true, status == 137 {
+      return "killed for its memory limit"
+    }
+    return status.map { "exit status \($0)" }
+  }
+
+  static func completed(_ facts: ServiceFacts) -> Reason {
+    Reason("has finished with exit status 0", since: facts.container?.finished)
+  }
+
+  static func stopped(_ facts: ServiceFacts) -> Reason {
+    let text =
+      switch facts.container?.phase {
+      case .created: "was created and never started"
+      case .paused: "is paused"
+      case .removed: "was removed"
+      default: facts.container?.wasStopped == true ? "was stopped" : "has exited with status 0"
+      }
+    return Reason(text, since: facts.container?.finished)
+  }
+
+  static func probe(_ facts: ServiceFacts) -> Reason {
+    Reason("fails its health check", since: facts.container?.probeFailsSince)
+  }
+
+  static func fault(_ facts: ServiceFacts) -> Reason {
+    let fault = facts.timeline.faults.first
+    return Reason("has a fault: \(fault?.text ?? "")", since: fault?.since)
+  }
+
+  static func symptom(_ facts: ServiceFacts) -> Reason {
+    let requests = facts.symptoms(.current).first { $0.kind != .line }
+    guard let symptom = requests ?? facts.leadingSymptom else { return Reason("logs errors") }
+    let what = symptom.level >= .error ? "an error" : "a warning"
+    let isLast = facts.timeline.log.end.record - symptom.last.record < HealthPolicy.lastRecords
+    let text =
+      switch symptom.kind {
+      case .failedRequests: "logs \(count(symptom.count, "failed request"))"
+      case .refusedRequests: "logs \(count(symptom.count, "refused request"))"
+      case .gaveUp: "is not started again by its supervisor"
+      case .line where symptom.count >= HealthPolicy.minRepeats:
+        "logs \(what) again and again: \(symptom.count) times"
+      case .line: isLast ? "ends its log with \(what)" : "has logged \(what)"
+      }
+    return Reason(text, since: symptom.first.time)
+  }
+
+  static func notRetried(_ facts: ServiceFacts) -> Reason {
+    Reason(
+      "has logged no error since a restart, and no success either",
+      since: facts.symptoms(.awaitingRetry).compactMap(\.last.time).max())
+  }
+
+  static func starting(_ facts: ServiceFacts) -> Reason {
+    Reason("has not passed its health check yet", since: facts.container?.started)
+  }
+
+  static func recovered(_ facts: ServiceFacts) -> Reason {
+    let trouble = facts.pastTrouble
+    return Reason("\(trouble?.text ?? "failed"), and works again", since: trouble?.last)
+  }
+
+  static func healthy(_ facts: ServiceFacts) -> Reason {
+    let text =
+      if facts.container?.probe == .passing {
+        "passes its health check"
+      } else if facts.timeline.answers || !facts.timeline.log.successes.isEmpty {
+        "has had successful requests"
+      } else {
+        facts.container == nil ? "has logged that it is ready" : "runs"
+      }
+    return Reason(text, since: facts.container?.started ?? facts.timeline.log.ready?.time)
+  }
+
+  static func unknown(_ facts: ServiceFacts) -> Reason {
+    Reason("shows no fault, and no sign that it works")
+  }
+
+  /// A background error: `logs an error about every 6 s: could not send usage statistics`.
+  static func note(_ symptom: Symptom) -> String {
+    let pace = Cadence(symptom)?.meanGap.map { "about every \(duration($0))" }
+    return (pace.map { "logs an error \($0)" } ?? "has logged an error lately")
+      + ": \(symptom.text)"
+  }
+
+  private static func duration(_ seconds: Double) -> String {
+    let whole = max(1, Int(seconds.rounded()))
+    return whole < 120 ? "\(whole) s" : whole < 7200 ? "\(whole / 60) min" : "\(whole / 3600) h"
+  }
+
+  private static func count(_ number: Int, _ noun: String) -> String {
+    "\(number) \(noun)\(number == 1 ? "" : "s")"
+  }
+}

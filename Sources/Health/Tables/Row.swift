@@ -1,0 +1,13 @@
+/// One row of a health table. The first row whose condition holds decides.
+struct Row<Subject, Result: Sendable>: Sendable {
+  /// The name by which `--explain` and the JSON report refer to the row.
+  let name: String
+  let result: Result
+  let holds: @Sendable (Subject) -> Bool
+
+  init(_ name: String, _ result: Result, when holds: @escaping @Sendable (Subject) -> Bool) {
+    self.name = name
+    self.result = result
+    self.holds = holds
+  }
+}

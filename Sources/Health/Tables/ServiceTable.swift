@@ -1,0 +1,116 @@
+import Findings
+
+/// Decides the state of a service from its container and the statuses of its symptoms.
+enum ServiceTable {
+  typealias ServiceRow = Row<ServiceFacts, Outcome>
+
+  /// A state, and how to word its reason.
+  struct Outcome: Sendable {
+    let state: ServiceStatus.State
+    let reason: @Sendable (ServiceFacts) -> Reason
+
+    init(_ state: ServiceStatus.State, _ reason: @escaping @Sendable (ServiceFacts) -> Reason) {
+      self.state = state
+      self.reason = reason
+    }
+  }
+
+  static let rows: [ServiceRow] = [
+    Row("accepted", Outcome(.unknown, Reason.accepted)) { $0.timeline.isAccepted },
+    Row("start-failed", Outcome(.failing, Reason.startFailed)) { $0.startError != nil },
+    Row("crash-loop", Outcome(.failing, Reason.crashLoop)) { $0.hasCrashed && $0.isLooping },
+    Row("crashed", Outcome(.failing, Reason.crashed)) { $0.hasCrashed },
+    Row("job-done", Outcome(.completed, Reason.completed)) { $0.isFinishedJob },
+    Row("left-over", Outcome(.unknown, Reason.stopped)) { $0.isDown && !$0.timeline.isWanted },
+    Row("not-running", Outcome(.stopped, Reason.stopped)) { $0.isDown },
+    Row("health-check-fails", Outcome(.failing, Reason.probe)) { $0.container?.probe == .failing },
+    Row("fault-reported", Outcome(.failing, Reason.fault)) { !$0.timeline.faults.isEmpty },
+    Row("errors-go-on", Outcome(.failing, Reason.symptom)) { $0.failsAtWork },
+    Row("errors-unresolved", Outcome(.suspect, Reason.symptom)) { $0.has(.current, .unconfirmed) },
+    Row("not-retried", Outcome(.recovering, Reason.notRetried)) { $0.has(.awaitingRetry) },
+    Row("check-pending", Outcome(.starting, Reason.starting)) { $0.container?.probe == .starting },
+    Row("works-again", Outcome(.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
+    Row("works", Outcome(.healthy, Reason.healthy)) { $0.works },
+  ]
+
+  static let otherwise: ServiceRow = Row("no-sign", Outcome(.unknown, Reason.unknown)) { _ in true }
+
+  static func row(for facts: ServiceFacts) -> ServiceRow {
+    rows.first { $0.holds(facts) } ?? otherwise
+  }
+}
+
+/// The conditions of the service table, for one service.
+struct ServiceFacts {
+  let timeline: ServiceTimeline
+  let hasCrashed: Bool
+  /// One for each symptom of the timeline.
+  let decisions: [SymptomDecision]
+
+  var container: ContainerTimeline? { timeline.container }
+
+  var startError: String? {
+    if case .startFailed(let error) = container?.phase { error } else { nil }
+  }
+
+  var isLooping: Bool { container.map { $0.phase != .exited } ?? (timeline.log.loopStarts != nil) }
+
+  var restarts: Int {
+    max(container?.restarts ?? 0, (timeline.log.loopStarts ?? 1) - 1)
+  }
+
+  /// Without events, the orderly end of a server looks like that of a job that is done.
+  var isFinishedJob: Bool {
+    guard let container, container.phase == .exited else { return false }
+    return container.exitCode == 0 && !container.wasStopped && !timeline.isServer
+  }
+
+  var isDown: Bool { container.map { $0.phase != .running } ?? false }
+
+  func symptoms(_ statuses: SymptomStatus...) -> [Symptom] {
+    zip(timeline.symptoms, decisions).filter { statuses.contains($1.status) }.map(\.0)
+  }
+
+  func has(_ statuses: SymptomStatus...) -> Bool {
+    decisions.contains { statuses.contains($0.status) }
+  }
+
+  /// One error at the end of an excerpt leaves open whether the program works.
+  var failsAtWork: Bool {
+    symptoms(.current).contains { symptom in
+      symptom.count >= HealthPolicy.minRepeats || symptom.kind == .gaveUp
+        || symptom.level == .fatal && timeline.isRunning
+    }
+  }
+
+  /// The symptom that says best what is wrong. The timeline lists the most telling ones first.
+  var leadingSymptom: Symptom? {
+    let current = symptoms(.current)
+    return current.first { $0.level > .note } ?? symptoms(.unconfirmed).first
+      ?? symptoms(.awaitingRetry).first
+  }
+
+  var works: Bool {
+    timeline.isRunning || timeline.log.ready != nil || !timeline.log.successes.isEmpty
+      || pastTrouble != nil
+  }
+
+  /// The last trouble that is over: crashes, or a series of errors.
+  var pastTrouble: PastTrouble? {
+    if let container, container.hasCrashedAfterStartup || !container.pastCrashes.isEmpty {
+      let crashes = container.pastCrashes
+      let status = crashes.last?.exitCode.map { " with exit status \($0)" } ?? ""
+      return PastTrouble(
+        text: "crashed\(status)", wasCrash: true, first: crashes.first?.end,
+        last: crashes.last?.end ?? container.finished)
+    }
+    let series = symptoms(.past).filter {
+      $0.level >= .error && $0.count >= HealthPolicy.minRepeats
+    }
+    return series.max { $0.last.record < $1.last.record }.map { symptom in
+      PastTrouble(
+        text: "logged an error \(symptom.count) times", wasCrash: false, first: symptom.first.time,
+        last: symptom.last.time)
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package import Findings
+
+/// What the engine knows of one container: its runs, how they ended, and its health check.
+package struct ContainerTimeline: Equatable, Sendable {
+  package enum Phase: Equatable, Sendable {
+    case created
+    case running
+    case paused
+    /// The engine waits to start it again.
+    case restarting
+    case exited
+    /// The engine could not start it, for this reason.
+    case startFailed(String)
+    /// It was removed while the rest of the stack kept running.
+    case removed
+  }
+
+  package enum Probe: Sendable {
+    case starting, passing, failing
+  }
+
+  /// One run, as the engine's events tell it.
+  package struct Run: Equatable, Sendable {
+    package var start: Timestamp?
+    package var end: Timestamp?
+    package var exitCode: Int?
+    /// `docker stop`, `restart` or `kill` ended it.
+    package var wasAskedToEnd: Bool
+
+    package init(
+      start: Timestamp?, end: Timestamp? = nil, exitCode: Int? = nil, wasAskedToEnd: Bool = false
+    ) {
+      self.start = start
+      self.end = end
+      self.exitCode = exitCode
+      self.wasAskedToEnd = wasAskedToEnd
+    }
+  }
+
+  /// The statuses of a program that SIGINT or SIGTERM ended, as `docker stop` does.
+  package static let signalStatuses: Set<Int> = [130, 143]
+
+  package var phase: Phase
+  /// The status of the last run that ended.
+  package var exitCode = 0
+  package var created: Timestamp?
+  package var started: Timestamp?
+  package var finished: Timestamp?
+  /// How often its restart policy started it again.
+  package var restarts = 0
+  /// Whether its restart policy starts it again after any end.
+  package var alwaysRestarts = false
+  package var wasOutOfMemory = false
+  /// Empty without events.
+  package var runs: [Run] = []
+  /// The runs of the containers that this one replaced.
+  package var earlierRuns: [Run] = []
+  package var probe: Probe?
+  /// When the oldest of the failed probes that the engine keeps ended.
+  package var probeFailsSince: Timestamp?
+
+  package init(_ phase: Phase) { self.phase = phase }
+
+  /// The runs that ended although nobody asked for it.
+  package var crashes: [Run] { runs.filter { $0.end != nil && !$0.wasAskedToEnd } }
+
+  /// The runs of this and of earlier containers that ended with an error.
+  var pastCrashes: [Run] {
+    (earlierRuns + (hasCrashedAfterStartup ? runs : []))
+      .filter { $0.end != nil && !$0.wasAskedToEnd && $0.exitCode != 0 }
+  }
+
+  /// A container that is started before its dependencies may crash once or twice while it waits.
+  var hasCrashedAfterStartup: Bool {
+    guard restarts > 0 || !crashes.isEmpty else { return false }
+    return created.flatMap { started?.seconds(since: $0) } ?? .infinity > HealthPolicy.startPeriod
+  }
+
+  /// Whether somebody stopped it: the events say so, its policy would have started it again, or
+  /// its status is that of the stop signal.
+  package var wasStopped: Bool {
+    guard phase == .exited else { return false }
+    if alwaysRestarts { return true }
+    return runs.last { $0.end != nil }?.wasAskedToEnd ?? Self.signalStatuses.contains(exitCode)
+  }
+
+  /// Whether it keeps crashing: the present run has not yet outlasted the runs that failed.
+  package func isCrashLoop(at now: Timestamp?) -> Bool {
+    if phase == .restarting { return true }
+    guard phase == .running, max(restarts, crashes.count) > 1 else { return false }
+    guard let started, let now else { return restarts >= HealthPolicy.minRepeats }
+    // A start by hand sets the count of restarts to 0, and the crashes before it are history.
+    if restarts == 0, created != nil, runs.last(where: { $0.end != nil })?.wasAskedToEnd == true {
+      return false
+    }
+    // Events may go on after the inspection, and tell how the run that it saw ended.
+    let latest = runs.last { $0.start != nil }
+    let since = max(started, latest?.start ?? started)
+    let until = latest?.end.flatMap { $0 > since ? $0 : nil } ?? now
+    guard let failed = longestFailedRun else { return false }
+    let needed = max(HealthPolicy.minQuiet, failed * HealthPolicy.margin + HealthPolicy.sameEvent)
+    // Crashes that are hours apart are single crashes.
+    return failed < HealthPolicy.longTime && until.seconds(since: since) <= needed
+  }
+
+  /// Without events, the mean of the runs since the container was created.
+  private var longestFailedRun: Double? {
+    let lengths = crashes.suffix(HealthPolicy.minRepeats).compactMap { run in
+      run.start.flatMap { run.end?.seconds(since: $0) }
+    }
+    if let longest = lengths.max() { return longest }
+    return created.flatMap { started?.seconds(since: $0) }.map { $0 / Double(max(restarts, 1)) }
+  }
+}

@@ -1,0 +1,78 @@
+package import Findings
+
+/// Everything that decides the health of one service.
+package struct ServiceTimeline: Equatable, Sendable {
+  /// What the log of the service covers, and the signs of work in it.
+  package struct Log: Equatable, Sendable {
+    package var start: Timestamp?
+    /// The last record.
+    package var end: Moment
+    /// The last line that says that the program serves, and how often it came.
+    package var ready: Moment?
+    package var starts = 0
+    /// The last requests that succeeded, oldest first.
+    package var successes: [Moment] = []
+    /// The error status with which the log says that the program ended.
+    package var exitCode: Int?
+    /// How often the program started, if the log shows that it starts again and again.
+    package var loopStarts: Int?
+
+    package init(start: Timestamp? = nil, end: Moment = Moment(record: 0)) {
+      self.start = start
+      self.end = end
+    }
+  }
+
+  /// Something that an API, a listing or compose reports as broken now.
+  package struct Fault: Equatable, Sendable {
+    package var text: String
+    package var since: Timestamp?
+
+    package init(_ text: String, since: Timestamp? = nil) {
+      self.text = text
+      self.since = since
+    }
+  }
+
+  package var name: String
+  /// Nil where the engine was not asked.
+  package var container: ContainerTimeline?
+  package var log = Log()
+  package var symptoms: [Symptom] = []
+  package var faults: [Fault] = []
+  /// Whether its API says that it is ready.
+  package var answers = false
+  /// Whether it publishes a port or says where it listens; any other service may be a job.
+  package var isServer = false
+  /// Whether it should run. Hosts keep old containers, and compose keeps those of removed services.
+  package var isWanted = true
+  /// Whether the user accepts the crash, the stop or the failing health check of its container.
+  package var isAccepted = false
+  /// The services that `depends_on` and the addresses in its settings name.
+  package var dependencies: Set<String> = []
+  /// The nodes of one cluster share a name here; their faults are one incident.
+  package var cluster: String?
+
+  package init(_ name: String) { self.name = name }
+
+  /// Whether the program has crashed or cannot start, by the engine or else by its log.
+  package func hasCrashed(at now: Timestamp?) -> Bool {
+    guard let container else { return log.exitCode != nil || log.loopStarts != nil }
+    switch container.phase {
+    case .startFailed: return true
+    case .exited: return container.exitCode != 0 && !container.wasStopped
+    default: return container.isCrashLoop(at: now) || log.loopStarts != nil
+    }
+  }
+
+  /// Whether the engine or its API shows that the program runs.
+  var isRunning: Bool { answers || container?.phase == .running }
+
+  /// The records after one that are no errors.
+  func ordinaryRecords(after record: Int) -> Int {
+    let errors = symptoms.filter { $0.level >= .error && !$0.isSummary }
+    return max(0, errors.reduce(log.end.record - record) { $0 - $1.count(after: record) })
+  }
+
+  func successes(after record: Int) -> Int { log.successes.count { $0.record > record } }
+}

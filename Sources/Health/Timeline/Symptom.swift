@@ -1,0 +1,116 @@
+package import Findings
+
+/// One kind of bad line or failing request of one service, known or not.
+package struct Symptom: Equatable, Sendable {
+  package enum Level: Int, Comparable, Sendable {
+    /// The line has an alarming word and nothing more.
+    case note
+    case warning
+    case error
+    case fatal
+
+    package static func < (left: Level, right: Level) -> Bool { left.rawValue < right.rawValue }
+  }
+
+  package enum Kind: Sendable {
+    case line
+    /// Requests that got a server error and have not succeeded since.
+    case failedRequests
+    /// Requests that got a 4xx status and have not succeeded since.
+    case refusedRequests
+    /// A supervisor says that the program is dead: `gave up: app entered FATAL state`.
+    case gaveUp
+  }
+
+  /// How long the fault holds after it was logged.
+  package enum Persistence: Sendable {
+    /// The program logs it at each attempt: `connection refused`.
+    case attempt
+    /// It holds until the program starts again: `No space left on device`.
+    case run
+    /// It is a state of the data or of a cluster, or one whose end the program would log:
+    /// `corrupt segment`, `Server app/app1 is DOWN`.
+    case stored
+  }
+
+  package var kind = Kind.line
+  package var level: Level
+  /// The message, on one line.
+  package var text: String
+  /// Set only where a rule knows the message; a guess is no class.
+  package var failureClass: FailureClass?
+  package var persistence = Persistence.attempt
+  package var count: Int
+  package var first: Moment
+  package var last: Moment
+  /// The last occurrences, oldest first; empty where they were not kept.
+  package var recent: [Moment]
+  /// The services of the stack that the message names as a host.
+  package var peers: [String] = []
+  /// The services whose name stands anywhere in it; a name may also be an ordinary word.
+  package var mentions: [String] = []
+  /// It sums up lines that are symptoms of their own, as a finding does.
+  package var isSummary = false
+  /// A rule says that one such line is no trouble: `relation "x" does not exist`.
+  package var isRoutine = false
+  /// A rule says that even one such line is a fault.
+  package var isKnownFault = false
+  /// The user accepts it.
+  package var isIgnored = false
+  /// The occurrences follow the clock, as those of a health check do.
+  package var isPeriodic = false
+  /// A later line or the state of an API ends it, by a rule.
+  package var isEnded = false
+
+  package init(
+    _ level: Level, _ text: String, count: Int = 1, first: Moment, last: Moment? = nil,
+    recent: [Moment] = []
+  ) {
+    self.level = level
+    self.text = text
+    self.count = count
+    self.first = first
+    self.last = last ?? first
+    self.recent = recent
+  }
+
+  /// Whether the reason lies in another service or on the way there.
+  var isAboutPeer: Bool { kind == .failedRequests || failureClass?.isAboutPeer == true }
+
+  /// Whether a server may log it about a client that it turns away.
+  var isAboutClient: Bool { failureClass?.isAboutClient == true && peers.isEmpty }
+
+  /// How often it came after a record. Occurrences that were not kept count as evenly spread.
+  func count(after record: Int) -> Int {
+    guard last.record > record else { return 0 }
+    guard first.record <= record else { return count }
+    let known = recent.count { $0.record > record }
+    let oldest = recent.first?.record ?? last.record
+    guard oldest > record else { return known }
+    let share = Double(oldest - record) / Double(oldest - first.record)
+    return known + Int((Double(max(0, count - recent.count)) * share).rounded(.up))
+  }
+}
+
+extension FailureClass {
+  /// Whether the reason mostly lies in the service that the program tries to reach.
+  package var isAboutPeer: Bool {
+    [.connectionRefused, .nameNotResolved, .peerUnreachable, .notReadyYet].contains(self)
+  }
+
+  /// Whether a working server logs it when it turns a client away.
+  package var isAboutClient: Bool {
+    [.databaseNotPrepared, .wrongCredentials, .protocolMismatch, .refusedByPolicy].contains(self)
+  }
+
+  /// How long a fault of this class holds after it was logged.
+  package var persistence: Symptom.Persistence {
+    switch self {
+    case .dataDamaged, .dataVersion, .clusterMembership: .stored
+    case .diskFull, .outOfMemory, .pathNotPermitted, .moduleMissing, .listensElsewhere,
+      .dataLocked, .portTaken, .kernelSetting:
+      .run
+    default: .attempt
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package import Docker
+package import Findings
+
+/// The containers of a followed stack as they are now: their last inspections, updated by events.
+///
+/// It judges nothing. Times are the engine's, and an inspection that was asked for before an event
+/// does not undo that event.
+package struct WatchedStack: Sendable {
+  private var byID: [String: WatchedContainer] = [:]
+  /// The containers that were removed last: an inspection that was under way may still hold them.
+  private var removed: [String] = []
+  /// When somebody last stopped a container.
+  private var lastStop: Timestamp?
+
+  private static let maxRemoved = 100
+  /// Seconds within which `docker restart` or `compose up` starts what it has stopped.
+  private static let restartPause = 3.0
+
+  package init() {}
+
+  /// Sorted by service.
+  package var inspections: [ContainerInspection] {
+    byID.values.map(\.inspection).sorted { ($0.service, $0.id) < ($1.service, $1.id) }
+  }
+
+  /// The ids of the containers that there are.
+  package var containers: [String] { byID.keys.sorted() }
+
+  package func container(_ id: String) -> WatchedContainer? { byID[id] }
+
+  /// Whether somebody has just stopped a container, which may be about to start again.
+  package func isBetweenRuns(at now: Timestamp) -> Bool {
+    lastStop.map { now.seconds(since: $0) < Self.restartPause } ?? false
+  }
+
+  /// Takes what `docker inspect` said when it was asked at a time.
+  package mutating func take(_ list: [ContainerInspection], askedAt time: Timestamp?) {
+    for inspection in list where !removed.contains(inspection.id) {
+      if inspection.isOneOff {
+        // A container of `docker compose run` stands beside the service's own.
+        drop([inspection.id])
+      } else if byID[inspection.id]?.take(inspection, askedAt: time) == nil {
+        byID[inspection.id] = WatchedContainer(inspection)
+      }
+    }
+  }
+
+  /// Takes an event, in the order in which they come.
+  package mutating func take(_ event: ContainerEvent) {
+    guard event.type == "container", !event.container.isEmpty, !event.service.isEmpty,
+      !removed.contains(event.container)
+    else { return }
+    var container = byID[event.container] ?? WatchedContainer(event)
+    switch event.action {
+    case "destroy": return drop([event.container])
+    case "create": break
+    case "start": container.start(at: event.time)
+    case "kill":
+      // Signals other than INT, QUIT, KILL and TERM do not ask for the end.
+      if [2, 3, 9, 15].contains(event.signal ?? 9) { container.wasAskedToEnd = true }
+    case "oom": container.wasOutOfMemory = true
+    case "die":
+      container.end(event.exitCode, at: event.time)
+      if container.wasAskedToEnd { lastStop = event.time }
+    case "pause", "unpause": container.pause(event.action == "pause")
+    case "health_status": container.health(event.detail)
+    default: return
+    }
+    byID[event.container] = container
+  }
+
+  /// Forgets containers that are gone.
+  package mutating func drop(_ ids: [String]) {
+    for id in ids { byID[id] = nil }
+    removed = Array((removed + ids).suffix(Self.maxRemoved))
+  }
+}
+
+extension ContainerState {
+  /// Whether its process runs: an engine that waits to start it again calls it running, too.
+  package var isUp: Bool { isRunning && !isRestarting && status != "restarting" }
+}
+
+extension Timestamp {
+  /// `10:27:03`, UTC.
+  package var clock: String { String(description.dropFirst(11).prefix(8)) }
+}

@@ -1,0 +1,151 @@
+import Diagnosis
+import Docker
+import Failures
+import Findings
+import Health
+
+/// The findings of a stack, sorted by what the health table says about them.
+struct JudgedFindings {
+  let health: StackHealth
+  /// All that the report lists.
+  private(set) var all: FindingSet
+  private(set) var ended = FindingSet()
+  private(set) var background = FindingSet()
+  private let ignored: IgnoreList
+  /// Single errors of services that work.
+  private(set) var incidental = FindingSet()
+  /// The decisive line of each service that has one.
+  private(set) var decisive: [String: DecisiveLine] = [:]
+
+  private let timelines: StackTimelines
+
+  init(_ findings: FindingSet, _ timelines: StackTimelines, _ signatures: FindingSymptoms) {
+    self.timelines = timelines
+    ignored = signatures.ignored
+    health = StackHealth(timelines.timelines, now: timelines.now)
+    all = FindingSet(findings.all.filter { !timelines.noise.contains($0) })
+    let judged = FindingSet(timelines.symptomOfFinding.map(\.finding))
+    for finding in all.all where !judged.contains(finding) {
+      if signatures.isEnded(finding) || isOfPastRun(finding) { ended.insert(finding) }
+    }
+    for (finding, index) in timelines.symptomOfFinding {
+      switch finding.service.flatMap({ health.services[$0]?.symptoms[index].status }) {
+      case .past, .startup: ended.insert(finding)
+      case .background, .ignored: background.insert(finding)
+      case .minor where !signatures.isState(finding): incidental.insert(finding)
+      default: break
+      }
+    }
+    addFailures()
+  }
+
+  /// What the diagnosis weighs: all but the background and what the user accepts.
+  var weighed: FindingSet {
+    FindingSet(all.all.filter { !background.contains($0) && !isIgnored($0) })
+  }
+
+  /// What still holds.
+  var current: [Finding] { weighed.all.filter { !ended.contains($0) } }
+
+  private func isIgnored(_ finding: Finding) -> Bool {
+    let service = timelines.accepted.contains(finding.service ?? "")
+    return service && finding.severity >= .warning || ignored.covers(finding)
+  }
+
+  /// A sentence that counts what was ignored; nil where nothing was asked to be.
+  var ignoredNote: String? {
+    let lines = timelines.timelines.flatMap(\.symptoms).filter { $0.isIgnored && !$0.isSummary }
+    return ignored.note(
+      findings: all.all.count(where: isIgnored), lines: lines.reduce(0) { $0 + $1.count })
+  }
+
+  /// The engine remembers a kill for memory while the container runs well again.
+  private func isOfPastRun(_ finding: Finding) -> Bool {
+    finding.kind == .container && finding.severity == .error
+      && finding.service.flatMap { health.services[$0] }.map { $0.incident == nil } ?? false
+  }
+
+  /// Adds what the engine makes of the hosts and paths in log findings. Each result has the status
+  /// of the findings that it comes from.
+  mutating func addDerived(_ derive: ([Finding]) -> [Finding]) {
+    let weighed = weighed.all
+    let open = weighed.filter { !ended.contains($0) }
+    let decisive = FindingSet(derive(open.filter { !incidental.contains($0) }))
+    let current = incidental.isEmpty ? decisive : FindingSet(derive(open))
+    for finding in current.all {
+      all.insert(finding)
+      if !decisive.contains(finding) { incidental.insert(finding) }
+    }
+    for finding in ended.isEmpty ? [] : derive(weighed) where !current.contains(finding) {
+      all.insert(finding)
+      // That a peer came up stays true, and ends the cause of the wait.
+      if finding.severity >= .warning { ended.insert(finding) }
+    }
+  }
+
+  /// Adds the findings that come from the health table itself, and chooses the decisive lines.
+  private mutating func addFailures() {
+    var failures: [String: ServiceFailure] = [:]
+    let isStopAFault =
+      !timelines.evidence.isStopExpected || health.statuses.contains { $0.state == .blocked }
+    for timeline in timelines.timelines {
+      guard let service = health.services[timeline.name] else { continue }
+      if service.status.state == .stopped, isStopAFault { all.insert(stopped(timeline)) }
+      // Of a service that shows no sign of work, the most suspicious line is better than none.
+      guard service.incident != nil || service.status.state == .unknown, !timeline.isAccepted,
+        service.status.state != .stopped, let log = timelines.logs[timeline.name]
+      else { continue }
+      let statuses = service.symptoms.map(\.status)
+      for finding in log.findings(statuses: statuses) { all.insert(finding) }
+      failures[timeline.name] = ServiceFailure(log, statuses: statuses)
+      decisive[timeline.name] = failures[timeline.name]?.decisive ?? log.failedRequest(statuses)
+      if service.status.state == .blocked { decisive[timeline.name]?.follows = service.incident }
+    }
+    // One line speaks for an incident: the root's, or else one that repeats its reason more clearly.
+    let groups = Dictionary(grouping: failures.keys.sorted()) {
+      health.services[$0]?.incident ?? $0
+    }
+    let owners = ServiceOwner(
+      engine: timelines.evidence.engine, project: timelines.evidence.project)
+    for (root, names) in groups {
+      let mayBorrow =
+        health.services[root]?.isDown == false && failures[root]?.namesOwnFault != true
+      let borrowed = mayBorrow ? names.first { failures[$0]?.namesOwnFault == true } : nil
+      if let finding = failures[borrowed ?? root]?.finding {
+        all.insert(owners.applied(to: finding))
+      }
+    }
+  }
+
+  private func stopped(_ timeline: ServiceTimeline) -> Finding {
+    let engine = timelines.evidence.engine
+    let isRemoved = timeline.container?.phase == .removed
+    let text = isRemoved ? "destroy" : "exit code \(timeline.container?.exitCode ?? 0)"
+    return Finding(
+      id: isRemoved ? "container/service-removed" : "container/service-down", kind: .container,
+      severity: isRemoved ? .warning : .neutral,
+      title: isRemoved ? "The container of the service was removed" : "The service is not running",
+      subject: .service(timeline.name),
+      samples: [
+        Evidence(
+          source: isRemoved ? engine.events.source : engine.inspections.source,
+          time: timeline.container?.finished, text: text)
+      ])
+  }
+
+  /// What `--explain SERVICE` prints: the rows that decided. Nil for a name that is no service.
+  func explanation(of name: String, in assessment: Assessment) -> [String]? {
+    guard let status = assessment.services.first(where: { $0.name == name }),
+      let timeline = timelines.timelines.first(where: { $0.name == name })
+    else { return nil }
+    let decisions = health.services[name]?.symptoms ?? []
+    var seen: Set<String> = []
+    let lines = zip(timeline.symptoms, decisions).filter { $0.0.level > .note }.map {
+      symptom, decision in
+      "  \(decision.status.rawValue) [\(decision.rule)] \(symptom.level), \(symptom.count) x: "
+        + symptom.text
+    }
+    return ["\(name): \(status.state.rawValue) [\(status.rule)] \(status.reason)"]
+      + lines.filter { seen.insert($0).inserted }
+  }
+}

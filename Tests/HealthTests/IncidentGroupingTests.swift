@@ -1,0 +1,111 @@
+import Findings
+import Testing
+
+@testable import Health
+
+/// The incidents of a stack at second 130, each written as `root < affected affected`.
+@Suite struct IncidentGroupingTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    let testDescription: String
+    let services: [MadeTimeline]
+    let incidents: [String]
+
+    init(_ claim: String, _ services: MadeTimeline..., gives incidents: String...) {
+      (testDescription, self.services, self.incidents) = (claim, services, incidents)
+    }
+  }
+
+  private static func crashed(_ name: String, _ entry: MadeTimeline.Entry = .fatal) -> MadeTimeline
+  {
+    MadeTimeline.container(name, .exited) { $0.exitCode = 1 }.logs(entry, at: [99])
+  }
+
+  private static func stopped(_ name: String) -> MadeTimeline {
+    .container(name, .exited) { $0.exitCode = 143 }
+  }
+
+  private static func complains(_ name: String, _ entry: MadeTimeline.Entry, from: Double = 100)
+    -> MadeTimeline
+  {
+    MadeTimeline.running(name).logs(.ready, at: [0]).logs(entry, every: 1, from...130)
+  }
+
+  private static func pair(_ text: String, _ failureClass: FailureClass) -> (
+    MadeTimeline, MadeTimeline
+  ) {
+    (
+      complains("api", .bad("query failed: " + text, .error, failureClass)).needs("db"),
+      complains("db", .bad(text, .error, failureClass))
+    )
+  }
+
+  private static let unhealthy = MadeTimeline.container("api", .running) { $0.probe = .failing }
+  private static let login = pair("password authentication failed", .wrongCredentials)
+  private static let table = pair("relation items does not exist", .databaseNotPrepared)
+  private static let noKey = MadeTimeline.Entry.bad("KeyError", .fatal, .settingMissing)
+  private static let noFile = MadeTimeline.Entry.bad(
+    "a: no such file or directory", .fatal, .fileMissing)
+  private static let noOther = MadeTimeline.Entry.bad(
+    "b: no such file or directory", .fatal, .fileMissing)
+
+  static let cases: [Case] = [
+    Case(
+      "a client follows the service that it names", complains("api", .refused(by: "db")),
+      crashed("db"), gives: "db < api"),
+    Case(
+      "but not another one", complains("api", .refused(by: "cache")), .running("cache"),
+      crashed("db"), gives: "db", "api"),
+    Case(
+      "a chain has one root", complains("web", .requests(.failedRequests)).needs("api"),
+      complains("api", .refused(by: "db")), crashed("db"), gives: "db < api web"),
+    Case(
+      "a health check fails for a stopped dependency", unhealthy.needs("store"), stopped("store"),
+      gives: "store < api"),
+    Case("and not for a running one", unhealthy.needs("store"), .running("store"), gives: "api"),
+    Case(
+      "a crash with its own reason is its own root", crashed("api", noKey).needs("db"),
+      stopped("db"), gives: "api", "db"),
+    Case(
+      "a container that waits is blocked", MadeTimeline.container("web", .created).needs("api"),
+      unhealthy, gives: "api < web"),
+    Case("a refused login is the client's", login.0, login.1, gives: "api"),
+    Case("a missing table is the server's", table.0, table.1, gives: "db < api"),
+    Case(
+      "two crashes in the same words are two", crashed("a", noFile), crashed("b", noOther),
+      gives: "a", "b"),
+    Case(
+      "of two that blame each other the earlier", complains("a", .refused(by: "b"), from: 110),
+      complains("b", .refused(by: "a")), gives: "b < a"),
+    Case(
+      "an address that nothing maps", complains("api", .refused()), crashed("db"), gives: "db < api"
+    ),
+    Case("stopped services are one incident", stopped("a"), stopped("b"), gives: "a < b"),
+    Case(
+      "so are the nodes of a cluster", crashed("a", noKey).with { $0.cluster = "c" },
+      complains("b", .error).with { $0.cluster = "c" }, gives: "a < b"),
+    Case(
+      "a crash goes before old errors", complains("a", .error, from: 1), crashed("b", noKey),
+      gives: "b", "a"),
+  ]
+
+  @Test(arguments: cases)
+  func rootsAreFound(_ row: Case) {
+    let incidents = MadeTimeline.health(row.services, at: 130).incidents.map { incident in
+      incident.root
+        + (incident.affected.isEmpty ? "" : " < " + incident.affected.joined(separator: " "))
+    }
+    #expect(incidents == row.incidents)
+  }
+
+  @Test(arguments: cases)
+  func theOrderOfTheServicesDoesNotMatter(_ row: Case) {
+    #expect(
+      MadeTimeline.health(row.services, at: 130)
+        == MadeTimeline.health(row.services.reversed(), at: 130))
+  }
+
+  @Test func aServerThatRefusesAFailingClientIsHealthyAndPartOfItsIncident() {
+    let server = MadeTimeline.health([Self.login.0, Self.login.1], at: 130).services["db"]
+    #expect(server?.status.state == .healthy && server?.incident == "api")
+  }
+}

@@ -1,0 +1,112 @@
+import Findings
+
+@testable import Health
+
+/// A small timeline, written as its log. Times are seconds after the container's start.
+struct MadeTimeline: Sendable {
+  enum Entry: Sendable {
+    case work, ready, success
+    case bad(Symptom)
+  }
+
+  private var timeline: ServiceTimeline
+  private var entries: [(second: Double, entry: Entry)] = []
+  private var hasTimes = true
+
+  static func time(_ second: Double) -> Timestamp {
+    Timestamp(nanoseconds: 1_767_261_600_000_000_000 + Int64(second * 1e9))
+  }
+
+  /// A service whose container runs.
+  static func running(_ name: String = "api", since start: Double = 0) -> MadeTimeline {
+    container(name, .running) { $0.started = time(start) }
+  }
+
+  static func container(
+    _ name: String = "api", _ phase: ContainerTimeline.Phase,
+    _ change: (inout ContainerTimeline) -> Void = { _ in }
+  ) -> MadeTimeline {
+    var container = ContainerTimeline(phase)
+    (container.created, container.started) = (time(0), time(0))
+    change(&container)
+    return logAlone(name).with { $0.container = container }
+  }
+
+  static func logAlone(_ name: String = "api") -> MadeTimeline {
+    MadeTimeline(timeline: ServiceTimeline(name))
+  }
+
+  func with(_ change: (inout ServiceTimeline) -> Void) -> MadeTimeline {
+    var made = self
+    change(&made.timeline)
+    return made
+  }
+
+  func needs(_ names: String...) -> MadeTimeline { with { $0.dependencies = Set(names) } }
+
+  var withoutTimes: MadeTimeline {
+    var made = self
+    made.hasTimes = false
+    return made
+  }
+
+  func logs(_ entry: Entry, at seconds: some Sequence<Double>) -> MadeTimeline {
+    var made = self
+    made.entries += seconds.map { ($0, entry) }
+    return made
+  }
+
+  func logs(_ entry: Entry, every gap: Double, _ span: ClosedRange<Double>) -> MadeTimeline {
+    logs(entry, at: stride(from: span.lowerBound, through: span.upperBound, by: gap))
+  }
+
+  var made: ServiceTimeline {
+    var result = timeline
+    for (index, (second, entry)) in entries.sorted(by: { $0.second < $1.second }).enumerated() {
+      let moment = Moment(record: index + 1, time: hasTimes ? Self.time(second) : nil)
+      result.log.start = result.log.start ?? moment.time
+      result.log.end = moment
+      switch entry {
+      case .work: break
+      case .ready: (result.log.ready, result.log.starts) = (moment, result.log.starts + 1)
+      case .success: result.log.successes.append(moment)
+      case .bad(var symptom):
+        if let known = result.symptoms.firstIndex(where: { $0.text == symptom.text }) {
+          result.symptoms[known].count += 1
+          result.symptoms[known].last = moment
+          result.symptoms[known].recent.append(moment)
+        } else {
+          (symptom.first, symptom.last, symptom.recent) = (moment, moment, [moment])
+          result.symptoms.append(symptom)
+        }
+      }
+    }
+    return result
+  }
+
+  static func health(_ services: [MadeTimeline], at now: Double) -> StackHealth {
+    StackHealth(services.map(\.made), now: time(now))
+  }
+}
+
+extension MadeTimeline.Entry {
+  static let error = bad("the ledger is behind")
+  static let fatal = bad("the ledger is gone", .fatal)
+
+  static func bad(
+    _ text: String, _ level: Symptom.Level = .error, _ failureClass: FailureClass? = nil,
+    _ change: (inout Symptom) -> Void = { _ in }
+  ) -> Self {
+    var symptom = Symptom(level, text, first: Moment(record: 0))
+    symptom.failureClass = failureClass
+    symptom.persistence = failureClass?.persistence ?? .attempt
+    change(&symptom)
+    return .bad(symptom)
+  }
+
+  static func refused(by peers: String...) -> Self {
+    bad("connection refused", .error, .connectionRefused) { $0.peers = peers }
+  }
+
+  static func requests(_ kind: Symptom.Kind) -> Self { bad("GET /orders") { $0.kind = kind } }
+}

@@ -1,0 +1,86 @@
+import Findings
+import Testing
+
+@testable import Health
+
+/// The state of one service at second 100.
+@Suite struct ServiceTableTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    let service: MadeTimeline
+    let state: ServiceStatus.State
+    /// The reason that the report gives.
+    let testDescription: String
+
+    init(_ service: MadeTimeline, _ state: ServiceStatus.State, _ reason: String) {
+      (self.service, self.state, testDescription) = (service, state, reason)
+    }
+  }
+
+  private static func exited(_ status: Int, always: Bool = false) -> MadeTimeline {
+    .container("api", .exited) { ($0.exitCode, $0.alwaysRestarts) = (status, always) }
+  }
+
+  /// Three runs of ten seconds have crashed, and the fourth goes on.
+  private static func restarted(at start: Double) -> MadeTimeline {
+    .container("api", .running) { container in
+      container.runs = [30.0, 20, 10].map {
+        .init(
+          start: MadeTimeline.time(start - $0), end: MadeTimeline.time(start - $0 + 10), exitCode: 3
+        )
+      }
+      (container.restarts, container.started) = (3, MadeTimeline.time(start))
+    }
+  }
+
+  private static func probed(_ probe: ContainerTimeline.Probe) -> MadeTimeline {
+    .container("api", .running) { $0.probe = probe }
+  }
+
+  static let cases: [Case] = [
+    Case(.running(), .healthy, "runs"),
+    Case(exited(1), .failing, "has crashed: exit status 1"),
+    Case(exited(1, always: true), .stopped, "was stopped"),
+    Case(exited(143), .stopped, "was stopped"),
+    Case(exited(0), .completed, "has finished with exit status 0"),
+    Case(exited(0).with { $0.isServer = true }, .stopped, "has exited with status 0"),
+    Case(exited(143).with { $0.isWanted = false }, .unknown, "was stopped"),
+    Case(.container("api", .paused), .stopped, "is paused"),
+    Case(
+      .container("api", .startFailed("runc: unable to start container process: no x: unknown")),
+      .failing, "cannot be started: no x"),
+    Case(restarted(at: 95), .failing, "keeps crashing: 3 restarts, exit status 3"),
+    Case(restarted(at: 70), .recovered, "crashed with exit status 3, and works again"),
+    Case(probed(.passing), .healthy, "passes its health check"),
+    Case(probed(.starting), .starting, "has not passed its health check yet"),
+    Case(probed(.failing), .failing, "fails its health check"),
+    Case(
+      probed(.passing).logs(.error, every: 1, 90...100), .failing,
+      "logs an error again and again: 11 times"),
+    Case(
+      .running().logs(.error, every: 1, 50...60).logs(.work, every: 1, 61...100), .recovered,
+      "logged an error 11 times, and works again"),
+    Case(
+      .running(since: 90).logs(.ready, at: [1]).logs(.error, at: [50]), .recovering,
+      "has logged no error since a restart, and no success either"),
+    Case(.logAlone().logs(.error, at: [100]), .suspect, "ends its log with an error"),
+    Case(.logAlone().logs(.ready, at: [1]), .healthy, "has logged that it is ready"),
+    Case(.logAlone().logs(.work, at: [1]), .unknown, "shows no fault, and no sign that it works"),
+  ]
+
+  @Test(arguments: cases)
+  func theFirstRowThatHoldsDecides(_ row: Case) {
+    let status = MadeTimeline.health([row.service], at: 100).services["api"]?.status
+    #expect(status?.state == row.state)
+    #expect(status?.reason == row.testDescription)
+  }
+
+  @Test(arguments: [true, false])
+  func aBackgroundErrorIsANote(hasErrors: Bool) {
+    let service = MadeTimeline.running().logs(.work, every: 1, 0...100)
+    let made = hasErrors ? service.logs(.error, every: 10, 5...100) : service
+    let status = MadeTimeline.health([made], at: 100).services["api"]?.status
+    #expect(status?.state == .healthy)
+    #expect(
+      status?.notes == (hasErrors ? ["logs an error about every 10 s: the ledger is behind"] : []))
+  }
+}

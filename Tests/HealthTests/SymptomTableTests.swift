@@ -1,0 +1,172 @@
+import Findings
+import Testing
+
+@testable import Health
+
+/// The status of a service's first symptom, and the row that decides it.
+@Suite struct SymptomTableTests {
+  struct Case: Sendable, CustomTestStringConvertible {
+    let testDescription: String
+    let services: [MadeTimeline]
+    let now: Double
+    let expected: SymptomDecision
+
+    init(
+      _ claim: String, _ services: MadeTimeline..., at now: Double, _ status: SymptomStatus,
+      _ rule: String
+    ) {
+      (testDescription, self.services, self.now) = (claim, services, now)
+      expected = SymptomDecision(status: status, rule: rule)
+    }
+  }
+
+  private static let server = MadeTimeline.running().logs(.ready, at: [0])
+  private static let failing = server.logs(.error, every: 1, 100...130)
+  private static let day = 86_400.0
+  private static let login = MadeTimeline.Entry.bad("access denied", .error, .wrongCredentials)
+  private static let routine = MadeTimeline.Entry.bad("no such relation") { $0.isRoutine = true }
+  private static let damage = MadeTimeline.Entry.bad("corrupt segment", .error, .dataDamaged)
+  private static let ended = MadeTimeline.Entry.bad("no leader") { $0.isEnded = true }
+  private static let crashed = MadeTimeline.container("api", .exited) { $0.exitCode = 1 }
+
+  static let time: [Case] = [
+    Case("a series that goes on", failing, at: 131, .current, "dominates"),
+    Case(
+      "one that stopped, with work since", failing.logs(.work, every: 1, 131...140), at: 140, .past,
+      "stopped"),
+    Case(
+      "two seconds are too few", failing.logs(.work, every: 0.2, 131...132), at: 132, .current,
+      "dominates"),
+    Case(
+      "a ready line ends it at once", failing.logs(.ready, at: [131]), at: 131, .past, "ready-since"
+    ),
+    Case("silence alone does not", failing, at: 200, .unconfirmed, "silent-since"),
+    Case(
+      "silence after a restart does", failing, .running("db", since: 130), at: 200, .past, "stopped"
+    ),
+    Case(
+      "not where nothing shows that time passed", .logAlone().logs(.error, every: 1, 0...30),
+      at: 200, .current, "dominates"),
+    Case(
+      "a slow series needs a longer silence", server.logs(.error, every: 60, 100...700), at: 760,
+      .current, "dominates"),
+    Case(
+      "retries before the ready line",
+      .running().logs(.error, every: 1, 0...4).logs(.ready, at: [5]), at: 5, .startup,
+      "before-ready"),
+    Case(
+      "one old error does not slow a new series",
+      server.logs(.error, at: [50]).logs(.error, every: 1, 500...504).logs(
+        .work, every: 1, 505...515), at: 515, .past, "stopped"),
+    Case(
+      "a rule ends it", server.logs(ended, every: 1, 100...104), at: 104, .past, "ended-by-rule"),
+    Case(
+      "unless it keeps coming", server.logs(ended, every: 1, 100...140), at: 140, .current,
+      "dominates"),
+    Case(
+      "an error of the run before",
+      .running(since: 50).logs(.error, at: [20]).logs(.ready, at: [51]), at: 60, .past,
+      "earlier-run"),
+    Case(
+      "with no sign of work since",
+      .running(since: 50).logs(.ready, at: [1]).logs(.error, at: [20]), at: 60,
+      .awaitingRetry, "not-seen-since-restart"),
+    Case(
+      "damage is said once and stays",
+      server.logs(damage, at: [9]).logs(.work, every: 60, 10...day), at: day, .minor, "stored"),
+    Case(
+      "any other error does not", server.logs(.error, at: [9]).logs(.work, every: 60, 10...day),
+      at: day, .past, "worked-on"),
+    Case(
+      "what precedes a crash", crashed.logs(.error, at: [9]).logs(.work, every: 1, 10...20),
+      at: day, .current, "before-crash"),
+    Case(
+      "but not by a day", crashed.logs(.error, at: [9]).logs(.work, at: [day]), at: day, .past,
+      "long-before-crash"),
+  ]
+
+  static let proportion: [Case] = [
+    Case(
+      "hourly beside work",
+      server.logs(.work, every: 300, 1...day).logs(.error, every: 3600, 5...day), at: day,
+      .background, "now-and-then"),
+    Case(
+      "hourly and nothing else", server.logs(.error, every: 3600, 5...day), at: day, .current,
+      "dominates"),
+    Case(
+      "hourly, and now each second",
+      server.logs(.work, every: 300, 1...day).logs(.error, every: 3600, 5...day - 99).logs(
+        .error, every: 1, day - 20...day), at: day, .current, "dominates"),
+    Case(
+      "all along beside work", server.logs(.work, every: 1, 1...60).logs(.error, every: 6, 3...60),
+      at: 60, .background, "all-along"),
+    Case(
+      "the same from the middle on",
+      server.logs(.work, every: 1, 1...160).logs(.error, every: 6, 103...160), at: 160, .current,
+      "repeats"),
+    Case(
+      "the same about a service of the stack",
+      server.logs(.work, every: 1, 1...60).logs(.refused(by: "db"), every: 6, 3...60), at: 60,
+      .current, "repeats"),
+    Case(
+      "a few among many successes",
+      server.logs(.success, every: 1, 1...160).logs(.error, every: 6, 103...160), at: 160,
+      .background, "among-successes"),
+    Case(
+      "a stranger's logins for a day", server.logs(login, every: 30, 5...day), at: day, .background,
+      "turns-client-away"),
+    Case(
+      "logins that began to fail now", server.logs(login, every: 2, day - 30...day), at: day,
+      .current, "dominates"),
+    Case(
+      "a routine line that fills the log", server.logs(routine, every: 1, 100...130), at: 130,
+      .current, "dominates"),
+    Case("one such line", server.logs(routine, at: [130]), at: 130, .minor, "routine"),
+    Case(
+      "one error of a running server", server.logs(.error, at: [130]), at: 130, .minor, "single"),
+    Case("a fatal one", server.logs(.fatal, at: [130]), at: 130, .current, "fatal-last-words"),
+  ]
+
+  static let requests: [Case] = [
+    Case(
+      "three failed requests", server.logs(.requests(.failedRequests), every: 1, 100...102),
+      at: 900, .current, "requests-fail"),
+    Case(
+      "two", server.logs(.requests(.failedRequests), at: [100, 101]), at: 102, .background,
+      "few-requests"),
+    Case(
+      "not tried since a restart", server.logs(.requests(.failedRequests), every: 1, 100...102),
+      .running("db", since: 200), at: 900, .awaitingRetry, "requests-not-retried"),
+    Case(
+      "all requests refused", server.logs(.requests(.refusedRequests), every: 1, 100...130),
+      at: 130, .current, "requests-fail"),
+    Case(
+      "some refused",
+      server.logs(.success, every: 1, 100...130).logs(
+        .requests(.refusedRequests), every: 3, 100...130), at: 130, .background, "few-requests"),
+  ]
+
+  static let withoutTimes: [Case] = [
+    Case(
+      "errors to the end", .logAlone().withoutTimes.logs(.error, every: 1, 0...5), at: 0, .current,
+      "dominates"),
+    Case(
+      "errors, then work",
+      .logAlone().withoutTimes.logs(.error, every: 1, 0...5).logs(.work, every: 1, 6...30), at: 0,
+      .startup, "stopped-at-start"),
+    Case(
+      "one error in an excerpt",
+      .logAlone().withoutTimes.logs(.error, at: [0]).logs(.work, every: 1, 6...30), at: 0,
+      .unconfirmed, "in-excerpt"),
+  ]
+
+  @Test(arguments: time + proportion + requests + withoutTimes)
+  func theFirstRowThatHoldsDecides(_ row: Case) {
+    let health = MadeTimeline.health(row.services, at: row.now)
+    #expect(health.services["api"]?.symptoms.first == row.expected)
+  }
+
+  @Test func rowsHaveDistinctNames() {
+    #expect(Set(SymptomTable.rows.map(\.name)).count == SymptomTable.rows.count)
+  }
+}

@@ -1,0 +1,65 @@
+import Testing
+
+/// From saved stacks to services, incidents and causes.
+@Suite struct IncidentTests {
+  private static let denied = #"FATAL:  password authentication failed for user "report""#
+
+  /// A database that refuses a login each second, and an API that has crashed for another reason.
+  private static func twoFaults(loginsUntil end: Int = 60) -> MadeStack {
+    var stack = MadeStack()
+    stack.add("db", image: "postgres:16")
+    stack.add("api", exit: 1)
+    stack.log("db", at: 1, "LOG:  database system is ready to accept connections")
+    for second in 30...end { stack.log("db", at: second, denied) }
+    for second in stride(from: end + 1, to: 60, by: 1) {
+      stack.log("db", at: second, "LOG:  checkpoint starting: time")
+    }
+    stack.log("api", at: 60, "ModuleNotFoundError: No module named 'flask'")
+    return stack
+  }
+
+  private static func causes(_ report: [String: Any]) -> [String] {
+    (report["causes"] as? [[String: Any]] ?? []).map { "\($0["id"] ?? "")@\($0["service"] ?? "")" }
+  }
+
+  @Test(arguments: [(60, true), (40, false)])
+  func onlyWhatGoesOnIsASecondIncident(end: Int, isNamed: Bool) throws {
+    let causes = Self.causes(try Self.twoFaults(loginsUntil: end).json())
+    #expect(causes == ["app/module-missing@api"] + (isNamed ? ["postgres/auth-failed@db"] : []))
+  }
+
+  @Test(arguments: [
+    ("postgres/auth-failed", 1), ("postgres/auth-failed@db", 1), ("postgres/auth-failed@api", 2),
+  ])
+  func anIgnoredCauseIsNoIncident(ignored: String, incidents: Int) throws {
+    let report = try Self.twoFaults().json("--ignore", ignored)
+    #expect((report["incidents"] as? [Any])?.count == incidents)
+  }
+
+  @Test(arguments: [("container/crashes", true), ("postgres/auth-failed", false)])
+  func theComposeFileMayAcceptACrash(id: String, isAccepted: Bool) throws {
+    var stack = MadeStack()
+    stack.add("web")
+    stack.add("job", exit: 1)
+    stack.files["compose.yaml"] =
+      "services:\n  web: {image: shop}\n  job: {image: shop, x-logtriage: {ignore: [\(id)]}}\n"
+    #expect(try stack.verdict() == (isAccepted ? "HEALTHY" : "FAULTY"))
+    #expect(try stack.report().contains("Ignored on request"))
+  }
+
+  @Test func anUnknownErrorGetsNoCauseInTheAnswer() throws {
+    var stack = MadeStack()
+    stack.add("api", exit: 1)
+    stack.log("api", at: 1, "ERROR order 17 has no tariff; refusing to ship")
+    let causes = try stack.json()["causes"] as? [[String: Any]] ?? []
+    #expect(
+      causes.allSatisfy { $0["guess"] as? Bool == true || $0["class"] as? String == "program-bug" })
+    #expect(try !stack.report().contains("[failure/"))
+  }
+
+  @Test func explainPrintsTheRowsThatDecided() throws {
+    let lines = try Self.twoFaults().report("--explain", "db").split(separator: "\n")
+    #expect(lines.first?.hasPrefix("db: failing [errors-go-on]") == true)
+    #expect(lines.dropFirst().first?.hasPrefix("  current [dominates]") == true)
+  }
+}
