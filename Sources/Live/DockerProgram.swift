@@ -56,12 +56,13 @@ package struct DockerProgram: Sendable {
     guard let arguments = question.arguments else {
       throw Failure(reason: "this is no name of a container or project")
     }
-    return try run(
-      arguments, seconds: seconds, limit: limit, joinsErrors: question.answersOnBothOutputs)
+    return try output(
+      of: arguments, seconds: seconds, limit: limit, joinsErrors: question.answersOnBothOutputs)
   }
 
-  func run(
-    _ arguments: [String], seconds: Double, limit: Int, joinsErrors: Bool = false
+  /// Runs the program with the environment of a question, and waits for its output.
+  func output(
+    of arguments: [String], seconds: Double, limit: Int, joinsErrors: Bool = false
   ) throws(Failure) -> [UInt8] {
     guard
       let child = ChildStream(

@@ -117,7 +117,8 @@ package enum EngineLocation: Equatable, Sendable {
   /// `ssh -G` prints the settings and does not connect.
   private static func sshHost(_ name: String, _ environment: [String: String]) -> String? {
     let ssh = DockerProgram(environment: environment.merging(["LOGTRIAGE_DOCKER": "ssh"]) { $1 })
-    guard isHost(name), let output = try? ssh.run(["-G", name], seconds: 5, limit: 1 << 20) else {
+    guard isHost(name), let output = try? ssh.output(of: ["-G", name], seconds: 5, limit: 1 << 20)
+    else {
       return nil
     }
     return host(inSSHSettings: String(decoding: output, as: UTF8.self))

@@ -91,6 +91,7 @@ import Weaviate
     #expect(Self.key(base: "http://127.0.0.1:8082") == nil)
     #expect(Self.key(base: "http://example.org:8081") == nil)
     #expect(Self.key(address: "192.0.2.1") == nil)
+    #expect(Self.key(base: "http://192.0.2.1:8081", address: "192.0.2.1") == "one")
   }
 
   @Test(arguments: [("unix:///run/user/1/docker.sock", "one"), ("ssh://build", nil)])
