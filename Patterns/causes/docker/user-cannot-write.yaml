@@ -25,15 +25,17 @@ evidence:
     strength: sometimes
   - finding: redis/save-not-permitted
     strength: sometimes
+  - finding: check/path-not-writable
+    strength: usually
+    decisive: true
 requires:
+  - check/path-not-writable
   - container/denied-in-image
   - app/not-permitted
   - nginx/cannot-write
   - prometheus/data-not-writable
   - shell/cannot-create
 refuted-by:
-  - finding: check/path-not-writable
-    because: 'the folder is a mount, not a part of the image'
   - finding: redis/saves-into-system-folder
     because: 'an attacker set that folder; Redis should not write there'
   - finding: app/read-only

@@ -76,9 +76,6 @@ evidence:
     strength: sometimes
   - finding: redis/background-save-failed
     strength: sometimes
-  - finding: check/path-not-writable
-    strength: sometimes
-    decisive: true
 requires:
   - postgres/data-not-writable
   - redis/save-not-permitted

@@ -1,6 +1,6 @@
-/// What read-only checks of one container observed. Bundles store it as JSON.
+/// What read-only checks of one container observed.
 ///
-/// A field that is nil was not observable, which proves nothing.
+/// Bundles store it as JSON. A field that is nil was not observable, which proves nothing.
 package struct ContainerCheck: Codable, Equatable, Sendable {
   /// The container's name.
   package var container: String

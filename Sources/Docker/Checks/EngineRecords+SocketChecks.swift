@@ -55,7 +55,9 @@ extension EngineRecords {
     "container/healthcheck-asks-other-port": "healthcheck-port-closed",
   ]
 
-  /// A service of whose published ports none can be reached. Publishing a spare port is common.
+  /// A service of whose published ports none can be reached.
+  ///
+  /// Publishing a spare port is common.
   private func unreachableFromHost(
     _ container: ContainerInspection, _ sockets: [ListeningSocket]
   ) -> Finding? {

@@ -10,6 +10,10 @@ import Darwin
 struct BatchRequest {
   var question: DockerQuestion
   var maxBytes: Int
+
+  var readsSockets: Bool {
+    if case .exec(_, .sockets) = question { true } else { false }
+  }
 }
 
 /// What a command of a batch printed.
@@ -30,7 +34,9 @@ struct BatchResponse {
 extension DockerProgram {
   private static let maxRunning = 8
 
-  /// Runs commands side by side, in order. Those not finished at the deadline are killed and left out.
+  /// Runs commands side by side, in order.
+  ///
+  /// Those not finished at the deadline are killed and left out.
   func ask(
     _ requests: [BatchRequest], until deadline: ContinuousClock.Instant
   ) -> [DockerQuestion: BatchResponse] {

@@ -97,7 +97,9 @@ struct EngineCheck {
   }
 }
 
-/// The programs that `--exec` runs in a container. They only read, and take no input.
+/// The programs that `--exec` runs in a container.
+///
+/// They only read, and take no input.
 package enum ExecProbe: Hashable, Sendable {
   case sockets, user, space, inodes
 

@@ -17,7 +17,9 @@ struct HostCheck {
     hasHostIDs = map == ["0", "0", "4294967295"]
   }
 
-  /// The container's folder in /proc. A remote engine's pid belongs to some other process here.
+  /// The container's folder in /proc.
+  ///
+  /// A remote engine's pid belongs to some other process here.
   private static func folder(of container: ContainerInspection, in proc: String) -> String? {
     guard container.hasProcess, let pid = container.state.processID, container.id.count >= 12
     else { return nil }

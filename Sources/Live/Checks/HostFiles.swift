@@ -8,7 +8,9 @@ import Musl
 import Darwin
 #endif
 
-/// The system calls behind `HostCheck`. Each returns nil where it is refused.
+/// The system calls behind `HostCheck`.
+///
+/// Each returns nil where it is refused.
 enum HostFiles {
   /// The longest text that is read; a busy server's socket table takes 150 bytes a connection.
   private static let maxBytes = 16 << 20

@@ -40,8 +40,10 @@ package struct StackChecker {
       }
       return EngineCheck(container: ordered[index], known: check, allowsExec: allowsExec)
     }
+    // Sockets decide the most faults, so on a slow engine they are read before the rest.
+    let requests = checks.flatMap(\.requests)
     let responses = program.ask(
-      checks.flatMap(\.requests), until: deadline)
+      requests.filter(\.readsSockets) + requests.filter { !$0.readsSockets }, until: deadline)
     return checks.map { $0.completed(with: responses) }.sorted { $0.container < $1.container }
   }
 

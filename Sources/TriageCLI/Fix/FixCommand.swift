@@ -16,6 +16,7 @@ package struct FixCommand: Command {
       OptionSyntax("--undo", summary: "restore the files that the last --apply edited"),
       OptionSyntax(
         "--timeout", .seconds(1...3600), summary: "how long to wait for the result (default: 60)"),
+      OptionSyntax.exec,
       OptionSyntax("--no-redact", summary: "print passwords and keys in diffs and commands"),
       OptionSyntax(
         "--patterns", .folder, isRepeatable: true,

@@ -50,10 +50,12 @@ struct FixSource {
   private let knowledge: TriageKnowledge
   private let terminal: Terminal
   private let redacts: Bool
+  private let allowsExec: Bool
 
   init(_ words: CommandWords, _ terminal: Terminal) throws(FixFailure) {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
+    allowsExec = words.has("--exec")
     do {
       knowledge = try TriageKnowledge(terminal.environment, adding: words.all("--patterns"))
     } catch {
@@ -78,7 +80,8 @@ struct FixSource {
   func diagnose() throws(FixFailure) -> FixDiagnosis {
     switch input {
     case .paths(let paths): return try diagnose(paths, isRunning: false).get()
-    case .running(let stack, _):
+    case .running(var stack, _):
+      stack.allowsExec = allowsExec
       var result: Result<FixDiagnosis, FixFailure> = .failure(FixFailure(reason: "no containers"))
       do {
         _ = try stack.withBundle(progress: { _ in }) { path, _ in
