@@ -95,7 +95,7 @@ struct ServiceFacts {
       || pastTrouble != nil
   }
 
-  /// The last trouble that is over: crashes, or a series of errors.
+  /// The last trouble that is over: crashes, or a series of errors after the first start.
   var pastTrouble: PastTrouble? {
     if let container, container.hasCrashedAfterStartup || !container.pastCrashes.isEmpty {
       let crashes = container.pastCrashes
@@ -104,8 +104,10 @@ struct ServiceFacts {
         text: "crashed\(status)", wasCrash: true, first: crashes.first?.end,
         last: crashes.last?.end ?? container.finished)
     }
-    let series = symptoms(.past).filter {
-      $0.level >= .error && $0.count >= HealthPolicy.minRepeats
+    let series = symptoms(.past).filter { symptom in
+      let age = timeline.log.start.flatMap { symptom.last.time?.seconds(since: $0) }
+      return symptom.level >= .error && symptom.count >= HealthPolicy.minRepeats
+        && age ?? .infinity >= HealthPolicy.startPeriod
     }
     return series.max { $0.last.record < $1.last.record }.map { symptom in
       PastTrouble(

@@ -50,12 +50,13 @@ extension TriageConclusion {
     return [proof] + lines.filter { $0.service != proof.service }
   }
 
-  /// The strongest warning or error in a log that speaks for a cause.
+  /// The strongest warning or error in the log of one service that speaks for a cause.
   private static func proof(of cause: CauseJudgement, _ judged: JudgedFindings) -> DecisiveLine? {
     let findings = cause.supporting.lazy.flatMap { judged.all.all($0) }
     let finding = findings.first { finding in
       finding.kind == .log && finding.severity >= .warning && !judged.ended.contains(finding)
         && finding.subject.map(cause.subjects.contains) == true
+        && Set(finding.samples.map(\.source)).count == 1
     }
     guard let service = finding?.subject?.name, let sample = finding?.samples.last else {
       return nil
