@@ -58,6 +58,8 @@ struct IncidentScope {
       guard members.contains(name), finding.severity != .info || finding.kind == .log else {
         return false
       }
+      // An everyday error is no cause because its service happens to be failing.
+      guard !base.incidental.contains(finding) else { return false }
       return !isRootDown || base.health.services[name]?.status.state != .blocked
         || finding.values["service"]?.contains(incident.root) == true
     }

@@ -142,7 +142,7 @@ package struct StackHealth: Equatable, Sendable {
     let lastWords = facts.symptoms(.minor).filter { symptom in
       !symptom.isRoutine && facts.timeline.log.end.record - symptom.last.record < 2
     }
-    return (facts.symptoms(.background) + lastWords)
+    return (facts.symptoms(.background).filter { $0.count >= HealthPolicy.minRepeats } + lastWords)
       .filter { $0.kind == .line && $0.level >= .error && seen.insert($0.last.record).inserted }
       .prefix(maxNotes).map(Reason.note)
   }

@@ -57,7 +57,8 @@ import Testing
       probed(.passing).logs(.error, every: 1, 90...100), .failing,
       "logs an error again and again: 11 times"),
     Case(
-      .running().logs(.error, every: 1, 50...60).logs(.work, every: 1, 61...100), .recovered,
+      .running().logs(.ready, at: [1]).logs(.error, every: 1, 50...60).logs(
+        .work, every: 1, 61...100), .recovered,
       "logged an error 11 times, and works again"),
     Case(
       .running(since: 90).logs(.ready, at: [1]).logs(.error, at: [50]), .recovering,

@@ -29,7 +29,20 @@ import Testing
   private static let ended = MadeTimeline.Entry.bad("no leader") { $0.isEnded = true }
   private static let crashed = MadeTimeline.container("api", .exited) { $0.exitCode = 1 }
 
+  private static let slow = server.logs(.refused(by: "db"), every: 30, 100...400)
+  private static let down = MadeTimeline.Entry.bad("server is DOWN") { $0.persistence = .state }
+
   static let time: [Case] = [
+    Case(
+      "successes after the peer's restart", slow.logs(.success, every: 1, 411...413),
+      .running("db", since: 410), at: 413, .past, "served-since-restart"),
+    Case("the restart alone", slow, .running("db", since: 410), at: 413, .current, "dominates"),
+    Case(
+      "a logged state stays", server.logs(down, at: [9]).logs(.work, every: 1, 10...99), at: 99,
+      .minor, "stored"),
+    Case(
+      "until the next run", .running(since: 50).logs(down, at: [9]).logs(.ready, at: [51]), at: 99,
+      .past, "earlier-run"),
     Case("a series that goes on", failing, at: 131, .current, "dominates"),
     Case(
       "one that stopped, with work since", failing.logs(.work, every: 1, 131...140), at: 140, .past,
@@ -76,7 +89,7 @@ import Testing
       server.logs(damage, at: [9]).logs(.work, every: 60, 10...day), at: day, .minor, "stored"),
     Case(
       "any other error does not", server.logs(.error, at: [9]).logs(.work, every: 60, 10...day),
-      at: day, .past, "worked-on"),
+      at: day, .background, "worked-on"),
     Case(
       "what precedes a crash", crashed.logs(.error, at: [9]).logs(.work, every: 1, 10...20),
       at: day, .current, "before-crash"),

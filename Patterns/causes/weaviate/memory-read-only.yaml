@@ -19,7 +19,7 @@ requires: [weaviate/memory/set-readonly]
 refuted-by:
   - finding: weaviate/api/shards-writable
     because: all checked shards are READY
-over-when: [weaviate/disk/set-ready]
+over-when: [weaviate/disk/set-ready, weaviate/api/shards-writable]
 risk-when:
   - finding: weaviate/memory/set-readonly
     explanation: memory usage exceeded MEMORY_READONLY_PERCENTAGE; no shard is read-only now.

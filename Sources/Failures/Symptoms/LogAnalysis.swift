@@ -78,11 +78,9 @@ package struct LogAnalysis: Sendable {
     }
     // A line such as `"GET /failed-jobs HTTP/1.1" 200` is a request, whatever words its path has.
     let accessLines = Set(tally.requests.requests.items.map(\.record))
-    for index in entries.indices where accessLines.contains(entries[index].symptom.last.record) {
-      let isQuiet = entries[index].lines.first?.loudness ?? .error < .error
-      if isQuiet, entries[index].symptom.failureClass == nil {
-        entries[index].symptom.level = .note
-      }
+    entries.removeAll { entry in
+      accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
+        && entry.lines.first?.loudness ?? .error < .error
     }
     let worthy = entries.prefix { $0.lines.first?.score ?? 0 >= LineChoice.least }.count
     entries.insert(

@@ -8,10 +8,13 @@ struct Cadence {
   let maxGap: Double?
   /// The mean gap in records.
   let recordGap: Int
+  /// How many separate attempts the kept occurrences belong to.
+  let attempts: Int
 
   /// Nil for a symptom that is no series.
   init?(_ symptom: Symptom) {
     guard symptom.count >= HealthPolicy.minRepeats else { return nil }
+    self.attempts = Self.attempts(symptom.recent).count
     let attempts = Self.lastBurst(
       Array(Self.attempts(symptom.recent).suffix(HealthPolicy.recentAttempts)))
     if attempts.count >= HealthPolicy.minRepeats, let first = attempts.first {

@@ -26,7 +26,9 @@ struct SymptomFacts {
   var isKnown: Bool { symptom.failureClass != nil }
   var isKnownWarning: Bool { symptom.level == .warning && isKnown }
   var isRequests: Bool { symptom.kind == .failedRequests || symptom.kind == .refusedRequests }
-  var isStored: Bool { symptom.persistence == .stored }
+  var isStored: Bool {
+    symptom.persistence == .stored || symptom.persistence == .state && !isOfEarlierRun
+  }
   var lastsForRun: Bool { symptom.persistence == .run }
 
   var isAboutListener: Bool { symptom.failureClass == .listensElsewhere }
@@ -67,7 +69,8 @@ struct SymptomFacts {
 
   /// An error and its retry are the last that the service wrote, and nothing has worked since.
   var endsLogTwice: Bool {
-    isError && symptom.count > 1 && recordsSince == 0 && service.isRunning && !isAnsweredElsewhere
+    isError && symptom.count > 1 && recordsSince <= 1 && isEstablished && !isAnsweredElsewhere
+      && !isRare
       && (symptom.isAboutPeer || !symptom.isRoutine && !symptom.isAboutClient)
       && secondsSince ?? 0 < HealthPolicy.longTime
   }
@@ -141,8 +144,8 @@ struct SymptomFacts {
       }
   }
 
-  var isComplaintAtEndOfExcerpt: Bool {
-    !isEstablished && isError && symptom.isAboutPeer && isAmongLastWords
+  var isErrorAtEndOfExcerpt: Bool {
+    !isEstablished && isError && isAmongLastWords
   }
 
   /// A server that complains once of a peer still serves.
@@ -165,7 +168,7 @@ struct SymptomFacts {
 
   /// Whether a long series has not missed its next turn. No ready API ends that.
   var isStillComing: Bool {
-    guard isError, symptom.count >= HealthPolicy.longSeries, service.isRunning,
+    guard isError, cadence?.attempts ?? 0 >= HealthPolicy.longSeries, service.isRunning,
       symptom.last.seconds(since: symptom.first) ?? 0 >= HealthPolicy.startPeriod,
       let gap = cadence?.maxGap, let silence = secondsSince
     else { return false }
@@ -196,6 +199,13 @@ struct SymptomFacts {
     }
     return sinceLast > -HealthPolicy.repairDelay
       && seconds(from: symptom.first.time, to: stack.lastStart) ?? 0 > 0
+  }
+
+  /// Requests that succeed after a restart show at once that the peer is back.
+  var isServedSinceRestart: Bool {
+    symptom.isAboutPeer && !isOfStart
+      && seconds(from: symptom.last.time, to: stack.lastStart) ?? 0 > 0
+      && service.successes(after: symptom.last.record) >= HealthPolicy.minRepeats
   }
 
   var isBeforeRestartByHand: Bool {

@@ -50,6 +50,7 @@ enum SymptomTable {
     Row("ready-since", .past) { $0.isBeforeReady },
     Row("with-failing-requests", .current) { $0.requestsBeside == .current },
     Row("with-requests-not-retried", .awaitingRetry) { $0.requestsBeside == .awaitingRetry },
+    Row("served-since-restart", .past) { $0.isServedSinceRestart },
     Row("leads-to-last-error", .unconfirmed) { $0.hasStopped && $0.precedesEndOfExcerpt },
     Row("stopped-at-start", .startup) { $0.hasStopped && $0.isShownOver && $0.isOfStart },
     Row("stopped", .past) { $0.hasStopped && $0.isShownOver },
@@ -70,14 +71,14 @@ enum SymptomTable {
     Row("peer-came-up", .startup) { $0.isAnsweredByPeer && $0.hasGoneOn },
     Row("client-replaced", .past) { $0.isAboutUnknownClient && $0.isBeforeRestartByHand },
     Row("twice-at-the-end", .unconfirmed) { $0.endsLogTwice },
-    Row("peer-unanswered", .unconfirmed) { $0.symptom.isRoutine && $0.isComplaintAtEndOfExcerpt },
+    Row("routine-ends-excerpt", .unconfirmed) { $0.symptom.isRoutine && $0.isErrorAtEndOfExcerpt },
     Row("routine", .minor) { $0.symptom.isRoutine },
     Row("peer-may-be-up", .unconfirmed) { $0.isAnsweredByPeer && $0.isError },
     Row("restarted-since", .awaitingRetry) { $0.isStuck && $0.isBeforeRestartByHand },
     Row("fatal-last-words", .current) { $0.isFatalAtEnd },
     Row("stuck-at-start", .current) { $0.isStuck },
     Row("lasting", .unconfirmed) { $0.isError && $0.lastsForRun && $0.isAmongLastWords },
-    Row("worked-on", .past) {
+    Row("worked-on", .background) {
       $0.isEstablished && ($0.isFollowedByWork || $0.isFarBack) && !$0.lastsForRun
     },
     Row("single", .minor) { $0.isEstablished },

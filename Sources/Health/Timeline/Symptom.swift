@@ -28,8 +28,9 @@ package struct Symptom: Equatable, Sendable {
     case attempt
     /// It holds until the program starts again: `No space left on device`.
     case run
-    /// It is a state of the data or of a cluster, or one whose end the program would log:
-    /// `corrupt segment`, `Server app/app1 is DOWN`.
+    /// It holds until the program logs its end, or starts again: `Server app/app1 is DOWN`.
+    case state
+    /// It is a state of the data or of a cluster, and survives a restart: `corrupt segment`.
     case stored
   }
 

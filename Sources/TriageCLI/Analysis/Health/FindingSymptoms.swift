@@ -9,6 +9,8 @@ struct FindingSymptoms {
   private let endings: Endings
   /// The findings that some later line ends.
   private let endable: Set<String>
+  /// The findings of which every cause is over by its `over-when`.
+  private let outdated: Set<String>
   private let classes: [String: Set<FailureClass>]
 
   init(_ findings: FindingSet, rules: [String: [String]], causes: CauseLibrary, ignored: IgnoreList)
@@ -17,21 +19,25 @@ struct FindingSymptoms {
     endings = Endings(findings.all, rules: rules)
     endable = Set(rules.values.joined())
     classes = causes.classesOfEvidence
+    outdated = causes.evidence(
+      ofCausesOverBy: Set(findings.all.filter { $0.kind == .api }.map(\.id)))
   }
 
-  func isEnded(_ finding: Finding) -> Bool { endings.isOver(finding) }
+  func isEnded(_ finding: Finding) -> Bool {
+    endings.isOver(finding)
+      || finding.kind == .log && finding.severity == .error && outdated.contains(finding.id)
+  }
 
   /// Whether a finding describes a state, which holds although it is logged only once.
-  func isState(_ finding: Finding) -> Bool { persistence(of: finding) == .stored }
+  func isState(_ finding: Finding) -> Bool { [.state, .stored].contains(persistence(of: finding)) }
 
   /// The longest persistence among the causes that a finding supports.
   private func persistence(of finding: Finding) -> Symptom.Persistence {
     let all = (classes[finding.id] ?? []).map(\.persistence)
     // A plain complaint about a peer is evidence for very many causes.
     if Self.namesPeer(finding), finding.severity < .warning { return .attempt }
-    if all.contains(.stored) || finding.severity >= .warning && endable.contains(finding.id) {
-      return .stored
-    }
+    if all.contains(.stored) { return .stored }
+    if finding.severity >= .warning, endable.contains(finding.id) { return .state }
     return all.contains(.run) && !Self.namesPeer(finding) ? .run : .attempt
   }
 
@@ -72,12 +78,11 @@ struct FindingSymptoms {
       timeline.container?.created.flatMap { created in finding.last.map { $0 < created } } ?? false
     symptom.isEnded =
       isEnded(finding) || isOfReplaced && symptom.persistence != .stored
-      || lines.contains { $0.last == last } && lines.allSatisfy(\.isEnded)
     for index in indexes {
       timeline.symptoms[index].level = max(timeline.symptoms[index].level, level)
       if symptom.isIgnored { timeline.symptoms[index].isIgnored = true }
       if symptom.isEnded { timeline.symptoms[index].isEnded = true }
-      if symptom.persistence == .stored { timeline.symptoms[index].persistence = .stored }
+      if isState(finding) { timeline.symptoms[index].persistence = symptom.persistence }
       if lines.first?.failureClass == nil {
         timeline.symptoms[index].failureClass = symptom.failureClass
       }

@@ -36,6 +36,8 @@ struct ServiceAddresses {
       let hasPort =
         after.count == 2 && after.first == 0x3A && (0x30...0x39).contains(after.last ?? 0)
       let isHost = hasPort || before.elementsEqual("//".utf8) || before.last == UInt8(ascii: "@")
+      // nginx appends fields such as `, client: 10.0.0.1`.
+      if before.elementsEqual(", ".utf8), after.elementsEqual(": ".utf8) { continue }
       // The address in a server's line is that of its client.
       let isAddress = name.allSatisfy { $0.isNumber || $0 == "." }
       if isAddress ? acceptsBareNames && isHost : acceptsBareNames || isHost {

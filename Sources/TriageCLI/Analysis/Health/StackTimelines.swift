@@ -73,12 +73,7 @@ struct StackTimelines {
       if let tally = tallies[name] {
         addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
       }
-      // A line that two signatures match is over if one of them has ended, so those go first.
-      let logged = own.filter { $0.kind == .log }
-      for finding in logged.filter(signatures.isEnded) + logged.filter({ !signatures.isEnded($0) })
-      {
-        add(finding, to: &timeline, signatures)
-      }
+      for finding in own where finding.kind == .log { add(finding, to: &timeline, signatures) }
       for (index, symptom) in timeline.symptoms.enumerated() where symptom.level > .note {
         timeline.symptoms[index].peers = addresses.services(
           in: symptom.text, acceptsBareNames: symptom.failureClass?.isAboutPeer == true
