@@ -27,7 +27,7 @@ struct AssessmentWriter {
     addCauses(to: &result)
     let accepted = result.causes.filter { $0.confidence > .possible }
     let past = diagnoses.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
-      .distinct(by: \.id)
+      .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
     result.recovered = past.isEmpty ? result.services.compactMap(episode) : past.map(episode)
     result.risks = (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
     result.ruledOut = diagnoses.flatMap { ruledOut(in: $0, beside: result.causes) }

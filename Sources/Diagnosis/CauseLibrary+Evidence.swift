@@ -10,14 +10,4 @@ extension CauseLibrary {
     }
     return classes
   }
-
-  /// The findings that are evidence only for causes which one of these findings ends.
-  package func evidence(ofCausesOverBy ids: Set<String>) -> Set<String> {
-    guard !ids.isEmpty else { return [] }
-    func evidence(isOver: Bool) -> Set<String> {
-      let chosen = causes.filter { $0.overWhen.contains(where: ids.contains) == isOver }
-      return Set(chosen.flatMap { $0.evidence.map(\.finding) })
-    }
-    return evidence(isOver: true).subtracting(evidence(isOver: false))
-  }
 }

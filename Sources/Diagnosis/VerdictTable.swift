@@ -24,7 +24,7 @@ struct VerdictTable {
       let titles = accepted.prefix(2).map(\.title).joined(separator: ". Also: ")
       return decided(.faulty, titles + ".", isFaultSeen: true)
     }
-    if has(.failing, .blocked) || has(.stopped) && !base.isStopExpected
+    if has(.failing) || has(.blocked) && !has(.recovering) || has(.stopped) && !base.isStopExpected
       || !stackErrors.isEmpty && !assessment.causes.isEmpty
     {
       return decided(.faulty, unproven, isFaultSeen: true)

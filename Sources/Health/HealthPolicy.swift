@@ -26,6 +26,8 @@ package enum HealthPolicy {
 
   /// An error that comes less often than this comes now and then.
   static let rareGap = 300.0
+  /// The engine restarts a crashing container at least this often, and few backoffs are slower.
+  static let maxRetryGap = 60.0
   /// A service does its work if it writes this many ordinary records or successes for each error.
   /// A retry loop writes up to three ordinary lines for each failure.
   static let workPerError = 4

@@ -7,10 +7,15 @@ package enum ClusterFindings {
   /// Loud lines of joins, elections and lost peers are claims of their moment; when all nodes are
   /// one ready cluster afterwards, they no longer hold.
   package static let endings = [
+    "weaviate/api/shards-writable": [
+      "weaviate/shard/read-only", "weaviate/shard/read-only-disk",
+      "weaviate/shard/read-only-memory",
+      "weaviate/shard/write-refused-read-only",
+    ],
     "weaviate/api/whole": [
       "weaviate/raft/*", "weaviate/gossip/*", "weaviate/replication/*", "weaviate/startup/*",
       "weaviate/module/*", "weaviate/api/*", "weaviate/logs/*",
-    ]
+    ],
   ]
 
   /// Runs all checks on a cluster's answers; of a large one the placement is best made once.

@@ -100,6 +100,13 @@ import Testing
 
   static let proportion: [Case] = [
     Case(
+      "a login refused every two minutes", server.logs(login, every: 120, 300...900), at: 900,
+      .background, "stranger"),
+    Case(
+      "one refused while the stack answers", server.logs(login, every: 20, 840...900),
+      MadeTimeline.running("web").logs(.success, every: 1, 800...900), at: 900, .background,
+      "stranger"),
+    Case(
       "hourly beside work",
       server.logs(.work, every: 300, 1...day).logs(.error, every: 3600, 5...day), at: day,
       .background, "now-and-then"),

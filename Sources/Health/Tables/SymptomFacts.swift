@@ -303,6 +303,17 @@ struct SymptomFacts {
       && (symptom.isPeriodic && isEstablished || hasRunForLong)
   }
 
+  /// A client that needs the server tries at least once a minute. One that tries less often, or
+  /// while the requests of the stack succeed, is a stranger.
+  var isAboutStranger: Bool {
+    guard let cadence, symptom.isAboutClient, log.ready != nil, isEstablished,
+      service.dependencies.isEmpty
+    else { return false }
+    let successes = stack.successes.count { seconds(from: cadence.from.time, to: $0) ?? 0 > 0 }
+    return cadence.meanGap ?? 0 > HealthPolicy.maxRetryGap
+      || successes >= HealthPolicy.workPerError * occurrences
+  }
+
   var failsEnoughRequests: Bool {
     guard symptom.kind == .refusedRequests else { return symptom.count >= HealthPolicy.minRepeats }
     return symptom.count >= HealthPolicy.minRefusals && !hasStopped
@@ -320,6 +331,8 @@ struct StackActivity {
   /// When a service that has not crashed since was last started or got ready.
   let lastStart: Timestamp?
   let lastStartByHand: Timestamp?
+  /// The successful requests of the service that has the most.
+  let successes: [Timestamp]
   let lastSuccess: Timestamp?
   let readyTimes: [String: Timestamp]
 
@@ -332,6 +345,7 @@ struct StackActivity {
     .max()
     lastStart = (working.map(\.log.ready?.time) + [lastStartByHand]).compactMap { $0 }.max()
     readyTimes = working.reduce(into: [:]) { $0[$1.name] = $1.log.ready?.time }
+    successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []
     lastSuccess = timelines.compactMap { $0.log.successes.last?.time }.max()
   }
 }

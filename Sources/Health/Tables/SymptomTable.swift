@@ -26,6 +26,7 @@ enum SymptomTable {
     Row("ignored", .ignored) { $0.symptom.isIgnored },
     Row("ended-by-rule", .past) { $0.symptom.isEnded && !$0.isStillComing },
     Row("now-and-then", .background) { $0.isRare && $0.isBesideSomeWork && !$0.isStored },
+    Row("stranger", .background) { $0.isAboutStranger && !$0.hasCrashed },
 
     // The program has crashed, so its last run holds the reason.
     Row("long-before-crash", .past) { $0.hasCrashed && $0.isFarBack && !$0.isStored },

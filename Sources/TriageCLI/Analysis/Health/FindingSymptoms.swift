@@ -9,8 +9,6 @@ struct FindingSymptoms {
   private let endings: Endings
   /// The findings that some later line ends.
   private let endable: Set<String>
-  /// The findings of which every cause is over by its `over-when`.
-  private let outdated: Set<String>
   private let classes: [String: Set<FailureClass>]
 
   init(_ findings: FindingSet, rules: [String: [String]], causes: CauseLibrary, ignored: IgnoreList)
@@ -19,14 +17,9 @@ struct FindingSymptoms {
     endings = Endings(findings.all, rules: rules)
     endable = Set(rules.values.joined())
     classes = causes.classesOfEvidence
-    outdated = causes.evidence(
-      ofCausesOverBy: Set(findings.all.filter { $0.kind == .api }.map(\.id)))
   }
 
-  func isEnded(_ finding: Finding) -> Bool {
-    endings.isOver(finding)
-      || finding.kind == .log && finding.severity == .error && outdated.contains(finding.id)
-  }
+  func isEnded(_ finding: Finding) -> Bool { endings.isOver(finding) }
 
   /// Whether a finding describes a state, which holds although it is logged only once.
   func isState(_ finding: Finding) -> Bool { [.state, .stored].contains(persistence(of: finding)) }
