@@ -79,7 +79,8 @@ struct TriageConclusion {
     var base = base(judged.weighed, evidence, pass, stack, reading, causes)
     (base.health, base.ended, base.incidental) = (judged.health, judged.ended, judged.incidental)
     (base.clusterNodes, base.isStopExpected) = (nodes, evidence.isStopExpected)
-    base.coverage += engine.checks.isEmpty ? [] : engine.checkCoverage(for: judged.current)
+    let unchecked = engine.checks.isEmpty ? [] : engine.checkCoverage(for: judged.current)
+    base.coverage += unchecked
     base.hasWholeLogs = evidence.selection == nil
     base.novel = novelty?.new ?? []
     base.stack = stack.known(findings)
@@ -92,6 +93,7 @@ struct TriageConclusion {
     }
     ClusterRefusal(reading.cluster)?.apply(to: &assessment)
     var notices = evidence.notices
+    notices += unchecked.prefix(4).map { "\($0.what) was not observable; --exec may decide" }
     if !others.isEmpty {
       notices.append(
         "\(others.sorted().joined(separator: ", ")): another project's cluster; "
