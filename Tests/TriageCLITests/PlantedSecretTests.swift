@@ -132,7 +132,7 @@ import Testing
     ["compose", "check", "BUNDLE/docker-compose.yml", "--all"],
     ["compose", "check", "BUNDLE/docker-compose.yml", "--all", "--format", "json"],
     ["cluster", "--saved", "BUNDLE"], ["cluster", "--saved", "BUNDLE", "--format", "json"],
-    ["inspect-input", "BUNDLE"],
+    ["inspect-input", "BUNDLE"], ["fix", "BUNDLE"],
   ]
 
   @Test func thereAreThirtyKindsAndMore() {

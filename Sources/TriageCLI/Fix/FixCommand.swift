@@ -6,7 +6,7 @@ package struct FixCommand: Command {
   package static let redactsItself = true
 
   package static let syntax = CommandSyntax(
-    "fix", summary: "print the repair as a script, or apply it and see whether it worked",
+    "fix", summary: "print the repair as a script, or apply it and check it",
     operands: .paths("INPUT", 0...Int.max),
     options: [
       OptionSyntax(

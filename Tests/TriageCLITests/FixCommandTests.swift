@@ -1,0 +1,68 @@
+import Diagnosis
+import Foundation
+import Report
+import TestSupport
+import Testing
+
+@testable import TriageCLI
+
+@Suite struct FixCommandTests {
+  private static func sample(_ name: String) -> String {
+    Repository.root.appending(path: "samples/\(name)").path()
+  }
+
+  @Test func theScriptOfASampleEditsItsFileAndRestartsOneService() {
+    let outcome = FixCommand.run(arguments: [Self.sample("nginx-upstream-timeout")])
+    #expect(outcome.status == 0)
+    #expect(outcome.output.contains("patch -p1") && outcome.output.contains("timeout 600s;"))
+  }
+
+  @Test func aPasswordIsShownAsItsPseudonymAndNoCommandRunsBeforeTheEdit() {
+    let output = FixCommand.run(arguments: [Self.sample("postgres-wrong-password")]).output
+    #expect(output.contains("DB_PASSWORD: <password-"))
+    #expect(output.split(separator: "\n").allSatisfy { $0.hasPrefix("#") })
+  }
+
+  @Test func savedInputIsNotApplied() {
+    let log = Self.sample("postgres-wrong-password") + "/logs"
+    #expect(FixCommand.run(arguments: [log, "--apply", "--yes"]).status == 2)
+  }
+
+  @Test func aLineBreakInProseStaysInTheComment() {
+    let remedy = Remedy(cause: "a/b", title: "x\nrm -rf y", steps: [Remedy.Step("x\nrm -rf y")])
+    let assessment = Assessment(verdict: .faulty, summary: "", remedies: [remedy])
+    let script = FixScript(
+      FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor()))
+    #expect(script.text.split(separator: "\n").allSatisfy { $0.hasPrefix("#") })
+  }
+
+  @Test(arguments: [("new", "old", Int32(0)), ("newer", "newer", 1)])
+  func undoRestoresOnlyAFileThatIsAsTheFixLeftIt(now: String, then: String, status: Int32) throws {
+    let folder = try TemporaryFolder()
+    try folder.write("a.conf", "old")
+    let file = folder.url.appending(path: "a.conf")
+    let journal = FixJournal(["XDG_STATE_HOME": folder.url.path()])
+    let edit = FixJournal.Entry.File(
+      path: file.path(), before: Data("old".utf8), after: Data("new".utf8))
+    _ = try journal.write(.init(project: "shop", folder: "/shop", files: [edit], commands: []))
+    try folder.write("a.conf", now)
+    #expect(journal.undo("shop").status == status)
+    #expect(try String(contentsOf: file, encoding: .utf8) == then)
+  }
+
+  @Test func onlyFilesOutsideOfScratchAndMountsMayBeData() {
+    let changes = ContainerChanges(
+      """
+      C /tmp
+      A /tmp/x
+      A /conf
+      A /conf/a.conf
+      C /app
+      A /app/__pycache__
+      A /app/__pycache__/a.pyc
+      A /app/shop.db
+      D /app/gone
+      """)
+    #expect(changes.possibleData(beside: ["/conf/a.conf"]) == ["/app/shop.db"])
+  }
+}
