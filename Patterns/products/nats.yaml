@@ -49,6 +49,12 @@ refuses:
     means: Another member cannot be reached; it tries again.
     fix: Normal while the others start; else check the names in routes.
     source: nats-io/nats-server server/route.go @1787eee0
+  - says: 'Rejecting connection, cluster name "{name}" does not match "{}"'
+    class: cluster-membership
+    object: '{name}'
+    means: Two servers have different cluster names, so no messages pass between them.
+    fix: Give all servers the same cluster name.
+    source: seen in public reports
   - says: 'JetStream resource limits exceeded for server'
     class: limit-reached
     means: Memory or disk set aside for streams is full.

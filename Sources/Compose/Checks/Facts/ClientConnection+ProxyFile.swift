@@ -3,14 +3,19 @@ import Findings
 extension CheckedStack {
   /// The upstreams that a proxy's mounted configuration names.
   func proxyConnections(of client: ComposeService) -> [ClientConnection] {
-    let kind = client.product?.kind
-    guard kind == "nginx" || kind == "haproxy" else { return [] }
+    let readers: [String: (String) -> String?] = [
+      "nginx": Self.nginxPeer, "haproxy": Self.haproxyPeer, "traefik": Self.traefikPeer,
+      "caddy": Self.caddyPeer,
+    ]
+    guard let peer = readers[client.product?.kind ?? client.imageReference?.name ?? ""] else {
+      return []
+    }
     return mountedFiles(of: client).flatMap { file -> [ClientConnection] in
       let lines = file.lines.prefix(10_000)
       let upstreams = Set(lines.compactMap { Self.upstreamName($0.text) })
       return lines.compactMap { number, text in
-        let address = kind == "nginx" ? Self.nginxPeer(text) : Self.haproxyPeer(text)
-        guard let address, let end = Endpoint.all(in: address, allowsBareHost: true).first,
+        guard let address = peer(text),
+          let end = Endpoint.all(in: address, allowsBareHost: true).first,
           !upstreams.contains(end.host)
         else { return nil }
         let part = ClientConnection.Part(
@@ -37,6 +42,23 @@ extension CheckedStack {
       return nil
     }
     return words[1]
+  }
+
+  /// `- url: http://host:port` of a load balancer, or `url = "…"` in TOML.
+  private static func traefikPeer(_ line: String) -> String? {
+    let words = line.split { $0.isWhitespace || "\"'=".contains($0) }.drop { $0 == "-" }
+    guard words.count == 2, ["url:", "url"].contains(words.first), !line.contains("{") else {
+      return nil
+    }
+    return words.last.map(String.init)
+  }
+
+  /// `reverse_proxy host:port`, with or without a matcher.
+  private static func caddyPeer(_ line: String) -> String? {
+    let words = line.split(whereSeparator: \.isWhitespace)
+    guard words.first == "reverse_proxy" else { return nil }
+    return words.dropFirst().first { $0.first?.isLetter == true && !$0.contains("{") }
+      .flatMap { $0.hasPrefix("unix/") ? nil : String($0) }
   }
 
   /// `server name host:port check`.

@@ -1,0 +1,22 @@
+import Compose
+import Findings
+import Testing
+
+/// The edit of a network needs the finding that a proxy and its upstream share none.
+@Suite struct ProxyUpstreamTests {
+  @Test(arguments: [
+    ("traefik", "  - url: \"http://web:80\"", true), ("traefik", "# url: http://web:80", false),
+    ("caddy", "reverse_proxy /api/* web:80 {", true), ("caddy", "redir http://web:80", false),
+  ])
+  func anUpstreamOnAnotherNetworkIsFound(image: String, line: String, isFound: Bool) {
+    let files = PlannedStack(
+      """
+      proxy: {image: \(image), volumes: ['./a.conf:/a.conf']}
+      web: {image: web, networks: [back]}
+      """, files: ["a.conf": line]
+    ).files
+    let read: ComposeProject.FileReader = { files[$0].map { Array($0.utf8) } }
+    let findings = ComposeChecks.findings(in: ComposeProject(readFile: read), readFile: read)
+    #expect(findings.contains("compose/networks-disjoint") == isFound)
+  }
+}
