@@ -95,6 +95,7 @@ let package = Package(
     tests("FailuresTests", ["Failures", "Findings", "Health", "YAML"]),
     tests("DiagnosisTests", ["Diagnosis", "Findings", "Health", "YAML"]),
     tests("RemediesTests", ["Remedies", "Compose", "Diagnosis", "Findings"]),
+    tests("FixTests", ["TriageCLI", "Diagnosis", "Report"]),
     tests("ReportTests", ["Report", "Diagnosis", "Findings"], exclude: ["Goldens", "Secrets"]),
     tests(
       "TriageCLITests",

@@ -32,14 +32,17 @@ package struct RepairProgress {
     failingSince = isFailing ? failingSince ?? seconds : nil
     if let wellSince, seconds - wellSince >= Self.wellSeconds { return .repaired }
     if let failingSince, seconds - failingSince >= Self.failingSeconds { return .notRepaired }
-    guard seconds >= timeout else { return nil }
+    // A stack that has just become well gets the time to stay so.
+    guard seconds >= timeout, !isWell else { return nil }
     return isFailing ? .notRepaired : .notShownYet
   }
 
   /// Whether something is broken by more than log lines from before the repair.
   private func isFailing(_ assessment: Assessment) -> Bool {
     guard assessment.verdict == .faulty else { return false }
-    return assessment.causes.isEmpty
-      || assessment.causes.contains { $0.last.map { $0 > since } ?? true }
+    guard !assessment.causes.isEmpty else {
+      return assessment.timeline.contains { $0.severity == .error && $0.last > since }
+    }
+    return assessment.causes.contains { $0.last.map { $0 > since } ?? true }
   }
 }

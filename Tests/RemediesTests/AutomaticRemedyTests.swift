@@ -79,6 +79,13 @@ import Testing
     #expect(Self.outcome([.faulty, .recovered, .healthy, .healthy]) == .repaired)
   }
 
+  @Test func aStackThatIsWellWhenTheTimeEndsMayStaySo() {
+    var progress = RepairProgress(since: Timestamp(nanoseconds: 1), timeout: 10)
+    let well = Assessment(verdict: .healthy, summary: "")
+    let outcomes = [12.0, 20].map { progress.observe(well, after: $0) }
+    #expect(outcomes == [nil, .repaired])
+  }
+
   @Test func aCrashLoopIsNotRepaired() {
     #expect(Self.outcome([.faulty, .healthy]) == .notRepaired)
   }

@@ -5,7 +5,7 @@ import Findings
 import Remedies
 
 extension TriageConclusion {
-  private static let logTailLines = 2000
+  private static let logTailLines = 50_000
 
   /// Adds edits and diffs to the remedies, and returns a notice for each diff that cannot be made.
   func completeRemedies(

@@ -7,25 +7,31 @@ import Testing
 @testable import TriageCLI
 
 @Suite struct FixCommandTests {
+  private static func fix(_ arguments: [String]) -> CommandLineProgram.Outcome {
+    let terminal = Terminal(environment: [:], outputIsTerminal: false)
+    return FixCommand.run(
+      arguments: arguments, Surroundings(terminal: terminal, readFile: CommandLineProgram.readFile))
+  }
+
   private static func sample(_ name: String) -> String {
     Repository.root.appending(path: "samples/\(name)").path()
   }
 
   @Test func theScriptOfASampleEditsItsFileAndRestartsOneService() {
-    let outcome = FixCommand.run(arguments: [Self.sample("nginx-upstream-timeout")])
+    let outcome = Self.fix([Self.sample("nginx-upstream-timeout")])
     #expect(outcome.status == 0)
     #expect(outcome.output.contains("patch -p1") && outcome.output.contains("timeout 600s;"))
   }
 
   @Test func aPasswordIsShownAsItsPseudonymAndNoCommandRunsBeforeTheEdit() {
-    let output = FixCommand.run(arguments: [Self.sample("postgres-wrong-password")]).output
+    let output = Self.fix([Self.sample("postgres-wrong-password")]).output
     #expect(output.contains("DB_PASSWORD: <password-"))
     #expect(output.split(separator: "\n").allSatisfy { $0.hasPrefix("#") })
   }
 
   @Test func savedInputIsNotApplied() {
     let log = Self.sample("postgres-wrong-password") + "/logs"
-    #expect(FixCommand.run(arguments: [log, "--apply", "--yes"]).status == 2)
+    #expect(Self.fix([log, "--apply", "--yes"]).status == 2)
   }
 
   @Test func aLineBreakInProseStaysInTheComment() {
