@@ -26,7 +26,7 @@ package struct Evidence: Hashable, Sendable, Codable {
     self.time = time
     // A character has one byte or more, which is known without reading the text.
     let isLong = text.utf8.count > Self.longestText && text.count > Self.longestText
-    self.text = isLong ? String(text.prefix(Self.longestText - 1)) + "…" : text
+    self.text = isLong ? SecretCut.text(text.prefix(Self.longestText - 1)) + "…" : text
   }
 
   /// `source:line` with the column where it is known, or the source alone.

@@ -23,7 +23,8 @@ enum Excerpt {
     let first = text[head].string(limit: longest)
     guard let place = places.first, place > head.upperBound else { return first }
     let found = text[line(at: place, in: text)].string(limit: longest)
-    return String(first.prefix(Evidence.longestText / 4)) + gap + found.drop { $0.isWhitespace }
+    return SecretCut.text(first.prefix(Evidence.longestText / 4)) + gap
+      + found.drop { $0.isWhitespace }
   }
 
   /// The record as it is; of a long one what it says, without the rest of its fields.

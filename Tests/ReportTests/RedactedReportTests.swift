@@ -60,7 +60,8 @@ import Testing
       ])
   }
 
-  @Test(arguments: RedactorTests.planted.indices)
+  /// A home folder stays, because a command of this report needs it.
+  @Test(arguments: RedactorTests.planted.indices.filter { RedactorTests.planted[$0].kind != .user })
   func noPlantedSecretIsInAnyForm(index: Int) {
     let (text, secret, _) = RedactorTests.planted[index]
     let original = Self.report(holding: text)
@@ -84,7 +85,9 @@ import Testing
     #expect(redacted.redacted == ["password": 1])
   }
 
-  @Test(arguments: [("ls /home/maria/app.db", false), ("ls /srv/app.db", true)])
+  @Test(arguments: [
+    ("mysql -pWalnut49c shop", false), ("ls /srv/app.db", true), ("ls /home/maria/app.db", true),
+  ])
   func aCommandIsWholeOrLeftOut(command: String, isKept: Bool) {
     var redactor = Redactor()
     let assessment = Self.report(holding: command).redacted(by: &redactor).assessment

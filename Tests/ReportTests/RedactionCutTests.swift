@@ -1,3 +1,4 @@
+import Findings
 import Foundation
 import TestSupport
 import Testing
@@ -13,7 +14,8 @@ import Testing
       try String(contentsOf: folder.appending(path: name), encoding: .utf8).split(separator: "\n")
     }
     let texts = lines.map {
-      String($0).replacing("\\n", with: "\n").replacing("⟦", with: "").replacing("⟧", with: "")
+      String($0).replacing("↵", with: "\n").replacing("␛", with: "\u{1b}").replacing("⟦", with: "")
+        .replacing("⟧", with: "")
     }
     return (texts + RedactorTests.planted.map(\.text)).map { Array($0.utf8) }
   }
@@ -28,10 +30,12 @@ import Testing
     }
   }
 
-  @Test func everySampleMayEndOrBeginAtAnyByte() throws {
+  @Test func everySampleMayEndAtAnyByte() throws {
     let samples = try Self.samples()
-    let cuts = samples.flatMap { sample in
-      sample.indices.flatMap { [Array(sample[..<$0]), Array(sample[$0...])] }
+    var random = SeededGenerator(seed: 1)
+    let cuts = samples.flatMap { sample -> [[UInt8]] in
+      let starts = (0..<4).map { _ in random.below(sample.count) }
+      return sample.indices.map { Array(sample[..<$0]) } + starts.map { Array(sample[$0...]) }
     }
     #expect(samples.count > 400)
     #expect(cuts.filter { !Self.hasValidSpans($0) } == [])

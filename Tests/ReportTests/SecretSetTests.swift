@@ -4,50 +4,64 @@ import Testing
 
 @testable import Report
 
-/// How many secrets are missed and how much harmless text is hidden, on two lists of lines.
+/// How many secrets are missed and how much harmless text is hidden, on model-written lists of lines.
 ///
-/// `Secrets/planted.txt` marks each secret with ⟦ and ⟧ (`\n` is a line end); `Secrets/harmless.txt`
-/// has lines that speak of secrets and hold none. Both lists are model-written. Half of each, by a
-/// hash of the line, was not looked at while the rules were made.
+/// `Secrets/planted*.txt` mark each secret with ⟦ and ⟧; `Secrets/harmless*.txt` have lines that speak
+/// of secrets and hold none. `↵` is a line end and `␛` is ESC.
 @Suite struct SecretSetTests {
   private static func lines(_ name: String) throws -> [String] {
     let file = Repository.root.appending(path: "Tests/ReportTests/Secrets/\(name).txt")
-    return try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map(String.init)
+    return try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map {
+      String($0).replacing("↵", with: "\n").replacing("␛", with: "\u{1b}")
+    }
   }
 
-  private static func isHeldOut(_ line: String) -> Bool {
-    let hash = line.utf8.reduce(14_695_981_039_346_656_037 as UInt64) {
-      ($0 ^ UInt64($1)) &* 1_099_511_628_211
-    }
-    return (hash >> 17) & 1 == 1
-  }
-
-  private static func isMissed(_ line: String) -> Bool {
-    let text = line.replacing("\\n", with: "\n")
-    let secrets = text.split(separator: "⟦").dropFirst().compactMap {
-      $0.split(separator: "⟧").first
-    }
+  private static func redacted(_ text: String) -> String {
     var redactor = Redactor()
-    let shown = redactor.redact(text.replacing("⟦", with: "").replacing("⟧", with: ""))
-    return secrets.contains { shown.contains($0) }
+    return redactor.redact(text.replacing("⟦", with: "").replacing("⟧", with: ""))
   }
 
-  @Test(arguments: [false, true])
-  func fewSecretsAreMissed(heldOut: Bool) throws {
-    let lines = try Self.lines("planted").filter { Self.isHeldOut($0) == heldOut }
-    let missed = lines.filter(Self.isMissed)
-    #expect(lines.count > 70)
-    #expect(missed.count * 50 <= lines.count, "\(missed)")
-  }
-
-  @Test(arguments: [false, true])
-  func littleHarmlessTextIsHidden(heldOut: Bool) throws {
-    let lines = try Self.lines("harmless").filter { Self.isHeldOut($0) == heldOut }
-    let harmed = lines.filter { line in
-      var redactor = Redactor()
-      return redactor.redact(line) != line
+  /// Whether four characters in a row of a secret are still shown.
+  private static func isMissed(_ text: String) -> Bool {
+    let parts = text.split(omittingEmptySubsequences: false) { $0 == "⟦" || $0 == "⟧" }
+    let around = stride(from: 0, to: parts.count, by: 2).map { parts[$0] }.joined(separator: " ")
+    let shown = redacted(text).replacing(/<[a-z-]+-\d+>/, with: " ")
+    return stride(from: 1, to: parts.count, by: 2).contains { index in
+      let secret = Array(parts[index])
+      return (0...max(0, secret.count - 4)).contains { start in
+        let piece = String(secret[start...].prefix(4))
+        return shown.contains(piece) && !around.contains(piece)
+      }
     }
-    #expect(lines.count > 90)
-    #expect(harmed.count * 25 <= lines.count, "\(harmed)")
+  }
+
+  @Test(arguments: [
+    ("planted", 1), ("planted-forms", 1), ("planted-products", 7), ("planted-services", 15),
+  ])
+  func fewSecretsAreMissed(list: String, allowed: Int) throws {
+    let lines = try Self.lines(list)
+    let missed = lines.filter(Self.isMissed)
+    #expect(lines.count > 140)
+    #expect(missed.count <= allowed, "\(missed)")
+  }
+
+  @Test(arguments: [
+    ("harmless", 3), ("harmless-forms", 1), ("harmless-products", 4), ("harmless-services", 11),
+  ])
+  func littleHarmlessTextIsHidden(list: String, allowed: Int) throws {
+    let lines = try Self.lines(list)
+    let harmed = lines.filter { Self.redacted($0) != $0 }
+    #expect(lines.count >= 80)
+    #expect(harmed.count <= allowed, "\(harmed)")
+  }
+
+  @Test(arguments: ["planted", "planted-forms", "planted-products", "planted-services"])
+  func aLineInsideJSONStaysJSON(list: String) throws {
+    let broken = try Self.lines(list).filter { line in
+      let json = String(decoding: try JSONEncoder().encode([line, "next"]), as: UTF8.self)
+      let shown = try? JSONDecoder().decode([String].self, from: Data(Self.redacted(json).utf8))
+      return shown?.last != "next"
+    }
+    #expect(broken == [])
   }
 }

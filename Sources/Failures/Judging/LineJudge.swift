@@ -115,11 +115,13 @@ struct LineJudge {
       let room = Evidence.longestText - 4 - text[place...].count
       let before = text[..<place].suffix(room >= 0 ? room : Evidence.longestText / 4)
       let rest = text[place...].prefix(Evidence.longestText - before.count - 4)
-      return (before.startIndex == text.startIndex ? "" : "…") + before + rest
+      return (before.startIndex == text.startIndex ? "" : "…")
+        + SecretCut.text(text[before.startIndex..<rest.endIndex])
         + (rest.endIndex == text.endIndex ? "" : "…")
     }
     let front = Evidence.longestText / 3
-    return text.prefix(front) + " … " + text.suffix(Evidence.longestText - front - 4)
+    return SecretCut.text(text.prefix(front)) + " … "
+      + SecretCut.text(text.suffix(Evidence.longestText - front - 4))
   }
 
   /// The class of a line by all that is known: its words, what it is like, and what it names.

@@ -1,3 +1,5 @@
+import Findings
+
 /// The kinds of suspicious records that a container wrote last, each by its last record.
 ///
 /// `KeptLines` is full after a few days of a program's everyday errors. Why it ended is said later.
@@ -40,7 +42,7 @@ struct LatestFailures: Sendable {
 
   /// Copies a little more of the front and the end than a line keeps.
   private static func copyEnds(of text: UnsafeRawBufferPointer, to bytes: inout [UInt8]) {
-    let half = SpokenLine.longestSaid / 2 + 1
+    let half = SpokenLine.longestSaid / 2 + SecretCut.reach
     bytes.removeAll(keepingCapacity: true)
     guard text.count > 2 * half else { return bytes.append(contentsOf: text) }
     bytes.append(contentsOf: text.prefix(half))

@@ -5,6 +5,7 @@ import Musl
 #else
 import Darwin
 #endif
+import Findings
 
 extension SpokenLine {
   /// The line with the words of its record; `reasons` are what the error fields of that say.
@@ -21,7 +22,7 @@ extension SpokenLine {
       || SpeechMarks.found(in: message) == .failure
     line.said = (isTold ? message : text).bounded(longest)
     for reason in reasons where !line.said.contains(reason) {
-      line.said += ": " + String(reason.prefix(longest))
+      line.said += ": " + SecretCut.text(reason.prefix(longest))
     }
     return line
   }
@@ -43,7 +44,7 @@ extension UnsafeRawBufferPointer {
   /// The front and the end of a long text: a trace names its cause in its last lines.
   func bounded(_ most: Int, joint: String = "\n") -> String {
     guard count > most else { return String(decoding: self, as: UTF8.self) }
-    return String(decoding: prefix(most / 2), as: UTF8.self) + joint
-      + String(decoding: suffix(most / 2), as: UTF8.self)
+    return SecretCut.text(self, keeping: 0..<(most / 2)) + joint
+      + SecretCut.text(self, keeping: (count - most / 2)..<count)
   }
 }

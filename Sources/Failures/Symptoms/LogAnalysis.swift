@@ -103,7 +103,8 @@ package struct LogAnalysis: Sendable {
 
   private func symptom(of line: JudgedLine) -> Symptom {
     var symptom = Symptom(
-      level(of: line), String(line.said.drop(while: \.isWhitespace).prefix(Evidence.longestText)),
+      level(of: line),
+      SecretCut.text(line.said.drop(while: \.isWhitespace).prefix(Evidence.longestText)),
       count: line.count,
       first: Moment(record: line.first, time: line.spoken.firstTime ?? line.spoken.time),
       last: Moment(record: line.last, time: line.lastTime), recent: line.spoken.recent)

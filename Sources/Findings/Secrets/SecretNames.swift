@@ -8,6 +8,8 @@ package enum SecretNames {
     /// `SORT_KEY` and `STRIPE_KEY` look alike: there the value has
     /// to look like a key, too.
     package var isCertain: Bool
+    /// Whether another word follows the one for the secret, as in `PASSWORD_PROD` and `SALT_COST`.
+    var isQualified = false
 
     package init(kind: SecretKind, isCertain: Bool) {
       self.kind = kind
@@ -29,14 +31,23 @@ package enum SecretNames {
     let words = words(of: name)
     var doubtful: Hint?
     for index in words.indices {
-      guard var hint = hint(at: index, in: words),
-        !words[..<index].contains(where: counting.contains)
-      else { continue }
-      if let after = words[(index + 1)...].first(where: describing.contains) {
-        // A hash of a password can be guessed from, and an id of a token is often the token.
-        guard hint.kind == .password && after == "hash" || hint.kind == .token && after == "id"
-        else { continue }
+      guard var hint = hint(at: index, in: words) else { continue }
+      hint.isQualified = Self.hint(at: words.count - 1, in: words) == nil
+      // etcd's `INITIAL_CLUSTER_TOKEN` is the name of the cluster.
+      if words[..<index].contains(where: counting.contains)
+        || words[..<index].suffix(2) == ["initial", "cluster"]
+      {
         hint.isCertain = false
+      }
+      if let after = words[(index + 1)...].first(where: describing.contains) {
+        // Vault calls its root token and the password of a role ids.
+        let isVaults = after == "id" && ["vault", "approle"].contains(where: words.contains)
+        // A hash of a password can be guessed from, and an id of a token is often the token.
+        guard
+          isVaults || hint.kind == .password && after == "hash"
+            || [.token, .secret].contains(hint.kind) && after == "id"
+        else { continue }
+        hint.isCertain = hint.isCertain && isVaults
       }
       if [.token, .apiKey, .secret].contains(hint.kind) {
         let vendor = vendors.first { vendor in words.contains { $0.contains(vendor.0) } }
@@ -49,7 +60,7 @@ package enum SecretNames {
   }
 
   /// Whether three letters stand in a name with which a word for a secret begins: most names have none.
-  private static func mayBeSecret(_ name: some Collection<UInt8>) -> Bool {
+  static func mayBeSecret(_ name: some Collection<UInt8>) -> Bool {
     var (first, second): (UInt8, UInt8) = (0, 0)
     for byte in name {
       if beginnings[beginning(first, second, byte)] { return true }
@@ -126,18 +137,25 @@ package enum SecretNames {
       return Hint(kind: kinds[words[index - 1]] ?? .apiKey, isCertain: true)
     }
     if words[(index + 1)...].first == "api" { return Hint(kind: .apiKey, isCertain: true) }
-    let isLast = index == words.count - 1
-    guard isLast, words[index] == "key", index == 0 || !placing.contains(words[index - 1]) else {
+    let isLast = words[(index + 1)...].allSatisfy(encodings.contains)
+    guard isLast, words[index] == "key" || index > 0,
+      index == 0 || !placing.contains(words[index - 1])
+    else {
       return nil
     }
     return Hint(kind: .apiKey, isCertain: false)
   }
 
+  /// Words after `key` that only say how it is written.
+  private static let encodings: Set<String> = ["data", "base", "b", "pem", "hex", "value"]
+
   private static let single: [String: SecretKind] = [
     "password": .password, "passwd": .password, "passphrase": .password, "pass": .password,
     "pw": .password, "requirepass": .password, "masterauth": .password, "passwords": .password,
     "secret": .secret, "secrets": .secret, "credential": .secret, "credentials": .secret,
-    "creds": .secret, "cred": .secret, "psk": .secret,
+    "passwort": .password, "kennwort": .password, "senha": .password, "pswd": .password,
+    "passw": .password, "pword": .password, "mnemonic": .secret,
+    "masterkey": .apiKey, "creds": .secret, "cred": .secret, "psk": .secret,
     "salt": .secret, "token": .token, "jwt": .jwt, "apikey": .apiKey, "apikeys": .apiKey,
     "authorization": .token, "cookie": .cookie, "signature": .token,
     "privatekey": .privateKey, "accountkey": .azureKey, "sharedaccesskey": .azureKey,
@@ -146,7 +164,8 @@ package enum SecretNames {
 
   /// Words that also stand before values that are no secrets.
   private static let doubted: [String: SecretKind] = [
-    "auth": .secret, "basicauth": .secret, "otp": .secret, "pin": .secret, "sig": .token,
+    "auth": .secret, "basicauth": .secret, "otp": .secret, "pin": .password, "pat": .token,
+    "pepper": .secret, "encrypt": .secret, "seed": .secret, "bearer": .token, "sig": .token,
     "sessionid": .cookie, "jsessionid": .cookie, "phpsessid": .cookie, "sessid": .cookie,
     "sid": .cookie, "passcode": .password,
   ]
@@ -155,19 +174,23 @@ package enum SecretNames {
     ("password", .password), ("passwd", .password), ("passphrase", .password),
     ("pwd", .password), ("pass", .password), ("pw", .password), ("secret", .secret),
     ("token", .token), ("apikey", .apiKey), ("accesskey", .apiKey), ("secretkey", .apiKey),
-    ("privatekey", .privateKey), ("authkey", .apiKey), ("secretaccess", .awsKey),
+    ("privatekey", .privateKey), ("authkey", .apiKey), ("secretaccess", .awsKey), ("salt", .secret),
+    ("psk", .secret),
+    ("cookie", .cookie),
   ]
 
   /// Words that end like one for a secret.
   private static let ordinary: Set<String> = [
-    "oldpwd", "bypass", "compass", "encompass", "trespass", "surpass", "subpass", "multipass",
+    "oldpwd", "basalt", "bypass", "compass", "encompass", "trespass", "surpass", "subpass",
+    "multipass",
   ]
 
   /// Words that make a following `key` a secret.
   private static let keyed: Set<String> = [
     "api", "access", "secret", "private", "encryption", "signing", "master", "account", "auth",
     "license", "subscription", "admin", "service", "openai", "cohere", "anthropic", "allowed",
-    "shared", "session", "hmac", "fernet", "preshared", "aes", "crypt", "cipher", "jwt",
+    "shared", "session", "hmac", "fernet", "preshared", "aes", "crypt", "cipher", "jwt", "unseal",
+    "recovery", "deploy",
   ]
 
   /// Words that make a following `key` a place in a table, a queue or a store.
@@ -188,12 +211,18 @@ package enum SecretNames {
     "usage", "used", "rate", "index", "position", "offset", "authentication", "store", "storage",
     "mount", "rotation", "role", "issuer", "audience", "verify", "check", "error", "status",
     "state", "reset", "column", "domain", "samesite", "secure", "hash", "manager", "service",
+    "encoder", "aud", "exp", "maps", "binding", "stdin", "prompt", "public", "alg", "backend",
+    "rounds", "iterations", "lifetime",
+    "leeway",
+    "complexity", "mode", "strategy", "scope", "scopes", "prefix", "location", "source", "engine",
+    "seconds", "minutes", "hours", "days", "duration", "validity", "httponly", "label", "arn",
+    "helper", "command", "cmd", "scheme", "hint", "strength", "attempts", "directory", "driver",
   ]
 
   /// Words before the secret's word that say the value counts or bounds something.
   private static let counting: Set<String> = [
     "max", "min", "num", "total", "n", "no", "use", "has", "is", "allow", "skip", "unexpected",
-    "invalid", "missing", "stop", "initial",
+    "invalid", "missing", "stop", "existing", "ask", "without", "eos", "bos", "pad", "unk",
   ]
 
   private static let vendors: [(String, SecretKind)] = [

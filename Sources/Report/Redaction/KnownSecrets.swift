@@ -1,3 +1,5 @@
+import Findings
+
 /// Secrets that were recognised before, to find them where nothing marks them.
 struct KnownSecrets: Sendable {
   /// A form in which a secret may stand.
@@ -7,8 +9,11 @@ struct KnownSecrets: Sendable {
   }
 
   private static let keyLength = 4  // bytes; every form is longer
+  private static let longestCut = 128  // bytes of a secret that are looked for beside a cut
   private static let most = 4096  // forms; an input full of secrets must not grow without bound
   private var forms: [UInt32: [Form]] = [:]
+  /// The same forms by their last bytes.
+  private var byEnd: [UInt32: [Form]] = [:]
   /// Whether a form begins with some bytes, by a hash of these.
   private var mayBegin = [Bool](repeating: false, count: 1 << 12)
   private var count = 0
@@ -16,6 +21,12 @@ struct KnownSecrets: Sendable {
   /// Remembers a secret and its encodings.
   mutating func add(_ secret: [UInt8]) {
     var all: Set<[UInt8]> = [secret, Self.percentEncoded(secret), Self.jsonEscaped(secret)]
+    // Compose writes a dollar sign twice.
+    let text = String(decoding: secret, as: UTF8.self)
+    all.formUnion(
+      [text.replacing("$$", with: "$"), text.replacing("$", with: "$$")].map { Array($0.utf8) })
+    if let plain = SecretScanner.unescaped(secret) { all.insert(plain) }
+    all.insert(Self.htmlSafeJSON(secret))
     for core in Base64.cores(of: secret) where core.count >= 8 {
       all.insert(core)
       all.insert(Base64.urlSafe(core))
@@ -29,6 +40,8 @@ struct KnownSecrets: Sendable {
     let key = Self.key(form, 0)
     forms[key, default: []].append(Form(bytes: form, secret: secret))
     mayBegin[Self.slot(key)] = true
+    byEnd[Self.key(form, form.count - Self.keyLength), default: []].append(
+      Form(bytes: form, secret: secret))
     count += 1
   }
 
@@ -38,9 +51,41 @@ struct KnownSecrets: Sendable {
     return forms[Self.key(text, 0)]?.first { $0.bytes == text }?.secret
   }
 
-  /// Where known secrets stand and which, in order and without overlap.
+  /// Where known secrets stand and which, whole or up to the `…` of a shortened text.
   func occurrences(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
     guard !forms.isEmpty, bytes.count > Self.keyLength else { return [] }
+    return whole(in: bytes) + cut(in: bytes)
+  }
+
+  /// The beginnings of random-looking secrets before a `…`, and their ends after one.
+  private func cut(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
+    var found: [(Range<Int>, [UInt8])] = []
+    for mark in bytes.indices where bytes[mark] == 0xE2 && bytes[mark...].starts(with: "…".utf8) {
+      let end = mark > 0 && bytes[mark - 1] == 0x20 ? mark - 1 : mark
+      let start = min(bytes.count, bytes.has(" ", at: mark + 3) ? mark + 4 : mark + 3)
+      for length in (Self.keyLength...Self.longestCut).reversed() {
+        if length <= end, case let part = bytes[(end - length)..<end],
+          let form = forms[Self.key(bytes, part.startIndex)]?.first(where: {
+            $0.bytes.starts(with: part)
+          }),
+          SecretValues.looksRandom(form.secret[...])
+        {
+          found.append((part.indices, form.secret))
+        }
+        if start + length <= bytes.count, case let part = bytes[start..<(start + length)],
+          let form = byEnd[Self.key(bytes, part.endIndex - Self.keyLength)]?.first(where: {
+            $0.bytes.suffix(length) == part
+          }),
+          SecretValues.looksRandom(form.secret[...])
+        {
+          found.append((part.indices, form.secret))
+        }
+      }
+    }
+    return found
+  }
+
+  private func whole(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
     var found: [(Range<Int>, [UInt8])] = []
     var index = 0
     while index + Self.keyLength < bytes.count {
@@ -73,6 +118,13 @@ struct KnownSecrets: Sendable {
     return bytes.flatMap { byte -> [UInt8] in
       let isPlain = byte.isTokenByte || byte == UInt8(ascii: ".") || byte == UInt8(ascii: "~")
       return isPlain ? [byte] : [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
+    }
+  }
+
+  /// As Go's JSON encoder, and so Docker's `json-file` driver, writes a text.
+  private static func htmlSafeJSON(_ bytes: [UInt8]) -> [UInt8] {
+    jsonEscaped(bytes).flatMap { byte in
+      "<>&".utf8.contains(byte) ? Array("\\u00\(String(byte, radix: 16))".utf8) : [byte]
     }
   }
 

@@ -9,6 +9,11 @@ extension TriageReport {
   /// services, nodes and collections stay. A diff keeps what `patch` needs: its context is cut
   /// around secrets; a diff with a secret in a changed line is left out, and a note says so.
   package func redacted(by redactor: inout Redactor) -> TriageReport {
+    // A command must work when it is pasted, so the home folders that it names stay.
+    let steps = assessment.remedies.flatMap(\.steps)
+    for command in steps.flatMap({ [$0.command, $0.verify] }) + [assessment.nextCheck?.command] {
+      redactor.keepUsers(of: command ?? "")
+    }
     var learning = ReportRedaction(redactor)
     _ = learning.redact(self)
     redactor = learning.redactor

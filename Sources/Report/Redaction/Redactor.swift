@@ -17,6 +17,7 @@ package struct Redactor: Sendable {
   private var pseudonyms: [[UInt8]: String] = [:]
   private var numbers: [String: Int] = [:]
   private var known = KnownSecrets()
+  private var fragments = SecretFragments()
   /// The secrets of texts that were read: a report is read twice, and says much more than once.
   private var spans: [String: [SecretSpan]] = [:]
   private static let mostSpans = 1 << 14
@@ -40,13 +41,14 @@ package struct Redactor: Sendable {
   /// Lets more names stay.
   package mutating func keep(_ more: some Sequence<String>) {
     names.formUnion(more)
+    spans.removeAll()
   }
 
   /// Lets the names of users stay that stand in a text: what somebody typed is no news to them.
   package mutating func keepUsers(of text: String) {
     let bytes = Array(text.utf8)
     for span in SecretScanner.spans(in: bytes) where span.kind == .user {
-      names.insert(String(decoding: bytes[span.range], as: UTF8.self))
+      keep([String(decoding: bytes[span.range], as: UTF8.self)])
     }
   }
 
@@ -110,26 +112,8 @@ package struct Redactor: Sendable {
 
   /// The bytes with pseudonyms at some places and for known secrets; nil where there are none.
   private mutating func replaced(_ bytes: [UInt8], _ found: [SecretSpan]) -> [UInt8]? {
-    var replacements: [(range: Range<Int>, name: String)] = []
-    var next = found[...]
-    for (range, secret) in known.occurrences(in: bytes) {
-      while let span = next.first, span.range.lowerBound < range.upperBound {
-        // A long drawn word may be the encoded form of something that is known.
-        let isEncoded = span.kind == .secret && span.range.clamped(to: range) == range
-        let name =
-          isEncoded
-          ? pseudonym(of: secret[...], kinds[secret] ?? .secret)
-          : pseudonym(of: bytes[span.range], span.kind)
-        replacements.append((span.range, name))
-        next.removeFirst()
-      }
-      let isCovered = replacements.last.map { $0.range.upperBound > range.lowerBound } ?? false
-      if !isCovered {
-        replacements.append((range, pseudonym(of: secret[...], kinds[secret] ?? .secret)))
-      }
-    }
-    for span in next {
-      replacements.append((span.range, pseudonym(of: bytes[span.range], span.kind)))
+    let replacements = places(in: bytes, found).map { place in
+      (place.range, pseudonym(of: place.secret, place.kind))
     }
     guard !replacements.isEmpty else { return nil }
     var result: [UInt8] = []
@@ -142,6 +126,31 @@ package struct Redactor: Sendable {
     }
     result += bytes[copied...]
     return result
+  }
+
+  /// A stretch of a text to replace, and the secret that it stands for.
+  private typealias Place = (range: Range<Int>, secret: ArraySlice<UInt8>, kind: SecretKind)
+
+  /// The spans that were found and the known secrets, in order; those that overlap become one.
+  private func places(in bytes: [UInt8], _ found: [SecretSpan]) -> [Place] {
+    let repeated = (known.occurrences(in: bytes) + fragments.occurrences(in: bytes)).map {
+      (range, secret) -> Place in (range, secret[...], kinds[secret] ?? .secret)
+    }
+    let all = found.map { span -> Place in (span.range, bytes[span.range], span.kind) } + repeated
+    var places: [Place] = []
+    for place in all.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
+      guard var last = places.last, place.range.lowerBound < last.range.upperBound else {
+        places.append(place)
+        continue
+      }
+      // A long random word may be the encoded form of a known secret, which then names it.
+      if last.kind == .secret || place.range.count > last.range.count {
+        (last.secret, last.kind) = (place.secret, place.kind)
+      }
+      last.range = last.range.lowerBound..<max(last.range.upperBound, place.range.upperBound)
+      places[places.count - 1] = last
+    }
+    return places
   }
 
   /// Whether a value stands without quotes behind a quoted name: a number, whose pseudonym is a text.
@@ -158,7 +167,7 @@ package struct Redactor: Sendable {
   /// Whether `redact` would change the text.
   package func holdsSecret(_ text: String) -> Bool {
     let bytes = Array(text.utf8)
-    return !spans(in: bytes).isEmpty || !known.occurrences(in: bytes).isEmpty
+    return !places(in: bytes, spans(in: bytes)).isEmpty
   }
 
   /// The same of a text that may come again.
@@ -173,21 +182,19 @@ package struct Redactor: Sendable {
 
   private func spans(in bytes: [UInt8]) -> [SecretSpan] {
     let secrets = SecretScanner.spans(in: bytes).filter { span in
-      span.kind != .user || !names.contains(String(decoding: bytes[span.range], as: UTF8.self))
+      guard span.kind == .user else { return !isCount(span.range, in: bytes) }
+      return !names.contains(String(decoding: bytes[span.range], as: UTF8.self))
     }
-    guard hidesAddresses else { return secrets }
-    // Both are in order, so one walk finds the addresses that no secret covers.
-    var result: [SecretSpan] = []
-    var rest = secrets[...]
-    for address in PublicAddress.spans(in: bytes) {
-      while let secret = rest.first, secret.range.lowerBound < address.range.upperBound {
-        result.append(secret)
-        rest.removeFirst()
-      }
-      let isCovered = result.last.map { $0.range.upperBound > address.range.lowerBound } ?? false
-      if !isCovered { result.append(address) }
-    }
-    return result + rest
+    return hidesAddresses ? SecretSpan.merged(secrets + PublicAddress.spans(in: bytes)) : secrets
+  }
+
+  /// Whether a text is the line of counts of a collection that is named like a secret: `Token: 12`.
+  private func isCount(_ range: Range<Int>, in bytes: [UInt8]) -> Bool {
+    let name = bytes[..<range.lowerBound].dropLast(2)
+    guard name.count < 256, let first = name.first, (0x41...0x5a).contains(first),
+      bytes.has(": ", at: name.count), names.contains(String(decoding: name, as: UTF8.self))
+    else { return false }
+    return bytes[range].split(separator: 0x20).contains { $0.allSatisfy(\.isDigit) }
   }
 
   private mutating func pseudonym(of secret: ArraySlice<UInt8>, _ kind: SecretKind) -> String {
@@ -212,18 +219,28 @@ package struct Redactor: Sendable {
     guard kinds[key] == nil, known.secret(of: key) == nil else { return }
     kinds[key] = kind
     if kind == .privateKey { rememberLines(of: key) }
-    // Short and plain words would hide ordinary text wherever it repeats them.
-    let isDistinct = key.count >= 12 || key.count >= 8 && SecretValues.looksRandom(secret)
-    if isDistinct, kind != .user, kind != .email, kind != .address,
-      !names.contains(String(decoding: key, as: UTF8.self))
+    guard kind != .user, kind != .email, kind != .address else { return }
+    fragments.add(key)
+    if isDistinct(secret) { known.add(key) }
+    // Where a value without quotes ends is a guess; its first word may be all of the secret.
+    let word = secret.prefix { !$0.isSpace }
+    if word.count < secret.count, isDistinct(word), SecretValues.looksRandom(word),
+      kind != .privateKey
     {
-      known.add(key)
+      known.add(Array(word), of: key)
     }
   }
+
+  /// Whether a secret can be looked for everywhere; short and plain words would hide ordinary text.
+  private func isDistinct(_ secret: ArraySlice<UInt8>) -> Bool {
+    (secret.count >= 12 || secret.count >= 8 && SecretValues.looksRandom(secret))
+      && !names.contains(String(decoding: secret, as: UTF8.self))
+  }
+
   /// A message may show one line of a key.
   private mutating func rememberLines(of key: [UInt8]) {
     for line in key.split(whereSeparator: { $0.isSpace || $0 == UInt8(ascii: "\\") })
-    where line.count >= 32 && line.allSatisfy({ $0.isBase64Byte || $0 == UInt8(ascii: "=") }) {
+    where line.count >= 32 && line.allSatisfy({ $0.isTokenByte || "+/=".utf8.contains($0) }) {
       known.add(Array(line), of: key)
     }
   }

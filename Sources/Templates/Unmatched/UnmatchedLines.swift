@@ -77,7 +77,8 @@ package struct UnmatchedLines: Sendable {
     _ text: ByteText, _ source: String, _ line: Int, _ time: Timestamp?
   ) -> Evidence {
     Evidence(
-      source: source, line: line, time: time, text: text.string(limit: Evidence.longestText))
+      source: source, line: line, time: time,
+      text: text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.longestText) })
   }
 
   /// The order of `Evidence`, without making one.

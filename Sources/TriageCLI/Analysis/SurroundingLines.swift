@@ -70,7 +70,9 @@ struct SurroundingLines {
       let name = record.container.map { $0.isEmpty ? "" : $0 + " | " } ?? ""
       walk.take(
         LinesAround.Line(
-          number: record.line, text: name + record.text.string(limit: Evidence.longestText)))
+          number: record.line,
+          text: name
+            + record.text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.longestText) }))
       source.isEnded = walk.isOver
     }
     return walk.found

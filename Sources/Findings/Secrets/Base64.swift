@@ -1,5 +1,5 @@
 /// Base64 of RFC 4648, both alphabets, with or without padding.
-enum Base64 {
+package enum Base64 {
   private static let alphabet = Array(
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
 
@@ -26,7 +26,7 @@ enum Base64 {
   ///
   /// A text begins at one of three phases of a group; the characters at both ends that also depend
   /// on its neighbours are left out.
-  static func cores(of secret: [UInt8]) -> [[UInt8]] {
+  package static func cores(of secret: [UInt8]) -> [[UInt8]] {
     (0..<3).map { phase in
       let shifted = Array(repeating: UInt8(0), count: phase) + secret
       let whole = encode(shifted)
@@ -36,7 +36,7 @@ enum Base64 {
   }
 
   /// The same characters in the alphabet for URLs.
-  static func urlSafe(_ text: [UInt8]) -> [UInt8] {
+  package static func urlSafe(_ text: [UInt8]) -> [UInt8] {
     text.map {
       $0 == UInt8(ascii: "+") ? UInt8(ascii: "-") : $0 == UInt8(ascii: "/") ? UInt8(ascii: "_") : $0
     }

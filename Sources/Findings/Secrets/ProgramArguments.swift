@@ -47,12 +47,18 @@ struct ProgramArguments: Sendable {
       + ["ldapsearch", "ldapadd", "ldapmodify", "ldapwhoami", "ldapdelete", "ldappasswd"].map {
         ($0, bound)
       }
-      + ["docker", "podman", "nerdctl", "helm", "skopeo", "crane", "oras"].map { ($0, login) }
+      + ["docker", "podman", "nerdctl", "helm", "skopeo", "crane", "oras", "az", "oc", "cf"].map {
+        ($0, login)
+      }
       + ["keytool", "jarsigner"].map { ($0, store) }
       + [
         ("sshpass", ProgramArguments(options: ["-p"], prefixes: ["-p"])),
         ("redis-cli", ProgramArguments(options: ["-a"])),
         ("valkey-cli", ProgramArguments(options: ["-a"])),
+        ("keydb-cli", ProgramArguments(options: ["-a"])),
+        ("redis-benchmark", ProgramArguments(options: ["-a"])),
+        ("sentinel", ProgramArguments(places: [("auth-pass", 2)])),
+        ("rabbitmqadmin", spaced),
         ("influx", ProgramArguments(options: ["-password"])),
         ("ssh-keygen", ProgramArguments(options: ["-N", "-P"])),
         ("curl", ProgramArguments(pairs: ["-u", "--user", "-U", "--proxy-user"])),

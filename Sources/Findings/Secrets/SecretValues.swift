@@ -1,18 +1,26 @@
-import Findings
-
 /// Judges whether a value is worth hiding.
-enum SecretValues {
+package enum SecretValues {
   /// Whether a value says nothing secret: empty, a switch, a reference, a mask or a pseudonym.
   static func isTrivial(_ value: ArraySlice<UInt8>) -> Bool {
     guard let first = value.first, let last = value.last else { return true }
-    let isBracketed = first == UInt8(ascii: "(") && last == UInt8(ascii: ")")
+    let isBracketed = first.isOne(of: "([") && last.isOne(of: ")]")
     let word = isBracketed ? value.dropFirst().dropLast() : value
     if words.contains(String(decoding: word, as: UTF8.self).lowercased()) { return true }
+    // `(sensitive value)`, `(known after apply)`.
+    if first == UInt8(ascii: "("), isBracketed, word.allSatisfy({ $0.isLower || $0 == 0x20 }) {
+      return true
+    }
     if isPlaceholder(value) || value.starts(with: "…".utf8) { return true }
     if value.allSatisfy({ $0 == first }), masks.contains(first) { return true }
     switch first {
     case UInt8(ascii: "$"): return isReference(value)
-    case UInt8(ascii: "<"): return last == UInt8(ascii: ">") && isLabel(value)
+    case UInt8(ascii: "<"):
+      // What follows a pseudonym after a blank was already judged.
+      let label = value.prefix { $0 != UInt8(ascii: ">") }
+      let rest = value.dropFirst(label.count + 1)
+      return value.starts(with: "<%".utf8)
+        || label.count < value.count && rest.first?.isSpace != false
+          && isLabel(value.prefix(label.count + 1))
     case UInt8(ascii: "%"):
       return value.count <= 3 || last == first || value.starts(with: "%(".utf8)
     default: break
@@ -22,6 +30,11 @@ enum SecretValues {
       return true
     }
     if expressions.contains(where: { value.starts(with: $0.utf8) }) { return true }
+    if first == UInt8(ascii: "{"), last == UInt8(ascii: "}"),
+      SecretNames.kind(of: value.dropFirst().dropLast()) != nil
+    {
+      return true
+    }
     return value.starts(with: "{{".utf8) || value.starts(with: "[REDACTED".utf8)
   }
 
@@ -54,7 +67,10 @@ enum SecretValues {
   static func isRemark(_ value: ArraySlice<UInt8>) -> Bool {
     let first = value.prefix { $0.isLetter || $0 == UInt8(ascii: "'") }
     let rest = value.dropFirst(first.count)
-    guard !first.isEmpty, rest.first.map(" .,;!:)".utf8.contains) ?? true else { return false }
+    // `no!Way7` is a password.
+    let gap = rest.drop { $0.isOne(of: ".,;!:)") }
+    guard !first.isEmpty, gap.first.map({ $0.isSpace || $0.isBackslash || $0.isQuote }) ?? true
+    else { return false }
     return remarks.contains(String(decoding: first, as: UTF8.self).lowercased())
   }
 
@@ -67,6 +83,61 @@ enum SecretValues {
       !isUUID(value)
     else { return false }
     return changes(in: value) * 4 >= value.count
+  }
+
+  /// Whether a word of a sentence can only be a secret.
+  static func isStrong(_ value: ArraySlice<UInt8>) -> Bool {
+    guard value.count >= 8, !value.contains(where: { $0.isQuote || $0.isBackslash || $0.isSpace })
+    else { return false }
+    if value.contains(UInt8(ascii: "/")) {
+      return value.count >= 20 && looksLikeKey(value) && looksDrawn(value) && !isPath(value)
+    }
+    let hasLower = value.contains(where: \.isLower)
+    let digits = value.count(where: \.isDigit)
+    let hasSymbols = value.dropLast().contains { $0.isOne(of: "!#%&()*+;<=>?@[]^{|}~$") }
+    if hasLower, digits > 0, value.contains(where: \.isUpper) {
+      return digits > 1 || hasSymbols || value.count >= 12
+    }
+    return hasLower && digits > 0 && hasSymbols || looksLikeKey(value)
+  }
+
+  /// Whether the case of letters and digits changes more often than in any word or identifier.
+  static func isScrambled(_ value: ArraySlice<UInt8>) -> Bool {
+    value.count >= 8 && value.allSatisfy(\.isAlphanumeric) && changes(in: value) * 2 > value.count
+  }
+
+  /// Whether a value is made of capitalised words, like the name of an error: `NoSuchKey`.
+  static func isCamelCase(_ value: ArraySlice<UInt8>) -> Bool {
+    let word = value.last == UInt8(ascii: ":") ? value.dropLast() : value
+    return word.first?.isUpper == true && word.allSatisfy(\.isLetter) && !isScrambled(word)
+  }
+
+  /// Whether a value is the path of a file, also with a mount's `:ro`; base64 may begin with `/`, too.
+  static func isPath(_ value: ArraySlice<UInt8>) -> Bool {
+    let rest = value.drop { $0.isOne(of: ".~") }
+    guard rest.first == UInt8(ascii: "/"), value.count - rest.count <= 2,
+      rest.allSatisfy({ $0.isNameByte || $0.isOne(of: "/:,") })
+    else { return false }
+    let folder = rest.dropFirst().prefix { !$0.isOne(of: "/:") }
+    let isLowercase = folder.count >= 2 && folder.allSatisfy { $0.isLower || $0.isOne(of: "._-") }
+    return (isLowercase || rest.count < value.count) && !looksDrawn(value)
+  }
+
+  /// Whether a value is a server without a path: `http://backend:8080`, or else `php:9000`.
+  static func isAddress(_ value: ArraySlice<UInt8>, needsScheme: Bool) -> Bool {
+    let scheme = ["http://", "https://"].first { value.starts(with: $0.utf8) }
+    let parts = value.dropFirst(scheme?.utf8.count ?? 0).split { $0.isOne(of: ":/;") }
+    guard let host = parts.first, parts.count <= 2, host.allSatisfy(\.isNameByte),
+      parts.dropFirst().allSatisfy({ $0.count <= 5 && $0.allSatisfy(\.isDigit) })
+    else { return false }
+    return scheme != nil || !needsScheme && parts.count == 2
+  }
+
+  /// Whether a value is a small number or a duration: `12`, `30s`, `15m`.
+  static func isQuantity(_ value: ArraySlice<UInt8>) -> Bool {
+    let number = value.prefix(while: \.isDigit)
+    let unit = value.dropFirst(number.count).lowercased
+    return (1...4).contains(number.count) && ["", "ms", "s", "m", "h", "d"].contains(unit)
   }
 
   /// Whether letters of both cases and digits follow each other as only chance lets them.
@@ -95,7 +166,7 @@ enum SecretValues {
     return changes
   }
 
-  private static func isUUID(_ value: ArraySlice<UInt8>) -> Bool {
+  static func isUUID(_ value: ArraySlice<UInt8>) -> Bool {
     let parts = value.split(separator: UInt8(ascii: "-"), omittingEmptySubsequences: false)
     return parts.map(\.count) == [8, 4, 4, 4, 12] && parts.joined().allSatisfy(\.isHexDigit)
   }
@@ -108,7 +179,7 @@ enum SecretValues {
   }
 
   /// Whether a value looks random or chosen to be unguessable, rather than a word of a sentence.
-  static func looksRandom(_ value: ArraySlice<UInt8>) -> Bool {
+  package static func looksRandom(_ value: ArraySlice<UInt8>) -> Bool {
     guard value.count >= 6, value.first != UInt8(ascii: "/") else { return false }
     var (lower, upper, digits, symbols, dots) = (0, 0, 0, 0, 0)
     for byte in value {
@@ -153,22 +224,21 @@ enum SecretValues {
   private static let words: Set<String> = [
     "true", "false", "yes", "no", "null", "none", "nil", "on", "off", "~", "undefined", "required",
     "optional", "missing", "invalid", "empty", "disabled", "enabled", "n/a", "redacted", "hidden",
-    "unset", "not", "set", "is", "was", "masked", "string", "must",
+    "unset", "not", "set", "is", "was", "masked", "string", "must", "str", "filtered", "scrubbed",
+    "include", "read", "write", "same-origin", "omit", "scram-sha-256",
   ]
 
   /// Bytes that programs write in place of a secret.
   private static let masks = Set("*xX.#_-?".utf8)
 
   /// First words of what programs say about a password, a key or a token.
-  private static let remarks: Set<String> = [
-    "a", "an", "and", "are", "at", "authentication", "cannot", "can't", "changed", "configured",
-    "could", "denied", "did", "does", "doesn't", "enter", "expired", "expires", "failed", "for",
-    "found", "has", "have", "in", "incorrect", "invalid", "is", "it", "length", "login",
-    "malformed",
-    "may", "minimum", "mismatch", "missing", "must", "needs", "no", "not", "only", "of", "ok", "or",
-    "please", "provided", "refused", "rejected", "required", "reset", "should", "that", "the",
-    "this",
-    "too", "unable", "unauthorized", "unknown", "updated", "use", "using", "value", "was", "weak",
-    "will", "with", "wrong", "you", "your",
-  ]
+  private static let remarks: Set<String> = Set(
+    """
+    a an and are argument at authentication but by cannot can't changed configured could denied did
+    does doesn't empty enter environment error expired expires failed flag for found from has have if
+    in incorrect instead invalid is it length login malformed may minimum mismatch missing must needs
+    no not of ok on only option or parameter permission please provided refused rejected required
+    requires reset should that the this to too unable unauthorized unbound unexpected unknown updated
+    use using successfully unchanged value variable was weak when will with would wrong you your
+    """.split(whereSeparator: \.isWhitespace).map(String.init))
 }

@@ -1,12 +1,10 @@
-import Findings
-
 /// Finds IP addresses that are reachable from anywhere, and so tell where a stack runs.
 ///
 /// Private, loopback, link-local, shared, documentation and multicast ranges stay: they are what a
 /// diagnosis of containers needs (RFC 6890 and the IANA special-purpose registries).
-enum PublicAddress {
+package enum PublicAddress {
   /// The addresses of a text in order; one pass, looking at most 39 bytes ahead.
-  static func spans(in bytes: [UInt8]) -> [SecretSpan] {
+  package static func spans(in bytes: [UInt8]) -> [SecretSpan] {
     var spans: [SecretSpan] = []
     var index = 0
     while index < bytes.count {

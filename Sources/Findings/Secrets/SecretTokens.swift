@@ -1,5 +1,3 @@
-import Findings
-
 /// Secrets that show by their own shape: a known prefix and a body of enough random characters.
 enum SecretTokens {
   private struct Shape: Sendable {
@@ -85,8 +83,11 @@ enum SecretTokens {
     let end = bytes.run(from: start, limit: 129) { $0.isTokenByte }
     guard (32...128).contains(end - start), SecretValues.looksDrawn(bytes[start..<end]),
       !bytes[start..<end].split(whereSeparator: { !$0.isAlphanumeric }).contains(where: { part in
-        part.count >= 4 && part.allSatisfy { (0x61...0x7a).contains($0) }
+        part.count >= 4 && part.allSatisfy { $0.isLower }
       }),
+      // A lock file's checksum is public.
+      !bytes.has("sha512-", at: start), !bytes.has("sha384-", at: start),
+      !bytes.has("sha256-", at: start),
       // A part of a path, an address or a longer text in base64 is something else.
       end == bytes.count || !"/+.@(".utf8.contains(bytes[end]),
       start == 0 || !"+.-".utf8.contains(bytes[start - 1])
@@ -108,25 +109,6 @@ enum SecretTokens {
     return SecretSpan(range: start..<end, kind: .token)
   }
 
-  /// A hash of a password as crypt(3) writes it, from its `$`.
-  static func hash(in bytes: [UInt8], at start: Int) -> SecretSpan? {
-    let method = bytes.run(from: start + 1, limit: 10) {
-      $0.isAlphanumeric || $0 == UInt8(ascii: "-")
-    }
-    guard method < bytes.count, bytes[method] == UInt8(ascii: "$"),
-      methods.contains(String(decoding: bytes[(start + 1)..<method], as: UTF8.self))
-    else { return nil }
-    let end = bytes.run(from: method, limit: 256) {
-      $0.isBase64Byte || "$.=,".utf8.contains($0)
-    }
-    return end - start >= 24 ? SecretSpan(range: start..<end, kind: .password) : nil
-  }
-
-  private static let methods: Set<String> = [
-    "1", "2", "2a", "2b", "2x", "2y", "5", "6", "7", "y", "gy", "apr1", "argon2i", "argon2id",
-    "argon2d", "scrypt", "sha1",
-  ]
-
   private static func prefixed(in bytes: [UInt8], at start: Int) -> SecretSpan? {
     guard let candidates = shapes[bytes[start]] else { return nil }
     for shape in candidates where bytes[start...].starts(with: shape.prefix) {
@@ -145,39 +127,5 @@ enum SecretTokens {
       return SecretSpan(range: start..<last, kind: shape.kind)
     }
     return nil
-  }
-}
-
-extension UInt8 {
-  var isDigit: Bool { (0x30...0x39).contains(self) }
-  var isLetter: Bool { (0x61...0x7a).contains(self | 0x20) }
-  var isAlphanumeric: Bool { isDigit || isLetter }
-  /// Letters, digits, `_` and `-`: what keys are made of.
-  var isTokenByte: Bool { isAlphanumeric || self == UInt8(ascii: "_") || self == UInt8(ascii: "-") }
-  var isSpace: Bool { self == 0x20 || (0x09...0x0d).contains(self) }
-  var isQuote: Bool {
-    self == UInt8(ascii: "\"") || self == UInt8(ascii: "'") || self == UInt8(ascii: "`")
-  }
-}
-
-extension [UInt8] {
-  /// The end of the longest run from `start` whose bytes all pass, at most `limit` bytes long.
-  func run(from start: Int, limit: Int = .max, while passes: (UInt8) -> Bool) -> Int {
-    var end = start
-    let bound = Swift.min(count, limit == .max ? count : start + limit)
-    while end < bound, passes(self[end]) { end += 1 }
-    return end
-  }
-
-  /// Whether a text stands at a position, letters of either case.
-  func has(_ text: StaticString, at start: Int) -> Bool {
-    guard start >= 0, start + text.utf8CodeUnitCount <= count else { return false }
-    return text.withUTF8Buffer { buffer in
-      buffer.indices.allSatisfy { index in
-        let byte = self[start + index]
-        let wanted = buffer[index]
-        return byte == wanted || (wanted.isLetter && byte | 0x20 == wanted | 0x20)
-      }
-    }
   }
 }

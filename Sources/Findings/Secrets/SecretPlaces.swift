@@ -1,13 +1,11 @@
-import Findings
-
-/// Secrets that show by where they stand: URLs, addresses, paths, PEM blocks, options, SQL.
+/// Secrets that show by where they stand: URLs, addresses, paths, PEM blocks.
 extension SecretScanner {
   /// The password of `scheme://user:password@host` whose `://` is at `colon`.
   func userInfo(at colon: Int) -> SecretSpan? {
     let start = colon + 3
     let end = authorityEnd(from: start)
     guard let at = bytes[start..<end].lastIndex(of: UInt8(ascii: "@")) else {
-      return webhook(start, end)
+      return webhook(start, end) ?? cutPassword(start, end)
     }
     let slash = bytes[start..<at].firstIndex { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "?") }
     guard let mark = bytes[start..<at].firstIndex(of: UInt8(ascii: ":")) else {
@@ -16,9 +14,30 @@ extension SecretScanner {
       }
       return SecretSpan(range: start..<at, kind: .token)
     }
+    // `host:1433;password=a@b` has settings after its port, and a regular expression has no user.
+    let port = bytes.run(from: mark + 1, limit: 5, while: \.isDigit)
+    if port > mark + 1 && bytes.has(";", at: port) && opensSetting(at: port + 1)
+      || bytes.has("[", at: start)
+    {
+      return nil
+    }
     // `host:8080/path/@scope` is a port and a path, not a password.
     if let slash, bytes[(mark + 1)..<max(mark + 1, slash)].allSatisfy(\.isDigit) { return nil }
     return meaningful((mark + 1)..<at).map { SecretSpan(range: $0, kind: .password) }
+  }
+
+  /// The password of a URL that was cut before its `@`: what follows the colon is no port.
+  private func cutPassword(_ start: Int, _ end: Int) -> SecretSpan? {
+    let mark = bytes.run(from: start, limit: end - start, while: \.isNameByte)
+    guard mark < end, bytes.has(":", at: mark) else { return nil }
+    let isMarked = bytes.has("…", at: end - 3)
+    let password = (mark + 1)..<(isMarked ? end - 3 : end)
+    let port = bytes.run(from: mark + 1, limit: 6, while: \.isDigit)
+    guard port == mark + 1 || bytes.at(port).isAlphanumeric,
+      isMarked || end == bytes.count && SecretValues.looksRandom(bytes[password]),
+      !bytes[password].contains(where: { $0.isOne(of: "/{") })
+    else { return nil }
+    return span(password, .password)
   }
 
   /// Where what may hold a password ends: at a blank, a quote, a comma or the next URL.
@@ -37,10 +56,11 @@ extension SecretScanner {
     return oddEnd(from: end + 1, near) ?? near
   }
 
-  /// The end of an authority whose password holds a comma or an apostrophe.
+  /// The end of an authority whose password holds a comma, an apostrophe or an angle bracket.
   private func oddEnd(from start: Int, _ near: Int) -> Int? {
-    guard near < bytes.count, bytes[near] == UInt8(ascii: ",") || bytes[near] == UInt8(ascii: "'"),
-      !bytes[start..<near].contains(UInt8(ascii: "@")), !bytes[start..<near].allSatisfy(\.isDigit),
+    guard bytes.at(near).isOne(of: ",'<>"),
+      !bytes[start..<near].contains(UInt8(ascii: "@")),
+      near == start || !bytes[start..<near].allSatisfy(\.isDigit),
       !bytes[start..<near].contains(UInt8(ascii: "/"))
     else { return nil }
     let end = bytes.run(from: near, limit: 64) {
@@ -60,27 +80,44 @@ extension SecretScanner {
     return nil
   }
 
-  /// The password of a data source name, `user:password@tcp(host)` or `user/password@//host`.
+  /// The password before an `@` without a scheme: `user:password@host:5432`, Go's
+  /// `user:password@tcp(host)`, Oracle's `user/password@host`.
   func dataSource(at sign: Int) -> SecretSpan? {
-    // Oracle's thin driver has `user/password@//host`.
-    let isOracle = bytes.has("//", at: sign + 1)
-    guard isOracle || bytes.has("tcp(", at: sign + 1) || bytes.has("unix(", at: sign + 1) else {
+    guard bytes.at(sign + 1).isAlphanumeric || bytes.at(sign + 1).isOne(of: "/(") else {
       return nil
     }
-    var mark = sign
-    while mark > free, sign - mark < 256, !bytes[mark - 1].isSpace, !bytes[mark - 1].isQuote {
-      mark -= 1
-      if bytes[mark] == UInt8(ascii: isOracle ? "/" : ":") {
-        return meaningful((mark + 1)..<sign).map { SecretSpan(range: $0, kind: .password) }
-      }
+    var start = bytes.run(before: sign, limit: 160) { !$0.isSpace && !$0.isQuote }
+    let word = start..<sign
+    guard word.count < 160, !word.contains(where: { bytes.has("://", at: $0) }) else { return nil }
+    let driver = word.first { bytes.has(oneOf: [":thin:", ":oci:"], before: $0) }
+    let isOracle =
+      driver != nil || bytes.has("//", at: sign + 1)
+      || bytes.has(oneOf: ["connect ", "sqlplus ", "expdp ", "impdp "], before: start)
+    start = driver ?? start
+    guard let mark = bytes[start..<sign].firstIndex(of: UInt8(ascii: isOracle ? "/" : ":")) else {
+      return nil
     }
-    return nil
+    let password = (mark + 1)..<sign
+    if isOracle || bytes.has("tcp(", at: sign + 1) || bytes.has("unix(", at: sign + 1) {
+      return span(password, .password)
+    }
+    // `image:tag@sha256:…`, `mailto:name@host` and Java's `thread:Class@42` have the same form.
+    let host = bytes[(sign + 1)..<bytes.run(from: sign + 1, limit: 253, while: \.isNameByte)]
+    let isHost = host.first?.isLetter == true || host.count { $0 == 0x2e } == 3
+    let port = bytes.run(from: host.endIndex + 1, limit: 5, while: \.isDigit)
+    let hasDatabase = bytes.has(":", at: host.endIndex) && bytes.has("/", at: port)
+    guard isHost, host.count < 6 || !host.allSatisfy(\.isHexDigit),
+      bytes.at(mark - 1).isAlphanumeric,
+      !bytes.has("sha256:", at: sign + 1), !bytes[password].contains(where: { $0.isOne(of: ":=") }),
+      !bytes.has(oneOf: ["mailto", "mail", "from", "to"], before: mark),
+      hasDatabase || SecretValues.isStrong(bytes[password])
+    else { return nil }
+    return span(password, .password)
   }
 
   /// An e-mail address around the `@`; node names, package versions and `git@host` are none.
   func address(at sign: Int) -> SecretSpan? {
-    var start = sign
-    while start > free, sign - start < 64, bytes[start - 1].isAddressByte { start -= 1 }
+    let start = bytes.run(before: sign, limit: 64, while: \.isAddressByte)
     guard start < sign, bytes[start].isAlphanumeric,
       !bytes.has("//", at: start - 2),
       !bytes.has(":", at: start - 1) || start < 2 || bytes[start - 2] != UInt8(ascii: "/")
@@ -131,68 +168,6 @@ extension SecretScanner {
     let tail = bytes.run(from: index + 9, limit: 48) { $0 != UInt8(ascii: "-") && $0 != 0x0a }
     let end = bytes.run(from: tail, limit: 5) { $0 == UInt8(ascii: "-") }
     return SecretSpan(range: dash..<end, kind: .privateKey)
-  }
-
-  /// The value of `--password value`, also as separate words of a JSON list.
-  func flag(at dash: Int) -> SecretSpan? {
-    guard bytes.has("--", at: dash), dash == 0 || bytes[dash - 1] != UInt8(ascii: "-") else {
-      return nil
-    }
-    let end = bytes.run(from: dash + 2, limit: 48) { $0.isTokenByte }
-    guard end > dash + 2, let kind = SecretNames.kind(of: bytes[(dash + 2)..<end]) else {
-      return nil
-    }
-    return argument(after: end, kind: kind)
-  }
-
-  /// Words after which a secret follows: `Bearer`, `requirepass`, SQL's `PASSWORD '…'`.
-  func phrase(at start: Int) -> SecretSpan? {
-    switch bytes[start] | 0x20 {
-    case UInt8(ascii: "b"):
-      for scheme: StaticString in ["bearer ", "basic "] where bytes.has(scheme, at: start) {
-        let begin = start + scheme.utf8CodeUnitCount
-        let end = bytes.run(from: begin) {
-          $0.isBase64Byte || $0 == UInt8(ascii: "=") || $0 == UInt8(ascii: ".")
-        }
-        guard end - begin >= 8, SecretValues.looksRandom(bytes[begin..<end]) else { continue }
-        return SecretSpan(
-          range: begin..<end, kind: scheme.utf8CodeUnitCount == 7 ? .token : .basicAuth)
-      }
-    case UInt8(ascii: "r") where bytes.has("requirepass", at: start):
-      return argument(after: start + 11, kind: .password)
-    case UInt8(ascii: "m") where bytes.has("masterauth", at: start):
-      return argument(after: start + 10, kind: .password)
-    case UInt8(ascii: "p") where bytes.has("password '", at: start):
-      return literal(at: start + 9)
-    case UInt8(ascii: "p") where bytes.has("password('", at: start):
-      return literal(at: start + 9)
-    case UInt8(ascii: "i") where bytes.has("identified ", at: start):
-      let end = bytes.run(from: start, limit: 80) { $0 != UInt8(ascii: "'") && $0 != 0x0a }
-      return bytes.has("by ", at: end - 3) ? literal(at: end) : nil
-    default: break
-    }
-    return nil
-  }
-
-  /// The word after an option, over the quotes and commas of a list, whose words may stand on lines
-  /// of their own.
-  private func argument(after end: Int, kind: SecretKind) -> SecretSpan? {
-    let isList = bytes.run(from: end, limit: 4) { $0.isQuote || $0 == UInt8(ascii: "\\") } > end
-    let start = bytes.run(from: end, limit: isList ? 200 : 8) {
-      $0 == 0x20 || $0 == 0x09 || $0.isQuote || $0 == UInt8(ascii: ",")
-        || isList && ($0 == 0x0a || $0 == 0x0d || $0 == UInt8(ascii: "\\"))
-    }
-    guard start > end, start < bytes.count, bytes[start] != UInt8(ascii: "-") else { return nil }
-    let stop = bytes.run(from: start, limit: 512) {
-      !$0.isSpace && !$0.isQuote && $0 != UInt8(ascii: ",") && $0 != UInt8(ascii: "]")
-    }
-    return meaningful(start..<stop).map { SecretSpan(range: $0, kind: kind) }
-  }
-
-  private func literal(at quote: Int) -> SecretSpan? {
-    guard bytes.has("'", at: quote) else { return nil }
-    let end = bytes.run(from: quote + 1, limit: 512) { $0 != UInt8(ascii: "'") && $0 != 0x0a }
-    return meaningful((quote + 1)..<end).map { SecretSpan(range: $0, kind: .password) }
   }
 
   /// Suffixes of unit and file names, which look like a domain behind an `@`.

@@ -1,0 +1,115 @@
+/// Whether the value after a name such as `password` or `token` is a secret, or only looks like one:
+/// a mount, a port, an image tag, a count, the reason of an error, an expression in a stack trace.
+extension SecretScanner {
+  func isSecret(_ value: Value, of assignment: Assignment) -> Bool {
+    let text = bytes[value.range]
+    guard !isLookAlike(value, of: assignment) else { return false }
+    guard assignment.hint.isCertain else { return isLikely(text, assignment) }
+    return value.form != .prose || SecretValues.looksRandom(text) && !SecretValues.isCamelCase(text)
+  }
+
+  /// Whether the text after `name: ` is said about the name, as in `password: too short` and
+  /// `Token: 12 objects`.
+  func isRemark(_ range: Range<Int>, of assignment: Assignment) -> Bool {
+    if SecretValues.isRemark(bytes[range]) { return true }
+    let name = bytes[assignment.name.range]
+    let words = bytes[range].split(whereSeparator: { $0.isOne(of: " ,;") })
+    if name.elementsEqual("PASS".utf8), bytes.has("Test", at: range.lowerBound) { return true }
+    // A setting's value may be a phrase; a word of a sentence or the name of a collection has none.
+    let isTitle = name.first?.isUpper == true && !assignment.name.isUppercase
+    guard words.count > 1, name.allSatisfy(\.isLetter) && !assignment.name.isUppercase || isTitle,
+      assignment.hint.kind != .password || isTitle && name.lowercased != "password",
+      !words.contains(where: SecretValues.isStrong), !bytes[range].contains(UInt8(ascii: "="))
+    else { return false }
+    return words.contains { $0.allSatisfy(\.isDigit) }
+      || !SecretValues.looksRandom(words[0]) && words.contains(where: SecretValues.isRemark)
+  }
+
+  private func isLookAlike(_ value: Value, of assignment: Assignment) -> Bool {
+    let (text, name) = (bytes[value.range], assignment.name)
+    if SecretValues.isPath(text) || text.starts(with: "!secret ".utf8) { return true }
+    // The version of a package that is named like a secret, and the symbol that a parser calls a token.
+    let isVersion =
+      text.count { $0 == 0x2e } == 2 && text.allSatisfy { $0.isDigit || $0.isOne(of: ".^~") }
+    if assignment.hint.kind != .password, isVersion || text.count < 3 { return true }
+    let isPassword = assignment.hint.kind == .password && !assignment.hint.isQualified
+    let isPass = bytes[name.range].lowercased == "pass" && !name.isUppercase
+    if SecretValues.isQuantity(text), !isPassword || isPass && text.count < 4 { return true }
+    // nginx passes requests on with `proxy_pass` and `fastcgi_pass`.
+    if SecretValues.isAddress(text, needsScheme: !bytes.has("_pass", at: name.range.upperBound - 5))
+    {
+      return true
+    }
+    if assignment.isColon, name.quote == nil, isPartOfLocation(text, assignment) { return true }
+    return value.form != .quoted && isExpression(value.range, assignment)
+  }
+
+  /// Whether `name:value` is the end of a path, a host with its port or an image with its tag.
+  private func isPartOfLocation(_ text: ArraySlice<UInt8>, _ assignment: Assignment) -> Bool {
+    let name = assignment.name.range
+    let lead = bytes.run(before: name.lowerBound, limit: 2) { $0.isOne(of: "._-") }
+    let touches = text.startIndex == assignment.separator + 1
+    if bytes.has("/", at: lead - 1), !bytes.has(" //", at: lead - 3) {
+      return touches || !SecretValues.looksRandom(text) || SecretValues.isCamelCase(text)
+    }
+    guard touches, !bytes[name].contains(where: \.isUpper) else { return false }
+    let number = text.drop { $0 == UInt8(ascii: "v") }.prefix { $0.isDigit || $0 == 0x2e }
+    let isPortOrVersion =
+      (number.contains(0x2e) || (2...5).contains(number.count))
+      && !bytes.at(number.endIndex).isAlphanumeric
+      && (number.endIndex == text.endIndex || bytes.at(number.endIndex).isOne(of: "/:-"))
+    return text.lowercased == "latest" || isPortOrVersion && assignment.hint.kind != .password
+  }
+
+  /// Whether an unquoted value is source code: `request.form["password"]`, `f(password=password)`.
+  private func isExpression(_ range: Range<Int>, _ assignment: Assignment) -> Bool {
+    guard !assignment.name.isUppercase, bytes[range.lowerBound].isLetter else { return false }
+    let end = bytes.run(from: range.lowerBound, limit: 128) { $0.isLetter || $0.isOne(of: "._") }
+    let path = bytes[range.lowerBound..<end].split(separator: UInt8(ascii: "."))
+    let isSpaced = bytes.has(" = ", at: assignment.separator - 1)
+    if bytes.at(end).isOne(of: "([") {
+      let inside = bytes.at(end + 1)
+      let isClosed = bytes[range].contains { $0.isOne(of: ")]") } || bytes.at(end + 1).isLineEnd
+      return (path.count > 1 || isSpaced) && isClosed || inside.isQuote || inside == 0x29
+    }
+    guard end >= range.upperBound || bytes.at(end).isOne(of: ",;)"), let last = path.last else {
+      return false
+    }
+    let isArgument =
+      bytes.at(end).isOne(of: ",)") && last.elementsEqual(bytes[assignment.name.range])
+    return isArgument
+      || path.count > 1 && SecretNames.kind(of: last) != nil
+        && (isSpaced || bytes.at(end).isOne(of: ",)"))
+  }
+
+  /// Whether a value is a secret where its name alone does not tell: it looks like a key, or like a
+  /// user with a password.
+  private func isLikely(_ text: ArraySlice<UInt8>, _ assignment: Assignment) -> Bool {
+    let name = assignment.name
+    if SecretValues.looksLikeKey(text) {
+      // `key=` before a hash is mostly the place of something in a store.
+      let isPlain = bytes[name.range].elementsEqual("key".utf8)
+      return !isPlain || SecretValues.looksDrawn(text)
+    }
+    if bytes.has("auth", at: name.range.upperBound - 4) {
+      guard !text.contains(where: { $0.isOne(of: " (") }) else { return false }
+      // `user:password`, or the password alone; a short word is the name of a method.
+      let mark = text.firstIndex { $0.isOne(of: ":/") }
+      let password = mark.map { text[($0 + 1)...] } ?? text
+      let isSetting = name.isUppercase || mark != nil && name.range.count > 4
+      let isWord = password.count >= (mark == nil ? 10 : 4) && password.allSatisfy(\.isLetter)
+      return isSetting && isWord
+        || (mark != nil || name.isUppercase && !text.contains(0x2d))
+          && SecretValues.looksRandom(password)
+    }
+    let isPIN = bytes.has(oneOf: ["pin", "code"], before: name.range.upperBound)
+    if isPIN, assignment.hint.kind == .password, text.count >= 4, text.allSatisfy(\.isDigit) {
+      return true
+    }
+    let isVariable = name.isUppercase && name.range.count > 3
+    if SecretValues.isUUID(text) { return isVariable || assignment.hint.kind == .secret }
+    if SecretValues.isStrong(text) { return isVariable || assignment.hint.kind == .password }
+    return isVariable && text.count >= 8 && text.allSatisfy(\.isAlphanumeric)
+      && SecretValues.looksRandom(text)
+  }
+}

@@ -1,0 +1,32 @@
+/// Hashes of passwords, from which the password can be guessed offline.
+enum PasswordHashes {
+  /// The methods of crypt(3), LDAP, PostgreSQL and Django, by their first byte.
+  private static let prefixes: [UInt8: [[UInt8]]] = Dictionary(
+    grouping: [
+      "$1$", "$2$", "$2a$", "$2b$", "$2x$", "$2y$", "$5$", "$6$", "$7$", "$y$", "$gy$", "$apr1$",
+      "$argon2", "$scrypt$", "$sha1$", "$pbkdf2", "$P$", "{SSHA", "{SHA", "{MD5}", "{CRYPT}",
+      "SCRAM-SHA-256$", "pbkdf2_sha", "pbkdf2:sha", "pbkdf2-",
+    ].map { (prefix: String) in Array(prefix.utf8) }
+  ) { $0[0] }
+
+  /// The hash that begins at `start`.
+  static func span(in bytes: [UInt8], at start: Int) -> SecretSpan? {
+    guard bytes[start].isOne(of: "${Sp") else { return hexadecimal(in: bytes, at: start) }
+    guard let prefix = prefixes[bytes[start]]?.first(where: { bytes[start...].starts(with: $0) })
+    else { return nil }
+    let isCrypt = bytes[start] == UInt8(ascii: "$")
+    let end = bytes.run(from: start + prefix.count, limit: 256) {
+      $0.isBase64Byte || $0.isOne(of: isCrypt ? "$.=," : "$.=:}")
+    }
+    return end - start >= 24 ? SecretSpan(range: start..<end, kind: .password) : nil
+  }
+
+  /// PostgreSQL's `md5` with 32 digits, and MySQL's `*` with 40 in upper case.
+  private static func hexadecimal(in bytes: [UInt8], at start: Int) -> SecretSpan? {
+    let isMySQL = bytes[start] == UInt8(ascii: "*")
+    guard isMySQL || bytes.has("md5", at: start) else { return nil }
+    let body = start + (isMySQL ? 1 : 3)
+    let end = bytes.run(from: body, limit: 41) { $0.isHexDigit && !(isMySQL && $0.isLower) }
+    return end - body == (isMySQL ? 40 : 32) ? SecretSpan(range: start..<end, kind: .password) : nil
+  }
+}

@@ -1,0 +1,68 @@
+/// Passwords that show by the account beside them: `auth("root", "…")`, `("admin", "…")`, the arguments
+/// of a call that connects, and the lines of a password file, `host:port:database:user:password`.
+extension SecretScanner {
+  /// The random-looking strings after the first argument of a call that logs in or connects, or
+  /// after a well-known account.
+  func loginArguments(at bracket: Int) -> [SecretSpan] {
+    var arguments: [Range<Int>?] = []
+    var index = bracket
+    while arguments.count < 6, index == bracket || bytes.has(",", at: index) {
+      let start = bytes.run(from: index + 1, limit: 4, while: \.isBlank)
+      let text = string(at: start)
+      arguments.append(text?.content)
+      index = text?.end ?? bytes.run(from: start, limit: 64) { $0.isNameByte || $0 == 0x24 }
+    }
+    guard arguments.count > 1 else {
+      // Redis' clients take the password alone.
+      guard bytes.has("auth", at: bracket - 4), let only = arguments.first ?? nil,
+        SecretValues.isStrong(bytes[only])
+      else { return [] }
+      return [SecretSpan(range: only, kind: .password)]
+    }
+    let nameStart = bytes.run(before: bracket, limit: 40) { $0.isTokenByte || $0 == 0x3d }
+    let callee = bytes[nameStart..<bracket].lowercased
+    let isLogin =
+      ["auth", "login", "credential"].contains { callee.contains($0) }
+      || arguments.count == 2
+        && arguments[0].map { Self.accounts.contains(bytes[$0].lowercased) } == true
+    guard
+      isLogin || ["connect", "construct", "pdo", "mysqli"].contains(where: { callee.contains($0) })
+    else { return [] }
+    let isPair =
+      arguments.count == 2
+      && bytes.has(oneOf: ["auth", "auth=", "login", "credentials"], before: bracket)
+    // A connection takes a host and a user first.
+    return arguments.dropFirst(isLogin ? 1 : 2).compactMap { argument in
+      guard let argument,
+        SecretValues.looksRandom(bytes[argument]) || isPair && argument.count >= 8,
+        !bytes[argument].contains(where: \.isSpace), !opensSetting(at: argument.lowerBound)
+      else { return nil }
+      return span(argument, .password)
+    }
+  }
+
+  private static let accounts: Set<String> = [
+    "admin", "administrator", "root", "user", "postgres", "elastic", "neo4j", "guest", "sa",
+  ]
+
+  /// The password of `host:port:database:user:password` from its first byte, where a word begins.
+  func passwordLine(at start: Int) -> SecretSpan? {
+    guard start == 0 || bytes[start - 1].isSpace || bytes[start - 1].isQuote else { return nil }
+    var fields: [Range<Int>] = []
+    var next = start
+    for _ in 0..<4 {
+      let end = bytes.run(from: next, limit: 128) { $0.isTokenByte || ".*".utf8.contains($0) }
+      guard end > next, end < bytes.count, bytes[end] == UInt8(ascii: ":") else { return nil }
+      fields.append(next..<end)
+      next = end + 1
+    }
+    let end = bytes.run(from: next, limit: 128) { !$0.isSpace && !$0.isQuote }
+    let isPort = bytes[fields[1]].allSatisfy(\.isDigit) && fields[1].count >= 4
+    // Groups of an IPv6 address are shorter than a password.
+    guard isPort || bytes[fields[1]].elementsEqual("*".utf8),
+      !bytes[next..<end].contains(UInt8(ascii: ":")),
+      SecretValues.looksRandom(bytes[next..<end]) || bytes[start..<next].contains(UInt8(ascii: "*"))
+    else { return nil }
+    return meaningful(next..<end).map { SecretSpan(range: $0, kind: .password) }
+  }
+}

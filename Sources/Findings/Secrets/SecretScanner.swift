@@ -1,0 +1,147 @@
+/// Finds secrets in one text by their names, places and shapes.
+///
+/// Every look back or ahead is bounded or skips what it has read, so that the time grows with the
+/// length alone. No regular expression takes part.
+package struct SecretScanner {
+  let bytes: [UInt8]
+  /// Whether the text came out of base64, which is looked into only once.
+  private let isDecoded: Bool
+
+  private init(_ bytes: [UInt8], isDecoded: Bool = false) {
+    self.bytes = bytes
+    self.isDecoded = isDecoded
+  }
+
+  /// The secrets of a UTF-8 text, in order and without overlap; colours and escapes do not hide them.
+  package static func spans(in bytes: [UInt8]) -> [SecretSpan] {
+    let view = DecodedView(unambiguousEscapesOf: bytes)
+    let scanner = SecretScanner(view?.bytes ?? bytes)
+    let spans = scanner.scan() + scanner.scanEscapedLines()
+    guard let view else { return SecretSpan.merged(spans) }
+    return SecretSpan.merged(spans.map { SecretSpan(range: view.written($0.range), kind: $0.kind) })
+  }
+
+  /// A secret as it reads without colours and JSON's escapes; nil where it has none.
+  package static func unescaped(_ secret: [UInt8]) -> [UInt8]? {
+    DecodedView(unambiguousEscapesOf: secret)?.bytes
+  }
+
+  /// All spans that a rule finds, in the order of their markers; they may overlap.
+  private func scan() -> [SecretSpan] {
+    if let span = keyMaterialLine() { return [span] }
+    var spans: [SecretSpan] = []
+    // A rule may find a secret some words after its marker; the words between are still scanned.
+    var ahead: [Range<Int>] = []
+    var index = 0
+    var encodedUntil = 0
+    while index < bytes.count {
+      var found: [SecretSpan] = []
+      if index >= encodedUntil, !isDecoded, isWordStart(index) {
+        let body = bytes.run(from: index) { $0.isBase64Byte }
+        let end = bytes.run(from: body, limit: 2) { $0 == UInt8(ascii: "=") }
+        if let span = encoded(index..<end) { found = [span] }
+        encodedUntil = max(end, index + 1)
+      }
+      if found.isEmpty { found = secrets(at: index) }
+      index += 1
+      if found.isEmpty, ahead.isEmpty { continue }
+      for span in found where !span.range.isEmpty {
+        spans.append(span)
+        ahead.append(span.range)
+      }
+      // From its second byte on: a rule for the first one may know of a longer secret.
+      index = ahead.reduce(index) { $1.lowerBound < $0 ? max($0, $1.upperBound) : $0 }
+      ahead.removeAll { $0.upperBound <= index }
+    }
+    return spans
+  }
+
+  /// The secrets that show once the escapes of a line are decoded, such as `\n` before a name.
+  private func scanEscapedLines() -> [SecretSpan] {
+    var spans: [SecretSpan] = []
+    for line in bytes.split(separator: 0x0a)
+    where line.contains(where: { $0.isBackslash || $0 == 0x25 || $0 == 0x26 }) {
+      let text = Array(line)
+      guard let view = DecodedView(ambiguousEscapesOf: text) else { continue }
+      for span in SecretScanner(view.bytes).scan() {
+        // A quote that was not decoded ends the string that the escapes stand in.
+        let range = view.written(span.range)
+        var end = text[range].firstIndex(of: UInt8(ascii: "\"")) ?? range.upperBound
+        while end > range.lowerBound, text[end - 1].isBackslash { end -= 1 }
+        guard end > range.lowerBound else { continue }
+        let found = SecretSpan(range: range.lowerBound..<end, kind: span.kind)
+        spans.append(found.moved(by: line.startIndex))
+      }
+    }
+    return spans
+  }
+
+  private func secrets(at index: Int) -> [SecretSpan] {
+    let span: SecretSpan?
+    switch bytes[index] {
+    case UInt8(ascii: "="): return assignment(at: index)
+    case UInt8(ascii: ":"):
+      guard bytes.has("://", at: index) else { return assignment(at: index) }
+      span = userInfo(at: index)
+    case UInt8(ascii: "("): return loginArguments(at: index)
+    case UInt8(ascii: "@"): span = dataSource(at: index) ?? address(at: index)
+    case UInt8(ascii: "/"), UInt8(ascii: "\\"): span = home(at: index)
+    case UInt8(ascii: "-"): span = pem(at: index) ?? flag(at: index)
+    case UInt8(ascii: "$"), UInt8(ascii: "{"): span = PasswordHashes.span(in: bytes, at: index)
+    case UInt8(ascii: ">"): span = element(at: index) ?? accessRule(at: index)
+    case UInt8(ascii: "*"):
+      span = PasswordHashes.span(in: bytes, at: index) ?? passwordLine(at: index)
+    case let byte where byte.isLetter && isWordStart(index): return secrets(atWord: index)
+    case let byte where byte.isDigit && isWordStart(index):
+      span = bot(at: index) ?? SecretTokens.span(in: bytes, at: index) ?? passwordLine(at: index)
+    default: span = nil
+    }
+    return span.map { [$0] } ?? []
+  }
+
+  private func secrets(atWord index: Int) -> [SecretSpan] {
+    if let span = PasswordHashes.span(in: bytes, at: index) { return [span] }
+    if let span = SecretTokens.span(in: bytes, at: index) { return [span] }
+    if bytes.has("auth", at: index), case let spans = authCommand(at: index), !spans.isEmpty {
+      return spans
+    }
+    if let span = phrase(at: index) ?? argument(ofProgramAt: index) { return [span] }
+    if let span = directive(at: index) ?? sentence(at: index) { return [span] }
+    return passwordLine(at: index).map { [$0] } ?? []
+  }
+
+  func isWordStart(_ index: Int) -> Bool {
+    index == 0 || !bytes[index - 1].isAlphanumeric && bytes[index - 1] != UInt8(ascii: "_")
+  }
+
+  /// The span of a value, unless it is a mask, a reference or the like.
+  func span(_ range: Range<Int>, _ kind: SecretKind) -> SecretSpan? {
+    meaningful(range).map { SecretSpan(range: $0, kind: kind) }
+  }
+
+  /// A whole line of base64: one row of a key whose first line stands in another record.
+  private func keyMaterialLine() -> SecretSpan? {
+    let start = bytes.run(from: 0, while: \.isSpace)
+    let body = bytes.run(from: start) { $0.isBase64Byte }
+    let end = bytes.run(from: body, limit: 2) { $0 == UInt8(ascii: "=") }
+    guard (60...80).contains(end - start), bytes.run(from: end, while: \.isSpace) == bytes.count,
+      bytes[start..<end].contains(where: { !$0.isHexDigit }),
+      bytes[start..<end].contains(where: \.isUpper),
+      bytes[start..<end].contains(where: \.isDigit)
+    else { return nil }
+    // A path such as `/data/…` is made of the same characters.
+    let folder = bytes.run(from: start + 1) { $0.isLower }
+    let slash = UInt8(ascii: "/")
+    if bytes[start] == slash, folder > start + 3, bytes.at(folder) == slash { return nil }
+    return SecretSpan(range: start..<end, kind: .privateKey)
+  }
+
+  /// A run of base64 whose decoded text holds a secret.
+  private func encoded(_ range: Range<Int>) -> SecretSpan? {
+    guard range.count >= 16, let text = Base64.decode(bytes[range]),
+      text.allSatisfy({ $0 >= 0x20 && $0 < 0x7f || $0.isSpace }),
+      let inner = SecretScanner(text, isDecoded: true).scan().first
+    else { return nil }
+    return SecretSpan(range: range, kind: inner.kind)
+  }
+}

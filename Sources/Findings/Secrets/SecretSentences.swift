@@ -1,0 +1,104 @@
+/// Secrets in what programs say: `Password for user admin: …`, `<password>…</password>`.
+extension SecretScanner {
+  private static let longestSentence = 160  // bytes
+
+  /// The secret that a sentence about a password or a token names, or announces for the next line.
+  ///
+  /// Only a value that looks drawn by a machine counts: `password authentication` is none.
+  func sentence(at start: Int) -> SecretSpan? {
+    guard bytes[start].isOne(of: "ptascurlPTASCURL"),
+      let (word, kind) = Self.words.first(where: { bytes.has($0.0, at: start) })
+    else { return nil }
+    let end = start + word.utf8CodeUnitCount
+    guard bytes.at(end).isOne(of: " :") else { return nil }
+    if let next = self.word(after: end), isStrong(next) { return shaped(next, kind) }
+    let line = bytes.run(from: end, limit: Self.longestSentence) { $0 != 0x0a }
+    for first in end..<line where bytes.at(first - 1) == 0x20 {
+      guard bytes.has(oneOf: [": ", " to ", " is ", "= ", " / "], before: first),
+        !bytes.has(oneOf: Self.identifiers, before: first), !opensSetting(at: first)
+      else { continue }
+      let value = string(at: first)?.content ?? first..<wordEnd(from: first)
+      let isLast = bytes.at(value.upperBound).isLineEnd
+      // Inside a sentence an id in lower case is more likely than a secret.
+      if isStrong(value) && (isLast || bytes[value].contains(where: \.isUpper))
+        || isLast && kind == .password && SecretValues.isScrambled(bytes[value])
+      {
+        return shaped(value, kind)
+      }
+    }
+    let last = bytes.run(before: line, limit: line - end, while: \.isSpace)
+    guard bytes.at(line).isLineEnd, last > end, bytes.has(":", at: last - 1) else { return nil }
+    return nextLine(after: line).map { SecretSpan(range: $0, kind: kind) }
+  }
+
+  private static let words: [(StaticString, SecretKind)] = [
+    ("password", .password), ("passphrase", .password), ("token", .token), ("api key", .apiKey),
+    ("secret", .secret), ("credentials", .secret), ("access key", .apiKey),
+    ("unseal key", .secret), ("recovery key", .secret), ("license key", .apiKey),
+  ]
+
+  /// Words before a value that say that it names something: `for request: a1B2…`.
+  private static let identifiers: [StaticString] = [
+    " id: ", " file: ", " user: ", " path: ", " host: ", " request: ", " trace: ",
+  ]
+
+  /// The next word, over `is` and `:`, without its quotes.
+  private func word(after end: Int) -> Range<Int>? {
+    var start = bytes.run(from: end, limit: 3) { $0.isOne(of: " :") }
+    if bytes.has("is ", at: start) { start += 3 }
+    if let text = string(at: start) { return text.isClosed ? text.content : nil }
+    return opensSetting(at: start, separators: "=") ? nil : start..<wordEnd(from: start)
+  }
+
+  private func isStrong(_ range: Range<Int>) -> Bool {
+    SecretValues.isStrong(bytes[range]) && meaningful(range) != nil
+  }
+
+  /// The only word of one of the next lines, behind what the engine writes before each.
+  private func nextLine(after end: Int) -> Range<Int>? {
+    var start = end
+    for _ in 0..<3 where start < bytes.count {
+      let next = start + 1
+      start = bytes.run(from: next, limit: 256) { $0 != 0x0a }
+      let words = bytes[next..<start].split(whereSeparator: \.isSpace)
+      guard let last = words.last else { continue }
+      let isAlone = words.dropLast().allSatisfy { word in
+        word.count == 1 || word.last == UInt8(ascii: "|") || word.first.map(\.isDigit) == true
+          || word.last == UInt8(ascii: "1")
+      }
+      guard words.count > 3 || !isAlone else {
+        return isStrong(last.startIndex..<last.endIndex) ? last.startIndex..<last.endIndex : nil
+      }
+      return nil
+    }
+    return nil
+  }
+
+  /// The text of an XML element whose name, or whose `name` attribute, tells a secret.
+  func element(at close: Int) -> SecretSpan? {
+    let isData = bytes.has("<![CDATA[", at: close + 1)
+    let first = close + (isData ? 10 : 1)
+    let end = bytes.run(from: first, limit: 512) { !$0.isOne(of: isData ? "]\n" : "<\n") }
+    guard end > first, bytes.has(isData ? "]]>" : "</", at: end) else { return nil }
+    let open = bytes.run(before: close, limit: 200) { $0 != UInt8(ascii: "<") } - 1
+    guard bytes.has("<", at: open) else { return nil }
+    let start = bytes[open..<close].firstIndex(of: UInt8(ascii: "\"")) ?? open
+    let stop = bytes.run(from: start + 1, limit: 64) {
+      $0.isTokenByte || $0 == UInt8(ascii: ".")
+    }
+    guard let kind = SecretNames.kind(of: bytes[(start + 1)..<stop]) else { return nil }
+    return SecretValues.isPath(bytes[first..<end]) ? nil : span(first..<end, kind)
+  }
+
+  /// The token of a Telegram bot: its number, a colon and 35 characters.
+  func bot(at start: Int) -> SecretSpan? {
+    let mark = bytes.run(from: start, limit: 12) { $0.isDigit }
+    guard (8...10).contains(mark - start), mark < bytes.count, bytes[mark] == UInt8(ascii: ":")
+    else {
+      return nil
+    }
+    let end = bytes.run(from: mark + 1, limit: 40) { $0.isTokenByte }
+    guard end - mark == 36, bytes.has("AA", at: mark + 1) else { return nil }
+    return SecretSpan(range: start..<end, kind: .token)
+  }
+}

@@ -1,0 +1,28 @@
+/// A stretch of UTF-8 bytes that must not be shown.
+package struct SecretSpan: Equatable, Sendable {
+  package var range: Range<Int>
+  package var kind: SecretKind
+
+  package init(range: Range<Int>, kind: SecretKind) {
+    self.range = range
+    self.kind = kind
+  }
+
+  /// The same span in a text that has `offset` more bytes before it.
+  func moved(by offset: Int) -> SecretSpan {
+    SecretSpan(range: (range.lowerBound + offset)..<(range.upperBound + offset), kind: kind)
+  }
+
+  /// Sorts spans and joins those that overlap; a joined span has the kind of its first.
+  package static func merged(_ spans: [SecretSpan]) -> [SecretSpan] {
+    var result: [SecretSpan] = []
+    for span in spans.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
+      guard let last = result.last?.range, span.range.lowerBound < last.upperBound else {
+        result.append(span)
+        continue
+      }
+      result[result.count - 1].range = last.lowerBound..<max(last.upperBound, span.range.upperBound)
+    }
+    return result
+  }
+}
