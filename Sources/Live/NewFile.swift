@@ -48,7 +48,9 @@ package final class NewFile {
 
   deinit {
     if isOpen { close(descriptor) }
-    if isOpen, let draft { unlink(draft) }
+    guard let draft else { return }
+    if isOpen { unlink(draft) }
+    TemporaryFiles.forget(draft)
   }
 
   /// The file that a path leads to, over links; nil where it is no plain file.
@@ -71,10 +73,13 @@ package final class NewFile {
     let stem = "\(path[..<start]).\(path[start...].prefix(40)).\(getpid())"
     for number in 0..<100 {
       let name = "\(stem)-\(number).new"
+      TemporaryFiles.add(name)
       let file = open(name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, rights)
       if file >= 0 { return (name, file) }
-      if [EACCES, EPERM, EROFS].contains(errno) { return nil }
-      if errno != EEXIST { throw Failure(reason: systemReason) }
+      let (code, why) = (errno, systemReason)
+      TemporaryFiles.forget(name)
+      if [EACCES, EPERM, EROFS].contains(code) { return nil }
+      if code != EEXIST { throw Failure(reason: why) }
     }
     return nil
   }

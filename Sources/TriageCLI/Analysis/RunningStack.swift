@@ -81,7 +81,11 @@ struct RunningStack {
     try collection.read(progress: progress)
     let place = source.environment["TMPDIR"] ?? "/tmp"
     let path = "\(place)/logtriage-\(UUID().uuidString).tar"
-    defer { try? FileManager.default.removeItem(atPath: path) }
+    TemporaryFiles.add(path)
+    defer {
+      try? FileManager.default.removeItem(atPath: path)
+      TemporaryFiles.forget(path)
+    }
     do {
       let archive = try TarWriter(path: path, time: Int(Date().timeIntervalSince1970))
       let ids = names.isEmpty ? [] : collection.inspections.map { Array($0.id.utf8.prefix(12)) }

@@ -5,6 +5,7 @@ import Musl
 #else
 import Darwin
 #endif
+import Live
 
 /// Turns the first ctrl-C into a question that can be asked; the second one ends the program.
 enum Interruption {
@@ -16,7 +17,7 @@ enum Interruption {
   static func hold() {
     signal(SIGINT) { _ in
       Interruption.wasAsked = 1
-      signal(SIGINT, SIG_DFL)
+      signal(SIGINT) { TemporaryFiles.endProcess(by: $0) }
     }
   }
 
@@ -26,7 +27,7 @@ enum Interruption {
     hold()
     signal(SIGTERM) { _ in
       Interruption.wasAsked = 1
-      signal(SIGTERM, SIG_DFL)
+      signal(SIGTERM) { TemporaryFiles.endProcess(by: $0) }
     }
     signal(SIGUSR1) { _ in Interruption.wasReportAsked = 1 }
   }

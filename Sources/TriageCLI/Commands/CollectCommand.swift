@@ -103,6 +103,8 @@ package enum CollectCommand: Command {
   ) -> CommandLineProgram.Outcome {
     let isPacked = path.hasSuffix(".gz") || path.hasSuffix(".tgz")
     let plain = isPacked ? path + ".part" : path
+    if isPacked { TemporaryFiles.add(plain) }
+    defer { TemporaryFiles.forget(plain) }
     do throws(TarWriter.Failure) {
       let archive = try TarWriter(path: plain, time: Int(Date().timeIntervalSince1970))
       for member in collection.members {

@@ -5,6 +5,7 @@ import Musl
 #else
 import Darwin
 #endif
+import Live
 
 /// The terminal while a screen is drawn on it: taken over, drawn on, and given back as it was found,
 /// also when a signal ends the program.
@@ -104,9 +105,7 @@ final class ScreenTerminal {
 
   private static func end(by number: Int32) {
     restore()
-    signal(number, SIG_DFL)
-    // It is delivered when the handler returns.
-    raise(number)
+    TemporaryFiles.endProcess(by: number)
   }
 
   // MARK: Drawing
