@@ -131,12 +131,12 @@ package enum CommandLineProgram {
 
   /// Writes to standard error at once, for what must be seen before the command ends.
   static func tell(_ text: String) {
-    write(text, to: STDERR_FILENO)
+    write(WorkflowCommands.defused(text), to: STDERR_FILENO)
   }
 
   /// Writes to standard output at once.
   static func show(_ text: String) {
-    write(text, to: STDOUT_FILENO)
+    write(WorkflowCommands.defused(text), to: STDOUT_FILENO)
   }
 
   private static func window() -> (columns: Int, rows: Int)? {

@@ -78,7 +78,7 @@ extension Command {
       outcome = OutputFile.deliver(outcome.output, errors: outcome.errors, status, to: path)
     }
     if words.has("--quiet") { outcome.output = "" }
-    return outcome
+    return OutputGate.withoutWorkflowCommands(outcome, of: self, words)
   }
 
   /// The outcome of a command line that is not understood.

@@ -189,6 +189,6 @@ struct FixSession {
   private mutating func say(_ text: String) {
     let lines = InertText.lines(text.hasSuffix("\n") ? text : text + "\n")
     guard let put = surroundings.put else { return output += lines }
-    _ = put(Array(lines.utf8))
+    _ = put(Array(WorkflowCommands.defused(lines).utf8))
   }
 }

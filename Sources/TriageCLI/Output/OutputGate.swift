@@ -29,6 +29,19 @@ enum OutputGate {
     return outcome
   }
 
+  /// What is about to be printed, without anything that a CI runner would obey.
+  static func withoutWorkflowCommands(
+    _ outcome: CommandLineProgram.Outcome, of command: any Command.Type, _ words: CommandWords
+  ) -> CommandLineProgram.Outcome {
+    // A redacted copy and a diff are data that must stay exact.
+    let isData = command == RedactCommand.self || command == ComposeFixCommand.self
+    let output =
+      isData
+      ? outcome.output
+      : WorkflowCommands.defused(outcome.output, keepsAnnotations: words["--format"] == "github")
+    return (output, WorkflowCommands.defused(outcome.errors), outcome.status)
+  }
+
   private static func redactor(
     _ words: CommandWords, _ text: String, _ files: SeenFiles? = nil
   ) -> Redactor {
