@@ -18,15 +18,13 @@ struct TriageKnowledge {
   let index: SignatureIndex
   /// The findings and causes that `--ignore` names.
   var ignored: [String] = []
-  private let readings: Deferred<[Result<Cause, CauseFileError>]>
+  private let folders: [PatternFolder]
 
-  /// One message for each file that was read and could not be used.
-  var problems: [String] {
-    library.problems.map(\.description)
-      + (readings.isMade ? readings.value : []).compactMap { reading in
-        if case .failure(let error) = reading { "\(error)" } else { nil }
-      }
-  }
+  /// One message for each mistake in the user's pattern files, whatever the input.
+  var problems: [String] { Self.problems(of: library, failures.value, in: folders) }
+
+  /// The same as lines for standard error.
+  var warnings: String { problems.map { "warning: \($0)\n" }.joined() }
 
   /// From so many bytes of logs on, all is made ready at once: something will be found.
   private static let largeInput = 1 << 16
@@ -49,14 +47,20 @@ struct TriageKnowledge {
     // The first line of a log needs both, and they are half of a short run.
     let (library, phrases) = Parallel.both(
       { SignatureLibrary(folders, .matching) }, { KnownPhrases(failures.value) })
-    let readings = Deferred { Self.causes(library.causeFiles) }
     self.library = library
-    self.readings = readings
-    causes = Deferred { CauseLibrary(readings.value.compactMap { try? $0.get() }) }
+    self.folders = folders
+    causes = Deferred { CauseLibrary(Self.causes(library.causeFiles).compactMap { try? $0.get() }) }
     self.failures = failures
     index = SignatureIndex(of: library, phrases: Deferred(made: phrases))
-    // What is wrong with the user's own files is told whatever is found.
-    if !sources.added.isEmpty { _ = causes.value }
+  }
+
+  /// The mistakes in the signatures, causes, products and wordings that were read from some folders.
+  static func problems(
+    of library: SignatureLibrary, _ failures: FailureKnowledge, in folders: [PatternFolder]
+  ) -> [String] {
+    UserPatterns.distinct(
+      library.problems.map(\.description) + UserPatterns.problems(in: folders)
+        + failures.problems.map(\.description))
   }
 
   static func failures(_ speech: [SignatureFile]) -> FailureKnowledge {

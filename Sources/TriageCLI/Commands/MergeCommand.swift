@@ -110,7 +110,8 @@ package struct MergeCommand: Command {
     do throws(PartFile.Unreadable) {
       let redaction = words.has("--no-redact") ? nil : PartRedaction()
       let text = String(decoding: try file.bytes(redaction), as: UTF8.self)
-      return OutputFile.deliver(text, errors: errors, status, to: output == "-" ? nil : output)
+      return OutputFile.deliver(
+        text, errors: knowledge.warnings + errors, status, to: output == "-" ? nil : output)
     } catch {
       return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
     }

@@ -62,6 +62,7 @@ package enum WatchCommand: Command {
       return refusal("\(error)")
     }
     knowledge.ignored = words.all("--ignore")
+    CommandLineProgram.tell(InertText.lines(knowledge.warnings))
     let environment = surroundings.environment
     let source = LiveEvidence(
       program: DockerProgram(environment: environment), environment: environment,

@@ -35,9 +35,12 @@ struct PatternFolders {
     _ body: (SignatureLibrary) -> CommandLineProgram.Outcome
   ) -> CommandLineProgram.Outcome {
     use { sources in
-      let library = SignatureLibrary(sources.folders)
+      let folders = sources.folders
+      let library = SignatureLibrary(folders)
+      let speech = TriageKnowledge.failures(library.speechFiles)
       var outcome = body(library)
-      outcome.errors += (library.problems.map(\.description) + library.replacements)
+      outcome.errors +=
+        (TriageKnowledge.problems(of: library, speech, in: folders) + library.replacements)
         .map { "warning: \($0)\n" }.joined()
       return outcome
     }

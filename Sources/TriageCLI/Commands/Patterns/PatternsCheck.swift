@@ -1,4 +1,3 @@
-import Diagnosis
 import Failures
 import Signatures
 
@@ -29,13 +28,11 @@ enum PatternsCheck {
   }
 
   private static func causeProblems(_ library: SignatureLibrary) -> [String] {
-    library.causeFiles.compactMap { file in
-      do {
-        _ = try CauseFile.read(file.bytes, id: file.id, path: file.path)
-        return nil
-      } catch {
-        return "\(error)"
-      }
+    guard !library.causeFiles.isEmpty else { return [] }
+    let vocabulary = CauseVocabulary(library)
+    return library.causeFiles.flatMap { file in
+      UserPatterns.problem(ofCause: file).map { [$0] }
+        ?? UserPatterns.distinct(vocabulary.problems(of: file))
     }
   }
 

@@ -9,7 +9,8 @@ package enum PatternsCheckCommand: Command {
     operands: .paths("PATH", 0...1),
     options: [PatternFolders.option],
     discussion: [
-      "PATH is a folder of patterns, or one file or subfolder in it. The default is ./Patterns."
+      "PATH is a folder of patterns, or one file or subfolder in it. The default is ./Patterns.",
+      "Also reports findings and {names} that a cause refers to and that do not exist.",
     ],
     examples: ["logtriage patterns check Patterns"], statuses: PatternFolders.statuses)
 

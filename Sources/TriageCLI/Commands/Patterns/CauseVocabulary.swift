@@ -1,0 +1,101 @@
+import Compose
+import Diagnosis
+import Findings
+import Signatures
+
+/// The findings, causes and `{names}` that a cause file may refer to.
+///
+/// Findings and names that the program's code provides have no file of their own. They are known by
+/// the built-in causes that use them, and by the two lists here where no built-in cause does.
+struct CauseVocabulary {
+  private var findings: Set<String>
+  private let causes: Set<String>
+  private var names: Set<String>
+
+  /// The vocabulary of the built-in patterns together with those of a library.
+  init(_ library: SignatureLibrary) {
+    let builtIn = PatternFolder.builtIn
+    findings = Set(builtIn.signatures.map(\.id) + library.ids + ComposeChecks.rules.map(\.id))
+    findings.formUnion(FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.otherFindings)
+    causes = Set((builtIn.causes + library.causeFiles).map(\.id))
+    names = Set(Self.otherNames + Self.products)
+    for reference in builtIn.causes.flatMap({ CauseReference.all(in: $0.bytes) }) {
+      switch reference.kind {
+      case .name: names.insert(Self.withoutRole(reference.text))
+      case .consequence where causes.contains(reference.text): break
+      case .finding, .consequence: findings.insert(reference.text)
+      }
+    }
+  }
+
+  /// One message for each reference of a file that leads nowhere.
+  func problems(of file: SignatureFile) -> [String] {
+    CauseReference.all(in: file.bytes).compactMap { reference in
+      problem(of: reference).map { "\(file.path):\(reference.line): \($0)" }
+    }
+  }
+
+  private func problem(of reference: CauseReference) -> String? {
+    let text = reference.text
+    guard reference.kind != .name else {
+      let name = Self.withoutRole(text)
+      guard !names.contains(name), !Self.openPrefixes.contains(where: name.hasPrefix) else {
+        return nil
+      }
+      let hint = WordDistance.hint(name, among: names.sorted())
+      return "unknown name {\(text)}" + (hint.isEmpty ? "; see Names in Patterns/README.md" : hint)
+    }
+    let known = reference.kind == .finding ? findings : findings.union(causes)
+    if known.contains(text) { return nil }
+    if text.hasSuffix("*"), known.contains(where: { $0.hasPrefix(text.dropLast()) }) { return nil }
+    let hint = WordDistance.hint(text, among: known.filter { $0.first == text.first }.sorted())
+    return "unknown finding `\(text)`" + (hint.isEmpty ? "; see logtriage patterns list" : hint)
+  }
+
+  /// `exec` of `peer.exec`: every name can be asked of another service.
+  private static func withoutRole(_ name: String) -> String {
+    let parts = name.split(separator: ".", maxSplits: 1).map(String.init)
+    let isRole = parts.count == 2 && (["peer", "client"] + products).contains(parts[0])
+    return isRole ? parts[1] : name
+  }
+
+  /// Names whose rest comes from the input or is the author's choice.
+  private static let openPrefixes = ["found.", "env.", "run:", "root:"]
+
+  private static let products = [
+    "postgres", "redis", "nginx", "mariadb", "rabbitmq", "etcd", "mongodb", "kafka",
+    "elasticsearch", "haproxy", "prometheus", "mosquitto",
+  ]
+
+  private static let otherFindings = words(
+    """
+    compose/container-not-recreated compose/data-path-not-on-volume container/log-unreadable
+    container/volume-handed-over weaviate/api/counts-equal weaviate/api/unauthorized
+    weaviate/other-cluster container/start-dependency-failed failure/unexplained
+    """)
+
+  private static let otherNames =
+    words(
+      """
+      service services container image node port endpoint inner-port data-path user written-user volume
+      network network-key heap memory-setting memory-doubled pids-setting cpu-setting fetcher
+      taken-inner-port taken-port-moved old-image set-client-password mount-target mount-source
+      mount-folder mount-data file-source exec logs all-logs start start-all stop restart up up-all recreate rebuild sql
+      redis-cli listeners compose compose-file define:ready define:back define:count define:old
+      define:adopt define:gather define:names
+      """)
+    + words(
+      """
+      curl version endpoints nodes services ports pairs together count named first.service first.port
+      free-port any.port data-path old-names with-damaged-store with-damaged-shards
+      with-damaged-counts read-only alone missing aside aside.services aside.pairs kept.services
+      kept.port majority.services sound.service sound.port sound.data-path single collections
+      replicated unequal filled damaged.replicated damaged.files lost-voters all-voters all-count
+      left.service left.node left.port left.volume left.image left.address
+      """
+    ).map { "weaviate.\($0)" }
+
+  private static func words(_ text: String) -> [String] {
+    text.split(whereSeparator: \.isWhitespace).map(String.init)
+  }
+}
