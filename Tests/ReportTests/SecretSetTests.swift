@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("planted", 1), ("planted-forms", 1), ("planted-products", 7), ("planted-services", 15),
+    ("planted", 1), ("planted-forms", 1), ("planted-products", 6), ("planted-services", 8),
   ])
   func fewSecretsAreMissed(list: String, allowed: Int) throws {
     let lines = try Self.lines(list)
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("harmless", 3), ("harmless-forms", 1), ("harmless-products", 4), ("harmless-services", 11),
+    ("harmless", 3), ("harmless-forms", 1), ("harmless-products", 4), ("harmless-services", 1),
   ])
   func littleHarmlessTextIsHidden(list: String, allowed: Int) throws {
     let lines = try Self.lines(list)
