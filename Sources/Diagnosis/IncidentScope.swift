@@ -78,7 +78,10 @@ struct IncidentScope {
       // Nothing shows that this service works, so all that is known of it counts.
       if state == .unknown || base.health.services.isEmpty { return true }
       // One line and the setting that brings it about confirm each other.
-      let isBackedBySetting = finding.kind == .log && evidence.contains { $0.kind == .compose }
+      // A setting that was only looked up for a single error confirms nothing.
+      let isBackedBySetting =
+        finding.kind == .log
+        && evidence.contains { $0.kind == .compose && !base.incidental.contains($0) }
       if base.incidental.contains(finding) {
         return isBackedBySetting && finding.severity >= .warning && cause.confidence > .possible
       }

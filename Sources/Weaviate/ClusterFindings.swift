@@ -5,17 +5,30 @@ package enum ClusterFindings {
   /// What the state of the API shows to be over in the logs of all nodes: id → `prefix/*`.
   ///
   /// Loud lines of joins, elections and lost peers are claims of their moment; when all nodes are
-  /// one ready cluster afterwards, they no longer hold.
-  package static let endings = [
+  /// one ready cluster afterwards, they no longer hold. Errors that a client or a module's provider
+  /// causes go on while a node is ready, so they are not listed.
+  package static let endings: [String: [String]] = [
     "weaviate/api/shards-writable": [
       "weaviate/shard/read-only", "weaviate/shard/read-only-disk",
-      "weaviate/shard/read-only-memory",
-      "weaviate/shard/write-refused-read-only",
+      "weaviate/shard/read-only-memory", "weaviate/shard/write-refused-read-only",
     ],
-    "weaviate/api/whole": [
-      "weaviate/raft/*", "weaviate/gossip/*", "weaviate/replication/*", "weaviate/startup/*",
-      "weaviate/module/*", "weaviate/api/*", "weaviate/logs/*",
-    ],
+    "weaviate/api/whole": ["raft", "gossip", "replication", "startup", "logs"].map {
+      "weaviate/\($0)/*"
+    }
+      + moduleStartErrors.map { "weaviate/module/\($0)" } + peerErrors.map { "weaviate/api/\($0)" },
+  ]
+
+  private static let moduleStartErrors: [String] = [
+    "not-ready", "never-ready", "init-failed", "load-failed", "contextionary-waiting",
+    "variable-missing", "missing", "class-unparsable",
+  ]
+  /// Request errors that a missing peer or leader can cause.
+  private static let peerErrors: [String] = [
+    "class-not-found-peer", "collection-missing", "local-index-not-found", "request-without-leader",
+    "schema-read-no-leader", "peer-data-port-unreachable", "data-port-no-http",
+    "node-status-missing", "not-all-classes-local", "deadline", "request-failed", "batch-failed",
+    "batch-references-failed", "grpc-port-busy", "graphql-rebuild-failed", "hybrid-failed",
+    "client-timeout", "object-expiry-failed",
   ]
 
   /// Runs all checks on a cluster's answers; of a large one the placement is best made once.
@@ -25,7 +38,7 @@ package enum ClusterFindings {
     return ReachabilityChecks.findings(cluster) + LeadershipChecks.findings(cluster)
       + MembershipChecks.findings(cluster) + SchemaChecks.findings(cluster)
       + PlacementChecks.findings(cluster, placement) + CountChecks.findings(cluster, placement)
-      + WholenessCheck.findings(cluster)
+      + WholenessCheck.findings(cluster) + AddressCheck.findings(cluster)
   }
 
   /// Makes a finding of kind `api` about a service, a node or a collection.

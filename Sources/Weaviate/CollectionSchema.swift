@@ -13,6 +13,30 @@ package struct CollectionSchema: Equatable, Sendable {
   package var vectorizers: [String]
   /// Its properties of type `text`, in the order of the schema.
   package var textProperties: [String]
+  /// The names of its vectors, sorted; empty if it has one vector without a name.
+  package var vectorNames: [String]
+  /// The modules that it is configured to call, sorted by name.
+  package var modules: [Module]
+
+  /// A module with the settings that decide where its requests go.
+  package struct Module: Equatable, Sendable {
+    package var name: String
+    /// `baseURL`, `apiEndpoint` or the like; nil for the module's default.
+    package var endpoint: (key: String, url: String)? {
+      endpointKey.flatMap { key in url.map { (key, $0) } }
+    }
+    package var model: String?
+    private var endpointKey: String?
+    private var url: String?
+
+    init(_ name: String, _ settings: JSONValue) {
+      self.name = name
+      model = settings["model"]?.string
+      endpointKey = ["baseURL", "apiEndpoint", "endpointURL", "inferenceUrl"]
+        .first { settings[$0]?.string?.contains("://") == true }
+      url = endpointKey.flatMap { settings[$0]?.string }
+    }
+  }
 
   /// Reads one element of `classes[]`; nil without a name.
   package init?(_ value: JSONValue) {
@@ -26,6 +50,11 @@ package struct CollectionSchema: Equatable, Sendable {
       .flatMap { ($0["vectorizer"]?.members ?? [:]).keys }
     vectorizers = Set(named + [value["vectorizer"]?.string ?? "none"])
       .filter { $0 != "none" && !$0.isEmpty }.sorted()
+    let vectors = value["vectorConfig"]?.members ?? [:]
+    vectorNames = vectors.keys.sorted()
+    let configured = [value["moduleConfig"]] + vectorNames.map { vectors[$0]?["vectorizer"] }
+    modules = configured.flatMap { ($0?.members ?? [:]).map { Module($0.key, $0.value) } }
+      .filter { $0.name != "none" }.sorted { $0.name < $1.name }
     textProperties = (value["properties"]?.elements ?? [])
       .filter { $0["dataType"]?.elements == [.string("text")] }.compactMap { $0["name"]?.string }
   }

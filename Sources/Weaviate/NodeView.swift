@@ -36,6 +36,8 @@ package struct NodeView: Sendable {
   package var tenantStates: [String: [String: String]] = [:]
   /// Moves and copies of replicas that have not ended; nil where the node was not asked.
   package var operations: [ReplicaOperation]?
+  /// The names of the modules that it has loaded; nil if it did not tell.
+  package var modules: Set<String>?
   /// Modules whose meta call failed, with the error.
   package var moduleFailures: [String: String] = [:]
   package var failures: [SavedAnswer.Question: Failure] = [:]
@@ -72,7 +74,7 @@ package struct NodeView: Sendable {
 extension NodeView {
   /// What most of a schema consists of, and no check looks at.
   private static let unread: Set<String> = [
-    "invertedIndexConfig", "vectorIndexConfig", "moduleConfig",
+    "invertedIndexConfig", "vectorIndexConfig",
   ]
 
   /// Takes in one more answer.
@@ -112,6 +114,7 @@ extension NodeView {
       break
     case .meta:
       version = value["version"]?.string
+      modules = Set((value["modules"]?.members ?? [:]).keys)
       for (name, module) in value["modules"]?.members ?? [:] {
         if let error = module["error"]?.string { moduleFailures[name] = error }
       }

@@ -89,9 +89,14 @@ enum ReachabilityChecks {
   }
 
   private static func modules(_ view: NodeView) -> [Finding] {
-    view.moduleFailures.sorted { $0.key < $1.key }.map { name, error in
+    let used = (view.schema ?? view.localSchema)?.flatMap {
+      $0.vectorizers + $0.modules.map(\.name)
+    }
+    return view.moduleFailures.sorted { $0.key < $1.key }.map { name, error in
+      // A module that no collection uses breaks nothing.
       ClusterFindings.finding(
-        "module-failed", .error, "A module's meta call fails", about: .service(view.service),
+        "module-failed", used?.contains(name) == false ? .warning : .error,
+        "A module's meta call fails", about: .service(view.service),
         samples: [(view.source(.meta), "\(name): \(error)")], values: ["module": [name]])
     }
   }

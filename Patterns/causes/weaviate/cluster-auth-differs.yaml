@@ -70,7 +70,7 @@ remedy:
       command: |-
         {compose} up -d
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: only "yes" under "ready" and "all {weaviate.count}" under "sees", within a minute
     - do: Read every object once at consistency level ALL, through each node
       why: >-
@@ -82,7 +82,7 @@ remedy:
           n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
           printf '%.300s\n' "$r"; done; done
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: one number under "objects", with no node name, for each collection without tenants
       otherwise: []
 source: recordings auth-mismatch, auth-between-nodes-differs; weaviate/weaviate adapters/handlers/rest/clusterapi @v1.32.5

@@ -31,6 +31,12 @@ evidence:
   - finding: compose/weaviate/module-not-enabled
     strength: sometimes
     leak: specific
+  - finding: compose/weaviate/rbac-with-anonymous
+    strength: sometimes
+    leak: specific
+  - finding: compose/weaviate/adminlist-and-rbac
+    strength: sometimes
+    leak: specific
 requires: [weaviate/startup/config-invalid]
 refuted-by:
   - finding: weaviate/startup/data-port-not-next
@@ -49,6 +55,7 @@ remedy:
     - compose/weaviate/raft-expect-invalid
     - compose/weaviate/raft-expect-above-list
     - compose/weaviate/module-not-enabled
+    - compose/weaviate/rbac-with-anonymous
   steps:
     - do: Correct the setting
       set: {}

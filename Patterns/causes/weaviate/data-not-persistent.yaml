@@ -22,10 +22,17 @@ evidence:
   - finding: weaviate/startup/schema-empty
     strength: always
     leak: common
+  - finding: weaviate/request/no-schema
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/request/collection-unknown
+    strength: sometimes
+    leak: uncommon
+leads-to: [weaviate/collection-missing]
 requires:
   - [compose/weaviate/data-path-not-on-volume]
-  - [container/recreated, weaviate/startup/schema-empty]
-  - [weaviate/api/holds-nothing, weaviate/api/replica-empty, weaviate/startup/schema-empty]
+  - [container/recreated, weaviate/startup/schema-empty, weaviate/request/no-schema]
+  - [weaviate/api/holds-nothing, weaviate/api/replica-empty, weaviate/startup/schema-empty, weaviate/request/no-schema]
 risk-when:
   - finding: compose/weaviate/data-path-not-on-volume
     explanation: >-

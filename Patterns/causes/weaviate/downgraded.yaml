@@ -24,6 +24,12 @@ evidence:
 requires:
   - [container/image-downgraded, weaviate/storage/version-from-future, weaviate/storage/wal-corrupt]
   - [container/image-downgraded, weaviate/storage/version-from-future, weaviate/api/holds-nothing]
+risk-when:
+  - finding: weaviate/downgrade-reverted
+    explanation: >-
+      {weaviate/downgrade-reverted} ran an older version, which discards write-ahead logs that it
+      cannot read. If it had the same volume, objects may be lost although the counts look right.
+      List an object of each collection with /v1/objects; if none comes, restore a backup.
 leads-to: [weaviate/segment-corrupt, weaviate/replicas-diverged, weaviate/unclean-shutdown]
 explains: [weaviate/storage/*, weaviate/raft/*]
 next-check:
@@ -63,6 +69,13 @@ remedy:
       expect: >-
         the same counts as before. Data that the older version discarded can only be restored from a
         backup
+      otherwise: []
+    - do: Read one object of each collection
+      why: the counts come from the index of ids, which can outlive the objects
+      command: |-
+        for c in {weaviate.collections}; do for p in {weaviate.ports}; do printf "$c $p: "
+          {weaviate.curl} -s "localhost:$p/v1/objects?class=$c&limit=1" | grep -c '"creationTimeUnix"'; done; done
+      expect: 1 for each collection that had objects. 0 means that they are lost; restore a backup
       otherwise: []
     - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
       why: >-

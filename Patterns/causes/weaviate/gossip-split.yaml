@@ -64,7 +64,7 @@ remedy:
       command: |-
         {compose} up -d
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: only "yes" under "ready" and "all {weaviate.count}" under "sees", within a minute
       when: [compose/weaviate/join-unset-founder]
     - do: Restart the node that the others do not list
@@ -73,7 +73,7 @@ remedy:
         {restart}
       unless: [compose/weaviate/join-unset-founder]
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: only "yes" under "ready" and "all {weaviate.count}" under "sees", within a minute
     - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
       why: >-

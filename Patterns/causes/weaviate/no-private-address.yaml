@@ -11,6 +11,9 @@ evidence:
     decisive: true
   - finding: container/restart-loop
     strength: usually
+  - finding: compose/weaviate/subnet-not-private
+    strength: sometimes
+    leak: specific
 requires: [weaviate/gossip/no-private-address]
 over-when: [weaviate/api/whole]
 remedy:

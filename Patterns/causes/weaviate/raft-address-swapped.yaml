@@ -11,6 +11,9 @@ evidence:
   - finding: weaviate/rejoin/several-without-end
     strength: always
     decisive: true
+  - finding: weaviate/api/addresses-swapped
+    strength: sometimes
+    leak: specific
   - finding: weaviate/gossip/name-conflict
     strength: usually
     leak: uncommon
@@ -23,6 +26,11 @@ refuted-by:
   - finding: weaviate/api/several-leaders
     because: the nodes are separate RAFT clusters
 risk-when:
+  - finding: weaviate/api/addresses-swapped
+    explanation: >-
+      The leader has the IP address that RAFT stores for another node. Schema changes can fail, and
+      the nodes exit after RAFT_BOOTSTRAP_TIMEOUT if they cannot register. Run logtriage again a
+      minute after their start: it gives the repair if they are still trying to join.
   - finding: weaviate/rejoin/one-without-end
     explanation: >-
       {weaviate/rejoin/one-without-end} keeps trying to join although it is already a member. If

@@ -39,7 +39,7 @@ remedy:
       command: |-
         {compose} up -d
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: '"one cluster of {weaviate.count} nodes", within a minute'
     - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
       why: >-

@@ -140,6 +140,14 @@ remedy:
         {define:gather}
         for node in {weaviate.aside.pairs}; do old $node; docker rm -f {weaviate.old-container} >/dev/null 2>&1; gather ${node%:*}; old $node && adopt $node && logtriage cluster copy --from http://localhost:{weaviate.free-port} --to http://localhost:{weaviate.kept.port} --yes; done; docker rm -f {weaviate.old-container} >/dev/null 2>&1
       expect: '"all there" for each node'
+    - do: >-
+        If the copy says that it cannot read {weaviate.partial}, open that node's old data again and
+        work only on port {weaviate.free-port}, never on the cluster. Copy the collection's folder
+        in before-repair, save its schema, and delete the collection. Create it again with factor 1
+        and as many shards as the copy has folders, and list one object. Remove the temporary
+        container, replace each new shard folder by one from the copy, and repeat the previous step
+      why: with a factor below the number of nodes, an old node lacks some shards and refuses to list the rest
+      otherwise: []
     - do: Enable async replication, so that Weaviate repairs replicas automatically
       why: before 1.38 it is off by default, so a replica does not get the objects that it missed
       versions: ">=1.26.0 <1.38.0"
@@ -150,7 +158,7 @@ remedy:
             {weaviate.curl} -s -X PUT localhost:{weaviate.any.port}/v1/schema/$c -H 'content-type: application/json' -d @- -o /dev/null -w '%{http_code}\n'
         done
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: one number under "objects", with no node name, for each collection without tenants, after seconds or minutes
       otherwise: []
     - do: Wait until the replicas have caught up; this version repairs them automatically
@@ -171,7 +179,7 @@ remedy:
           n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
           printf '%.300s\n' "$r"; done; done
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: one number under "objects", with no node name, for each collection without tenants
       otherwise: []
     - do: On the nodes that kept their data, look for collections that are missing from the schema
@@ -195,7 +203,7 @@ remedy:
         fi
       check: |-
         {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: >-
         after one minute 0, then "one cluster of {weaviate.count} nodes" with all collections. If no
         data is missing, you can delete the before-repair folders

@@ -29,7 +29,10 @@ explanation:
       Writes that need a replica in another of these clusters fail with 500 after about ten
       seconds: the replica waits for a schema version that never comes there.
   - when: [weaviate/api/several-leaders]
-    text: 'Groups by leader: {weaviate/api/several-leaders:groups}. Nothing is lost yet.'
+    text: 'Groups by leader: {weaviate/api/several-leaders:groups}.'
+  - text: >-
+      While the split lasts, a collection with a factor above 1 but below the number of nodes can
+      lose writes that returned 200, so stop the applications.
 prior: normal
 class: cluster-membership
 applies-to: weaviate
@@ -192,6 +195,14 @@ remedy:
         {define:gather}
         for node in {weaviate.aside.pairs}; do old $node; docker rm -f {weaviate.old-container} >/dev/null 2>&1; gather ${node%:*}; old $node && logtriage cluster copy --from http://localhost:{weaviate.free-port} --to http://localhost:{weaviate.kept.port} --yes; done; docker rm -f {weaviate.old-container} >/dev/null 2>&1
       expect: '"all there" for each node'
+    - do: >-
+        If the copy says that it cannot read {weaviate.partial}, open that node's old data again and
+        work only on port {weaviate.free-port}, never on the cluster. Copy the collection's folder
+        in before-repair, save its schema, and delete the collection. Create it again with factor 1
+        and as many shards as the copy has folders, and list one object. Remove the temporary
+        container, replace each new shard folder by one from the copy, and repeat the previous step
+      why: with a factor below the number of nodes, an old node lacks some shards and refuses to list the rest
+      otherwise: []
     - do: Enable async replication, so that Weaviate repairs replicas automatically
       why: before 1.38 it is off by default, so a replica does not get the objects that it missed
       versions: ">=1.26.0 <1.38.0"
@@ -202,7 +213,7 @@ remedy:
             {weaviate.curl} -s -X PUT localhost:{weaviate.any.port}/v1/schema/$c -H 'content-type: application/json' -d @- -o /dev/null -w '%{http_code}\n'
         done
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: one number under "objects", with no node name, for each collection without tenants, after seconds or minutes
       otherwise: []
     - do: Wait until the replicas have caught up; this version repairs them automatically
@@ -223,7 +234,7 @@ remedy:
           n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
           printf '%.300s\n' "$r"; done; done
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: one number under "objects", with no node name, for each collection without tenants
       otherwise: []
     - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
@@ -238,7 +249,7 @@ remedy:
         fi
       check: |-
         {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: >-
         after one minute 0, then "one cluster of {weaviate.count} nodes" with all collections. If no
         data is missing, you can delete the before-repair folders

@@ -164,7 +164,7 @@ remedy:
         {define:count}
         for n in {weaviate.pairs}; do
           {compose} logs ${n%:*} | grep -E 'error initializing shard.*runtime error|restore hnsw index' | grep -vE 'permission denied|too many open|no space|cannot allocate|context canceled' |
-            tr -d '\\"' | sed -n 's/.* shard \([A-Za-z0-9]*\) of index \([A-Za-z0-9_]*\).*/\2 \1/p' | sort -u | while read folder shard; do
+            tr -d '\\"' | sed -n -e 's/.* shard \([A-Za-z0-9]*\) of index \([A-Za-z0-9_]*\).*/\2 \1/p' -e 's/.*init shard \([A-Za-z0-9_]*\)_\([A-Za-z0-9]*\): hnsw index.*/\1 \2/p' | sort -u | while read folder shard; do
             c=$(printf '%s\n' {weaviate.collections} | grep -ix "$folder") && [ $(count ${n#*:} $c) = none ] && echo ${n%:*} $c $shard; done
         done > damaged-indexes.txt; cat damaged-indexes.txt
       expect: service, collection and shard. If the list is empty, the next steps move nothing
@@ -223,7 +223,7 @@ remedy:
             {weaviate.curl} -s -X PUT localhost:{weaviate.any.port}/v1/schema/$c -H 'content-type: application/json' -d @- -o /dev/null -w '%{http_code}\n'
         done
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: one number under "objects", with no node name, for each collection without tenants, after seconds or minutes
       otherwise: []
     - do: Wait until the replicas have caught up; this version repairs them automatically
@@ -244,7 +244,7 @@ remedy:
           n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
           printf '%.300s\n' "$r"; done; done
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: one number under "objects", with no node name, for each collection without tenants
       otherwise: []
     - do: Check that no shard fails any more

@@ -40,6 +40,6 @@ remedy:
       command: |-
         {compose} config --images
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: as many objects as before
 source: "weaviate/weaviate cluster/store.go @v1.25.0; langgenius/dify #27291"

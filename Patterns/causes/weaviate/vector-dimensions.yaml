@@ -1,8 +1,8 @@
-title: A client writes vectors with the wrong number of dimensions
+title: A client uses vectors with another number of dimensions than the collection
 explanation: >-
-  The stack is healthy. A client's embedding model changed, or two clients use different models.
-  Such objects are refused, or are stored but never found by vector search.
-prior: rare
+  A client's embedding model changed, or two clients use different models.
+  Such searches fail. Such objects are refused, or are stored but never found by vector search.
+prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
@@ -12,13 +12,25 @@ evidence:
   - finding: weaviate/storage/wrong-dimensions-discarded
     strength: sometimes
     leak: specific
+  - finding: compose/weaviate/for-error/vector-length
+    strength: sometimes
+    leak: specific
 requires: [weaviate/api/vector-length, weaviate/storage/wrong-dimensions-discarded]
 explains: [weaviate/api/request-failed]
 remedy:
   title: Use one embedding model per collection
+  danger: Vectors of two models do not match even if their lengths do. Go back to the model too.
+  apply-fixes-of:
+    - compose/weaviate/for-error/vector-length
   steps:
-    - do: Find the client that uses the other model; these lines name the collection
-      command: |-
-        {all-logs} | grep -iE 'vector lengths|dimensions'
-      expect: the name of the collection. Write that client's objects to a separate collection
+    - do: Let the client use the vector length of the collection
+      set: {}
+      otherwise:
+        - do: >-
+            Let the client use the embedding model that the collection was filled with, or fill a
+            new collection with the new model
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/vector-length
+      command: '{up}'
+      otherwise: []
 source: weaviate/weaviate adapters/repos/db/vector/hnsw/insert.go @v1.32.5

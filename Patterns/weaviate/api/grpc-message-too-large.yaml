@@ -5,6 +5,7 @@ services: [weaviate]
 proves: The message was refused.
 proves-not: 'A fault of the server: its limit, or that of the client, can be raised.'
 also:
+  - app/grpc-message-too-large
   - weaviate/api/request-failed
 source: weaviate/weaviate google.golang.org/grpc, GRPC_MAX_MESSAGE_SIZE
 examples:

@@ -4,6 +4,7 @@ match: 'connection to Ollama API failed with {reason:rest}'
 proves: The Ollama endpoint refused, failed or could not be reached.
 proves-not: Whether the model or the address is at fault.
 also:
+  - weaviate/request/provider-path-unknown
   - weaviate/api/request-failed
 source: weaviate/weaviate modules/generative-ollama/clients/ollama.go @v1.32.5
 examples:

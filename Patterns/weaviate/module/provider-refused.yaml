@@ -7,6 +7,7 @@ match:
 proves: 'The provider refused or failed (401: key, 404: model, 429: limit).'
 proves-not: That it lasts.
 also:
+  - weaviate/request/provider-rate-limit
   - weaviate/api/request-failed
 source: weaviate/weaviate usecases/modulecomponents/clients
 examples:

@@ -7,6 +7,7 @@ services: [weaviate]
 proves: The inference service did not do its work for a request.
 proves-not: 'Whether it is down, busy or refuses the request: the text tells.'
 also:
+  - weaviate/request/provider-not-resolved
   - weaviate/api/request-failed
 source: weaviate/weaviate modules/*/vectorizer/*.go
 examples:

@@ -6,6 +6,7 @@ match:
 proves: The request does not match the collection; a status request that walks over all shards writes it too.
 proves-not: A fault of the server.
 also:
+  - weaviate/request/tenant-mismatch
   - weaviate/tenants/replicas-unavailable
 source: weaviate/weaviate cluster/router @v1.39.0; recording healthy-raft@1.39.0
 examples:

@@ -8,7 +8,7 @@ package enum ComposeChecks {
   private static let weaviate: [any ComposeCheck] = [
     RaftJoinUnset(), RaftJoinContent(), RaftBootstrapExpect(), RaftPorts(), GossipJoin(),
     GossipFounder(), NodeNames(), NodePorts(), AdvertisedAddress(), NodeDataPath(), NodeVersions(),
-    SettingsInPlace(), NodeNetworks(),
+    SettingsInPlace(), NodeNetworks(), NodeSpelling(), NodeProxies(), NodeProfiles(),
     NodeReplication(), NodeModules(), NodeValues(), NodeMemory(), NodeAccess(), NodeSwitches(),
   ]
 

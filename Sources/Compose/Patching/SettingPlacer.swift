@@ -26,7 +26,7 @@ extension SettingPlacer {
     _ wanted: WantedSetting, _ value: String, in service: ComposeService,
     _ list: inout PatchCandidates
   ) {
-    let written = ScalarText.escapingVariables(value)
+    let written = wanted.isReference ? value : ScalarText.escapingVariables(value)
     let new: NewSetting =
       wanted.isNameOnly ? .null : wanted.flow == nil ? .scalar(written) : .verbatim(written)
     if let node = wanted.written(in: service) {

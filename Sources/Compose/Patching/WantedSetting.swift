@@ -112,7 +112,8 @@ extension WantedSetting {
     guard let service = project[service: service] else { return value == nil }
     switch target {
     case .assignment("environment", let name):
-      return service[environment: name]?.value == value
+      let variable = service[environment: name]
+      return (isReference ? variable?.written : variable?.value) == value
     case .assignment(let section, let name):
       return service.node[section]?[name]?.text == value
     case .setting(let keys):

@@ -54,7 +54,7 @@ struct ClusterNames {
       "together": nodes.count > 1 && canStopAll ? nodes.map(\.service) : nil,
       "count": ["\(nodes.count)"], "project": project.map { [$0] },
       "old-container": ["\(project ?? "weaviate")-before-repair"],
-      "named": all(nodes, \.named),
+      "named": all(nodes, \.named), "addresses": all(nodes, \.address),
       "first.service": founder.map { [$0.service] },
       "first.port": founder?.port.map { [$0] }, "free-port": [freePort(stack)],
       "any.port": (sound ?? nodes.first)?.port.map { [$0] },
@@ -170,6 +170,8 @@ struct ClusterNames {
       "single": every.isEmpty
         ? ["collections with factor 1"] : every.filter { $0.factor < 2 }.map(\.name),
       "collections": all.map(\.name), "replicated": all.filter { $0.factor > 1 }.map(\.name),
+      // An old node may lack a replica of some shard of these, and cannot list them then.
+      "partial": every.filter { $0.factor > 1 && $0.factor < nodes.count }.map(\.name),
       "unequal": unequal.map(\.name),
       // Tenants are filled like all others, but counted one by one.
       "filled": reading.placement.collections.filter { $0.factor > 1 }.map(\.name),

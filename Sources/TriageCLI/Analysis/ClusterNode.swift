@@ -40,6 +40,8 @@ struct ClusterNode {
 
   /// `service:port`.
   var pair: String? { port.map { "\(service):\($0)" } }
+  /// The value of `--node` for it; no response says which member a node is, so it has the name.
+  var address: String? { port.map { "\(name ?? service)=localhost:\($0)" } }
   /// `service:name`.
   var named: String? { name.map { "\(service):\($0)" } }
 

@@ -17,11 +17,11 @@ struct StackFacts {
 
   init(
     project: ComposeProject?, inspections: [ContainerInspection], findings: FindingSet,
-    logs: [ServiceLog], apiServices: [String]
+    logs: [ServiceLog], apiServices: [String], members chosen: [WeaviateMember]? = nil
   ) {
     self.project = project
     self.inspections = inspections
-    members = project?.weaviateClusters.max { $0.count < $1.count } ?? []
+    members = chosen ?? ClusterChoice(project).members
     let logNames = Dictionary(
       findings.all("weaviate/raft/node-name").compactMap { finding in
         finding.subject.flatMap { subject in

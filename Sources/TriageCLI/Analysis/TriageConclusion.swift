@@ -57,7 +57,9 @@ struct TriageConclusion {
     var findings = pass.matcher.findings
     let others = HomeProject.otherClusters(
       engine.inspections.values, members: evidence.project?.services.map(\.name) ?? [])
-    let nonMembers = others.union(engine.inspections.values.filter(\.isOneOff).map(\.service))
+    let choice = ClusterChoice(evidence.project, answers: evidence.answers)
+    let nonMembers = others.union(
+      choice.otherServices + engine.inspections.values.filter(\.isOneOff).map(\.service))
     // These also rest on lines that are not there.
     if evidence.selection == nil {
       findings.merge(
@@ -66,14 +68,17 @@ struct TriageConclusion {
     let answers = evidence.answers.filter { !nonMembers.contains($0.service) }
     let stack = StackFacts(
       project: evidence.project, inspections: engine.inspections.values, findings: findings,
-      logs: pass.logs, apiServices: Set(answers.map(\.service)).sorted())
+      logs: pass.logs, apiServices: Set(answers.map(\.service)).sorted(), members: choice.members)
     let reading = ClusterReading(ClusterView(expected: stack.expected, answers: answers))
     addStateFindings(to: &findings, evidence, reading)
     findings.merge(
       FindingSet(HomeProject.troubles(of: others, engine.inspections.values, evidence.answers)))
+    findings.merge(FindingSet(choice.errorsOfOthers(evidence.answers)))
+    findings = ClusterErrors.correctingDowngrades(findings, engine)
     let nodes = Set(stack.expected.map(\.service))
     let ignored = IgnoreList(ignored, evidence.project, causes.value)
-    let judged = judge(findings, evidence, pass, clusterNodes: nodes, ignored)
+    var judged = judge(findings, evidence, pass, clusterNodes: nodes, ignored)
+    judged.addDerived { ClusterErrors.linked(to: $0, reading.cluster, evidence) }
     findings = judged.all
     let causes = ignored.remaining(of: causes.value)
     var base = base(judged.weighed, evidence, pass, stack, reading, causes)

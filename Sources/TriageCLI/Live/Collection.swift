@@ -203,7 +203,8 @@ struct Collection {
       }
       return name
     }
-    let paths = project.files + [".env"] + mounted + editableFiles(of: project)
+    let envFiles = project.services.flatMap(\.environmentFiles).map(\.path)
+    let paths = project.files + [".env"] + envFiles + mounted + editableFiles(of: project)
     var seen: Set<String> = []
     return paths.compactMap { path in
       guard !path.hasPrefix("/"), !path.split(separator: "/").contains(".."),

@@ -7,7 +7,7 @@ import Testing
 @Suite struct ComposeChecksTests {
   static let cases =
     CheckCase.cluster + CheckCase.node + CheckCase.stack + CheckCase.limits
-    + CheckCase.project + CheckCase.refused + CheckCase.releases
+    + CheckCase.project + CheckCase.refused + CheckCase.releases + CheckCase.application
 
   @Test(arguments: cases)
   func eachRuleFiresWhereItShould(_ check: CheckCase) {

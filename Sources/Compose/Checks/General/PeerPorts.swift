@@ -16,6 +16,15 @@ struct PeerPorts: ComposeCheck {
     }
   }
 
+  /// The gRPC port of a Weaviate node, if the connection is meant for it and not for REST.
+  private func grpcPort(_ connection: ClientConnection, _ target: ComposeService) -> Int? {
+    let variable = connection.port?.variable ?? connection.host.variable
+    guard connection.endpoint.port == 50_051 || variable.uppercased().contains("GRPC") else {
+      return nil
+    }
+    return WeaviateNode(target)?.port("GRPC_PORT", default: 50_051)
+  }
+
   private func finding(_ connection: ClientConnection, _ target: ComposeService) -> Finding? {
     guard let asked = connection.endpoint.port, target.name != connection.client.name,
       target.networkMode == nil, let known = ListeningPorts(target), !known.ports.contains(asked)
@@ -23,7 +32,8 @@ struct PeerPorts: ComposeCheck {
     let mapped = target.ports.first { $0.published?.contains(asked) ?? false }
     guard known.isComplete || mapped != nil else { return nil }
     let wanted =
-      mapped.map(\.target.lowerBound) ?? (known.ports.count == 1 ? known.ports.first : known.main)
+      mapped.map(\.target.lowerBound) ?? grpcPort(connection, target)
+      ?? (known.ports.count == 1 ? known.ports.first : known.main)
     return Self.differs.finding(
       known.isSure ? .error : .warning, connection.client,
       "\(connection.port?.variable.isEmpty == false ? connection.port?.variable ?? "" : connection.settingName)"

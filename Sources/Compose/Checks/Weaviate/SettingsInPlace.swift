@@ -19,9 +19,12 @@ struct SettingsInPlace: ComposeCheck {
   static let rules = [raftJoin, unsetEverywhere, hostnames, joinHosts, joinPorts]
 
   func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.filter(\.isMultiNode).flatMap { cluster in
-      raft(cluster) + names(cluster) + hosts(cluster, stack) + ports(cluster)
-    }
+    // Of several independent nodes, one with a name says nothing about the others.
+    let single = stack.weaviateNodes.count == 1 ? stack.clusters.flatMap(names) : []
+    return single
+      + stack.clusters.filter(\.isMultiNode).flatMap { cluster in
+        raft(cluster) + names(cluster) + hosts(cluster, stack) + ports(cluster)
+      }
   }
 
   private func raft(_ cluster: WeaviateCluster) -> [Finding] {

@@ -1,0 +1,47 @@
+title: The lists of API keys and users are incomplete, so Weaviate exits at startup
+explanation: >-
+  With AUTHENTICATION_APIKEY_ENABLED, Weaviate needs AUTHENTICATION_APIKEY_ALLOWED_KEYS and
+  AUTHENTICATION_APIKEY_USERS. There must be one user for all keys, or one user for each key, and no
+  entry may be empty.
+prior: normal
+class: setting-missing
+applies-to: weaviate
+evidence:
+  - finding: weaviate/auth/keys-invalid
+    strength: usually
+    decisive: true
+  - finding: compose/weaviate/for-error/key-lists
+    strength: sometimes
+    leak: specific
+  - finding: compose/weaviate/api-keys-malformed
+    strength: sometimes
+    leak: specific
+requires:
+  - weaviate/auth/keys-invalid
+leads-to:
+  - weaviate/node-down
+  - docker/dependency-down
+  - app/unhandled-error
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/startup/*
+  - a-stopped-service
+remedy:
+  title: Complete the lists of keys and users
+  apply-fixes-of:
+    - compose/weaviate/for-error/key-lists
+    - compose/weaviate/api-keys-malformed
+  steps:
+    - do: Complete the lists of keys and users
+      set: {}
+      otherwise:
+        - do: >-
+            Set AUTHENTICATION_APIKEY_ALLOWED_KEYS to distinct keys, and AUTHENTICATION_APIKEY_USERS
+            to one name or one name for each key
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/key-lists
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,37 @@
+title: A client sends no API key, and Weaviate requires one
+explanation: >-
+  Anonymous access is off, so each REST and gRPC request needs the header Authorization: Bearer with
+  a key from AUTHENTICATION_APIKEY_ALLOWED_KEYS. The readiness check needs none, so the node looks
+  healthy.
+prior: normal
+class: wrong-credentials
+applies-to: weaviate
+evidence:
+  - finding: weaviate/auth/anonymous-refused
+    strength: usually
+    decisive: true
+  - finding: compose/weaviate/for-error/client-key
+    strength: sometimes
+    leak: specific
+requires:
+  - weaviate/auth/anonymous-refused
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Give the client a key of Weaviate
+  apply-fixes-of:
+    - compose/weaviate/for-error/client-key
+  steps:
+    - do: Give the client a key of Weaviate
+      set: {}
+      otherwise:
+        - do: >-
+            Pass a key from AUTHENTICATION_APIKEY_ALLOWED_KEYS to the client, and let it use that
+            key when it connects
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/client-key
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

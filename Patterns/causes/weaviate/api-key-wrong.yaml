@@ -1,0 +1,34 @@
+title: Weaviate does not know the client's API key
+explanation: >-
+  The key is not in AUTHENTICATION_APIKEY_ALLOWED_KEYS and belongs to no database user. That list is
+  split at commas, and blanks count as part of a key.
+prior: normal
+class: wrong-credentials
+applies-to: weaviate
+evidence:
+  - finding: weaviate/auth/key-refused
+    strength: usually
+    decisive: true
+  - finding: compose/weaviate/for-error/client-key
+    strength: sometimes
+    leak: specific
+requires:
+  - weaviate/auth/key-refused
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Make the keys of the client and of Weaviate agree
+  apply-fixes-of:
+    - compose/weaviate/for-error/client-key
+  steps:
+    - do: Make the keys of the client and of Weaviate agree
+      set: {}
+      otherwise:
+        - do: Give the client the key of its user from AUTHENTICATION_APIKEY_ALLOWED_KEYS
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/client-key
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,37 @@
+title: A client sends an API key, but AUTHENTICATION_APIKEY_ENABLED is not on
+explanation: >-
+  Weaviate refuses a request with a key unless API keys or OIDC are enabled, even if anonymous
+  access is allowed. The error mentions OIDC because the key is taken for a token.
+prior: normal
+class: setting-missing
+applies-to: weaviate
+evidence:
+  - finding: weaviate/auth/credentials-not-expected
+    strength: usually
+    decisive: true
+  - finding: compose/weaviate/for-error/keys-off
+    strength: sometimes
+    leak: specific
+requires:
+  - weaviate/auth/credentials-not-expected
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Enable API keys on Weaviate, with the client's key
+  danger: Anonymous access stays as it is. Turn it off once all clients send a key.
+  apply-fixes-of:
+    - compose/weaviate/for-error/keys-off
+  steps:
+    - do: Enable API keys on Weaviate, with the client's key
+      set: {}
+      otherwise:
+        - do: >-
+            Set AUTHENTICATION_APIKEY_ENABLED, AUTHENTICATION_APIKEY_ALLOWED_KEYS and
+            AUTHENTICATION_APIKEY_USERS on Weaviate, or let the client send no key
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/keys-off
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,20 @@
+title: A backup fails because its id was used before
+explanation: Weaviate never overwrites a backup, so a job with a fixed id succeeds only once.
+prior: normal
+class: setting-invalid
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/backup-id-taken
+    strength: usually
+    decisive: true
+requires:
+  - weaviate/request/backup-id-taken
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/backup/*
+remedy:
+  title: Give each backup a new id
+  steps:
+    - do: Put the date and time into the id, with only lowercase letters, digits, _ and -
+source: see the sources of its signatures and checks

@@ -1,0 +1,48 @@
+title: A client's requests to Weaviate go to a proxy, because no_proxy lacks the service
+explanation: >-
+  The proxy variables apply to all hosts that no_proxy does not list. gRPC uses https_proxy even for
+  plain connections, so REST can work while gRPC fails.
+prior: normal
+class: refused-by-policy
+applies-to: weaviate
+evidence:
+  - finding: app/proxy-refused
+    strength: sometimes
+    leak: uncommon
+  - finding: weaviate/weaviate/client/grpc-unavailable
+    strength: sometimes
+    leak: uncommon
+  - finding: weaviate/weaviate/client/gave-up-waiting
+    strength: sometimes
+    leak: uncommon
+  - finding: weaviate/weaviate/client/connection-failed
+    strength: sometimes
+    leak: uncommon
+  - finding: compose/weaviate/client-proxied
+    strength: sometimes
+    leak: specific
+    decisive: true
+requires:
+  - [compose/weaviate/client-proxied]
+  - [app/proxy-refused, weaviate/client/grpc-unavailable, weaviate/client/gave-up-waiting, weaviate/client/connection-failed]
+refuted-by:
+  - finding: weaviate/api/unreachable
+    because: Weaviate does not respond without the proxy either
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Add Weaviate to no_proxy of the client
+  apply-fixes-of:
+    - compose/weaviate/client-proxied
+  steps:
+    - do: Add Weaviate to no_proxy of the client
+      set: {}
+      otherwise:
+        - do: Add the name of the Weaviate service to no_proxy and NO_PROXY of the client
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/client-proxied
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

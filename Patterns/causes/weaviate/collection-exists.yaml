@@ -1,0 +1,22 @@
+title: A client creates a collection that already exists
+explanation: >-
+  The collection is still there from an earlier run, because the data is on a volume. Names that
+  differ only in case count as the same.
+prior: normal
+class: database-not-prepared
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/collection-exists
+    strength: usually
+    decisive: true
+requires:
+  - weaviate/request/collection-exists
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Create the collection only if it is missing
+  danger: 'Do not delete the collection to get past the error: that deletes its objects.'
+  steps:
+    - do: Let the client check whether the collection exists before it creates it
+source: see the sources of its signatures and checks

@@ -1,0 +1,30 @@
+title: A client searches by text in a collection without a vectorizer
+explanation: >-
+  nearText and hybrid search need a module that turns the text into a vector. A collection gets it
+  when it is created; DEFAULT_VECTORIZER_MODULE applies only to new collections.
+prior: normal
+class: setting-missing
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/no-vectorizer
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/module/vectorizer-not-configured
+    strength: sometimes
+    decisive: true
+requires:
+  - weaviate/request/no-vectorizer
+  - weaviate/module/vectorizer-not-configured
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Send a vector with the query, or use a collection with a vectorizer
+  danger: >-
+    Deleting a collection deletes its objects. Create the new one under another name, and delete the
+    old one only after the import.
+  steps:
+    - do: >-
+        Let the client compute the vector of the query with the model of the stored vectors, or
+        create a collection with a vectorizer and import the objects into it
+source: see the sources of its signatures and checks

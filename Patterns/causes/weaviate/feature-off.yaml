@@ -1,0 +1,48 @@
+title: A request needs a feature that is switched off in Weaviate
+explanation: >-
+  Some tokenizers, the dynamic vector index, database users and GraphQL each depend on an
+  environment variable of the node.
+prior: normal
+class: setting-missing
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/tokenizer-off
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/api/dynamic-index-refused
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/request/db-users-off
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/request/graphql-off
+    strength: sometimes
+    decisive: true
+  - finding: compose/weaviate/for-error/feature-off
+    strength: sometimes
+    leak: specific
+requires:
+  - weaviate/request/tokenizer-off
+  - weaviate/api/dynamic-index-refused
+  - weaviate/request/db-users-off
+  - weaviate/request/graphql-off
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Switch the feature on
+  apply-fixes-of:
+    - compose/weaviate/for-error/feature-off
+  steps:
+    - do: Switch the feature on
+      set: {}
+      otherwise:
+        - do: >-
+            Set the variable on Weaviate: ENABLE_TOKENIZER_* as the error says, ASYNC_INDEXING for a
+            dynamic index, AUTHENTICATION_DB_USERS_ENABLED for users, or DISABLE_GRAPHQL to false
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/feature-off
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,25 @@
+title: Weaviate has used nearly all memory mappings that vm.max_map_count allows
+explanation: >-
+  Each segment of each loaded shard is a mapping, so many collections or active tenants reach the
+  limit of the kernel. It is a setting of the host, not of the container.
+prior: normal
+class: kernel-setting
+applies-to: weaviate
+evidence:
+  - finding: weaviate/memory/mappings-exhausted
+    strength: usually
+    decisive: true
+requires:
+  - weaviate/memory/mappings-exhausted
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/memory/*
+remedy:
+  title: Raise vm.max_map_count on the host
+  steps:
+    - do: >-
+        Set vm.max_map_count to 8388608 with sysctl on the Docker host, and in /etc/sysctl.d to keep
+        it
+    - do: Restart Weaviate, which reads the limit at startup
+source: see the sources of its signatures and checks

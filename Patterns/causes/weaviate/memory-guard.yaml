@@ -1,0 +1,55 @@
+title: Weaviate refuses writes because its heap is close to GOMEMLIMIT
+explanation: >-
+  The node checks each write against GOMEMLIMIT, not against the container's limit, and stays ready.
+  GOMEMLIMIT should be about 80 % of the container's limit. Refused objects must be sent again.
+prior: normal
+class: out-of-memory
+applies-to: weaviate
+evidence:
+  - finding: weaviate/memory/batch-refused
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/memory/object-refused
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/memory/shard-refused
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/memory/import-paused
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/request/not-enough-memory
+    strength: sometimes
+    decisive: true
+  - finding: compose/weaviate/for-error/heap-limit
+    strength: sometimes
+    leak: specific
+requires:
+  - weaviate/memory/batch-refused
+  - weaviate/memory/object-refused
+  - weaviate/memory/shard-refused
+  - weaviate/memory/import-paused
+  - weaviate/request/not-enough-memory
+refuted-by:
+  - finding: weaviate/memory/mappings-exhausted
+    because: the node lacks memory mappings, not memory
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/memory/*
+remedy:
+  title: Give Weaviate a larger heap
+  danger: Check that the host has this much free memory. If not, compress the vectors instead.
+  apply-fixes-of:
+    - compose/weaviate/for-error/heap-limit
+  steps:
+    - do: Give Weaviate a larger heap
+      set: {}
+      otherwise:
+        - do: Raise GOMEMLIMIT, and the container's memory limit with it
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/heap-limit
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

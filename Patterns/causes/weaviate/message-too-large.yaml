@@ -1,0 +1,38 @@
+title: A gRPC message is larger than GRPC_MAX_MESSAGE_SIZE
+explanation: >-
+  A batch or a result exceeds the limit. Recent clients read the limit from the node when they
+  connect, so restart them after the change. Smaller batches work without one.
+prior: normal
+class: limit-reached
+applies-to: weaviate
+evidence:
+  - finding: app/grpc-message-too-large
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/api/grpc-message-too-large
+    strength: sometimes
+    decisive: true
+  - finding: compose/weaviate/for-error/message-size
+    strength: sometimes
+    leak: specific
+requires:
+  - [app/grpc-message-too-large, weaviate/api/grpc-message-too-large]
+  - [compose/weaviate/for-error/message-size, weaviate/api/grpc-message-too-large, weaviate/client/query-failed]
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Raise GRPC_MAX_MESSAGE_SIZE
+  apply-fixes-of:
+    - compose/weaviate/for-error/message-size
+  steps:
+    - do: Raise GRPC_MAX_MESSAGE_SIZE
+      set: {}
+      otherwise:
+        - do: Raise GRPC_MAX_MESSAGE_SIZE, in bytes, on Weaviate, or send smaller batches
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/message-size
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,40 @@
+title: A collection or query needs a module that is not in ENABLE_MODULES
+explanation: >-
+  Weaviate loads modules only at startup. Without its module a collection cannot be created, written
+  or searched by text. Stored objects are not affected.
+prior: normal
+class: module-missing
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/module-not-enabled
+    strength: usually
+    decisive: true
+  - finding: compose/weaviate/for-error/module-off
+    strength: sometimes
+    leak: specific
+  - finding: weaviate/api/module-not-loaded
+    strength: sometimes
+    leak: common
+requires:
+  - weaviate/request/module-not-enabled
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/module/*
+remedy:
+  title: Add the module to ENABLE_MODULES
+  apply-fixes-of:
+    - compose/weaviate/for-error/module-off
+  steps:
+    - do: Add the module to ENABLE_MODULES
+      set: {}
+      otherwise:
+        - do: >-
+            Add the module to ENABLE_MODULES of Weaviate. A module with its own inference service
+            also needs that service's address
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/module-off
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

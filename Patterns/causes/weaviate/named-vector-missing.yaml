@@ -1,0 +1,32 @@
+title: A client uses a named vector that the collection does not have
+explanation: >-
+  The collection was created with other vectors than the client expects. Recent clients create a
+  vector named default, while older collections have one vector without a name.
+prior: normal
+class: database-not-prepared
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/vector-unknown
+    strength: usually
+    decisive: true
+  - finding: weaviate/api/collection-vectors
+    strength: sometimes
+    leak: common
+requires:
+  - weaviate/request/vector-unknown
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Use the collection's own vectors, or migrate it
+  danger: >-
+    Deleting a collection deletes its objects. Create the new one under another name, and delete the
+    old one only after the import.
+  steps:
+    - do: >-
+        Let the client name a target vector that the collection has, or none if the collection has
+        no named vectors
+    - do: >-
+        If the client needs that name, create a collection with this named vector and import the
+        objects into it
+source: see the sources of its signatures and checks

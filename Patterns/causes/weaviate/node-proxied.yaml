@@ -1,0 +1,60 @@
+title: Weaviate's internal requests go to a proxy, because NO_PROXY lacks the container network
+explanation: >-
+  A node joins its cluster with a gRPC call to an IP address, even a single node to its own. With
+  HTTPS_PROXY that call goes to the proxy, so no leader is elected. HTTP_PROXY catches the calls to
+  inference services in the same way.
+prior: normal
+class: refused-by-policy
+applies-to: weaviate
+evidence:
+  - finding: weaviate/weaviate/api/no-leader
+    strength: sometimes
+    leak: uncommon
+  - finding: weaviate/weaviate/api/request-without-leader
+    strength: sometimes
+    leak: uncommon
+  - finding: weaviate/weaviate/raft/leader-not-found
+    strength: sometimes
+    leak: uncommon
+  - finding: weaviate/weaviate/module/not-ready
+    strength: sometimes
+    leak: uncommon
+  - finding: compose/weaviate/node-proxied
+    strength: sometimes
+    leak: specific
+    decisive: true
+requires:
+  - [compose/weaviate/node-proxied]
+  - [weaviate/api/no-leader, weaviate/api/request-without-leader, weaviate/raft/leader-not-found, weaviate/module/not-ready]
+refuted-by:
+  - finding: weaviate/api/whole
+    because: the nodes are ready and have a leader
+  - finding: weaviate/api/configuration-of-other-names
+    because: the stored voters have other names
+  - finding: weaviate/api/leader-lost
+    because: the nodes had a leader before
+leads-to:
+  - weaviate/raft-expect-unmet
+  - weaviate/raft-bootstrap-timeout
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/raft/*
+  - weaviate/api/*
+remedy:
+  title: Add the container network to NO_PROXY of Weaviate
+  apply-fixes-of:
+    - compose/weaviate/node-proxied
+  steps:
+    - do: Add the container network to NO_PROXY of Weaviate
+      set: {}
+      otherwise:
+        - do: >-
+            Add the subnet of the container network and the inference services to NO_PROXY of
+            Weaviate
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/node-proxied
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,28 @@
+title: Ollama has not pulled the model that a collection uses
+explanation: >-
+  Ollama does not download a model on request. Without a volume at /root/.ollama, pulled models are
+  lost when its container is recreated.
+prior: normal
+class: module-missing
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/ollama-model-missing
+    strength: usually
+    decisive: true
+  - finding: weaviate/api/module-endpoint
+    strength: sometimes
+    leak: common
+requires:
+  - weaviate/request/ollama-model-missing
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/module/*
+remedy:
+  title: Pull the model in Ollama
+  steps:
+    - do: Pull {found.model}
+      command: '{peer.exec} ollama pull {found.model}'
+      otherwise:
+        - do: Run ollama pull with the model that the error names, where Ollama runs
+source: see the sources of its signatures and checks

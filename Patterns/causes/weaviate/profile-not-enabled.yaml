@@ -1,0 +1,45 @@
+title: Weaviate was not started, because its compose profile is not enabled
+explanation: >-
+  Compose skips a service with profiles unless --profile or COMPOSE_PROFILES names one of them.
+  Without a container, the name of the service does not resolve.
+prior: normal
+class: name-not-resolved
+applies-to: weaviate
+evidence:
+  - finding: failure/name-not-resolved
+    strength: sometimes
+    leak: uncommon
+  - finding: failure/perhaps/name-not-resolved
+    strength: sometimes
+    leak: uncommon
+  - finding: app/unresolved
+    strength: sometimes
+    leak: uncommon
+  - finding: weaviate/weaviate/client/connection-failed
+    strength: sometimes
+    leak: uncommon
+  - finding: compose/weaviate/profile-inactive
+    strength: sometimes
+    leak: specific
+    decisive: true
+requires:
+  - [compose/weaviate/profile-inactive]
+  - [failure/name-not-resolved, failure/perhaps/name-not-resolved, app/unresolved, weaviate/client/connection-failed]
+refuted-by:
+  - finding: weaviate/api/ready
+    because: Weaviate runs
+  - finding: weaviate/startup/serving
+    because: Weaviate runs
+leads-to:
+  - docker/service-name-wrong
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Enable the profile of Weaviate
+  steps:
+    - do: Start Weaviate with its profile
+      for-each: compose/weaviate/profile-inactive
+      command: '{compose} --profile {found.profile} up -d {service}'
+    - do: Add COMPOSE_PROFILES={found.profile} to .env, so that later starts include it
+source: see the sources of its signatures and checks

@@ -1,0 +1,42 @@
+title: Weaviate has no API key for a module's provider
+explanation:
+  - text: >-
+      The node calls the provider itself, so the key must be in the node's environment or in a
+      header of each request. A variable in .env or in the application's container does not reach
+      it.
+  - when:
+      - weaviate/module/api-key-missing
+    text: The header is {weaviate/module/api-key-missing:header}.
+prior: normal
+class: setting-missing
+applies-to: weaviate
+evidence:
+  - finding: weaviate/module/api-key-missing
+    strength: usually
+    decisive: true
+  - finding: compose/weaviate/for-error/provider-key
+    strength: sometimes
+    leak: specific
+requires:
+  - weaviate/module/api-key-missing
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/module/*
+remedy:
+  title: Pass the provider's key to Weaviate
+  apply-fixes-of:
+    - compose/weaviate/for-error/provider-key
+  steps:
+    - do: Pass the provider's key to Weaviate
+      set: {}
+      otherwise:
+        - do: >-
+            Set the variable that the error names in the environment of Weaviate, or let the client
+            send the header that it names
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/provider-key
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,40 @@
+title: Weaviate cannot resolve the host that a module calls
+explanation: >-
+  The node makes this connection, so the host must be a running service on one of its networks, or a
+  public name. On Linux, host.docker.internal exists only with an extra_hosts entry.
+prior: normal
+class: name-not-resolved
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/provider-not-resolved
+    strength: usually
+    decisive: true
+  - finding: compose/weaviate/for-error/docker-host
+    strength: sometimes
+    leak: specific
+  - finding: weaviate/api/module-endpoint
+    strength: sometimes
+    leak: common
+requires:
+  - weaviate/request/provider-not-resolved
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/module/*
+remedy:
+  title: Make the module's host known to Weaviate
+  apply-fixes-of:
+    - compose/weaviate/for-error/docker-host
+  steps:
+    - do: Make the module's host known to Weaviate
+      set: {}
+      otherwise:
+        - do: >-
+            Start the model's service, put it on a network of Weaviate, and give it the name that
+            the error shows, as a network alias if necessary
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/docker-host
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,45 @@
+title: Nothing listens at the endpoint that a Weaviate module calls
+explanation:
+  - text: >-
+      The node makes this connection, so the address must be right from inside the node's container.
+  - when:
+      - weaviate/api/module-on-localhost
+    text: The collection names localhost, which is that container itself.
+prior: normal
+class: connection-refused
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/provider-refuses
+    strength: usually
+    decisive: true
+  - finding: weaviate/api/module-on-localhost
+    strength: sometimes
+    leak: common
+  - finding: weaviate/api/module-endpoint
+    strength: sometimes
+    leak: common
+requires:
+  - weaviate/request/provider-refuses
+leads-to:
+  - app/connects-to-localhost
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/module/*
+remedy:
+  title: Point the module at the service's name and container port
+  danger: >-
+    Deleting a collection deletes its objects. Create the new one under another name, and delete the
+    old one only after the import.
+  steps:
+    - do: >-
+        Where the client creates {weaviate/api/module-on-localhost:collection}, replace localhost by
+        the name of the service, or by host.docker.internal for a program on the host
+      otherwise:
+        - do: >-
+            Check that the model's service runs and listens on 0.0.0.0, and that the endpoint has
+            its name and container port
+    - do: >-
+        If the endpoint of a vectorizer changes, create a collection with the new endpoint and
+        import the objects into it
+source: see the sources of its signatures and checks

@@ -1,0 +1,41 @@
+title: A module's provider takes longer than MODULES_CLIENT_TIMEOUT
+explanation: >-
+  The node stops waiting for the model after MODULES_CLIENT_TIMEOUT, 50 seconds by default. A local
+  model without a GPU is often slower than that. A firewall that drops the connection looks the
+  same.
+prior: normal
+class: peer-unreachable
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/provider-timeout
+    strength: usually
+    decisive: true
+  - finding: compose/weaviate/for-error/module-timeout
+    strength: sometimes
+    leak: specific
+  - finding: weaviate/api/module-endpoint
+    strength: sometimes
+    leak: common
+requires:
+  - weaviate/request/provider-timeout
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/module/*
+remedy:
+  title: Raise MODULES_CLIENT_TIMEOUT
+  apply-fixes-of:
+    - compose/weaviate/for-error/module-timeout
+  steps:
+    - do: Raise MODULES_CLIENT_TIMEOUT
+      set: {}
+      otherwise:
+        - do: >-
+            Raise MODULES_CLIENT_TIMEOUT on Weaviate and the timeout of the client, or send smaller
+            batches
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/module-timeout
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,24 @@
+title: A client does not say which named vector it means
+explanation: >-
+  In a collection with named vectors, a search needs a target vector, and an object needs its
+  vectors by name.
+prior: normal
+class: setting-missing
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/target-vector-required
+    strength: usually
+    decisive: true
+  - finding: weaviate/api/collection-vectors
+    strength: sometimes
+    leak: common
+requires:
+  - weaviate/request/target-vector-required
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Name the vector in the request
+  steps:
+    - do: Let the client set the target vector of each search, and send vectors by name
+source: see the sources of its signatures and checks

@@ -1,0 +1,25 @@
+title: A client uses a tenant that is not active
+explanation: An inactive or offloaded tenant keeps its data, but cannot be read or written.
+prior: normal
+class: database-not-prepared
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/tenant-inactive
+    strength: sometimes
+    decisive: true
+  - finding: weaviate/tenants/not-active
+    strength: sometimes
+    decisive: true
+requires:
+  - weaviate/request/tenant-inactive
+  - weaviate/tenants/not-active
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Activate the tenant
+  steps:
+    - do: >-
+        Set the tenant to ACTIVE, or set autoTenantActivation in the multiTenancyConfig of the
+        collection
+source: see the sources of its signatures and checks

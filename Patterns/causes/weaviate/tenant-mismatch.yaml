@@ -1,0 +1,21 @@
+title: A client and its collection disagree about multi-tenancy
+explanation: >-
+  Every request to a multi-tenant collection needs a tenant, and no other request may have one. The
+  mode is fixed when the collection is created.
+prior: normal
+class: setting-invalid
+applies-to: weaviate
+evidence:
+  - finding: weaviate/request/tenant-mismatch
+    strength: usually
+    decisive: true
+requires:
+  - weaviate/request/tenant-mismatch
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Send a tenant exactly if the collection has tenants
+  steps:
+    - do: Add the tenant to the client's requests or remove it, as the error says
+source: see the sources of its signatures and checks

@@ -1,0 +1,36 @@
+title: Weaviate has as many collections, tenants or objects as MAXIMUM_ALLOWED_* permits
+explanation: >-
+  The node refuses to create more. Each collection costs memory and startup time, so many similar
+  collections are better kept as tenants of one.
+prior: normal
+class: limit-reached
+applies-to: weaviate
+evidence:
+  - finding: weaviate/api/collection-limit
+    strength: usually
+    decisive: true
+  - finding: compose/weaviate/for-error/usage-limit
+    strength: sometimes
+    leak: specific
+requires:
+  - weaviate/api/collection-limit
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+remedy:
+  title: Raise the limit
+  apply-fixes-of:
+    - compose/weaviate/for-error/usage-limit
+  steps:
+    - do: Raise the limit
+      set: {}
+      otherwise:
+        - do: >-
+            Raise MAXIMUM_ALLOWED_COLLECTIONS_COUNT on Weaviate, or the MAXIMUM_ALLOWED_ variable of
+            what the error counts
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/usage-limit
+      command: '{up}'
+      otherwise:
+        - do: Recreate the changed container; a restart would keep the old settings
+source: see the sources of its signatures and checks

@@ -1,0 +1,107 @@
+package import Findings
+
+/// What the schema says about logged request errors: the modules, endpoints, models and vectors that
+/// collections need.
+///
+/// None of these is a fault until a request fails, so each is reported only beside its error.
+package struct CollectionNeeds {
+  private let view: NodeView
+  private let collections: [CollectionSchema]
+  private let logged: FindingSet
+
+  /// Nil if no node returned its schema.
+  package init?(_ cluster: ClusterView, logged: FindingSet) {
+    guard let view = cluster.views.first(where: { ($0.schema ?? $0.localSchema) != nil }) else {
+      return nil
+    }
+    self.view = view
+    collections = view.schema ?? view.localSchema ?? []
+    self.logged = logged
+  }
+
+  package var findings: [Finding] {
+    let providerErrors = [
+      "provider-path-unknown", "provider-refuses", "provider-not-resolved", "provider-timeout",
+      "ollama-model-missing",
+    ]
+    return (has(providerErrors) ? endpoints : []) + (has(["module-not-enabled"]) ? unloaded : [])
+      + (has(["vector-unknown", "target-vector-required"]) ? vectors : [])
+      + (has(["collection-unknown", "no-schema"]) ? [names] : [])
+  }
+
+  private func has(_ errors: [String]) -> Bool {
+    errors.contains { logged.contains("weaviate/request/\($0)") }
+  }
+
+  private var endpoints: [Finding] {
+    collections.prefix(200).flatMap { collection in
+      collection.modules.flatMap { module -> [Finding] in
+        guard let (key, url) = module.endpoint else { return [] }
+        let authority = url.split(separator: "/").dropFirst().first ?? ""
+        let host = String(authority.split(separator: "@").last?.prefix { $0 != ":" } ?? "")
+        let values: [String: [String]] = [
+          "collection": [collection.name], "object": [key], "peer": [host],
+          "model": module.model.map { [$0] } ?? [],
+        ]
+        let setting = "\(key) of \(module.name) in \(collection.name)"
+        var found = [finding("module-endpoint", "\(setting) is \(url)", values)]
+        if ["localhost", "127.0.0.1"].contains(host) {
+          found.append(
+            finding("module-on-localhost", "\(setting) is the node's own container", values))
+        }
+        if module.name.hasSuffix("-openai"), url.contains("/v1") {
+          found.append(
+            finding("base-url-has-path", "\(setting) has /v1, and Weaviate adds it again", values))
+        }
+        return found
+      }
+    }
+  }
+
+  private var unloaded: [Finding] {
+    guard let loaded = view.modules else { return [] }
+    return collections.flatMap { collection in
+      Set(collection.vectorizers + collection.modules.map(\.name)).subtracting(loaded).sorted().map
+      {
+        finding(
+          "module-not-loaded", "\(collection.name) uses \($0), which the node has not loaded",
+          ["module": [$0]])
+      }
+    }
+  }
+
+  /// The vectors of the collections that the errors mention.
+  private var vectors: [Finding] {
+    let lines = ["vector-unknown", "target-vector-required"]
+      .flatMap { logged.all("weaviate/request/\($0)") }.flatMap(\.samples)
+    let text = lines.map(\.text).joined(separator: " ").lowercased()
+    let words: [Substring] = text.split { !($0.isLetter || $0.isNumber || $0 == "_") }
+    return collections.filter { words.contains($0.name.lowercased()[...]) }.map { collection in
+      finding(
+        "collection-vectors",
+        collection.vectorNames.isEmpty
+          ? "\(collection.name) has no named vectors"
+          : "\(collection.name) has the named vectors \(Self.list(collection.vectorNames))",
+        ["collection": [collection.name]])
+    }
+  }
+
+  private var names: Finding {
+    finding(
+      "collection-names",
+      collections.isEmpty
+        ? "The schema has no collection"
+        : "The schema has \(Self.list(collections.map(\.name).sorted()))", [:])
+  }
+
+  private static func list(_ names: [String]) -> String {
+    names.prefix(8).joined(separator: ", ")
+      + (names.count > 8 ? " and \(names.count - 8) more" : "")
+  }
+
+  private func finding(_ name: String, _ title: String, _ values: [String: [String]]) -> Finding {
+    let source = view.source(view.schema == nil ? .schemaLocal : .schema)
+    return ClusterFindings.finding(
+      name, .info, title, about: .service(view.service), samples: [(source, title)], values: values)
+  }
+}

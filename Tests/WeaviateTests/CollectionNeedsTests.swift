@@ -1,0 +1,43 @@
+import Findings
+import Testing
+import Weaviate
+
+/// What schema and statistics add to errors.
+@Suite struct CollectionNeedsTests {
+  private static func view(_ question: SavedAnswer.Question, _ body: String) -> ClusterView {
+    let answer = SavedAnswer(
+      service: "w", question: question, status: 200, body: Array(body.utf8), source: "api")
+    return ClusterView(expected: [], answers: [answer])
+  }
+
+  private static func ids(url: String, error: String) -> Set<String> {
+    let vectorizer = #"{"text2vec-openai":{"baseURL":"\#(url)"}}"#
+    let schema = #"{"classes":[{"class":"A","vectorConfig":{"v":{"vectorizer":\#(vectorizer)}}}]}"#
+    let line = Finding(id: "weaviate/request/\(error)", kind: .log, severity: .warning, title: "")
+    let needs = CollectionNeeds(view(.schema, schema), logged: FindingSet([line]))
+    return Set((needs?.findings ?? []).map { String($0.id.dropFirst("weaviate/api/".count)) })
+  }
+
+  @Test(arguments: [
+    ("http://llm:8000/v1", ["module-endpoint", "base-url-has-path"]),
+    ("http://localhost:8000", ["module-endpoint", "module-on-localhost"]),
+    ("http://llm:8000", ["module-endpoint"]),
+  ])
+  func aProviderErrorShowsTheEndpoint(url: String, expected: [String]) {
+    #expect(Self.ids(url: url, error: "provider-path-unknown") == Set(expected))
+  }
+
+  @Test func anotherErrorShowsNoEndpoint() {
+    #expect(Self.ids(url: "http://llm:8000/v1", error: "query-maximum").isEmpty)
+  }
+
+  @Test(arguments: [("1", false), ("2", true), ("9", false)])
+  func onlyAnotherMembersAddressIsASwap(address: String, isSwapped: Bool) {
+    let statistics = """
+      {"statistics":[{"name":"a","leaderId":"a","leaderAddress":"\(address)","raft":{"state":"Leader",
+      "latestConfiguration":[{"id":"a","address":"1"},{"id":"b","address":"2"}]}}]}
+      """
+    let ids = ClusterFindings.all(of: Self.view(.statistics, statistics)).map(\.id)
+    #expect(ids.contains("weaviate/api/addresses-swapped") == isSwapped)
+  }
+}
