@@ -251,7 +251,7 @@ remedy:
             {weaviate.curl} -s -X PUT localhost:{weaviate.any.port}/v1/schema/$c -H 'content-type: application/json' -d @- -o /dev/null -w '%{http_code}\n'
         done
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: one number under "objects", with no node name, for each collection without tenants, after seconds or minutes
       otherwise: []
     - do: Wait until the replicas have caught up; this version repairs them automatically
@@ -274,7 +274,7 @@ remedy:
           n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
           printf '%.300s\n' "$r"; done; done
       check: |-
-        logtriage cluster $(printf ' --node localhost:%s' {weaviate.ports})
+        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
       expect: one number under "objects", with no node name, for each collection without tenants
       otherwise: []
     - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses

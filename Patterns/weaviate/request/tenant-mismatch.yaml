@@ -4,6 +4,8 @@ match:
   - 'has multi-tenancy enabled, but request was without tenant'
   - 'has multi-tenancy disabled, but request was with tenant'
 in: text
+# The node logs this by itself when the shards of a collection with tenants are listed.
+unless: 'get read replicas location'
 proves: The request was refused.
 also:
   - weaviate/client/query-failed
@@ -13,4 +15,4 @@ examples:
   match:
     - 'weaviate.exceptions.WeaviateQueryError: Query call with protocol GRPC search failed with message class Note has multi-tenancy enabled, but request was without tenant.'
   no-match:
-    - 'INFO multi-tenancy enabled'
+    - '{"error":"class Note has multi-tenancy enabled, but request was without tenant","level":"error","msg":"get read replicas location"}'

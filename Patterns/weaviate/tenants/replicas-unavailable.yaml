@@ -4,7 +4,6 @@ match: 'get read replicas location'
 proves: The node could not tell where the replicas are for this request.
 proves-not: 'A fault: a request without tenant causes it.'
 also:
-  - weaviate/request/tenant-mismatch
   - weaviate/tenants/missing-in-request
 source: weaviate/weaviate cluster/router @v1.39.0; recording healthy-raft@1.39.0
 examples:
