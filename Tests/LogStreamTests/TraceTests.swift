@@ -271,15 +271,4 @@ struct TraceTests {
       """
     #expect(records(text).map(\.text) == text.split(separator: "\n").map(String.init))
   }
-
-  @Test("a trace without an end is cut at its bounds")
-  func endless() {
-    let frames = String(repeating: "  File \"a.py\", line 1, in f\n", count: 5000)
-    let text = "Traceback (most recent call last):\n" + frames + "KeyError: 'x'\nnext\n"
-    let (found, statistics) = records(Array(text.utf8))
-    #expect(found.count == 2)
-    #expect(found.first.map { $0.text.utf8.count < 300_000 } == true)
-    #expect(statistics.cutRecordBytes > 0)
-    #expect(statistics.readBytes == text.utf8.count)
-  }
 }

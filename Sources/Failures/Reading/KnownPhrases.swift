@@ -52,6 +52,12 @@ package final class KnownPhrases: Sendable {
 
   /// What a text may tell, by the known wordings and the general marks together.
   func mark(in text: UnsafeRawBufferPointer) -> SpeechMarks.Mark? {
+    // Only the start of a text is searched, but a long stack trace names its failure at the end.
+    if text.count > SpeechMarks.mostBytes, text.firstLine.count < text.count,
+      mark(in: UnsafeRawBufferPointer(rebasing: text.suffix(SpeechMarks.mostBytes))) == .failure
+    {
+      return .failure
+    }
     let general = SpeechMarks.found(in: text)
     guard let (isFailure, range) = phrase(in: text) else { return general }
     if isFailure { return .failure }

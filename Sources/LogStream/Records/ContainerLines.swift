@@ -48,6 +48,8 @@ final class ContainerLines {
   @exclusivity(unchecked) var textEnd = 0
   @exclusivity(unchecked) var firstLineEnd = 0
   @exclusivity(unchecked) var held: [HeldLine] = []
+  /// The last lines of a record that has outgrown `bytes`.
+  @exclusivity(unchecked) var tail = RecordTail()
   /// What the `LineFilter` knows of it.
   @exclusivity(unchecked) var filtering = FilteredContainer()
   /// Whether a line of it was read.
@@ -66,6 +68,7 @@ final class ContainerLines {
   /// What is kept of text, in bytes.
   var keptBytes: Int {
     bytes.capacity + outputPieces.bytes.capacity + errorPieces.bytes.capacity
+      + tail.lines.reduce(0) { $0 + $1.count }
   }
 
   /// Gives back memory that is not in use.
@@ -109,18 +112,36 @@ final class ContainerLines {
     return .go
   }
 
-  /// Adds the held lines and `text` to the record; returns the bytes that the cap cut off.
+  /// Adds the held lines and `text` to the record; returns the bytes that were dropped for them.
   func extend(_ text: ByteText, _ state: TraceState) -> Int {
     trace = state
-    textEnd = bytes.count
     lineCount += held.count + 1
-    held.removeAll(keepingCapacity: true)
-    guard lineCount <= RecordAssembler.lineLimit, textEnd + text.count < RecordAssembler.byteLimit
-    else { return text.count + 1 }
+    defer { held.removeAll(keepingCapacity: true) }
+    guard tail.isEmpty, lineCount <= RecordAssembler.lineLimit,
+      bytes.count + text.count < RecordAssembler.byteLimit
+    else {
+      var dropped = 0
+      for line in held { dropped += tail.append(bytes.text[line.range]) }
+      bytes.truncate(to: textEnd)
+      return dropped + tail.append(text)
+    }
     bytes.append(UInt8(ascii: "\n"))
     bytes.append(text)
     textEnd = bytes.count
     return 0
+  }
+
+  /// The text of the record; one with a tail is put together in `store`, and the tail is emptied.
+  func takeText(joinedIn store: ByteStore) -> ByteText {
+    guard !tail.isEmpty else { return bytes.text[0..<textEnd] }
+    store.removeAll()
+    store.append(bytes.text[0..<textEnd])
+    for line in tail.lines {
+      store.append(UInt8(ascii: "\n"))
+      line.withUnsafeBytes { store.append(ByteText($0)) }
+    }
+    tail = RecordTail()
+    return store.text
   }
 
   func hold(_ text: ByteText, _ origin: LineOrigin, _ state: TraceState, isBlank: Bool) {

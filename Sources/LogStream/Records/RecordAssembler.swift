@@ -4,7 +4,7 @@
 /// container, which may continue it; so records of different containers can change places, while
 /// those of one container keep their order.
 final class RecordAssembler {
-  /// Bounds of one record of several lines; what lies beyond is cut and counted.
+  /// Bounds of the start of a record of several lines; of the rest, a `RecordTail` is kept.
   static let lineLimit = 1000
   static let byteLimit = 1 << 18
 
@@ -19,6 +19,7 @@ final class RecordAssembler {
   @exclusivity(unchecked) var keepsUnsureStarts = false
 
   private let fields = FieldTable()
+  private let longRecord = ByteStore()
   private let readsBothClocks: Bool
 
   init(readsBothClocks: Bool) {
@@ -134,7 +135,7 @@ final class RecordAssembler {
   private func emitText(
     _ container: ContainerLines, _ origin: LineOrigin, _ body: (Record) -> Void
   ) {
-    let text = container.bytes.text[0..<container.textEnd]
+    let text = container.takeText(joinedIn: longRecord)
     let header = container.header
     if container.filtering.isNew, let level = header.level, header.message > 0 {
       container.filtering.codesLevels = !LevelWord.isLong(level, in: text[0..<header.message])
