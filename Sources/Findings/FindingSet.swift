@@ -5,7 +5,10 @@ package struct FindingSet: Equatable, Sendable {
     var subject: Subject?
   }
 
-  private var byKey: [Key: Finding] = [:]
+  private var findings: [Finding] = []
+  private var indexByKey: [Key: Int] = [:]
+  /// The first indices of `findings` in the order of `all`, which is asked for many times a run.
+  private var order: [Int] = []
 
   package init(_ findings: some Sequence<Finding> = []) {
     for finding in findings { insert(finding) }
@@ -14,34 +17,46 @@ package struct FindingSet: Equatable, Sendable {
   /// Adds a finding, merging it with one of the same id and subject.
   package mutating func insert(_ finding: Finding) {
     let key = Key(id: finding.id, subject: finding.subject)
-    if byKey[key]?.merge(finding) == nil { byKey[key] = finding }
+    if let index = indexByKey[key] { return findings[index].merge(finding) }
+    indexByKey[key] = findings.count
+    findings.append(finding)
+    // Sorting whenever an eighth is new keeps the total cost of all insertions at n log n.
+    if findings.count > order.count + order.count / 8 { order = sortedIndices }
   }
 
   /// Adds all findings of another set; the order of merging does not matter.
   package mutating func merge(_ other: FindingSet) {
-    for finding in other.byKey.values { insert(finding) }
+    for finding in other.findings { insert(finding) }
   }
 
-  package var isEmpty: Bool { byKey.isEmpty }
+  package static func == (left: FindingSet, right: FindingSet) -> Bool { left.all == right.all }
+
+  package var isEmpty: Bool { findings.isEmpty }
 
   /// All findings, sorted by id, then subject.
-  package var all: [Finding] {
-    byKey.values.sorted { ($0.id, $0.subject) < ($1.id, $1.subject) }
-  }
+  package var all: [Finding] { sortedIndices.map { findings[$0] } }
 
   /// The findings of one id, sorted by subject.
   package func all(_ id: String) -> [Finding] {
-    byKey.values.filter { $0.id == id }.sorted { ($0.id, $0.subject) < ($1.id, $1.subject) }
+    findings.filter { $0.id == id }.sorted { ($0.id, $0.subject) < ($1.id, $1.subject) }
   }
 
   /// Whether anything of this id was found.
   package func contains(_ id: String) -> Bool {
-    byKey.keys.contains { $0.id == id }
+    indexByKey.keys.contains { $0.id == id }
   }
 
   /// The finding of one id about one subject.
   package func finding(_ id: String, about subject: Subject?) -> Finding? {
-    byKey[Key(id: id, subject: subject)]
+    indexByKey[Key(id: id, subject: subject)].map { findings[$0] }
+  }
+
+  /// The sort passes over what is in order already in linear time.
+  private var sortedIndices: [Int] {
+    guard order.count < findings.count else { return order }
+    return (order + Array(order.count..<findings.count)).sorted {
+      (findings[$0].id, findings[$0].subject) < (findings[$1].id, findings[$1].subject)
+    }
   }
 }
 
