@@ -23,15 +23,40 @@ package struct EvidenceEntry: Sendable, Equatable {
 
   /// Whether the log's own lines are read, and not the file's.
   package var isRewritten: Bool {
-    if case .saved = location { return true }
-    return false
+    switch location {
+    case .saved, .piece: true
+    default: false
+    }
   }
 
-  /// The same entry where its first bytes were taken from standard input, which gives each byte
-  /// once: they stand before the rest.
+  /// Whether the bytes come from a pipe, which gives each of them once.
+  package var isPipe: Bool { location.isPipe }
+
+  /// A piece of a paste; it has the path of the paste.
+  package init(path: String, piece: PastePiece) {
+    self.init(path: path, size: piece.bytes.count, location: .piece(piece))
+  }
+
+  /// A text that is in memory.
+  package init(path: String, bytes: [UInt8]) {
+    self.init(path: path, size: bytes.count, location: .memory(bytes))
+  }
+
+  init(path: String, size: Int, location: Location) {
+    self.path = path
+    self.size = size
+    self.location = location
+  }
+
+  /// The same entry after its first bytes were read: those of a pipe are put back before the rest.
   package func continuing(_ head: [UInt8]) -> EvidenceEntry {
     var entry = self
-    if case .standardInput = location { entry.location = .headed(head, rest: location) }
+    switch location {
+    case .pipe: entry.location = .headed(head, rest: location)
+    case .headed(let earlier, let rest) where isPipe && head.count > earlier.count:
+      entry.location = .headed(head, rest: rest)
+    default: break
+    }
     return entry
   }
 
@@ -46,21 +71,25 @@ package struct EvidenceEntry: Sendable, Equatable {
   package var hasKnownSize: Bool {
     switch location {
     case .file(let name): (try? DescriptorSource(path: name))?.size != nil
-    case .standardInput, .wide, .saved, .unpacked, .headed(_, rest: .standardInput): false
-    case .memory, .descriptor, .headed, .part, .deflated: true
+    case .pipe, .wide, .saved, .unpacked, .headed(_, rest: .pipe): false
+    case .memory, .descriptor, .headed, .part, .deflated, .copy, .piece: true
     }
   }
 
   /// How to get at the bytes, from the outside in.
   indirect enum Location: Sendable, Equatable {
     case file(String)
-    case standardInput
+    /// Standard input, or a pipe that the user named.
+    case pipe(Int32)
     /// An open file without a name.
     case descriptor(Int32)
     /// A small member of a packed archive.
     case memory([UInt8])
     /// A larger member of a packed archive: its first bytes, and where the others are.
     case headed([UInt8], rest: Location)
+    /// An archive that was unpacked into a temporary file.
+    case copy(ArchiveCopy)
+    case piece(PastePiece)
     /// UTF-16 text, read as UTF-8.
     case wide(Location, isBigEndian: Bool)
     /// A log that was quoted, wrapped or exported.
@@ -93,11 +122,21 @@ package struct EvidenceRefusal: Sendable, Equatable {
 }
 
 extension EvidenceEntry.Location {
+  fileprivate var isPipe: Bool {
+    switch self {
+    case .pipe: true
+    case .headed(_, let rest): rest.isPipe
+    default: false
+    }
+  }
+
   /// Opens the bytes at their start.
   func open(path: String) throws(LogStreamError) -> any ByteSource {
     switch self {
     case .file(let name): return try DescriptorSource(path: name)
-    case .standardInput: return DescriptorSource(descriptor: 0, path: "-", owned: false)
+    case .pipe(let pipe): return DescriptorSource(descriptor: pipe, path: path, owned: false)
+    case .copy(let copy): return copy.source(from: 0)
+    case .piece(let piece): return piece.source()
     case .descriptor(let file):
       let source = DescriptorSource(descriptor: file, path: path, owned: false)
       try source.seek(to: 0)
@@ -112,6 +151,8 @@ extension EvidenceEntry.Location {
       let file = try DescriptorSource(path: name)
       try file.seek(to: offset)
       return PartSource(file, skip: 0, length: size, path: path)
+    case .part(.copy(let copy), let offset, let size):
+      return PartSource(copy.source(from: offset), skip: 0, length: size, path: path)
     case .part(let base, let offset, let size):
       return PartSource(try base.open(path: path), skip: offset, length: size, path: path)
     case .unpacked(.file(let name), let compression, let limit):

@@ -9,8 +9,8 @@ package import LogStream
 
 /// The entries of what the user named: a folder, a file, an archive, or standard input.
 ///
-/// Nothing is unpacked to disk: packed bytes are read through the programs gzip, zstd, xz and
-/// bzip2 each time an entry is opened. Archives in archives are listed one level deep.
+/// Packed bytes are read through the programs gzip, zstd, xz and bzip2 each time an entry is opened,
+/// unless there is an ``ArchiveCopy``. Archives in archives are listed one level deep.
 package struct EvidenceTree: Sendable {
   /// Bounds against hostile or careless input.
   package struct Limits: Sendable {
@@ -21,6 +21,8 @@ package struct EvidenceTree: Sendable {
     /// How many times larger than packed it may become, once it is larger than `unpackedFloor`.
     package var ratio = 400
     package var unpackedFloor = 16 << 20
+    /// Where a packed archive with many large members is unpacked.
+    package var temporaryFolder = "/tmp"
 
     package init() {}
   }
@@ -34,7 +36,7 @@ package struct EvidenceTree: Sendable {
   package init(path: String, limits: Limits = Limits()) throws(LogStreamError) {
     self.limits = limits
     if path == "-" {
-      entries = [EvidenceEntry(path: "-", size: 0, location: .standardInput)]
+      entries = [EvidenceEntry(path: "-", size: 0, location: .pipe(STDIN_FILENO))]
       return
     }
     var status = stat()
@@ -116,7 +118,10 @@ package struct EvidenceTree: Sendable {
     if kind == S_IFREG {
       addFile(.file(path), size: Int(status.st_size), relative, isNamed: isNamed)
     } else if isNamed, kind == S_IFIFO || kind == S_IFSOCK {
-      entries.append(EvidenceEntry(path: relative, size: 0, location: .file(path)))
+      // Opened once and left open: its writer would end if the last reader closed it.
+      let pipe = openForReading(path)
+      guard pipe >= 0 else { return refuse(relative, Self.systemReason) }
+      entries.append(EvidenceEntry(path: relative, size: 0, location: .pipe(pipe)))
     } else if kind == S_IFLNK {
       refusals.append(
         EvidenceRefusal(
@@ -146,11 +151,11 @@ package struct EvidenceTree: Sendable {
       if let known {
         head = known
       } else {
-        head = try location.open(path: path).bytes(limit: 512)
+        head = try Self.head(of: location, path)
       }
       if let compression = head.withUnsafeBytes({ Compression(ByteText($0)) }) {
         location = .unpacked(location, compression, limit: unpackedLimit(size, nesting))
-        head = try location.open(path: path).bytes(limit: 512)
+        head = try Self.head(of: location, path)
       }
       if head.starts(with: [0xFF, 0xFE]) || head.starts(with: [0xFE, 0xFF]) {
         location = .wide(location, isBigEndian: head[0] == 0xFE)
@@ -175,6 +180,15 @@ package struct EvidenceTree: Sendable {
       case .unreadable(_, let reason), .refused(_, let reason): refuse(path, reason)
       }
     }
+  }
+
+  /// The first bytes; of a damaged file, those before the damage, which its reader meets again.
+  private static func head(
+    of location: EvidenceEntry.Location, _ path: String
+  ) throws(LogStreamError) -> [UInt8] {
+    let (bytes, failure) = try location.open(path: path).readableBytes(limit: 512)
+    if let failure, bytes.isEmpty { throw failure }
+    return bytes
   }
 
   /// How deep in archives something lies.
@@ -206,10 +220,14 @@ package struct EvidenceTree: Sendable {
       refusals.append(refusal)
     }
     let top = EvidencePath.commonTop(listing.members.map(\.path))?.count ?? 0
+    let copy =
+      isPacked ? ArchiveCopy(location, members: listing.members, in: limits.temporaryFolder) : nil
     for member in Self.lastOfEach(listing.members, by: \.path) {
       var place = EvidenceEntry.Location.part(location, offset: member.offset, size: member.size)
       if isPacked, member.head.count == member.size {
         place = .memory(member.head)
+      } else if let copy {
+        place = .part(.copy(copy), offset: member.offset, size: member.size)
       } else if isPacked {
         let kept = member.head.count
         place = .headed(
@@ -253,3 +271,6 @@ package struct EvidenceTree: Sendable {
     return members.reversed().filter { seen.insert($0[keyPath: path]).inserted }.reversed()
   }
 }
+
+/// `open(2)`, whose name is taken within a tree.
+private func openForReading(_ path: String) -> Int32 { open(path, O_RDONLY | O_CLOEXEC) }

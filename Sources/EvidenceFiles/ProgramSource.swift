@@ -66,7 +66,7 @@ package final class ProgramSource: ByteSource {
     into buffer: UnsafeMutableRawBufferPointer
   ) throws(LogStreamError) -> Int {
     while true {
-      if let feed { try feed.pump(until: child.output) }
+      if let feed { feed.pump(until: child.output) }
       let count = posixRead(child.output, buffer)
       if count < 0, errno == EINTR { continue }
       guard count > 0 else { break }
@@ -79,6 +79,7 @@ package final class ProgramSource: ByteSource {
     }
     feed?.end()
     let status = child.wait()
+    if let failure = feed?.failure { throw failure }
     guard status == 0 else {
       throw .unreadable(
         path: child.name, reason: "damaged or cut off (\(child.name) ended with status \(status))")
@@ -93,6 +94,8 @@ private final class Feed {
   private var descriptor: Int32
   private let pending = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 16, alignment: 16)
   private var waiting = 0..<0
+  /// Why the source ended early; the program still unpacks what came before.
+  private(set) var failure: LogStreamError?
 
   init(source: any ByteSource, descriptor: Int32) {
     self.source = source
@@ -112,10 +115,15 @@ private final class Feed {
   }
 
   /// Writes until `output` has something to read, or is at its end.
-  func pump(until output: Int32) throws(LogStreamError) {
+  func pump(until output: Int32) {
     while descriptor >= 0 {
       if waiting.isEmpty {
-        let count = try source.read(into: pending)
+        var count = 0
+        do {
+          count = try source.read(into: pending)
+        } catch {
+          failure = error
+        }
         guard count > 0 else {
           end()
           return

@@ -1,4 +1,6 @@
 /// The files of one log that its driver rotated: `X.2.gz`, `X.1`, `X`.
+///
+/// The log of an earlier run, `NAME.previous.log`, is the oldest part of `NAME.log`.
 package enum RotatedSet {
   /// Groups entries that are parts of one log, each group oldest first, by their names alone.
   ///
@@ -15,6 +17,9 @@ package enum RotatedSet {
       if number > 0, !present.contains(base), !base.hasSuffix(".log") {
         (base, number, isPacked) = (entry.path, 0, false)
       }
+      if number == 0, let current = currentRun(of: entry.path, among: present) {
+        (base, number) = (current, .max)
+      }
       if parts[base] == nil { order.append(base) }
       parts[base, default: []].append((number, isPacked, entry))
     }
@@ -23,16 +28,33 @@ package enum RotatedSet {
         ($1.number, $0.isPacked ? 1 : 0) < ($0.number, $1.isPacked ? 1 : 0)
       }
       return sorted.indices.filter { at in
-        at == 0 || sorted[at].number != sorted[at - 1].number || sorted[at].number == 0
+        at == 0 || sorted[at].number != sorted[at - 1].number
+          || sorted[at].number == 0 || sorted[at].number == .max
       }.map { sorted[$0].entry }
     }
+  }
+
+  private static let packings = [".gz", ".zst", ".xz", ".bz2"]
+
+  /// The log that a file of `kubectl logs --previous` precedes; nil for any other file.
+  private static func currentRun(of path: String, among present: Set<String>) -> String? {
+    guard let word = path.ranges(of: "previous").last,
+      let mark = path[..<word.lowerBound].last, ".-_".contains(mark)
+    else { return nil }
+    var ending = path[word.upperBound...]
+    guard ending.isEmpty || ending.first == ".", !ending.contains("/") else { return nil }
+    if let packing = packings.first(where: ending.hasSuffix) {
+      ending = ending.dropLast(packing.count)
+    }
+    let plain = String(path[..<word.lowerBound].dropLast() + ending)
+    return ([""] + packings).map { plain + $0 }.first(where: present.contains)
   }
 
   /// The log that a name belongs to, and how many rotations ago it was written; 0 is the newest.
   private static func part(of path: String) -> (base: String, number: Int, isPacked: Bool) {
     var rest = Substring(path)
     var isPacked = false
-    for suffix in [".gz", ".zst", ".xz", ".bz2"] where rest.hasSuffix(suffix) {
+    for suffix in packings where rest.hasSuffix(suffix) {
       rest = rest.dropLast(suffix.count)
       isPacked = true
       break

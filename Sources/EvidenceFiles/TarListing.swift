@@ -52,9 +52,8 @@ struct TarListing {
     while true {
       let header = try source.bytes(limit: Self.block)
       position += header.count
-      guard header.count == Self.block else {
-        return header.isEmpty ? nil : "the archive is cut off"
-      }
+      // An archive ends with empty blocks: without them, whole members may be missing.
+      guard header.count == Self.block else { return "the archive is cut off" }
       if header.allSatisfy({ $0 == 0 }) { return nil }
       guard let entry = header.withUnsafeBytes({ Header(ByteText($0)) }) else {
         return "no tar header at offset \(position - Self.block)"
@@ -79,9 +78,11 @@ struct TarListing {
       } else {
         if add(entry, name: longName ?? entry.name, offset: position, size: size) {
           let keeps = keepsHeads && kept < Self.allKeptBytes
-          let head = try source.bytes(limit: min(size, keeps ? Self.keptBytes : Self.block))
+          let (head, failure) = source.readableBytes(
+            limit: min(size, keeps ? Self.keptBytes : Self.block))
           if keeps { kept += head.count }
           members[members.count - 1].head = head
+          if let failure { throw failure }
           done = head.count
         }
         longName = nil

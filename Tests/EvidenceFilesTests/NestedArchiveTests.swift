@@ -36,9 +36,8 @@ struct NestedArchiveTests {
     #expect(tree.refusals == [])
     let paths = ["beside.log", "empty.log", inner.file + "/a.log", inner.file + "/b.log"]
     #expect(tree.entries.map(\.path) == paths)
-    let session = EvidenceSession(tree)
-    for entry in session.readingOrder {
-      let found = try session.open(entry).bytes(limit: 1 << 20)
+    for entry in tree.entries {
+      let found = try tree.open(entry).bytes(limit: 1 << 20)
       let name = entry.path.split(separator: "/").last.map(String.init) ?? ""
       let place = entry.path.contains("/") ? "bundle/" : "outer/"
       #expect(found == (try Array(Data(contentsOf: folder.url.appending(path: place + name)))))

@@ -125,16 +125,27 @@ package func posixRead(_ descriptor: Int32, _ buffer: UnsafeMutableRawBufferPoin
 extension ByteSource {
   /// Reads up to `limit` bytes; fewer only at the end.
   package func bytes(limit: Int) throws(LogStreamError) -> [UInt8] {
+    let (bytes, failure) = readableBytes(limit: limit)
+    if let failure { throw failure }
+    return bytes
+  }
+
+  /// Reads up to `limit` bytes, or as far as a damaged source goes, and says why it ended early.
+  package func readableBytes(limit: Int) -> (bytes: [UInt8], failure: LogStreamError?) {
     var result: [UInt8] = []
     let chunk = UnsafeMutableRawBufferPointer.allocate(
       byteCount: min(max(1, limit), 1 << 16), alignment: 16)
     defer { chunk.deallocate() }
     while result.count < limit {
       let room = UnsafeMutableRawBufferPointer(rebasing: chunk.prefix(limit - result.count))
-      let count = try read(into: room)
-      guard count > 0 else { break }
-      result.append(contentsOf: chunk[0..<count])
+      do {
+        let count = try read(into: room)
+        guard count > 0 else { break }
+        result.append(contentsOf: UnsafeRawBufferPointer(rebasing: chunk[0..<count]))
+      } catch {
+        return (result, error)
+      }
     }
-    return result
+    return (result, nil)
   }
 }

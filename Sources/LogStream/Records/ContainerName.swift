@@ -10,6 +10,7 @@ package enum ContainerName {
     var rest = name.prefix { $0 != "@" }
     let isFile = stripFileSuffixes(&rest)
     if isFile, rest.hasSuffix("-json") { rest = rest.dropLast(5) }
+    if isFile, rest.hasSuffix(".previous") { rest = rest.dropLast(9) }
     let digits = rest.reversed().prefix { $0.isASCII && $0.isNumber }.count
     let stem = rest.dropLast(digits)
     if digits > 0, digits <= 3, let mark = stem.last, mark == "_" || mark == "-", stem.count > 1 {

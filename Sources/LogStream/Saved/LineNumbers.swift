@@ -1,15 +1,20 @@
 /// Which line of a file each line of a text came from, where the text was made of the file.
 ///
 /// Only places where the two do not go on side by side are kept.
-struct LineNumbers {
-  private var places: [(line: Int, original: Int)] = []
+struct LineNumbers: Equatable, Sendable {
+  private struct Place: Equatable, Sendable {
+    var line: Int
+    var original: Int
+  }
+
+  private var places: [Place] = []
   private var count = 0
 
   /// Adds the next line, which came from a 1-based line of the file.
   mutating func append(_ original: Int) {
     count += 1
     if let last = places.last, last.original + count - last.line == original { return }
-    places.append((count, original))
+    places.append(Place(line: count, original: original))
   }
 
   /// The line of the file that a 1-based line came from.

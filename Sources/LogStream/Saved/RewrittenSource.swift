@@ -38,6 +38,8 @@ final class RewrittenSource: ByteSource, RewrittenText {
   private var position = 0
   private var isAtEnd = false
   private var taken = 0
+  /// Why the base ended early; thrown when the lines before that are read.
+  private var failure: LogStreamError?
 
   private static let chunk = 1 << 16
 
@@ -48,10 +50,11 @@ final class RewrittenSource: ByteSource, RewrittenText {
 
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
     while position == output.bytes.count {
+      if let failure { throw failure }
       guard !isAtEnd else { return 0 }
       output.bytes.removeAll()
       position = 0
-      try rewriteNext()
+      rewriteNext()
     }
     let text = output.bytes.text.dropping(position)
     let length = min(buffer.count, text.count)
@@ -68,7 +71,7 @@ final class RewrittenSource: ByteSource, RewrittenText {
     return base.rewritten?.fileLine(of: line) ?? line
   }
 
-  private func rewriteNext() throws(LogStreamError) {
+  private func rewriteNext() {
     framer.compact()
     var length = 0
     var failure: LogStreamError?
@@ -81,7 +84,7 @@ final class RewrittenSource: ByteSource, RewrittenText {
       }
       return length
     }
-    if let failure { throw failure }
+    self.failure = failure
     isAtEnd = length == 0
     taken += length
     while let line = framer.next(atEnd: isAtEnd) {

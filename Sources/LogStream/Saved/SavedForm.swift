@@ -13,6 +13,11 @@ package struct SavedForm: Sendable, Equatable {
     case export
     /// Messages in another language than English.
     case language
+    case carriageReturns
+    /// Lines in UTF-16.
+    case wideLines
+    /// The logs of a large paste; `container` names those that no command names.
+    case paste(PasteStyle, container: String)
   }
 
   let changes: [Change]
@@ -40,7 +45,7 @@ package struct SavedForm: Sendable, Equatable {
       changes.append(change)
       let source = Self.source(MemorySource(head), change)
       // An entry that is cut off here is whole in the file.
-      head = (try? source.bytes(limit: FormatSniffer.window)) ?? []
+      head = source.readableBytes(limit: FormatSniffer.window).bytes
       format = Self.format(of: head)
     }
     while changes.last == .colours { changes.removeLast() }
@@ -53,6 +58,23 @@ package struct SavedForm: Sendable, Equatable {
     }
     guard !changes.isEmpty else { return nil }
     self.changes = changes
+  }
+
+  /// The encoding of a text of any kind; nil for UTF-8 with line feeds.
+  package init?(encodingOf head: [UInt8]) {
+    let change = head.withUnsafeBytes { bytes -> Change? in
+      let text = ByteText(bytes)
+      let isWide = WideLines.isNeeded(for: text)
+      guard isWide || CarriageReturnSource.isNeeded(for: text) else { return nil }
+      return isWide ? .wideLines : .carriageReturns
+    }
+    guard let change, Self.format(of: head).binary == nil else { return nil }
+    changes = [change]
+  }
+
+  /// The form that gives all logs of a paste as one, with compose's prefixes.
+  package init(logsOf style: PasteStyle, container: String) {
+    changes = [.paste(style, container: container)]
   }
 
   private static func format(of head: [UInt8]) -> SniffedFormat {
@@ -76,6 +98,10 @@ package struct SavedForm: Sendable, Equatable {
     case .wrapping(let wrapping): RewrittenSource(source, UnwrappedLines(wrapping))
     case .export: ExportSource(source)
     case .language: RewrittenSource(source, TranslatedLines())
+    case .carriageReturns: CarriageReturnSource(source)
+    case .wideLines: RewrittenSource(source, WideLines())
+    case .paste(let style, let container):
+      RewrittenSource(source, PasteLogLines(style, container: container))
     }
   }
 

@@ -83,6 +83,7 @@ private struct ReportRedaction {
       hide(&selection.words)
       report.selection = selection
     }
+    hide(&report.notes)
     redact(&report.novelty)
     for index in report.topology.indices { hide(&report.topology[index].endpoint) }
     redact(&report.cluster)

@@ -11,8 +11,7 @@ enum ContainerServices {
     let services = Set(known.values).sorted { ($1.utf8.count, $0) < ($0.utf8.count, $1) }
     var found: [(container: String, service: String, project: String)] = []
     for log in logs where !log.isCombined {
-      let file = log.first.split(separator: "/").last.map(String.init) ?? log.first
-      let container = log.container ?? LogChoice.stem(of: file)
+      let container = log.container ?? LogChoice.stem(of: log.fileName)
       let plain = ContainerName.service(from: container)
       guard known[container] == nil, plain != container else { continue }
       if let service = known[plain] {

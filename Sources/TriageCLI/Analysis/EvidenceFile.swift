@@ -8,6 +8,8 @@ struct EvidenceFile {
   let kind: EvidenceKind
   /// The container that the place of a log in a bundle names.
   var container: String?
+  /// The position of a log among the pieces of a paste, which share one path.
+  var piece: Int?
   /// Relative to what the user named; what evidence and diffs show.
   var path: String { entry.path }
 

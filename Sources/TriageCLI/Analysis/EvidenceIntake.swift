@@ -9,14 +9,23 @@ struct EvidenceIntake {
   private(set) var refused: [TriageReport.Input] = []
   /// What went wrong, one message each, for standard error.
   private(set) var problems: [String] = []
+  /// The bytes of each paste that are in none of its pieces, by path.
+  private(set) var skippedBytes: [String: Int] = [:]
   private let input: ReplayedText?
+  private let takesPastesApart: Bool
+  private var limits = EvidenceTree.Limits()
 
   /// Lists and recognises what stands at each path; `-` is standard input.
   ///
   /// Names are relative to `root`; without one each path is its own. `input` is standard input where it
   /// is read more than once.
-  init(paths: [String], root: String? = nil, input: ReplayedText? = nil) {
+  init(
+    paths: [String], root: String? = nil, input: ReplayedText? = nil,
+    temporaryFolder: String? = nil, takesPastesApart: Bool = true
+  ) {
     self.input = input
+    self.takesPastesApart = takesPastesApart
+    if let temporaryFolder { limits.temporaryFolder = temporaryFolder }
     var found: [Found] = []
     for path in paths {
       guard let tree = list(path) else { continue }
@@ -58,7 +67,7 @@ struct EvidenceIntake {
       if path == "-", let kept = input?.tree {
         tree = kept
       } else {
-        tree = try EvidenceTree(path: path)
+        tree = try EvidenceTree(path: path, limits: limits)
       }
     } catch {
       problems.append("\(path): \(Self.words(error)); name a folder, a log, a bundle or -")
@@ -85,43 +94,69 @@ struct EvidenceIntake {
   }
 
   private mutating func add(_ found: Found) {
-    let (tree, entry, isNamed, place) = (found.tree, found.entry, found.isNamed, found.place)
-    if case .foreign(let why) = found.place {
-      refused.append(Self.unused(entry.path, "other", why, bytes: entry.size))
-      files.append(EvidenceFile(tree: tree, entry: entry, kind: .other(why: why)))
-      return
-    }
-    if entry.path == "-" { return addStandardInput(entry, of: tree) }
     do {
-      let known = try RecognisedFile(entry, of: tree, isNamed: isNamed, place)
-      let (entry, kind) = (known.entry, known.kind)
-      switch kind {
-      case .empty:
-        refused.append(Self.unused(entry.path, "empty", Self.empty, bytes: entry.size))
-        files.append(EvidenceFile(tree: tree, entry: entry, kind: kind))
-      case .other(let why):
-        refused.append(Self.unused(entry.path, "other", why, bytes: entry.size))
-        if isNamed { problems.append("\(entry.path): \(why); nothing in it can be analysed") }
-        files.append(EvidenceFile(tree: tree, entry: entry, kind: kind))
-      default:
-        var file = EvidenceFile(tree: tree, entry: entry, kind: kind)
-        if case .log(let container) = place { file.container = container }
-        files.append(file)
+      if case .foreign(let why) = found.place {
+        return add(found.entry, .other(why: why), found, isNamed: false)
       }
+      let known = try recognise(found)
+      if let known { add(known.entry, known.kind, found, isNamed: found.isNamed) }
     } catch {
-      problems.append("\(entry.path): \(Self.words(error)); the rest is analysed without it")
-      refused.append(Self.unused(entry.path, "unreadable", Self.words(error), bytes: entry.size))
+      let (entry, why) = (found.entry, Self.words(error))
+      problems.append("\(entry.path): \(why); the rest is analysed without it")
+      refused.append(Self.unused(entry.path, "unreadable", why, bytes: entry.size))
     }
   }
 
-  /// What is piped in is a log, of one service or of several.
-  private mutating func addStandardInput(_ entry: EvidenceEntry, of tree: EvidenceTree) {
-    // Why it cannot be read is told when its log is.
-    let seen = (try? EvidenceFile.start(of: tree.open(entry), EvidenceKind.headBytes)) ?? []
-    let found = RecognisedFile(entry.continuing(seen), head: seen, of: tree, isNamed: true)
-    files.append(
-      EvidenceFile(
-        tree: tree, entry: found.entry, kind: found.kind == .composeLog ? .composeLog : .log))
+  /// What a file is; nil for a paste, whose pieces are added instead.
+  private mutating func recognise(
+    _ found: Found
+  ) throws(LogStreamError) -> (entry: EvidenceEntry, kind: EvidenceKind)? {
+    var start = try EvidenceStart(found.entry, of: found.tree)
+    var known = RecognisedFile(start, isNamed: found.isNamed, found.place)
+    let mayBePaste =
+      takesPastesApart && found.place == nil
+      && (known.kind.isLog || known.kind.isEngineResponse || known.kind == .composeOutput)
+    let style = mayBePaste ? PasteStyle(head: start.text, path: found.entry.path) : nil
+    // Anything but a log is read more than once, which a pipe allows only from memory.
+    if !start.isComplete, style != nil || found.entry.isPipe && !known.kind.isLog {
+      start = try start.extended(to: Paste.maxBytes, of: found.tree)
+      known = RecognisedFile(start, isNamed: found.isNamed, found.place)
+    }
+    if let style, let paste = PastedFile(start, style: style, kind: known.kind, of: found.tree) {
+      guard !paste.files.isEmpty else { return (start.entry, .other(why: Self.prose)) }
+      files += paste.files
+      skippedBytes[found.entry.path] = paste.skippedBytes
+      if let failure = start.failure {
+        problems.append(Self.damaged(found.entry.path, Self.words(failure)))
+      }
+      return nil
+    }
+    // Lines before the damage are of use; half a document is not.
+    if let failure = start.failure, !known.kind.isLog, known.kind != .events { throw failure }
+    // Standard input has no name to go by, and its reader says why it is no log.
+    let isKnown = known.kind.isLog || known.kind.isEngineResponse && start.isComplete
+    return (known.entry, found.entry.path == "-" && !isKnown ? .log : known.kind)
+  }
+
+  private mutating func add(
+    _ entry: EvidenceEntry, _ kind: EvidenceKind, _ found: Found, isNamed: Bool
+  ) {
+    var file = EvidenceFile(tree: found.tree, entry: entry, kind: kind)
+    switch kind {
+    case .empty: refused.append(Self.unused(entry.path, "empty", Self.empty, bytes: entry.size))
+    case .other(let why):
+      refused.append(Self.unused(entry.path, "other", why, bytes: entry.size))
+      if isNamed { problems.append("\(entry.path): \(why); nothing in it can be analysed") }
+    default: if case .log(let container) = found.place { file.container = container }
+    }
+    files.append(file)
+  }
+
+  private static let prose = "text without a log: put the log between two lines of ```"
+
+  /// The message for a file that is read up to its damage.
+  static func damaged(_ path: String, _ reason: String) -> String {
+    "\(path): \(reason); what was read before is analysed"
   }
 
   /// Why a log may be empty; most programs write what goes wrong to standard error.
@@ -139,6 +174,17 @@ struct EvidenceIntake {
       case .other, .empty, .environmentFile: false
       default: true
       }
+    }
+  }
+
+  /// Accounts for the text between the pieces of each paste, in the first input with its path.
+  func noteSkippedText(in inputs: inout [TriageReport.Input]) {
+    var rest = skippedBytes
+    for index in inputs.indices {
+      guard let bytes = rest.removeValue(forKey: inputs[index].path), bytes > 0 else { continue }
+      inputs[index].bytes += bytes
+      inputs[index].skipped.append(
+        TriageReport.Input.Region(offset: 0, bytes: bytes, why: "prompts, prose or progress"))
     }
   }
 

@@ -94,6 +94,17 @@ enum EvidenceKind: Equatable {
     self = isCombined ? .composeLog : .log
   }
 
+  /// The kind of a response of the engine; nil for any other text.
+  init?(engineResponse bytes: [UInt8]) {
+    let text = String(decoding: bytes.prefix(Self.headBytes), as: UTF8.self)
+    guard let kind = Self.engineAnswer(text) else { return nil }
+    self = kind
+  }
+
+  var isLog: Bool { self == .log || self == .composeLog }
+
+  var isEngineResponse: Bool { self == .inspect || self == .events || self == .containerList }
+
   /// Whether it may be a log that was quoted, wrapped or exported.
   var mayBeSaved: Bool {
     switch self {
@@ -132,7 +143,13 @@ enum EvidenceKind: Equatable {
   }
 
   private static func engineAnswer(_ text: String) -> EvidenceKind? {
-    let start = PastedAnswer.answer(in: text.drop { $0.isWhitespace || $0 == "\u{FEFF}" })
+    let whole = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }
+    let start = EngineResponse.start(of: whole)
+    // Behind an error line may as well stand a log in JSON; every response names an image.
+    guard
+      start.startIndex == whole.startIndex
+        || ["\"Image\"", "\"Actor\"", " IMAGE ", "image="].contains(where: start.contains)
+    else { return nil }
     guard let first = start.first else { return nil }
     if first.isNumber { return areEvents(start) ? .events : nil }
     guard "[{CN".contains(first) else { return nil }

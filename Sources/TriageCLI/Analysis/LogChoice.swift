@@ -28,7 +28,7 @@ struct LogChoice {
       let folders = Dictionary(grouping: candidates) { Self.folder($0.first) }
       let best = folders.keys.min { (Self.rank($0), $0) < (Self.rank($1), $1) } ?? ""
       for (folder, group) in folders.sorted(by: { $0.key < $1.key }) {
-        let group = group.sorted { $0.first < $1.first }
+        let group = group.sorted()
         if folder == best {
           singles += group.map { ($0, name) }
           continue
@@ -39,7 +39,7 @@ struct LogChoice {
         }
       }
     }
-    combined = logs.filter(\.isCombined).sorted { $0.first < $1.first }
+    combined = logs.filter(\.isCombined).sorted()
   }
 
   /// The services that have a log of their own.
@@ -60,7 +60,7 @@ struct LogChoice {
       return known(container) ?? short
     }
     let parts = log.first.split(separator: "/").map(String.init)
-    let name = parts.last ?? log.first
+    let name = log.fileName
     if name == "-" { return "stdin" }
     let stem = Self.stem(of: name)
     // `web/stdout.log` is the log of web.
@@ -117,7 +117,7 @@ struct LogChoice {
       let ending = stem[stem.index(after: dot)...]
       let isKnown = [
         "log", "txt", "out", "err", "gz", "zst", "xz", "bz2", "json", "jsonl", "ndjson", "csv",
-        "tsv", "md",
+        "tsv", "md", "previous",
       ]
       .contains(ending.lowercased())
       guard isKnown || (ending.count <= 3 && ending.allSatisfy(\.isNumber)) else { break }

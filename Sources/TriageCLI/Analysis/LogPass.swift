@@ -91,9 +91,9 @@ struct LogPass {
   /// The stretches of each log as one part, in the order of their names.
   private static func joined(_ parts: [LogPart]) -> [LogPart] {
     var byName: [LogName: LogPart] = [:]
-    let sorted = parts.sorted { ($0.name.first, $0.offset) < ($1.name.first, $1.offset) }
+    let sorted = parts.sorted { $0.offset < $1.offset }
     for part in sorted where byName[part.name]?.append(part) == nil { byName[part.name] = part }
-    return byName.values.sorted { $0.name.first < $1.name.first }
+    return byName.values.sorted { $0.name < $1.name }
   }
 
   /// What the logs cover, one per service, sorted by service.
@@ -179,9 +179,14 @@ struct LogPass {
         TriageReport.Input.Region(
           offset: 0, bytes: statistics.cutBytes, why: "\(statistics.cutLines) over-long lines cut"))
     }
+    if statistics.cutRecordBytes > 0 {
+      input.skipped.append(
+        TriageReport.Input.Region(
+          offset: 0, bytes: statistics.cutRecordBytes, why: "the middle of over-long records"))
+    }
     if let failure = file.failure {
       input.note = failure
-      problems.append("\(file.path): \(failure); what was read before is analysed")
+      problems.append(EvidenceIntake.damaged(file.path, failure))
     }
     inputs.append(input)
   }

@@ -6,29 +6,23 @@ struct RecognisedFile {
   let entry: EvidenceEntry
   let kind: EvidenceKind
 
-  /// Reads the first bytes of a file.
-  init(
-    _ entry: EvidenceEntry, of tree: EvidenceTree, isNamed: Bool, _ place: BundleLayout.Place? = nil
-  ) throws(LogStreamError) {
-    let head = try EvidenceFile.contents(of: tree.open(entry), limit: EvidenceKind.headBytes).bytes
-    self.init(entry, head: head, of: tree, isNamed: isNamed, place)
+  /// Recognises a file by its name, its place in a bundle and its first bytes.
+  init(_ start: EvidenceStart, isNamed: Bool, _ place: BundleLayout.Place? = nil) {
+    let head = Array(start.text.prefix(EvidenceKind.headBytes))
+    let kind = EvidenceKind(path: start.entry.path, head: head, isNamed: isNamed, place)
+    self.init(start.entry, head: head, kind: kind)
   }
 
-  /// Recognises a file by its first bytes, `EvidenceKind.headBytes` at most.
-  init(
-    _ entry: EvidenceEntry, head: [UInt8], of tree: EvidenceTree, isNamed: Bool,
-    _ place: BundleLayout.Place? = nil
-  ) {
-    let kind = EvidenceKind(path: entry.path, head: head, isNamed: isNamed, place)
+  /// Finds the form in which a file of a known kind was saved.
+  init(_ entry: EvidenceEntry, head: [UInt8], kind: EvidenceKind) {
     guard kind.mayBeSaved, let form = SavedForm(head: head, size: entry.size),
       form.isExport || kind == .log || kind == .composeLog
     else {
       (self.entry, self.kind) = (entry, kind)
       return
     }
-    let lines = form.lines(of: MemorySource(head))
-    let start = (try? lines.bytes(limit: EvidenceKind.headBytes)) ?? []
+    let start = form.lines(of: MemorySource(head)).readableBytes(limit: EvidenceKind.headBytes)
     self.entry = entry.saved(as: form)
-    self.kind = EvidenceKind(linesOf: start)
+    self.kind = EvidenceKind(linesOf: start.bytes)
   }
 }

@@ -25,9 +25,11 @@ struct SurroundingLines {
     for (source, places) in Dictionary(
       grouping: places.prefix(Self.mostLines / (2 * count)), by: \.source)
     {
-      guard let file = files.first(where: { $0.path == source }) else { continue }
-      for (line, around) in lines(of: file, around: places.map(\.line).sorted()) {
-        found[Place(source: source, line: line)] = around
+      // The logs of a paste share its path.
+      for file in files where file.path == source && file.kind.isLog {
+        for (line, around) in lines(of: file, around: places.map(\.line).sorted()) {
+          found[Place(source: source, line: line)] = around
+        }
       }
     }
     func add(to evidence: inout Evidence) {

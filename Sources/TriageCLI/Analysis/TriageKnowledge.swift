@@ -102,7 +102,8 @@ struct TriageKnowledge {
           NoEvidence(messages: ["standard input cannot be kept: \(EvidenceIntake.words(error))"]))
       }
     }
-    let intake = EvidenceIntake(paths: paths, input: input)
+    let intake = EvidenceIntake(
+      paths: paths, input: input, temporaryFolder: terminal.environment["TMPDIR"])
     guard intake.hasEvidence else {
       let list = paths.joined(separator: ", ")
       return .failure(

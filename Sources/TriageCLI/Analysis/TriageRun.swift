@@ -34,6 +34,8 @@ struct TriageRun {
   var linesAround = 0
   /// Is told how much of the logs was read.
   var progress: ReadingProgress?
+  /// What was lost before this run, such as a part that cannot be read; one message each.
+  var earlierProblems: [String] = []
 
   /// What a run gives: the report, and messages for standard error.
   struct Outcome {
@@ -97,6 +99,9 @@ struct TriageRun {
     )
     .outcome(of: evidence, pass, novelty)
     outcome.refusal = chosen?.refusal(pass)
+    outcome.problems += earlierProblems
+    outcome.report.concern(incomplete: outcome.problems)
+    intake.noteSkippedText(in: &outcome.report.inputs)
     if linesAround > 0 {
       SurroundingLines(files: intake.files, count: linesAround).add(to: &outcome.report)
     }
@@ -119,6 +124,11 @@ struct TriageRun {
       }
       return bytes
     } catch {
+      // Each line is an event of its own, so those before the damage count.
+      if file.kind == .events, let source = try? file.tree.open(file.entry) {
+        problems.append(EvidenceIntake.damaged(file.path, EvidenceIntake.words(error)))
+        return source.readableBytes(limit: Self.longestFile).bytes
+      }
       problems.append("\(file.path): \(EvidenceIntake.words(error))")
       inputs.append(
         EvidenceIntake.unused(file.path, file.kind.format, EvidenceIntake.words(error)))
@@ -143,11 +153,18 @@ struct TriageRun {
       guard let bytes = contents(file, &inputs, &problems) else { continue }
       do {
         let known = records.inspections.values.count
-        try take(bytes, file, into: &records)
+        let ignored = try take(bytes, file, into: &records)
         folders.add(Array(records.inspections.values[known...]), at: file.path)
-        inputs.append(used(file, bytes.count))
+        var input = used(file, bytes.count)
+        if let line = ignored.first {
+          let more = ignored.count > 1 ? " and \(ignored.count - 1) more" : ""
+          input.note = "left out as no JSON: line \(line)\(more)"
+        }
+        inputs.append(input)
       } catch {
-        let why = "cannot be read as \(file.kind.format): \(error)"
+        let reason =
+          error as? EngineInputError == .notJSON ? "its JSON is damaged or cut off" : "\(error)"
+        let why = "cannot be read as \(file.kind.format): \(reason)"
         problems.append("\(file.path): \(why); the rest is analysed without it")
         inputs.append(EvidenceIntake.unused(file.path, file.kind.format, why, bytes: bytes.count))
       }
@@ -155,17 +172,22 @@ struct TriageRun {
     return (records, folders)
   }
 
+  /// Adds what the engine or compose said, and returns the numbers of the lines that were left out.
   private func take(
     _ bytes: [UInt8], _ file: EvidenceFile, into records: inout EngineRecords
-  ) throws {
-    let bytes = file.kind == .composeOutput ? bytes : Self.answer(in: bytes)
+  ) throws -> [Int] {
+    let response = file.kind.isEngineResponse ? EngineResponse(bytes) : nil
+    let bytes = response?.bytes ?? bytes
     switch file.kind {
     case .inspect:
-      let list = try ContainerInspection.list(json: bytes)
-      records.inspections = .init(records.inspections.values + list, source: file.path)
+      let values = response?.values ?? []
+      guard !values.isEmpty else { throw EngineInputError.notJSON }
+      let list = try values.flatMap { try ContainerInspection.list(json: Array(bytes[$0])) }
+      records.inspections.values += list
+      records.inspections.source = file.path
     case .events:
-      let list = ContainerEvent.list(lines: bytes)
-      records.events = .init(records.events.values + list.events, source: file.path)
+      records.events.values += ContainerEvent.list(lines: bytes).events
+      records.events.source = file.path
     case .checks:
       let checks = try ChecksFile(json: bytes).containers
       records.checks = .init(records.checks.values + checks, source: file.path)
@@ -174,12 +196,7 @@ struct TriageRun {
     default:
       records.messages = .init(EngineMessage.list(output: bytes), source: file.path)
     }
-  }
-
-  /// Without what was copied along with it; places in it stay those of the file where nothing was.
-  private static func answer(in bytes: [UInt8]) -> [UInt8] {
-    guard let first = bytes.first, !"[{".utf8.contains(first) else { return bytes }
-    return Array(PastedAnswer.answer(in: String(decoding: bytes, as: UTF8.self)[...]).utf8)
+    return response?.ignoredLines ?? []
   }
 
   /// Reads a file beside the compose file, for env files, includes and mounted scripts.
@@ -244,9 +261,11 @@ struct TriageRun {
       files.append((file.path, bytes))
     }
     let (answers, unknown) = SavedAnswer.read(files)
+    let statuses = Dictionary(answers.map { ($0.source, $0.status) }) { first, _ in first }
+    let unknownPaths = Set(unknown)
     for file in files {
-      let isUnknown = unknown.contains(file.path)
-      let status = answers.first { $0.source == file.path }?.status ?? 0
+      let isUnknown = unknownPaths.contains(file.path)
+      let status = statuses[file.path] ?? 0
       let isBroken = (200..<300).contains(status) && Self.isBrokenJSON(file)
       if isBroken {
         problems.append("\(file.path): this is no JSON, so the answer is not used; the rest is")

@@ -68,8 +68,8 @@ package struct InspectInputCommand: Command {
     let reader = LogReader(options: options, prefilter: linesOnly ? EmptyPrefilter() : nil)
     var row = Row(path: entry.path, size: entry.size)
     // What can be opened once only is read as it is.
-    let known = entry.path == "-" ? nil : try? RecognisedFile(entry, of: tree, isNamed: true)
-    let entry = known?.entry ?? entry
+    let start = entry.isPipe ? nil : try? EvidenceStart(entry, of: tree)
+    let entry = start.map { RecognisedFile($0, isNamed: true).entry } ?? entry
     row.hasRecords = !linesOnly
     do {
       try reader.read(from: try tree.open(entry)) { _ in }

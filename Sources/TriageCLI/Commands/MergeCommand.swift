@@ -123,11 +123,11 @@ package struct MergeCommand: Command {
   ) -> CommandLineProgram.Outcome {
     let paths = [words["--compose"], words["--saved"]].compactMap { $0 }
     let intake = EvidenceIntake(paths: paths)
-    let run = TriageRun(
+    var run = TriageRun(
       intake: intake, library: knowledge.library, index: index, causes: knowledge.causes,
       failures: knowledge.failures)
+    run.earlierProblems = said.problems
     var outcome = run.run(parts)
-    outcome.problems += said.problems
     outcome.notices += said.notices
     outcome.report.notes += said.notices
     let known = Set(outcome.report.inputs.map(\.path))

@@ -70,7 +70,7 @@ package struct ScanCommand: Command {
   }
 
   private func write(to output: String) -> CommandLineProgram.Outcome {
-    let intake = EvidenceIntake(paths: paths, root: root)
+    let intake = EvidenceIntake(paths: paths, root: root, takesPastesApart: range == nil)
     var problems = intake.problems
     let parts: [LogPart]
     do throws(ScanRange.Refusal) {

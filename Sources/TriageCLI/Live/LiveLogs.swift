@@ -22,7 +22,7 @@ struct LiveLogs {
   private var recent: [String: RecentLines] = [:]
   /// Bytes read so far, by service.
   private var bytes: [String: Int] = [:]
-  private var head = ComposeHead()
+  private var paste = PasteStream()
   private var namesContainers = false
   /// When bytes of a container came last, to hand out what waits for a next line.
   private var touched: [String: ContinuousClock.Instant] = [:]
@@ -60,8 +60,8 @@ struct LiveLogs {
     }
   }
 
-  /// What compose itself said, at first before any container did.
-  var composeWords: [UInt8] { head.words }
+  /// What compose itself said.
+  var composeWords: [UInt8] { paste.messages }
 
   /// The services that said something.
   var speakers: [String] { part.spans.map(\.service).sorted() }
@@ -118,14 +118,14 @@ struct LiveLogs {
 
   /// Takes bytes of a stream that names its containers itself, such as compose's output.
   mutating func takeCombined(_ bytes: UnsafeRawBufferPointer) {
-    guard !head.isOver else { return readCombined(bytes) }
-    head.pass(bytes).withUnsafeBytes { if !$0.isEmpty { readCombined($0) } }
+    paste.pass(ByteText(bytes)).withUnsafeBytes { if !$0.isEmpty { readCombined($0) } }
   }
 
   private mutating func readCombined(_ bytes: UnsafeRawBufferPointer) {
     let reader = readers["-"] ?? LogReader(options: Self.options(nil))
     readers["-"] = reader
     touched["-"] = .now
+    if paste.hasPrefixes { reader.expectComposePrefixes() }
     reader.consume(ByteText(bytes)) { acceptCombined($0) }
   }
 
@@ -155,7 +155,7 @@ struct LiveLogs {
 
   /// Ends a stream: its last line needs no line feed.
   mutating func finishCombined() {
-    head.finish().withUnsafeBytes { if !$0.isEmpty { readCombined($0) } }
+    paste.finish().withUnsafeBytes { if !$0.isEmpty { readCombined($0) } }
     readers["-"]?.finish { acceptCombined($0) }
   }
 
@@ -180,7 +180,7 @@ struct LiveLogs {
     }
     guard record.container != nil || !namesContainers else {
       // Between the lines of containers only compose itself speaks without a name.
-      return record.text.withBytes { head.note($0) }
+      return paste.note(record.text)
     }
     namesContainers = record.container != nil
     let service = record.container.map(ContainerName.service) ?? Self.unnamed

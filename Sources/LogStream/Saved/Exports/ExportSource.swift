@@ -5,7 +5,8 @@ final class ExportSource: ByteSource, RewrittenText {
   private let base: any ByteSource
   private var output: RewrittenLines?
   private var position = 0
-  private var isCut = false
+  /// Why the export ended early; thrown when its entries are read.
+  private var failure: LogStreamError?
   private var taken = 0
 
   /// A server gives far less at once.
@@ -18,10 +19,7 @@ final class ExportSource: ByteSource, RewrittenText {
     guard let output else { return 0 }
     let text = output.bytes.text.dropping(position)
     let length = min(buffer.count, text.count)
-    if length == 0, isCut {
-      isCut = false
-      throw .unreadable(path: "export", reason: "the export is cut off within an entry")
-    }
+    if length == 0, let failure = failure.take() { throw failure }
     text[0..<length].withBytes { buffer.copyMemory(from: $0) }
     position += length
     return length
@@ -36,7 +34,7 @@ final class ExportSource: ByteSource, RewrittenText {
   }
 
   private func rewrite() throws(LogStreamError) -> RewrittenLines {
-    let bytes = try base.bytes(limit: Self.longest + 1)
+    let (bytes, damage) = base.readableBytes(limit: Self.longest + 1)
     taken = bytes.count
     guard bytes.count <= Self.longest else {
       throw .refused(
@@ -45,7 +43,10 @@ final class ExportSource: ByteSource, RewrittenText {
     }
     let output = RewrittenLines()
     let found = bytes.withUnsafeBytes { Self.entries(ByteText($0)) }
-    isCut = found?.isCut ?? false
+    failure = damage
+    if damage == nil, found?.isCut == true {
+      failure = .unreadable(path: "export", reason: "the export is cut off within an entry")
+    }
     for entry in Self.ordered(found?.entries ?? []) { Self.write(entry, to: output) }
     return output
   }

@@ -1,0 +1,21 @@
+import Diagnosis
+
+extension TriageReport {
+  private static let maxNamedProblems = 3
+
+  /// Names the lost or damaged inputs in a note, and takes back that the stack is well.
+  ///
+  /// - Parameter problems: One message for each, as `path: reason`; advice behind `; ` is left out.
+  package mutating func concern(incomplete problems: [String]) {
+    guard !problems.isEmpty else { return }
+    let named = problems.prefix(Self.maxNamedProblems).map { problem in
+      String(problem[..<(problem.firstRange(of: "; ")?.lowerBound ?? problem.endIndex)])
+    }
+    let more = problems.count - named.count
+    let list = (named + (more > 0 ? ["and \(more) more"] : [])).joined(separator: "; ")
+    notes.insert("Not all input could be read, so a fault may be missed. \(list).", at: 0)
+    guard assessment.verdict == .healthy || assessment.verdict == .recovered else { return }
+    assessment.verdict = .unknown
+    assessment.summary = "No current fault in what could be read, but input is lost or damaged."
+  }
+}
