@@ -6,7 +6,7 @@ import Report
 /// One analysed bundle: its files and what came out, secrets still in it.
 struct BundleReading {
   let intake: EvidenceIntake
-  let outcome: TriageRun.Outcome
+  var outcome: TriageRun.Outcome
 
   /// A redactor that knows the secrets of the bundle's settings: a log may repeat bare what only
   /// they mark as a password.

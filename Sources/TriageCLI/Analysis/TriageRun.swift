@@ -1,4 +1,3 @@
-import JSON
 import EvidenceFiles
 import Compose
 import Diagnosis
@@ -110,7 +109,7 @@ struct TriageRun {
 
   // MARK: Reading
 
-  private func contents(
+  func contents(
     _ file: EvidenceFile, _ inputs: inout [TriageReport.Input], _ problems: inout [String]
   ) -> [UInt8]? {
     do {
@@ -247,43 +246,6 @@ struct TriageRun {
         && path.dropLast(name(path).count) == folder
     }
     return [base] + overrides.prefix(1)
-  }
-
-  func apiAnswers(
-    _ inputs: inout [TriageReport.Input], _ problems: inout [String]
-  ) -> [SavedAnswer] {
-    var files: [(path: String, bytes: [UInt8])] = []
-    let empty = intake.files(.empty).filter { file in
-      file.path.split(separator: "/").dropLast().contains("api")
-    }
-    for file in intake.files(.apiAnswer) + empty {
-      guard let bytes = contents(file, &inputs, &problems) else { continue }
-      files.append((file.path, bytes))
-    }
-    let (answers, unknown) = SavedAnswer.read(files)
-    let statuses = Dictionary(answers.map { ($0.source, $0.status) }) { first, _ in first }
-    let unknownPaths = Set(unknown)
-    for file in files {
-      let isUnknown = unknownPaths.contains(file.path)
-      let status = statuses[file.path] ?? 0
-      let isBroken = (200..<300).contains(status) && Self.isBrokenJSON(file)
-      if isBroken {
-        problems.append("\(file.path): this is no JSON, so the answer is not used; the rest is")
-      }
-      inputs.append(
-        TriageReport.Input(
-          path: file.path, format: EvidenceKind.apiAnswer.format, bytes: file.bytes.count,
-          used: !isUnknown && !isBroken,
-          note: isUnknown ? "an answer of no known question" : isBroken ? "no JSON" : nil))
-    }
-    return answers
-  }
-
-  /// Readiness answers are saved with a `.json` name although they have no JSON body.
-  private static func isBrokenJSON(_ file: (path: String, bytes: [UInt8])) -> Bool {
-    guard file.path.hasSuffix(".json"), !file.bytes.isEmpty else { return false }
-    let name = file.path.split(separator: "/").last ?? ""
-    return !["ready.json", "live.json"].contains(name) && !JSONValue.canRead(file.bytes)
   }
 
   private func logs(

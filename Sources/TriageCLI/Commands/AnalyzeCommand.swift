@@ -77,6 +77,8 @@ package struct AnalyzeCommand: Command {
   private let ignored: [String]
   /// In seconds; nil without `--wait`.
   private let timeout: Double?
+  /// The logs of running containers that could not be read, one message each.
+  private var lostLogs: [String] = []
 
   private init(_ words: CommandWords) throws(CommandLineRefusal) {
     paths = words.operands
@@ -153,6 +155,7 @@ package struct AnalyzeCommand: Command {
           var command = self
           // What runs now has no last line.
           command.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
+          command.lostLogs = problems.filter { $0.hasPrefix("logs/") }
           var outcome = command.run([path], terminal)
           outcome.errors += problems.map { "warning: \($0)\n" }.joined()
           return outcome
@@ -194,7 +197,8 @@ package struct AnalyzeCommand: Command {
       linesAround: linesAround, terminal: terminal)
     switch result {
     case .failure(let nothing): return nothing.outcome
-    case .success(let reading):
+    case .success(var reading):
+      reading.outcome.report.concern(incomplete: lostLogs)
       let delivery = ReportDelivery(options: options, output: output, explained: explained)
       var outcome = delivery.outcome(reading, knowledge, terminal)
       if paths == ["-"], !reading.outcome.report.assessment.isFaultSeen {
