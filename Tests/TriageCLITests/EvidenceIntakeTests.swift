@@ -1,5 +1,6 @@
 import Diagnosis
 import Docker
+import EvidenceFiles
 import Findings
 import Report
 import TestSupport
@@ -120,9 +121,11 @@ import Testing
   @Test func aNamedPipeLosesNoByte() throws {
     let folder = try TemporaryFolder()
     try folder.write("text", String(repeating: Self.ready, count: 1000))
-    try #require(folder.shell("mkfifo db.log && (cat text > db.log &)") == 0)
-    let file = try #require(EvidenceIntake(paths: [folder.path + "/db.log"]).files.first)
-    let bytes = try withExtendedLifetime(folder) { try file.contents(limit: 1 << 20).bytes }
+    let writer = try ChildProcess(program: "cat", arguments: [folder.path + "/text"], input: nil)
+    let file = try #require(EvidenceIntake(paths: ["/dev/fd/\(writer.output)"]).files.first)
+    let bytes = try withExtendedLifetime((folder, writer)) {
+      try file.contents(limit: 1 << 20).bytes
+    }
     #expect(bytes.count == 1000 * Self.ready.utf8.count)
   }
 }
