@@ -11,10 +11,6 @@ package struct ServiceLog: Equatable, Sendable, Codable {
   package var versions: [String]
   /// Records per level name (`debug`, `info`, `warning`, `error`, `fatal`); unknown ones left out.
   package var levels: [String: Int]
-  /// Records at error level or above that no signature matches.
-  package var unexplainedErrors = 0
-  /// The number of the last such record, counted from 1; 0 for none.
-  package var lastUnexplainedError = 0
   /// Its warnings and errors over time; nil without any, and in parts that earlier programs wrote.
   package var troubles: TroubleHistogram?
 

@@ -112,8 +112,6 @@ struct LogPass {
     matcher.merge(part.matcher.renamed(service))
     for errors in part.restricted {
       guard let name = service(errors.container) else { continue }
-      var errors = errors
-      if errors.last > 0 { errors.last += spans[name]?.records ?? 0 }
       restricted.append((name, errors))
     }
     for (container, tally) in part.failures.sorted(by: { $0.key < $1.key }) {
@@ -144,10 +142,6 @@ struct LogPass {
     for (service, errors) in restricted
     where !matcher.isExplained(by: errors.signatures, in: service) {
       unmatched.merge(errors.lines)
-      guard errors.errors > 0 else { continue }
-      spans[service]?.unexplainedErrors += errors.errors
-      let last = spans[service]?.lastUnexplainedError ?? 0
-      spans[service]?.lastUnexplainedError = max(last, errors.last)
     }
   }
 

@@ -34,8 +34,6 @@ struct PartFile: Codable {
   private struct Restricted: Codable {
     var container: String
     var signatures: [String]
-    var errors: Int
-    var last: Int
     var lines: UnmatchedLines
   }
 
@@ -69,7 +67,7 @@ struct PartFile: Codable {
         restricted: part.restricted.map { errors in
           Restricted(
             container: errors.container, signatures: errors.signatures.map { ids[$0] },
-            errors: errors.errors, last: errors.last, lines: errors.lines)
+            lines: errors.lines)
         }, failures: part.failures)
     }
   }
@@ -88,7 +86,7 @@ struct PartFile: Codable {
       part.restricted = coded.restricted.map { errors in
         LogPart.Restricted(
           container: errors.container, signatures: errors.signatures.compactMap { numbers[$0] },
-          errors: errors.errors, last: errors.last, lines: errors.lines)
+          lines: errors.lines)
       }
       return part
     }
