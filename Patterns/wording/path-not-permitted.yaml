@@ -1,5 +1,5 @@
 class: path-not-permitted
-title: The program may not read or write a file or folder
+title: A file or folder has the wrong owner or permissions
 says:
   - 'can''t move {} to {path}: Resource busy'
   - 'can''t move {} to {path}: Device or resource busy'

@@ -1,4 +1,5 @@
 import Diagnosis
+import Findings
 
 extension TriageReport {
   /// The ids of all findings that the assessment already speaks of.
@@ -13,11 +14,23 @@ extension TriageReport {
     return ids
   }
 
-  /// Whether the summary already says what the title of a cause says.
-  func summaryRepeats(_ cause: CauseJudgement) -> Bool {
-    let title = cause.title.filter { $0.isLetter || $0.isNumber }
-    return !title.isEmpty && assessment.causes.first == cause
-      && assessment.summary.filter { $0.isLetter || $0.isNumber }.hasPrefix(title)
+  /// The unexplained lines, without those that are shown as decisive or as evidence of a cause.
+  var stillUnexplained: [Unexplained] {
+    let supporting = Set(assessment.causes.flatMap(\.supporting))
+    let shown =
+      decisive.map(\.evidence) + findings.filter { supporting.contains($0.id) }.flatMap(\.samples)
+    let places = Set(shown.map(\.location))
+    let messages = Set(shown.map { Prose.letters($0.text) })
+    return unexplained.filter {
+      !places.contains($0.sample.location) && !messages.contains(Prose.letters($0.sample.text))
+    }
+  }
+
+  /// The next check, unless all that it would decide is confirmed.
+  var openCheck: NextCheck? {
+    guard let check = assessment.nextCheck else { return nil }
+    let confirmed = assessment.causes.filter { $0.confidence == .confirmed }.map(\.id)
+    return !check.separates.isEmpty && check.separates.allSatisfy(confirmed.contains) ? nil : check
   }
 
   /// `redacted: 2 api-key, 1 password`; says so when secrets were not looked for.
@@ -25,6 +38,6 @@ extension TriageReport {
     guard isRedacted else { return "NOT redacted: this report may hold secrets" }
     let kinds = redacted.sorted { $0.key < $1.key }.filter { $0.value > 0 }
       .map { "\($0.value) \($0.key)" }
-    return "redacted: " + (kinds.isEmpty ? "nothing" : kinds.joined(separator: ", "))
+    return kinds.isEmpty ? "secrets are hidden" : "redacted: " + kinds.joined(separator: ", ")
   }
 }

@@ -10,21 +10,10 @@ struct IncidentSteps {
     var role: TimelineEntry.Role
     var count: Int
 
-    /// ` (node1, node2; 12x)`, or nothing.
-    var bracket: String {
-      let named = subjects.filter { !title.contains($0.name) }
-      var parts = named.isEmpty ? [] : [Phrase.names(named)]
-      if count > 1 { parts.append(Phrase.number(count) + "x") }
-      return parts.isEmpty ? "" : " (" + parts.joined(separator: "; ") + ")"
-    }
-
-    /// What the step is, where that is not plain: a sign of the cause needs no word.
-    var mark: String {
-      switch role {
-      case .cause, .episode: ""
-      case .consequence: "follows: "
-      case .other: "unaccounted for: "
-      }
+    /// `api crashes (3x)`.
+    var sentence: String {
+      Prose.naming(subjects.map(\.name), in: title)
+        + (count > 1 ? " (\(Phrase.number(count))x)" : "")
     }
   }
 

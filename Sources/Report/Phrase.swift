@@ -23,6 +23,11 @@ enum Phrase {
     return names.dropLast().joined(separator: ", ") + " and " + last
   }
 
+  /// `a, b and 3 more`: at most `max` names, and the number of the others.
+  static func list(_ names: [String], max: Int) -> String {
+    list(names.count > max ? names.prefix(max) + ["\(names.count - max) more"] : names)
+  }
+
   /// `node1, node2, node3 +2`.
   static func names(_ subjects: [Subject], most: Int = 4) -> String {
     let names = subjects.map(\.name)
@@ -70,15 +75,6 @@ enum Phrase {
   /// `1 log`, `3 logs`.
   static func count(_ value: Int, _ noun: String, plural: String? = nil) -> String {
     "\(number(value)) \(value == 1 ? noun : plural ?? noun + "s")"
-  }
-
-  /// A danger's label and its text: `DO NOT` where the text forbids something.
-  static func danger(_ text: String) -> (label: String, text: String) {
-    let trimmed = text.drop { $0.isWhitespace }
-    for start in ["do not ", "don't ", "never "] where trimmed.lowercased().hasPrefix(start) {
-      return ("DO NOT", String(trimmed.dropFirst(start.count)))
-    }
-    return ("CAREFUL", String(trimmed))
   }
 
   private static func name(_ kind: Finding.Kind) -> String {

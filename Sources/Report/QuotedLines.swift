@@ -16,23 +16,3 @@ enum QuotedLines {
       + around.after.map { row("  ", $0.number, LogExcerpt.of($0.text)) }
   }
 }
-
-extension TerminalSheet {
-  /// Writes a quoted line, and those around it where they were asked for.
-  func quote(
-    _ text: String, _ evidence: Evidence, indent: Int, tone: TerminalTone = .faint,
-    on page: inout TerminalPage
-  ) {
-    around(evidence.around?.before, indent, &page)
-    page.prose("| " + text, indent: indent, hang: indent + 2, tone: tone)
-    around(evidence.around?.after, indent, &page)
-  }
-
-  private func around(
-    _ lines: [LinesAround.Line]?, _ indent: Int, _ page: inout TerminalPage
-  ) {
-    for line in lines ?? [] {
-      page.line("\(line.number)  \(LogExcerpt.of(line.text))", .faint, indent: indent + 2)
-    }
-  }
-}

@@ -9,6 +9,15 @@ enum ShellText {
     return text.contains("\n") || text.contains(" | ") || text.contains("$(")
   }
 
+  /// Whether a command can be read at a glance: no loop, condition, function, `sed` or `awk`.
+  static func isPlain(_ command: String) -> Bool {
+    let parts = command.split { $0.isWhitespace || $0 == ";" }
+    return command.count <= 200 && !command.contains("$(") && !command.contains("()")
+      && !parts.contains(where: scripting.contains)
+  }
+
+  private static let scripting: Set<Substring> = ["do", "done", "then", "esac", "sed", "awk"]
+
   /// Words of the shell that also begin sentences, with what follows them in a command.
   private static let words = ["for": "do ", "while": "do ", "if": "then", "until": "do "]
 

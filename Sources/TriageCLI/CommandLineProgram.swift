@@ -24,7 +24,6 @@ package enum CommandLineProgram {
   ///
   /// - Parameter words: The name that the program was started by, and its arguments.
   package static func run(_ words: [String]) {
-    let arguments = Array(words.dropFirst())
     let window = window()
     var terminal = Terminal(
       environment: ProcessInfo.processInfo.environment,
@@ -33,8 +32,13 @@ package enum CommandLineProgram {
     terminal.rows = window?.rows
     terminal.inputIsTerminal = isatty(STDIN_FILENO) == 1
     terminal.inputIsPiped = inputIsPiped()
-    let outcome = dispatch(
-      arguments, terminal: terminal, put: { write($0, to: STDOUT_FILENO) })
+    terminal.isInputEmpty = { isInputEmpty() }
+    let outcome: Outcome =
+      switch DockerPlugin.call(words) {
+      case .outcome(let response): response
+      case .arguments(let arguments):
+        dispatch(arguments, terminal: terminal, put: { write($0, to: STDOUT_FILENO) })
+      }
     write(outcome.errors, to: STDERR_FILENO)
     if let reason = write(outcome.output, to: STDOUT_FILENO) {
       write("error: the output cannot be written: \(reason)\n", to: STDERR_FILENO)
@@ -50,12 +54,13 @@ package enum CommandLineProgram {
     put: (@Sendable ([UInt8]) -> String?)? = nil
   ) -> Outcome {
     var words = arguments
+    if words == ["help", "all"] { return (HelpPage.overview(ofAll: true), "", 0) }
     if words.first == "help", words.count > 1 { words = Array(words.dropFirst()) + ["--help"] }
     guard let first = words.first else {
       let isPlain = (try? AnalyzeInput.of([], terminal)) == nil
-      return isPlain ? (HelpPage.overview, "", 2) : analyze([], terminal, readFile, put)
+      return isPlain ? (HelpPage.overview(), "", 2) : analyze([], terminal, readFile, put)
     }
-    if ["help", "--help", "-h"].contains(first) { return (HelpPage.overview, "", 0) }
+    if ["help", "--help", "-h"].contains(first) { return (HelpPage.overview(), "", 0) }
     if ["--version", "version"].contains(first) { return ("logtriage \(version)\n", "", 0) }
     if let (command, rest) = CommandRegistry.find(words) {
       let surroundings = Surroundings(
@@ -150,6 +155,15 @@ package enum CommandLineProgram {
     var status = stat()
     guard fstat(STDIN_FILENO, &status) == 0 else { return false }
     return [S_IFIFO, S_IFREG].contains(status.st_mode & S_IFMT)
+  }
+
+  /// Waits until standard input has a byte or ends, and takes nothing from it.
+  private static func isInputEmpty() -> Bool {
+    var status = stat()
+    guard fstat(STDIN_FILENO, &status) == 0 else { return false }
+    if status.st_mode & S_IFMT == S_IFREG { return status.st_size == 0 }
+    var request = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
+    return poll(&request, 1, -1) == 1 && request.revents & Int16(POLLIN) == 0
   }
 
   /// Writes all of a text; gives why that was not possible.

@@ -1,3 +1,5 @@
+import Diagnosis
+import Findings
 import Foundation
 import Testing
 import TestSupport
@@ -29,14 +31,30 @@ import FoundationXML
     #expect(reader.count["script"] == 1)
   }
 
-  @Test func theHeadSaysWhatToDoAndWhatTheServiceSaid() throws {
-    var report = TriageReport.splitCluster
-    #expect(!HTMLRenderer().render(report).contains(" says, "))
-    report.decisive = [.example]
-    let head = try #require(HTMLRenderer().render(report).split(separator: "<main").first)
-    #expect(head.contains("shop says, <code>shop.log:7</code>"))
-    #expect(head.contains("no till in &lt;/data&gt;"))
-    #expect(head.contains("<strong class=\"word good\">DO</strong>"))
+  @Test func theHeadNamesTheServiceItsLineAndTheFix() throws {
+    let head = try #require(HTMLRenderer().render(.twoIncidents).split(separator: "<main").first)
+    for part in ["<h1>api: ", "logs/api.log:23", "&lt;password-2&gt;", "<a href=\"#fix\">Give"] {
+      #expect(head.contains(part), "\(part)")
+    }
+  }
+
+  @Test(arguments: [true, false])
+  func servicesAreDrawnWhereTheyDependOnEachOther(hasDependencies: Bool) {
+    var report = TriageReport.twoIncidents
+    for index in report.assessment.services.indices where !hasDependencies {
+      report.assessment.services[index].dependsOn = []
+    }
+    let html = HTMLRenderer().render(report)
+    #expect(html.contains("The fault begins at api.") == hasDependencies)
+    #expect(html.contains("<td>answers 502</td>"))
+  }
+
+  @Test func aCycleOfDependenciesIsDrawn() {
+    let services = [("a", "b"), ("b", "c"), ("c", "a")].map {
+      ServiceStatus(name: $0, state: .healthy, reason: "", dependsOn: [$1, "absent"])
+    }
+    let html = HTMLServiceMap(services: services, incidents: []).html
+    #expect(html.ranges(of: "class=\"arrow\"").count == 3)
   }
 
   @Test(arguments: [HTMLPalette.light.pairs, HTMLPalette.dark.pairs])

@@ -20,7 +20,7 @@ import TestSupport
     return report
   }()
 
-  static let reports = TerminalRendererTests.reports.map(\.report) + [large]
+  static let reports = TerminalRendererTests.reports.map(\.report) + [large, .twoIncidents]
 
   @Test(arguments: TerminalRendererTests.reports.indices)
   func textIsAsAPersonReadIt(index: Int) throws {
@@ -35,19 +35,20 @@ import TestSupport
     let text = MarkdownRenderer(budget: budget).render(report)
     #expect(text.utf8.count <= budget)
     #expect(text.hasPrefix("## \(report.assessment.verdict.rawValue.uppercased())"))
-    if let cause = report.assessment.causes.first {
-      #expect(text.contains("### \(cause.confidence.word): "))
+    if let cause = report.assessment.causes.first, cause.confidence > .possible {
+      #expect(text.contains("`\(cause.id)`"))
     }
     let hasDiff = report.assessment.remedies.contains { $0.patch != nil }
     #expect(!hasDiff || text.contains("diff\n--- a/"))
     #expect(Self.problems(text) == [])
   }
 
-  @Test func aTicketHoldsWhatTheServiceSaid() {
-    var report = TriageReport.splitCluster
-    report.decisive = [.example]
-    let text = MarkdownRenderer().render(report)
-    #expect(text.contains("shop says, `shop.log:7`:\n```text\nno till in </data>\n```"))
+  @Test func aTicketOpensWithTheShortAnswerAndTheServices() throws {
+    let text = MarkdownRenderer().render(.twoIncidents)
+    try expectGolden(text, at: "Tests/ReportTests/Goldens/two-incidents.md")
+    let open = try #require(text.split(separator: "<details>").first)
+    #expect(open.contains("password authentication") && open.contains("| proxy | blocked |"))
+    #expect(open.split(separator: "\n").allSatisfy { $0.count <= 100 })
   }
 
   /// What stays open or is active in a Markdown text.

@@ -8,20 +8,20 @@ import Testing
   static let widths = [40, 80, 200]
 
   @Test(arguments: TerminalRendererTests.reports.indices, widths)
-  func isThreeLinesThatFit(index: Int, width: Int) {
+  func isAtMostThreeLinesThatFit(index: Int, width: Int) {
     let report = TerminalRendererTests.reports[index].report
     let text = TerminalRenderer(columns: width, detail: .brief).render(report)
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-    #expect(lines.count == 4 && lines.last == "")
+    #expect(lines.count <= 4 && lines.last == "")
     #expect(lines.allSatisfy { DisplayWidth.of(String($0)) <= width })
   }
 
-  @Test func saysWhatWhyAndWhatToDo() {
-    let text = TerminalRenderer(columns: 120, detail: .brief).render(.splitCluster)
+  @Test func namesTheServiceItsLineAndTheFix() {
+    let text = TerminalRenderer(columns: 120, detail: .brief).render(.twoIncidents)
     let lines = text.split(separator: "\n")
-    #expect(lines[0].hasPrefix("FAULTY  "))
-    #expect(lines[1].hasPrefix("WHY     ") && lines[1].contains("[weaviate/raft-not-joined]"))
-    #expect(lines[2].hasPrefix("DO      "))
+    #expect(lines[0].hasPrefix("FAULTY  api: "))
+    #expect(lines[1].hasPrefix("  api.log:23 | ") && lines[1].contains("authentication failed"))
+    #expect(lines[2].hasPrefix("fix: ") && lines[2].hasSuffix("[postgres/auth-failed]"))
   }
 
   @Test(arguments: widths)

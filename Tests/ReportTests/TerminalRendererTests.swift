@@ -60,6 +60,6 @@ import TestSupport
   @Test func healthyReportIsShort() {
     let text = TerminalRenderer().render(.healthy)
     #expect(text.hasPrefix("HEALTHY"))
-    #expect(text.split(separator: "\n").count <= 5)
+    #expect(text.split(separator: "\n").count == 1)
   }
 }

@@ -43,17 +43,17 @@ import Testing
   }
 
   @Test func aTerminalShowsABarForEachService() {
-    let text = TerminalRenderer().render(Self.report)
+    let text = TerminalRenderer(detail: .verbose).render(Self.report)
     #expect(text.contains("ERRORS OVER TIME"))
     #expect(text.contains("█"))
     #expect(text.contains("30 errors"))
     let lines: [Substring] = text.split(separator: "\n")
     #expect(lines.filter { $0.contains("█") }.allSatisfy { $0.count <= 80 })
-    #expect(!TerminalRenderer().render(.splitCluster).contains("ERRORS OVER TIME"))
+    #expect(!TerminalRenderer(detail: .verbose).render(.splitCluster).contains("ERRORS OVER TIME"))
   }
 
   @Test func barsHaveTheColourOfTheWorstInThem() {
-    let text = TerminalRenderer(usesColor: true).render(Self.report)
+    let text = TerminalRenderer(usesColor: true, detail: .verbose).render(Self.report)
     let lines: [Substring] = text.split(separator: "\n")
     #expect(lines.contains { $0.contains("30 errors") && $0.contains("\u{1b}[1;31m") })
     #expect(lines.contains { $0.contains("10 warnings") && $0.contains("\u{1b}[1;33m") })

@@ -77,6 +77,23 @@ import Testing
     #expect(!screen.isOpen)
   }
 
+  @Test func aQuestionMarkListsTheKeysUntilTheNextKey() {
+    var screen = WatchScreen(usesColor: false)
+    for (key, isListed) in [(WatchKey.all(in: "?".utf8)[0], true), (.down, false)] {
+      _ = screen.press(key, Self.scene())
+      let lines = screen.frame(Self.scene(), columns: 80, rows: 24)
+      #expect(lines.contains { $0.hasSuffix("scroll by a page") } == isListed)
+    }
+  }
+
+  @Test func aNoticeLeavesTheKeysInSight() {
+    var screen = WatchScreen(usesColor: false)
+    var scene = Self.scene()
+    scene.notice = "api was restarted"
+    let lines = screen.frame(scene, columns: 80, rows: 24)
+    #expect(lines[22] == scene.notice && lines[23].hasSuffix("q quit"))
+  }
+
   @Test func scrollingEndsAtBothEnds() {
     var screen = WatchScreen(usesColor: false)
     let scene = Self.scene()

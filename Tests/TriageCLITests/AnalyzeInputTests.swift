@@ -1,3 +1,4 @@
+import Diagnosis
 import Foundation
 import TestSupport
 import Testing
@@ -55,7 +56,8 @@ import Testing
     try Self.withFolder(["db.log": Self.line]) { folder in
       let outcome = Self.analyze(["/no/such/folder", folder])
       #expect(outcome.status == 3)
-      #expect(outcome.output.contains("LOOKED AT"))
+      #expect(
+        Assessment.Verdict.allCases.contains { outcome.output.hasPrefix($0.rawValue.uppercased()) })
     }
   }
 
@@ -102,7 +104,8 @@ import Testing
       let outcome = Self.analyze([folder])
       #expect(outcome.status == 3)
       #expect(outcome.errors.contains("api/node1/meta.json"))
-      #expect(outcome.output.contains("LOOKED AT"))
+      #expect(
+        Assessment.Verdict.allCases.contains { outcome.output.hasPrefix($0.rawValue.uppercased()) })
     }
   }
 

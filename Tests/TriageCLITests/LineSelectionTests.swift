@@ -134,7 +134,7 @@ import Testing
     #expect(brief([]).hasPrefix("HEALTHY"))
     let part = brief(["--service", "weaviate-node1"])
     #expect(part.hasPrefix("UNKNOWN"))
-    #expect(part.contains("PART "))
+    #expect(part.contains("note: Only log lines"))
   }
 
   @Test(

@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -15,7 +16,9 @@ import Testing
       """
     }
     try folder.write("inspect.json", "[\(containers.joined(separator: ","))]")
-    return withExtendedLifetime(folder) { AnalyzeCommand.run(arguments: [folder.path]).output }
+    return withExtendedLifetime(folder) {
+      AnalyzeCommand.run(arguments: [folder.path, "--json"]).output
+    }
   }
 
   @Test(arguments: [(["app"], false), (["app", "cache"], true)])
@@ -28,7 +31,10 @@ import Testing
   @Test func onlyItsOwnExitFollowsFromTheDecisiveLine() throws {
     let report = try Self.report(
       "FATAL flag provided but not defined: -zork", inspected: ["app", "cache"])
-    #expect(report.contains("follows: It exited with an error (app)"))
-    #expect(!report.contains("follows: It exited with an error (cache)"))
+    let object = try JSONSerialization.jsonObject(with: Data(report.utf8)) as? [String: Any]
+    let timeline = try #require(object?["timeline"] as? [[String: Any]])
+    let followers = timeline.filter { $0["role"] as? String == "consequence" }
+      .compactMap { ($0["subject"] as? [String: String])?["name"] }
+    #expect(Set(followers) == ["app"])
   }
 }

@@ -59,7 +59,7 @@ import Testing
   }
 
   @Test func theNameOfAnExceptionIsNoFileThatGrepNames() throws {
-    #expect(try Self.answer(["shop.TillError: FATAL: no such table"]).contains("SAYS  db,"))
+    #expect(try Self.answer(["shop.TillError: FATAL: no such table"]).contains("| shop.TillError"))
   }
 
   @Test(arguments: ["", "\r\u{1B}[K"])
@@ -67,6 +67,6 @@ import Testing
     let answer = try Self.answer([
       "api-1  | hello", "api-1  | bye", erase + "api-1 exited with code 3",
     ])
-    #expect(answer.hasPrefix("FAULTY  api has crashed") && answer.contains("SAYS  api,"))
+    #expect(answer.hasPrefix("FAULTY  api has crashed") && answer.contains("     | "))
   }
 }

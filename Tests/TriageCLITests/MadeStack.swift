@@ -57,7 +57,7 @@ struct MadeStack {
     try folder.write("inspect.json", "[\(containers.joined(separator: ","))]")
     for (path, text) in files { try folder.write(path, text) }
     return withExtendedLifetime(folder) {
-      AnalyzeCommand.run(arguments: [folder.path] + options).output
+      AnalyzeCommand.run(arguments: [folder.path, "--width", "1000"] + options).output
     }
   }
 

@@ -9,7 +9,7 @@ import Testing
     stack.add("app", image: "\(project)-app", project: project)
     stack.log(
       "app", at: 5, "ResponseError: OOM command not allowed when used memory > 'maxmemory'.")
-    let report = try stack.report()
+    let report = try stack.report("--json")
     #expect(report.contains("exec -T cache redis-cli"))
     #expect(!report.contains("exec -T app redis-cli"))
   }
@@ -28,6 +28,7 @@ import Testing
     stack.add("app", exit: 1, mounting: mount)
     stack.log("app", at: 1, "IsADirectoryError: [Errno 21] Is a directory: '/etc/app.conf'")
     #expect(
-      try stack.report().contains("is mounted where the program expects a file") == isConfirmed)
+      try stack.report("--json").contains("is mounted where the program expects a file")
+        == isConfirmed)
   }
 }

@@ -28,7 +28,7 @@ import Testing
       "\(broken)/inspect.json": Self.inspect(broken), "\(well)/inspect.json": Self.inspect(well),
       "\(broken)/logs/web.log": "FATAL: zork blorb", "\(well)/logs/web.log": "Server is ready",
     ])
-    #expect(report.contains("SAYS  \(broken)/web") && !report.contains("\(well)/web,"))
+    #expect(report.contains("\(broken)/logs/web.log:1") && !report.contains("\(well)/"))
   }
 
   @Test(arguments: [("{driver_opts: {type: tmpfs, device: tmpfs}}", true), ("{}", false)])

@@ -80,7 +80,7 @@ import Testing
     #expect(outcome.output.contains("\u{1b}[") == isColoured)
   }
 
-  @Test(arguments: [(10, true), (10_000, false)])
+  @Test(arguments: [(8, true), (10_000, false)])
   func aLongReportEndsWithItsVerdict(rows: Int, isRepeated: Bool) throws {
     var terminal = Self.terminal
     terminal.outputIsTerminal = true

@@ -61,7 +61,7 @@ import Testing
   @Test(arguments: [true, false])
   func aRepairedShardMayLackObjects(wasDamaged: Bool) throws {
     let report = try Self.report((wasDamaged ? [Self.damaged("a")] : []) + [Self.loaded("docs_a")])
-    #expect(report.contains("RISKS") == wasDamaged)
+    #expect(report.contains("risk: ") == wasDamaged)
   }
 
   private static let well: [Substring] = ["HEALTHY", "RECOVERED"]
@@ -92,6 +92,6 @@ import Testing
     )
     let elected: Line = ("info", "entering leader state")
     let report = try Self.report(isEnded ? [vote, vote, elected] : [vote, elected, vote])
-    #expect(report.contains("SAYS") == !isEnded)
+    #expect(report.contains("     | ") == !isEnded)
   }
 }

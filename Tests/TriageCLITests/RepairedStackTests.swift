@@ -62,7 +62,8 @@ import Testing
     stack.add("api", created: 30, started: 30)
     stack.log("api", at: 31, "Listening on http://0.0.0.0:8000")
     stack.log("web", at: 20, "Error: connect ECONNREFUSED api:\(asked)")
-    #expect(try stack.report().contains("a port on which the service does not listen") == !isOver)
+    let report = try stack.report("--json")
+    #expect(report.contains("a port on which the service does not listen") == !isOver)
   }
 
   @Test(arguments: [("cache", false), ("broker", true)])
@@ -132,6 +133,6 @@ import Testing
     }
     log("weaviate1", 40, isSplit ? "snapshot complete" : "entering follower state")
     log("weaviate2", 60, "snapshot complete")
-    #expect(try stack.report().contains("leaders at the same time") == isSplit)
+    #expect(try stack.report("--json").contains("leaders at the same time") == isSplit)
   }
 }

@@ -20,6 +20,12 @@ import Testing
     return AnalyzeCommand.run(arguments: [path, "--reproducible"] + options, terminal: terminal)
   }
 
+  /// The terminal report, without the place of the repository.
+  private static func text(_ name: String) -> String {
+    run(name).output.replacing(
+      Repository.samples.appending(path: name).path(), with: "samples/" + name)
+  }
+
   private static func json(_ name: String) throws -> [String: Any] {
     let text = run(name, ["--format", "json"]).output
     return try #require(
@@ -33,7 +39,7 @@ import Testing
 
   @Test(arguments: names)
   func reportsAreAsRecorded(name: String) throws {
-    try expectGolden(Self.run(name).output, at: "Tests/TriageCLITests/Goldens/\(name).txt")
+    try expectGolden(Self.text(name), at: "Tests/TriageCLITests/Goldens/\(name).txt")
   }
 
   @Test(
@@ -54,17 +60,20 @@ import Testing
   }
 
   @Test(arguments: names)
-  func noLineIsWiderThanTheTerminal(name: String) {
-    let lines = Self.run(name).output.split(separator: "\n")
-    let prose = lines.filter { line in
-      !line.hasPrefix("        ") && !line.hasPrefix("  +") && !line.hasPrefix("  -")
-        && !line.hasPrefix("   ")
-    }
+  func theReportIsShortAndHasNoRepeatsOrLeftovers(name: String) {
+    let lines = Self.text(name).split(separator: "\n", omittingEmptySubsequences: false).dropLast()
+    #expect(lines.count <= (lines.first?.hasPrefix("HEALTHY") == true ? 3 : 24))
+    let prose = lines.filter { !$0.hasPrefix("       ") && !$0.contains("logtriage fix") }
     #expect(prose.allSatisfy { $0.count <= 80 })
+    let sentences = lines.map { $0.filter(\.isLetter) }.filter { $0.count > 24 }
+    #expect(Set(sentences).count == sentences.count)
+    for leftover in [" % ", "the compose file", ": ,", " …,", "$(", " sed ", " awk "] {
+      #expect(!lines.contains { $0.contains(leftover) }, "\(leftover)")
+    }
   }
 
   @Test func theSeedSaysAllThatItMust() {
-    let words = Self.run("async-replication-disabled").output
+    let words = Self.run("async-replication-disabled", ["--verbose"]).output
       .split(whereSeparator: \.isWhitespace).joined(separator: " ")
     for part in [
       "3 separate RAFT clusters", "about ten seconds", "It is neutral", "CLUSTER_DATA_BIND_PORT",

@@ -68,7 +68,7 @@ import Testing
     try folder.write("logs/shop-api-1.log", "\(time) listening on port 80\n")
     try folder.write("logs/blog-api-1.log", "\(time) FATAL could not open /x: permission denied\n")
     let report = AnalyzeCommand.run(
-      arguments: [folder.url.path(), "--width", "300"],
+      arguments: [folder.url.path(), "--width", "300", "--verbose"],
       terminal: Terminal(
         environment: [:], outputIsTerminal: false)
     ).output

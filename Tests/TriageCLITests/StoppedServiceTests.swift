@@ -16,7 +16,8 @@ import Testing
     stack.add("web", exit: 0, restart: restart)
     #expect(try stack.verdict() == verdict)
     #expect(
-      try stack.report().contains("docker compose -p shop start web") == (verdict == "FAULTY"))
+      try stack.report("--verbose").contains("docker compose -p shop start web")
+        == (verdict == "FAULTY"))
   }
 
   @Test(arguments: [("Listening on http://0.0.0.0:8000", "FAULTY"), ("3 rows copied", "HEALTHY")])

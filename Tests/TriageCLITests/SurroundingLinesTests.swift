@@ -34,16 +34,16 @@ import Testing
     let lines: [Substring] = shown.split(separator: "\n").map {
       $0.trimmingPrefix(while: \.isWhitespace)
     }
-    let place = try #require(lines.firstIndex { $0.hasPrefix("| ERROR cannot open") })
-    #expect(lines[(place - 2)..<place] == ["1  INFO one", "2  INFO two"])
-    #expect(lines[(place + 1)...(place + 2)] == ["4  INFO after", "5  INFO last"])
+    let place = try #require(lines.firstIndex { $0.hasPrefix("> | ERROR cannot open") })
+    #expect(lines[(place - 2)..<place] == ["1 | INFO one", "2 | INFO two"])
+    #expect(lines[(place + 1)...(place + 2)] == ["4 | INFO after", "5 | INFO last"])
   }
 
   @Test func theEnginesOwnFileIsShownAsTheProgramWroteIt() throws {
     let log = Self.log { line in
       #"{"log":"\#(line)\n","stream":"stdout","time":"2026-11-23T10:00:00.000000000Z"}"#
     }
-    #expect(try Self.run(log, ["--context", "1"]).contains("2  INFO two"))
+    #expect(try Self.run(log, ["--context", "1"]).contains("2 | INFO two"))
   }
 
   @Test func secretsAndControlCharactersAreNotShown() throws {

@@ -54,7 +54,7 @@ import Testing
     let engine = try FakeEngine(["postgres": Self.log])
     defer { engine.remove() }
     let outcome = Self.run(["watch", "--for", "2s"], engine)
-    #expect(outcome.output.contains("LOOKED AT"))
+    #expect(outcome.output.contains("FAULTY  "))
     let objects = Self.run(["watch", "--for", "2s", "--format", "jsonl"], engine)
     #expect(objects.output.isEmpty)
   }

@@ -1,8 +1,8 @@
 title: 'A process did not exit on SIGTERM and was killed after its grace period'
 explanation: >-
   docker stop sends SIGTERM, waits for stop_grace_period (10 seconds by default), and then sends
-  SIGKILL. The exit code is 137, but memory is not the cause. A shell that runs as PID 1 does not
-  forward SIGTERM. A program that runs as PID 1 ignores it unless it has a handler.
+  SIGKILL. The exit code is 137, but memory is not the cause. As PID 1, a shell does not forward
+  SIGTERM, and a program ignores it unless it has a handler.
 prior: normal
 class: setting-invalid
 evidence:

@@ -1,7 +1,7 @@
 title: 'The program or image is built for a different CPU architecture'
 explanation: >-
-  The kernel cannot run the file: "exec format error". Images built on an ARM machine do not run
-  on x86 and the reverse.
+  A program or library in the container was compiled for another platform. Images built on an ARM
+  machine do not run on x86 and the reverse.
 prior: normal
 class: wrong-platform
 evidence:

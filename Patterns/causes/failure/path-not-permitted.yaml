@@ -1,4 +1,4 @@
-title: The program has no permission to read or write a file or folder
+title: A file or folder has the wrong owner or permissions
 explanation: '{failure/path-not-permitted:means}'
 prior: frequent
 class: path-not-permitted

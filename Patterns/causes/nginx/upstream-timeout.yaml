@@ -1,7 +1,6 @@
 title: 'nginx times out waiting for its upstream'
 explanation: >-
-  nginx can connect, and short requests work. This request takes longer than proxy_read_timeout (60
-  seconds by default), so nginx returns 504.
+  The upstream took longer to answer than proxy_read_timeout allows, so nginx returned 504.
 prior: normal
 class: peer-unreachable
 applies-to: nginx

@@ -20,10 +20,11 @@ extension HTMLPage {
   }
 
   var unexplained: String {
-    guard !report.unexplained.isEmpty else { return "" }
+    let items = report.stillUnexplained
+    guard !items.isEmpty else { return "" }
     return table(
       ["severity", "times", "message", "where"],
-      report.unexplained.prefix(Self.mostRows).map { item in
+      items.prefix(Self.mostRows).map { item in
         [
           item.severity.rawValue, Phrase.number(item.count),
           item.sample.around == nil

@@ -24,13 +24,12 @@ package struct HTMLRenderer: Sendable {
       style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'"/>
       <meta name="viewport" content="width=device-width, initial-scale=1"/>
       <meta name="referrer" content="no-referrer"/>
-      <title>\(word): \(HTMLText.escaped(Wrapping.cut(page.summary, width: 120)))</title>
+      <title>\(word): \(HTMLText.escaped(Wrapping.cut(page.answer.headline, width: 120)))</title>
       <style>\(HTMLStyle.sheet)</style>
       </head>
       <body>
-      <a class="skip" href="#answer">Skip to the answer</a>
       \(page.header)
-      <main id="answer">
+      <main>
       \(page.sections.map(\.html).filter { !$0.isEmpty }.joined(separator: "\n"))
       </main>
       \(page.footer)
@@ -51,16 +50,22 @@ struct HTMLPage {
     var anchor: String
     var title: String
     var body: String
+    /// Whether only the title shows until the reader opens it.
+    var isFolded = true
 
     /// The section's markup; empty where it has no content.
     var html: String {
       guard !body.isEmpty else { return "" }
-      return "<section aria-labelledby=\"\(anchor)\">\n<h2 id=\"\(anchor)\">"
-        + "\(HTMLText.escaped(title))</h2>\n\(body)\n</section>"
+      let heading = "<h2 id=\"\(anchor)\">\(HTMLText.escaped(title))</h2>"
+      let content =
+        isFolded
+        ? "<details><summary>\(heading)</summary>\n\(body)\n</details>" : "\(heading)\n\(body)"
+      return "<section aria-labelledby=\"\(anchor)\">\n\(content)\n</section>"
     }
   }
 
   let report: TriageReport
+  let answer: Answer
   let groups: [FindingGroup]
   let byID: [String: FindingGroup]
   /// The anchors of findings by id; findings beyond the most that are listed have none.
@@ -72,6 +77,7 @@ struct HTMLPage {
 
   init(report: TriageReport) {
     self.report = report
+    answer = Answer(report)
     let cited = report.citedFindings
     groups = report.groups.enumerated().sorted { left, right in
       let one = (cited.contains(left.element.id) ? 0 : 1, -left.element.severity.order, left.offset)
@@ -93,75 +99,25 @@ struct HTMLPage {
 
   var assessment: Assessment { report.assessment }
 
-  var summary: String {
-    assessment.summary.isEmpty ? assessment.verdict.meaning : assessment.summary
-  }
-
   var sections: [Section] {
-    [
-      Section(anchor: "causes", title: "Why", body: causes),
-      Section(anchor: "effects", title: "Effects", body: effects),
-      Section(
-        anchor: "cluster", title: "The cluster",
-        body: report.cluster.map { HTMLClusterMap($0).html } ?? ""),
-      Section(anchor: "fix", title: "What to do", body: remedies),
-      Section(anchor: "check", title: "Next check", body: nextCheck),
+    let cluster = report.cluster.map { HTMLClusterMap($0).html } ?? ""
+    return [
+      Section(anchor: "services", title: "Services", body: services, isFolded: false),
+      Section(anchor: "cluster", title: "Cluster", body: cluster, isFolded: false),
+      Section(anchor: "effects", title: "Effects", body: effects, isFolded: false),
+      Section(anchor: "fix", title: "Fix", body: remedies, isFolded: false),
+      Section(anchor: "check", title: "Next check", body: nextCheck, isFolded: false),
+      Section(anchor: "risks", title: "Risks", body: risks, isFolded: false),
+      Section(anchor: "causes", title: "Causes and evidence", body: causes),
       Section(anchor: "ruled-out", title: "Ruled out", body: ruledOut),
-      Section(anchor: "risks", title: "Risks", body: risks),
-      Section(anchor: "recovered", title: "Over by now", body: recovered),
+      Section(anchor: "recovered", title: "Past faults", body: recovered),
       Section(anchor: "troubles", title: "Errors over time", body: troubles),
       Section(anchor: "timeline", title: "Timeline", body: timeline),
       Section(anchor: "novelty", title: "New since the baseline", body: novelty),
       Section(anchor: "unexplained", title: "Not explained", body: unexplained),
-      Section(anchor: "findings", title: "Everything that was observed", body: findings),
-      Section(anchor: "looked-at", title: "What was looked at", body: lookedAt),
+      Section(anchor: "findings", title: "All findings", body: findings),
+      Section(anchor: "looked-at", title: "Inputs", body: lookedAt),
     ]
-  }
-
-  var header: String {
-    let tone =
-      assessment.verdict == .faulty ? "bad" : assessment.verdict == .healthy ? "good" : "caution"
-    let links = sections.filter { !$0.body.isEmpty }
-      .map { "<li><a href=\"#\($0.anchor)\">\(HTMLText.escaped($0.title))</a></li>" }
-    return """
-      <header>
-      <p class="word \(tone)">\(assessment.verdict.rawValue.uppercased())</p>
-      <h1>\(HTMLText.prose(summary))</h1>
-      \(selection)\(toDo)\(decisiveLines)
-      <nav aria-label="Sections"><ul>\(links.joined())</ul></nav>
-      </header>
-      """
-  }
-
-  /// What of the logs was analysed, where that is not all.
-  private var selection: String {
-    report.selection.map {
-      "<p class=\"card caution\"><strong class=\"word caution\">PART</strong> "
-        + "\(HTMLText.escaped($0.sentence))</p>\n"
-    } ?? ""
-  }
-
-  /// The fixes in one line each, and when this was found.
-  private var toDo: String {
-    let fixes = assessment.remedies.prefix(3).map { remedy in
-      "<p><strong class=\"word good\">DO</strong> "
-        + "<a href=\"#fix\">\(HTMLText.escaped(Wrapping.cut(remedy.title, width: 200)))</a></p>\n"
-    }
-    let date = report.madeAt.map { "<p class=\"muted\">\(HTMLText.escaped($0))</p>\n" }
-    return fixes.joined() + (date ?? "")
-  }
-
-  /// What broken services say themselves, with the place of each line.
-  private var decisiveLines: String {
-    report.decisive.prefix(3).map { line in
-      "<p>\(HTMLText.escaped(line.service)) says, "
-        + "<code>\(HTMLText.escaped(line.evidence.location))</code></p>\n"
-        + quote(line.evidence, line.evidence.text) + "\n"
-        + line.also.map { other in
-          "<p>or <code>\(HTMLText.escaped(other.location))</code></p>\n"
-            + "<pre class=\"line\">\(HTMLText.escaped(other.text))</pre>\n"
-        }.joined()
-    }.joined()
   }
 
   /// A line of a log, and those around it where they were asked for.

@@ -14,13 +14,12 @@ enum HTMLStyle {
     a{color:var(--link)}
     a:focus-visible,summary:focus-visible,input:focus-visible{outline:3px solid var(--link);outline-offset:2px}
     nav ul{list-style:none;display:flex;flex-wrap:wrap;gap:.2rem 1rem;padding:0;margin:.8rem 0}
-    .skip{position:absolute;left:-99rem}
-    .skip:focus{left:1rem;top:1rem;background:var(--ground);padding:.5rem}
+    .place{margin:.7rem 0 0;color:var(--muted)}.state{white-space:nowrap}
     .card{background:var(--card);border:1px solid var(--line);border-left:4px solid var(--line);\
     border-radius:6px;padding:.9rem 1.1rem;margin:.9rem 0}
     .bad{border-left-color:var(--bad)}.caution{border-left-color:var(--caution)}
     .good{border-left-color:var(--good)}.note{border-left-color:var(--note)}
-    .word{font-weight:700;letter-spacing:.03em}
+    .word{font-weight:700;letter-spacing:.03em}pre .word{letter-spacing:0}
     .word.bad{color:var(--bad)}.word.caution{color:var(--caution)}
     .word.good{color:var(--good)}.word.note{color:var(--note)}
     .muted{color:var(--muted)}
@@ -40,6 +39,7 @@ enum HTMLStyle {
     ol.steps>li{margin:.6rem 0}
     details{margin:.3rem 0}
     summary{cursor:pointer}
+    section>details{margin-top:1rem}summary h2{display:inline;border:0;font-size:1.05rem}
     .finding{border-bottom:1px solid var(--line);padding:.35rem 0}
     .sample:target{outline:2px solid var(--link)}
     .there{color:var(--good)}caption{text-align:left;color:var(--muted);padding:.2rem 0}
@@ -53,6 +53,9 @@ enum HTMLStyle {
     svg.map text{stroke:none}svg .node{fill:var(--card);stroke:var(--line)}
     svg .leads .node{stroke:var(--good);stroke-width:2}
     svg .silent .node{stroke:var(--bad);stroke-width:2;stroke-dasharray:5 4}
+    svg .is-bad .node{stroke:var(--bad);stroke-width:2}svg .is-good .node{stroke:var(--good)}
+    svg .is-caution .node{stroke:var(--caution);stroke-width:2}svg text.name{font-weight:700}
+    svg .root .node{fill:var(--removed-ground);stroke-width:3}
     svg .group{fill:none;stroke:var(--muted);stroke-dasharray:3 4}
     svg .arrow{fill:none;stroke:var(--link);stroke-width:2}svg .head{fill:var(--link)}
     .lane{display:grid;grid-template:"name bars counts"/minmax(0,11rem) minmax(0,1fr) 13rem;\
@@ -64,7 +67,7 @@ enum HTMLStyle {
     @media (max-width:45rem){.lane{grid-template:"name counts" "bars bars"/minmax(0,1fr) auto}}
     footer{margin-top:2.5rem;padding-bottom:2rem}
     @media (prefers-reduced-motion:no-preference){html{scroll-behavior:smooth}}
-    @media print{nav,.skip,.searching{display:none}body{font-size:11pt}\
+    @media print{nav,.searching{display:none}body{font-size:11pt}\
     pre{white-space:pre-wrap;overflow-wrap:anywhere}.card,tr{break-inside:avoid}}
     """
 
@@ -81,8 +84,10 @@ enum HTMLStyle {
     if(box){box.hidden=false;input.addEventListener('input',show)}
     function open(){var t=location.hash&&document.getElementById(location.hash.slice(1));
     if(!t)return;var f=t.closest('.finding')||t;f.hidden=false;\
-    var d=f.querySelector('details');if(d)d.open=true;t.scrollIntoView()}
+    var d=f.querySelector('details');if(d)d.open=true;
+    for(d=t.closest('details');d;d=d.parentElement.closest('details'))d.open=true;t.scrollIntoView()}
     window.addEventListener('hashchange',open);open();
+    document.querySelector('nav').addEventListener('click',function(){setTimeout(open)});
     window.addEventListener('beforeprint',function(){
     document.querySelectorAll('details').forEach(function(d){d.open=true})});
     })();

@@ -19,8 +19,8 @@ extension HTMLPage {
     let ends = [chart.first, chart.last].map { "<i>\(Phrase.clock($0))</i>" }.joined()
     let left = chart.lanes.count - lanes.count
     return
-      "<p>\(HTMLText.escaped(chart.scale)): <strong class=\"word bad\">wide with errors</strong>, "
-      + "<strong class=\"word caution\">thin with warnings only</strong>.</p>\n"
+      "<p>\(HTMLText.escaped(chart.scale)): <strong class=\"word bad\">red for errors</strong>, "
+      + "<strong class=\"word caution\">amber for warnings only</strong>.</p>\n"
       + "\(rows.joined())<div class=\"lane\"><div>\(ends)</div></div>\n"
       + (left > 0 ? "<p class=\"muted\">and \(left) more services</p>" : "")
   }

@@ -1,6 +1,6 @@
 /// A key that the screen of a watch knows.
 package enum WatchKey: Equatable, Sendable {
-  case up, down, pageUp, pageDown, home, end, open, back, next, previous, report, quit
+  case up, down, pageUp, pageDown, home, end, open, back, next, previous, report, help, quit
 
   /// Reads what a terminal sends; unknown keys are left out.
   package static func all(in bytes: some Sequence<UInt8>) -> [WatchKey] {
@@ -30,7 +30,7 @@ package enum WatchKey: Equatable, Sendable {
     UInt8(ascii: "l"): .open, UInt8(ascii: "h"): .back, UInt8(ascii: "g"): .home,
     UInt8(ascii: "G"): .end, UInt8(ascii: "b"): .pageUp, UInt8(ascii: " "): .pageDown,
     0x0D: .open, 0x0A: .open, 0x1B: .back, 0x7F: .back, 0x03: .quit, 0x04: .pageDown,
-    0x15: .pageUp,
+    0x15: .pageUp, UInt8(ascii: "?"): .help,
   ]
 
   /// Cursor keys as terminals send them in both of their modes (ECMA-48, xterm's control sequences).

@@ -39,7 +39,7 @@ package struct WatchScene: Sendable {
   package var findings: [WatchFinding] = []
   /// The last lines of the service that is looked at, the oldest first.
   package var lines: [String] = []
-  /// Something about the watch itself; takes the place of the keys for a while.
+  /// Something about the watch itself; stands above the keys for a while.
   package var notice = ""
 
   package init() {}

@@ -12,6 +12,8 @@ package struct WatchScreen: Sendable {
   package private(set) var picked: String?
   /// Whether its lines are shown instead of the overview.
   package private(set) var isOpen = false
+  /// Whether the list of keys covers the screen.
+  private var showsHelp = false
   /// Which finding of the picked service is looked at, the newest first.
   package private(set) var finding = 0
   /// Lines that the list is scrolled by, from its start or from the finding that is looked at.
@@ -29,7 +31,12 @@ package struct WatchScreen: Sendable {
   package mutating func press(_ key: WatchKey, _ scene: WatchScene) -> Wish? {
     let names = scene.services.map(\.name)
     let place = picked.flatMap(names.firstIndex) ?? 0
+    if showsHelp, key != .quit {
+      showsHelp = false
+      return nil
+    }
     switch key {
+    case .help: showsHelp = true
     case .quit: return .quit
     case .report: return .report
     case .up where isOpen: scroll -= 1
@@ -66,12 +73,31 @@ package struct WatchScreen: Sendable {
   package mutating func frame(_ scene: WatchScene, columns: Int, rows: Int) -> [String] {
     let columns = max(20, columns)
     var lines = [header(scene, columns)]
-    lines += isOpen ? opened(scene, columns, rows - 2) : overview(scene, columns, rows - 2)
+    if showsHelp {
+      lines += Self.help.map { Wrapping.cut($0, width: columns) }
+    } else {
+      lines += isOpen ? opened(scene, columns, rows - 2) : overview(scene, columns, rows - 2)
+    }
     lines = Array(lines.prefix(max(1, rows - 1)))
     while lines.count < rows - 1 { lines.append("") }
-    if rows > 1 { lines.append(footer(scene, columns)) }
+    if rows > 2, !scene.notice.isEmpty {
+      lines[rows - 2] = paint(Wrapping.cut(scene.notice, width: columns), .note)
+    }
+    if rows > 1 { lines.append(footer(columns)) }
     return lines
   }
+
+  private static let help = [
+    "",
+    "up, down    k, j      select a service, or scroll its lines",
+    "enter       l         show the lines of the selected service",
+    "esc         h         go back",
+    "pgup, pgdn  b, space  scroll by a page",
+    "home, end   g, G      go to the first or last line",
+    "n, p                  go to the next or previous finding",
+    "r                     write the report",
+    "q                     quit",
+  ]
 
   private func header(_ scene: WatchScene, _ columns: Int) -> String {
     let right = scene.clock
@@ -81,14 +107,13 @@ package struct WatchScreen: Sendable {
       + paint(right, .faint)
   }
 
-  private func footer(_ scene: WatchScene, _ columns: Int) -> String {
-    guard scene.notice.isEmpty else {
-      return paint(Wrapping.cut(scene.notice, width: columns), .note)
-    }
+  private func footer(_ columns: Int) -> String {
     let keys =
-      isOpen
-      ? "up/down scroll  n/p finding  esc back  r report  q quit"
-      : "up/down pick  enter its lines  pgup/pgdn findings  r report  q quit"
+      showsHelp
+      ? "any key: back"
+      : isOpen
+        ? "up/down scroll  n/p finding  esc back  r report  ? help  q quit"
+        : "up/down select  enter lines  pgup/pgdn findings  r report  ? help  q quit"
     return paint(Wrapping.cut(keys, width: columns), .faint)
   }
 

@@ -4,6 +4,7 @@ import Findings
 /// The sections of one report in the order in which a person reads them.
 struct MarkdownDocument {
   let report: TriageReport
+  let answer: Answer
   let budget: Int
   let folds: Bool
   let groups: [FindingGroup]
@@ -11,6 +12,7 @@ struct MarkdownDocument {
 
   init(report: TriageReport, budget: Int, folds: Bool) {
     self.report = report
+    answer = Answer(report)
     self.budget = budget
     self.folds = folds
     groups = report.groups
@@ -20,12 +22,12 @@ struct MarkdownDocument {
   var assessment: Assessment { report.assessment }
 
   var sections: [MarkdownSection] {
-    [verdict] + causes + dangers + [steps] + diffs
-      + [
-        notes, nextCheck, effects, evidence, timeline, troubles, ruledOut, risks, recovered,
-        alsoSeen,
-      ]
-      + [novelty, unexplained, lookedAt, inputs]
+    let answer: [MarkdownSection] = opening + [effects, services] + dangers + [steps] + diffs
+    let details: [MarkdownSection] = [
+      evidence, timeline, troubles, ruledOut, recovered, alsoSeen, novelty, unexplained, inputs,
+      lookedAt,
+    ]
+    return answer + [nextCheck, risks] + causes + details
   }
 
   func groups(_ ids: [String]) -> [FindingGroup] {
@@ -36,60 +38,22 @@ struct MarkdownDocument {
     assessment.causes.first { $0.id == id }?.title ?? byID[id]?.title ?? id
   }
 
-  private var verdict: MarkdownSection {
-    let summary = assessment.summary.isEmpty ? assessment.verdict.meaning : assessment.summary
-    let word = assessment.verdict.rawValue.uppercased()
-    return MarkdownSection(
-      .verdict, "## \(word): \(MarkdownText.prose(summary))\n" + selection + decisiveLines,
-      "## \(word): \(MarkdownText.prose(Wrapping.cut(summary, width: 160)))\n" + selection)
-  }
-
-  /// What of the logs was analysed, where that is not all.
-  private var selection: String {
-    report.selection.map {
-      "\n> **PART** \(MarkdownText.prose(Wrapping.cut($0.sentence, width: 600)))\n"
-    } ?? ""
-  }
-
-  /// What broken services say themselves, with the place of each line.
-  private var decisiveLines: String {
-    report.decisive.prefix(3).map { line in
-      let place = MarkdownText.code(line.evidence.location)
-      let text = Wrapping.cut(line.evidence.text, width: 600)
-      return "\n\(MarkdownText.prose(line.service)) says, \(place):\n"
-        + MarkdownText.fence(
-          QuotedLines.block(line.evidence, text).joined(separator: "\n"), language: "text")
-        + line.also.map { other in
-          "or \(MarkdownText.code(other.location)):\n"
-            + MarkdownText.fence(Wrapping.cut(other.text, width: 300), language: "text")
-        }.joined()
-    }.joined()
-  }
-
   private var causes: [MarkdownSection] {
-    assessment.causes.enumerated().map { index, cause in
-      let head = "### \(cause.confidence.word): "
-      let full =
-        "\(head)\(MarkdownText.inline(cause.title))\n\n\(paragraphs(cause.explanation))"
-        + standing(cause)
-      let short =
-        head + MarkdownText.prose(Wrapping.cut(cause.title, width: 120))
-        + "\n\n" + standing(cause, most: 3)
-      return index == 0
-        ? MarkdownSection(
-          .firstCause, full,
-          short + "\n" + MarkdownText.prose(Wrapping.cut(cause.explanation, width: 500)) + "\n",
-          "\(head)\(MarkdownText.code(Wrapping.cut(cause.id, width: 100)))\n\n"
-            + MarkdownText.prose(Wrapping.cut(cause.title, width: 100)) + "\n")
-        : MarkdownSection(.otherCauses, full, short, "")
+    assessment.causes.map { cause in
+      let isInHeadline = answer.faults.count == 1 && answer.faults[0].cause == cause
+      let heading =
+        isInHeadline
+        ? "Explanation" : "\(cause.confidence.word): \(Wrapping.cut(cause.title, width: 200))"
+      return MarkdownSection(
+        .explanation, folded(heading, paragraphs(cause.explanation) + standing(cause)), "")
     }
   }
 
-  private func standing(_ cause: CauseJudgement, most: Int = 8) -> String {
+  private func standing(_ cause: CauseJudgement) -> String {
     let parts = [
-      MarkdownText.code(cause.id), Phrase.percent(cause.probability),
+      MarkdownText.code(cause.id), cause.confidence.rawValue,
       Phrase.agreement(of: groups(cause.supporting)),
-      MarkdownText.prose(Phrase.names(cause.subjects, most: most)),
+      MarkdownText.prose(Phrase.names(cause.subjects, most: 8)),
       Phrase.period(cause.first, cause.last) ?? "",
     ]
     return parts.filter { !$0.isEmpty }.joined(separator: " · ") + "\n"
@@ -98,10 +62,9 @@ struct MarkdownDocument {
   private var dangers: [MarkdownSection] {
     assessment.remedies.compactMap { remedy in
       guard let danger = remedy.danger, !danger.isEmpty else { return nil }
-      let (label, text) = Phrase.danger(danger)
       return MarkdownSection(
-        .danger, "> **\(label)** \(MarkdownText.prose(text))\n",
-        "> **\(label)** \(MarkdownText.prose(Wrapping.cut(text, width: 400)))\n")
+        .danger, "> **Danger:** \(MarkdownText.prose(danger))\n",
+        "> **Danger:** \(MarkdownText.prose(Wrapping.cut(danger, width: 400)))\n")
     }
   }
 
@@ -117,7 +80,7 @@ struct MarkdownDocument {
   }
 
   private func list(_ remedy: Remedy, isFull: Bool) -> String {
-    var text = "### Fix: \(MarkdownText.prose(remedy.title))\n\n"
+    var text = ""
     for (index, step) in remedy.steps.enumerated() {
       let number = "\(index + 1). "
       text += number + MarkdownText.prose(step.action)
@@ -133,7 +96,9 @@ struct MarkdownDocument {
         text += check(verify, indent: number.count)
       }
     }
-    return text
+    let isLong = folds && FixOutline(remedy).steps.isEmpty
+    return "### Fix: \(MarkdownText.prose(remedy.title))\n\n"
+      + (isLong ? folded(Phrase.count(remedy.steps.count, "step"), text) : text)
   }
 
   private func check(_ verify: String, indent: Int) -> String {
@@ -168,13 +133,8 @@ struct MarkdownDocument {
       : MarkdownText.fence(lines[..<end].joined(separator: "\n"), language: "diff") + "\n" + note
   }
 
-  private var notes: MarkdownSection {
-    MarkdownSection(
-      .note, report.notes.map { "> **NOTE** \(MarkdownText.prose($0))\n" }.joined(), "")
-  }
-
   private var nextCheck: MarkdownSection {
-    guard let check = assessment.nextCheck else { return MarkdownSection(.nextCheck, "") }
+    guard let check = report.openCheck else { return MarkdownSection(.nextCheck, "") }
     return MarkdownSection(
       .nextCheck,
       "### Next check\n\n\(MarkdownText.prose(check.why))\n\n"

@@ -13,11 +13,10 @@ extension MarkdownDocument {
       let text = effect.text.isEmpty ? "" : MarkdownText.prose(effect.text) + "\n"
       return [table, text].filter { !$0.isEmpty }.joined(separator: "\n")
     }.joined(separator: "\n")
-    let heading = "### Effects\n\n"
-    return MarkdownSection(.effects, heading + full, texts.isEmpty ? "" : heading + texts, "")
+    return MarkdownSection(.effects, full, texts, "")
   }
 
-  private func table(_ table: Effect.Table) -> String {
+  func table(_ table: Effect.Table) -> String {
     let count = table.columns.count
     guard count > 0 else { return "" }
     func row(_ cells: [String]) -> String {
@@ -37,7 +36,7 @@ extension MarkdownDocument {
       separator: "\n")
     let short = assessment.causes.prefix(3).map { evidence($0, most: 6, quotes: false) }.joined()
     let least = assessment.causes.prefix(1).map { evidence($0, most: 3, quotes: false) }.joined()
-    func titled(_ text: String) -> String { text.isEmpty ? "" : "### Evidence\n\n" + text }
+    func titled(_ text: String) -> String { folded("Evidence", text) }
     return MarkdownSection(.evidence, titled(full), titled(short), titled(least), "")
   }
 
@@ -47,15 +46,13 @@ extension MarkdownDocument {
     for group in supporting.prefix(most) {
       text += observation(group)
       guard quotes else { continue }
-      let samples = group.samples.filter { !$0.text.isEmpty && $0.line != nil }.prefix(3)
-      let lines = samples.flatMap { sample in
-        sample.around == nil
-          ? ["\(sample.location): \(LogExcerpt.of(sample.text))"]
-          : [sample.location + ":"] + QuotedLines.block(sample, LogExcerpt.of(sample.text))
+      var seen: Set<String> = []
+      let samples = group.samples.filter {
+        !$0.text.isEmpty && $0.line != nil && seen.insert(Prose.letters($0.text)).inserted
       }
-      if !lines.isEmpty {
-        text += MarkdownText.fence(
-          lines.map { Wrapping.cut($0, width: 300) }.joined(separator: "\n"), indent: 2)
+      let keywords = cause.objects + Prose.words([group.title])
+      for sample in samples.prefix(2) {
+        text += block(Fault.Quote(evidence: sample, keywords: keywords), indent: 2)
       }
     }
     if supporting.count > most { text += "- _… \(supporting.count - most) more_\n" }
@@ -111,7 +108,7 @@ extension MarkdownDocument {
     }.joined()
     let titles = list.prefix(12).map { MarkdownText.prose($0.title) }.joined(separator: "; ")
     return MarkdownSection(
-      .ruledOut, "### Ruled out\n\n\(full)", "Ruled out: \(titles)\n", "")
+      .ruledOut, folded("Ruled out", full), "Ruled out: \(titles)\n", "")
   }
 
   var risks: MarkdownSection {
@@ -135,8 +132,8 @@ extension MarkdownDocument {
     }.joined()
     let short = assessment.recovered.prefix(12).map { MarkdownText.code($0.id) }
     return MarkdownSection(
-      .recovered, "### Over by now\n\n\(full)",
-      "Over by now: \(short.joined(separator: ", "))\n", "")
+      .recovered, folded("Past faults", full),
+      "Past faults: \(short.joined(separator: ", "))\n", "")
   }
 
   var alsoSeen: MarkdownSection {
@@ -147,7 +144,7 @@ extension MarkdownDocument {
     let body = { (most: Int) in
       others.prefix(most).map { observation($0) + around($0.samples.first) }.joined()
     }
-    let heading = "Also seen: \(Phrase.count(others.count, "other observation"))"
+    let heading = "Other findings: \(others.count)"
     return MarkdownSection(
       .alsoSeen, folded(heading, body(Self.most)), folded(heading, body(5)), "")
   }
@@ -172,7 +169,7 @@ extension MarkdownDocument {
   }
 
   var unexplained: MarkdownSection {
-    let items = report.unexplained
+    let items = report.stillUnexplained
     guard !items.isEmpty else { return MarkdownSection(.unexplained, "") }
     let body = { (most: Int) in
       items.prefix(most).map { item in
@@ -181,7 +178,7 @@ extension MarkdownDocument {
           + MarkdownText.code(item.sample.location) + "\n"
       }.joined()
     }
-    let heading = "Not explained: \(Phrase.count(items.count, "loud message"))"
+    let heading = "Not explained: \(Phrase.count(items.count, "message"))"
     return MarkdownSection(
       .unexplained, folded(heading, body(Self.most)), folded(heading, body(5)), "")
   }

@@ -4,7 +4,7 @@ import Findings
 /// Writes a report for a ticket: GitHub-flavoured Markdown of a bounded size.
 ///
 /// Where everything does not fit, sections give way in the order of `MarkdownSection.Part`: inputs
-/// first, then what was also seen, ruled out and so on. The verdict, the first cause, the danger
+/// first, then what was also seen, ruled out and so on. The verdict with its cause, the danger
 /// and the diff always stay. Text of the input is inert: it links, mentions and formats nothing.
 package struct MarkdownRenderer: Sendable {
   /// The most bytes of UTF-8 that the text may have.

@@ -53,7 +53,10 @@ extension Command {
       {
         return refusal("--output \(path) would overwrite an input; name another file")
       }
-      return outcome(words, surroundings)
+      guard CommandRegistry.takingStacks.contains(where: { $0 == Self.self }) else {
+        return outcome(words, surroundings)
+      }
+      return StackOperands.resolving(words, surroundings.terminal) { outcome($0, surroundings) }
     } catch {
       return refusal("\(error)")
     }
@@ -71,13 +74,21 @@ extension Command {
       surroundings.put = nil
       surroundings.terminal.outputIsTerminal = false
     }
-    if words.has("--quiet") { surroundings.put = { _ in nil } }
+    if words.has("--quiet") {
+      surroundings.put = { _ in nil }
+      // Progress is shown only to a terminal.
+      surroundings.terminal.errorsAreTerminal = false
+    }
     var outcome = OutputGate.outcome(of: self, words, surroundings)
     if let path, !outcome.output.isEmpty {
       let status = ExitStatus(rawValue: outcome.status) ?? .incomplete
       outcome = OutputFile.deliver(outcome.output, errors: outcome.errors, status, to: path)
     }
-    if words.has("--quiet") { outcome.output = "" }
+    if words.has("--quiet") {
+      outcome.output = ""
+      outcome.errors = outcome.errors.split(separator: "\n").filter { !$0.hasPrefix("note: ") }
+        .map { $0 + "\n" }.joined()
+    }
     return OutputGate.withoutWorkflowCommands(outcome, of: self, words)
   }
 

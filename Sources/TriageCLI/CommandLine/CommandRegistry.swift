@@ -2,7 +2,7 @@
 package enum CommandRegistry {
   package static let commands: [any Command.Type] = [
     AnalyzeCommand.self, FixCommand.self, WatchCommand.self, CollectCommand.self,
-    CompareCommand.self,
+    CompareCommand.self, ExplainCommand.self,
     ClusterCommand.self, ClusterCopyCommand.self, ProbeCommand.self,
     ComposeCheckCommand.self, ComposeShowCommand.self, ComposeFixCommand.self,
     ScanCommand.self, MergeCommand.self, TemplatesCommand.self, BaselineCommand.self,
@@ -13,11 +13,16 @@ package enum CommandRegistry {
     YAMLCommand.self, SchemaCommand.self, CompletionsCommand.self, InstallDocsCommand.self,
   ]
 
-  /// What a broken stack needs, shown first in the overview.
+  /// What a broken stack needs, and all that `--help` lists.
   static let everyday: [any Command.Type] = [
     AnalyzeCommand.self, FixCommand.self, WatchCommand.self, CollectCommand.self,
-    CompareCommand.self,
-    ComposeCheckCommand.self, RedactCommand.self,
+    CompareCommand.self, ExplainCommand.self, ComposeCheckCommand.self, RedactCommand.self,
+  ]
+
+  /// The commands beside `analyze` whose paths may be names of containers or compose projects.
+  static let takingStacks: [any Command.Type] = [
+    BaselineCommand.self, CompareCommand.self, InspectInputCommand.self, ScanCommand.self,
+    TemplatesCommand.self,
   ]
 
   /// The first words of commands, each once.

@@ -11,7 +11,7 @@ package struct CommandLineRefusal: Error, CustomStringConvertible {
 package struct CommandWords: Sendable {
   /// Options in the order in which they were given; an empty value for one that takes none.
   package private(set) var options: [(name: String, value: String)] = []
-  package private(set) var operands: [String] = []
+  package internal(set) var operands: [String] = []
   /// Whether `--help` was among them; the rest is not held to the syntax then.
   package private(set) var wantsHelp = false
 

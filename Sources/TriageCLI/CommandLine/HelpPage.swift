@@ -69,15 +69,17 @@ struct HelpPage {
 }
 
 extension HelpPage {
-  /// The text of `logtriage --help`.
-  static var overview: String {
+  /// The text of `logtriage --help`, or with all commands that of `logtriage help all`.
+  static func overview(ofAll: Bool = false) -> String {
     let everyday = CommandRegistry.everyday.map { $0.syntax }
     let titles = everyday.map(\.title)
-    let others = CommandRegistry.commands.map { $0.syntax }.filter { !titles.contains($0.title) }
+    let others = CommandRegistry.commands.map { $0.syntax }
+      .filter { ofAll && !titles.contains($0.title) }
     let width = (everyday + others).map { $0.title.count }.max() ?? 0
     func rows(_ commands: [CommandSyntax]) -> String {
       commands.map { "  \($0.title.padded(to: width + 2))\($0.summary)\n" }.joined()
     }
+    let rest = ofAll ? "Other commands:\n\(rows(others))" : "Run logtriage help all for the others."
     return """
       logtriage: find what is broken in a Docker stack, why, and how to fix it
 
@@ -88,8 +90,7 @@ extension HelpPage {
 
       Common commands:
       \(rows(everyday))
-      Other commands:
-      \(rows(others))
+      \(rest)
       Run logtriage COMMAND --help for details.
       Exit status: 0 nothing found; 1 problem found; 2 usage error; 3 incomplete input
 

@@ -10,6 +10,8 @@ package struct Terminal: Sendable {
   package var rows: Int?
   /// Whether standard input is a pipe or a file.
   package var inputIsPiped = false
+  /// Whether the pipe or file ends without a byte; it may wait for the writer.
+  package var isInputEmpty: @Sendable () -> Bool = { false }
   /// Whether somebody would have to type what is read from standard input.
   package var inputIsTerminal = false
   /// What `--color` says: `always`, `never` or `auto`.

@@ -66,7 +66,7 @@ package struct AnalyzeCommand: Command {
     ])
 
   private let paths: [String]
-  private let options: ReportOptions
+  private var options: ReportOptions
   private let output: String?
   private let patterns: [String]
   private let explained: String?
@@ -94,6 +94,10 @@ package struct AnalyzeCommand: Command {
     timeout = words["--wait"].flatMap(WaitTime.seconds)
     if words.has("--wait"), timeout == nil {
       throw CommandLineRefusal("--wait needs a time such as 90s or 5m")
+    }
+    // `fix` has no filters, so it would diagnose something else.
+    if selection == nil, ignored.isEmpty {
+      options.fix = FixInvocation(operands: paths, patterns: patterns)
     }
   }
 
@@ -153,6 +157,7 @@ package struct AnalyzeCommand: Command {
         { path, problems in
           if isSeen { CommandLineProgram.tell(clear) }
           var command = self
+          command.options.fix?.isRunningStack = true
           // What runs now has no last line.
           command.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
           command.lostLogs = problems.filter { $0.hasPrefix("logs/") }
@@ -172,6 +177,8 @@ package struct AnalyzeCommand: Command {
   }
 
   private func run(_ paths: [String], _ terminal: Terminal) -> CommandLineProgram.Outcome {
+    var options = options
+    if paths.contains("-") { options.fix = nil }
     if paths.contains("-"), terminal.inputIsTerminal {
       CommandLineProgram.tell("reading from standard input; press Ctrl-D to finish\n")
     }
@@ -199,7 +206,8 @@ package struct AnalyzeCommand: Command {
     case .failure(let nothing): return nothing.outcome
     case .success(var reading):
       reading.outcome.report.concern(incomplete: lostLogs)
-      let delivery = ReportDelivery(options: options, output: output, explained: explained)
+      let delivery = ReportDelivery(
+        options: options, output: output, explained: explained, paths: paths)
       var outcome = delivery.outcome(reading, knowledge, terminal)
       if paths == ["-"], !reading.outcome.report.assessment.isFaultSeen {
         outcome.errors +=

@@ -1,3 +1,4 @@
+import Docker
 import Live
 
 #if canImport(FoundationEssentials)
@@ -19,15 +20,26 @@ enum AnalyzeInput {
 
   /// Finds out what the operands mean.
   ///
-  /// Without any it is what is piped in, or the stack of the compose file in this folder. A word that
-  /// is no file is taken for the name of a container, a service or a project.
-  static func of(_ operands: [String], _ terminal: Terminal) throws(Missing) -> AnalyzeInput {
+  /// Without any it is what is piped in, or the stack of the compose file in this folder. `.` is
+  /// that stack too if it has containers. A word that is no file is taken for the name of a
+  /// container, a service or a project.
+  static func of(
+    _ operands: [String], _ terminal: Terminal,
+    in folder: String = FileManager.default.currentDirectoryPath
+  ) throws(Missing) -> AnalyzeInput {
+    if operands == ["."] || operands == ["./"], let file = FolderProject.file(in: folder),
+      hasContainers(folder, terminal)
+    {
+      return .running(RunningStack(folder: folder, terminal.environment), composeFile: file)
+    }
     if operands.isEmpty {
-      if terminal.inputIsPiped { return .paths(["-"]) }
-      let folder = FileManager.default.currentDirectoryPath
-      if let file = FolderProject.file(in: folder) {
+      // CI runners and cron give every command a pipe that nothing is written to.
+      if let file = FolderProject.file(in: folder),
+        !terminal.inputIsPiped || terminal.isInputEmpty()
+      {
         return .running(RunningStack(folder: folder, terminal.environment), composeFile: file)
       }
+      if terminal.inputIsPiped { return .paths(["-"]) }
       throw Missing(
         reason: "there is nothing to analyse here; specify a folder, a log file or a container, "
           + "or pipe in a log")
@@ -36,6 +48,13 @@ enum AnalyzeInput {
     // Where the engine cannot say, the missing file is the error.
     let named = try? RunningStack(named: operands[0], terminal.environment)
     return named.map { .running($0, composeFile: nil) } ?? .paths(operands)
+  }
+
+  /// Whether the engine has containers that were started from a folder.
+  private static func hasContainers(_ folder: String, _ terminal: Terminal) -> Bool {
+    let program = DockerProgram(environment: terminal.environment)
+    guard let listing = try? program.ask(.list(ContainerChoice())) else { return false }
+    return FolderProject.name(of: folder, ListedContainer.list(listing)) != nil
   }
 
   /// Whether a word may be the name of a container: it is no file, and no path.

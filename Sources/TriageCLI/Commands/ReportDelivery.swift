@@ -1,5 +1,11 @@
 import Report
 
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
 /// The last step of a command that makes a report: redacted, written as asked for, delivered.
 struct ReportDelivery {
   let options: ReportOptions
@@ -7,6 +13,8 @@ struct ReportDelivery {
   let output: String?
   /// The cause whose arithmetic is asked for instead of the report.
   var explained: String?
+  /// The files and folders that the user named.
+  var paths: [String] = []
 
   func outcome(
     _ reading: BundleReading, _ knowledge: TriageKnowledge, _ terminal: Terminal
@@ -27,12 +35,34 @@ struct ReportDelivery {
       messages.append(refusal)
       status = .incomplete
     }
+    var options = options
+    // A file is passed on, and the paths in the command line are not redacted.
+    if output != nil { options.fix = nil }
+    if terminal.outputIsTerminal { options.links = links(report) }
     let text =
       explained == nil
       ? withClosingLine(options.text(report, terminal, isFile: output != nil), terminal)
       : explanation.map { $0 + "\n" }.joined()
     let errors = messages.map { "warning: \($0)\n" }.joined()
-    return OutputFile.deliver(text, errors: errors, status, to: output)
+    var outcome = OutputFile.deliver(text, errors: errors, status, to: output)
+    if outcome.output.isEmpty, terminal.outputIsTerminal, explained == nil {
+      outcome.output = TerminalRenderer(
+        columns: terminal.width, usesColor: terminal.usesColor, detail: .brief
+      ).render(report)
+    }
+    return outcome
+  }
+
+  /// The `file:` URL of each input that is a file below a named folder, or was named itself.
+  private func links(_ report: TriageReport) -> [String: String] {
+    let pairs = report.inputs.filter(\.used).prefix(200).compactMap { input in
+      let candidates =
+        paths.map { "\($0)/\(input.path)" }
+        + paths.filter { $0 == input.path || $0.hasSuffix("/" + input.path) }
+      return candidates.first { FileManager.default.fileExists(atPath: $0) }
+        .map { (input.path, URL(filePath: $0).absoluteURL.absoluteString) }
+    }
+    return Dictionary(pairs, uniquingKeysWith: { first, _ in first })
   }
 
   /// The report with its verdict once more at the end, where its beginning leaves the window.

@@ -14,8 +14,8 @@ package struct ReportOptions: Sendable {
     OptionSyntax(
       "--budget", .integer("BYTES", 2000...Int.max),
       summary: "maximum size of a Markdown report (default \(MarkdownRenderer.defaultBudget))"),
-    OptionSyntax("--brief", summary: "show only the conclusion"),
-    OptionSyntax("--verbose", summary: "show everything, including inputs and coverage"),
+    OptionSyntax("--brief", summary: "show three lines for each fault"),
+    OptionSyntax("--verbose", summary: "show all evidence, every step of a fix, and the inputs"),
     OptionSyntax(
       "--width", .integer("COLUMNS", 40...1000),
       summary: "width of the terminal report (default: terminal width, or 80)"),
@@ -37,6 +37,10 @@ package struct ReportOptions: Sendable {
   var redactionMap: String?
   var hidesAddresses = false
   var isReproducible = false
+  /// How `logtriage fix` reads the same input; nil where it cannot.
+  var fix: FixInvocation?
+  /// The URL of each input that the terminal can open.
+  var links: [String: String] = [:]
 
   init(_ words: CommandWords) {
     format = words["--format"].flatMap(Format.init) ?? .terminal
@@ -56,9 +60,12 @@ package struct ReportOptions: Sendable {
   func text(_ report: TriageReport, _ terminal: Terminal, isFile: Bool) -> String {
     switch format {
     case .terminal:
-      return TerminalRenderer(
-        columns: width ?? terminal.width, usesColor: !isFile && terminal.usesColor, detail: detail
-      ).render(report)
+      var renderer = TerminalRenderer(
+        columns: width ?? terminal.width, usesColor: !isFile && terminal.usesColor, detail: detail)
+      renderer.links = links
+      renderer.fixCommand = fix?.commandLine
+      renderer.canApply = fix?.isRunningStack ?? false
+      return renderer.render(report)
     case .markdown: return MarkdownRenderer(budget: budget).render(report)
     case .json: return JSONRenderer().render(report)
     case .html: return HTMLRenderer().render(report)

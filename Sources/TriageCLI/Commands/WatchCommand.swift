@@ -18,7 +18,7 @@ package enum WatchCommand: Command {
         + "writes it to the --report file.",
       "On a terminal, watch shows a screen with one line per service, the diagnosis and the "
         + "newest findings. Up and Down select a service, Enter shows its log lines, Esc goes "
-        + "back, r writes the report and q quits. With --plain, or if the output is not a "
+        + "back, r writes the report, ? lists the keys and q quits. With --plain, or if the output is not a "
         + "terminal, it prints lines instead.",
       "--on-finding runs a program for each finding, without a shell. Any words after the "
         + "program name are passed as arguments. The limits are 4 runs at once, 10 seconds per "
@@ -70,7 +70,9 @@ package enum WatchCommand: Command {
     ).using(keys)
     Interruption.holdAll()
     let session = WatchSession(
-      options, knowledge, source: source, display: display(options, surroundings.terminal),
+      options, knowledge, source: source,
+      display: words.has("--quiet")
+        ? ObjectDisplay(put: { _ in }) : display(options, surroundings.terminal),
       redactor: words.has("--no-redact") ? nil : Redactor())
     if let refusal = session.run(isEnded: surroundings.isInterrupted) {
       session.display.close()
@@ -112,9 +114,12 @@ package enum WatchCommand: Command {
     let final = session.problem == nil ? status : .incomplete
     guard !session.options.showsObjects else { return ("", problems, final.rawValue) }
     // Who has the whole report in a file needs no more than the answer.
-    let renderer = TerminalRenderer(
+    var renderer = TerminalRenderer(
       columns: terminal.width, usesColor: terminal.usesColor,
       detail: session.options.report == nil ? .normal : .brief)
+    let watched = session.options.choice.project.map { [$0] } ?? session.options.names
+    renderer.fixCommand =
+      FixInvocation(operands: watched.count == 1 ? watched : [], patterns: [])?.commandLine
     let page = WatchPage(
       columns: terminal.width, usesColor: terminal.usesColor, showsStatus: false)
     let text = "\n" + renderer.render(report) + page.history(session.history.reversed())

@@ -19,7 +19,7 @@ enum WatchReport {
     case "html", "htm": return HTMLRenderer().render(report)
     case "json": return JSONRenderer().render(report)
     case "sarif": return SARIFRenderer().render(report)
-    default: return TerminalRenderer(columns: 80).render(report)
+    default: return TerminalRenderer(columns: 80, detail: .verbose).render(report)
     }
   }
 }

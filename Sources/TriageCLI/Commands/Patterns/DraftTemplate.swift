@@ -32,6 +32,8 @@ enum DraftTemplate {
     let dots = word.filter { $0 == "." }.count
     if dots == 3, word.allSatisfy({ $0.isNumber || $0 == "." }) { return "ip" }
     if dots == 1, digits == word.count - 1, first != "." { return "float" }
+    // An error code such as E4012 or ORA-00942 is what identifies the line.
+    if word.wholeMatch(of: #/[A-Z]{1,5}-?[0-9]{3,5}/#) != nil { return nil }
     if word.hasPrefix("/") { return "path" }
     return digits * 3 >= word.count || word.contains(":") ? "word" : nil
   }

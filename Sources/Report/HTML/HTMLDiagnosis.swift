@@ -15,7 +15,7 @@ extension HTMLPage {
       }
     let supporting = groups(cause.supporting)
     let standing = [
-      Phrase.percent(cause.probability), Phrase.agreement(of: supporting),
+      Phrase.agreement(of: supporting),
       Phrase.names(cause.subjects, most: 12), Phrase.period(cause.first, cause.last) ?? "",
     ].filter { !$0.isEmpty }.joined(separator: "; ")
     var html = "<article class=\"card \(tone)\">\n"
@@ -70,22 +70,22 @@ extension HTMLPage {
   }
 
   var remedies: String {
-    let notes = report.notes.map {
-      "<p class=\"card note\"><strong>NOTE</strong> \(HTMLText.prose($0))</p>"
-    }
-    return (assessment.remedies.prefix(50).map(remedy) + notes).joined(separator: "\n")
+    assessment.remedies.prefix(50).map(remedy).joined(separator: "\n")
   }
 
   private func remedy(_ remedy: Remedy) -> String {
     var html = ""
     if let danger = remedy.danger, !danger.isEmpty {
-      let (label, text) = Phrase.danger(danger)
-      html += "<p class=\"card bad\" role=\"note\"><strong class=\"word bad\">\(label)</strong> "
-      html += "\(HTMLText.prose(text))</p>\n"
+      html += "<p class=\"card bad\" role=\"note\"><strong class=\"word bad\">Danger:</strong> "
+      html += "\(HTMLText.prose(danger))</p>\n"
     }
     html += "<h3>\(HTMLText.prose(remedy.title))</h3>\n"
     if !remedy.steps.isEmpty {
-      html += "<ol class=\"steps\">\n" + remedy.steps.map(step).joined() + "</ol>\n"
+      let steps = "<ol class=\"steps\">\n" + remedy.steps.map(step).joined() + "</ol>\n"
+      let count = Phrase.count(remedy.steps.count, "step")
+      html +=
+        FixOutline(remedy).steps.isEmpty
+        ? "<details><summary>\(count)</summary>\(steps)</details>\n" : steps
     }
     if let patch = remedy.patch, !patch.isEmpty { html += diff(patch, file: remedy.file) }
     return html
@@ -126,12 +126,7 @@ extension HTMLPage {
   }
 
   var nextCheck: String {
-    guard let check = assessment.nextCheck else { return "" }
-    let separates =
-      check.separates.isEmpty
-      ? ""
-      : "<p class=\"muted\">\(check.separates.count > 1 ? "It separates" : "It decides on") \(HTMLText.escaped(Phrase.list(check.separates))).</p>"
-    return "<p>\(HTMLText.prose(check.why))</p>\(code(check.command))\(separates)"
+    report.openCheck.map { "<p>\(HTMLText.prose($0.why))</p>\(code($0.command))" } ?? ""
   }
 
   var ruledOut: String {

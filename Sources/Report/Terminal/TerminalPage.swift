@@ -3,6 +3,8 @@ struct TerminalPage {
   let columns: Int
   let usesColor: Bool
   private var lines: [String] = []
+  /// The cell at which the last labelled text ends.
+  private var labelledEnd = 0
 
   /// - Parameters:
   ///   - columns: The width in cells; less than 40 is taken as 40.
@@ -14,7 +16,7 @@ struct TerminalPage {
 
   /// The page as one text that ends with a line break.
   var text: String {
-    lines.joined(separator: "\n") + "\n"
+    lines.dropLast(lines.last == "" ? 1 : 0).joined(separator: "\n") + "\n"
   }
 
   /// Leaves one empty line, never two.
@@ -25,15 +27,37 @@ struct TerminalPage {
   /// Writes a label and prose beside it; the following lines start at `hang`.
   mutating func labelled(
     _ label: String, _ tone: TerminalTone, _ text: String, indent: Int = 0, hang: Int = 2,
-    textTone: TerminalTone = .plain
+    textTone: TerminalTone = .plain, gap: Int = 2
   ) {
     let label = InertText.line(label)
-    let used = indent + DisplayWidth.of(label) + 2
+    let used = indent + DisplayWidth.of(label) + gap
     let wrapped = Wrapping.lines(text, width: columns - hang, first: columns - used)
     let start = blanks(indent) + paint(label, tone)
     let first = wrapped.first ?? ""
-    lines.append(first.isEmpty ? start : start + "  " + paint(first, textTone))
+    lines.append(first.isEmpty ? start : start + blanks(gap) + paint(first, textTone))
     lines += wrapped.dropFirst().map { blanks(hang) + paint($0, textTone) }
+    labelledEnd = (wrapped.count > 1 ? hang : used) + DisplayWidth.of(wrapped.last ?? "")
+  }
+
+  /// Writes a tag at the right edge, after ``labelled``: on its last line, or below if that is full.
+  mutating func tag(_ text: String) {
+    let text = InertText.line(text)
+    // In a very wide window the edge is too far from the text.
+    let edge = min(columns, max(80, labelledEnd + 2 + DisplayWidth.of(text)))
+    let gap = edge - labelledEnd - DisplayWidth.of(text)
+    guard gap >= 2, !lines.isEmpty else { return flushRight([text], indent: 2) }
+    lines[lines.count - 1] += blanks(gap) + paint(text, .faint)
+  }
+
+  /// Writes `file:line`, as a terminal hyperlink (OSC 8) if there is a URL and colour is on.
+  mutating func location(_ text: String, link: String?) {
+    for part in Wrapping.lines(text, width: columns - 2) {
+      let painted = paint(part, .note)
+      let linked = link.map {
+        "\u{1b}]8;;\(InertText.line($0))\u{1b}\\\(painted)\u{1b}]8;;\u{1b}\\"
+      }
+      lines.append("  " + (usesColor ? linked ?? painted : painted))
+    }
   }
 
   /// Writes prose, one paragraph per block of text between empty lines.

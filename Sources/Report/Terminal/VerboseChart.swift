@@ -1,32 +1,24 @@
 import Diagnosis
 import Findings
 
-extension TerminalSheet {
-  /// The most services shown unless everything is asked for.
-  private static let mostLanes = 6
-
+extension VerboseReport {
   /// When which service wrote warnings and errors, a line each.
   func troubles(on page: inout TerminalPage) {
     let width = min(
       20, page.columns / 4, report.troubles.map { DisplayWidth.of($0.service) }.max() ?? 0)
     let counts = 24
-    guard isVerbose || assessment.verdict != .healthy,
+    guard
       let chart = TroubleChart(
-        report.troubles, columns: min(100, page.columns - width - counts - 5)),
-      isVerbose || chart.highest > 1
+        report.troubles, columns: min(100, page.columns - width - counts - 5))
     else { return }
     page.labelled("ERRORS OVER TIME", .strong, chart.scale)
-    let lanes = chart.lanes.prefix(isVerbose ? .max : Self.mostLanes)
-    for lane in lanes {
+    for lane in chart.lanes {
       // Long names differ at their ends.
       let backwards = String(InertText.line(lane.service).reversed())
       let service = String(Wrapping.cut(backwards, width: width).reversed())
       page.line(
         [(service + blanks(width - DisplayWidth.of(service) + 1), .plain)] + bars(lane, chart)
           + [("  " + Wrapping.cut(lane.counts, width: counts), .plain)], indent: 2)
-    }
-    if lanes.count < chart.lanes.count {
-      page.prose("and \(chart.lanes.count - lanes.count) more services", tone: .faint)
     }
     page.blank()
   }

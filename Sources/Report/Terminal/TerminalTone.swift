@@ -1,3 +1,5 @@
+import Diagnosis
+
 /// What a stretch of terminal text means; colour only adds to words that say the same.
 enum TerminalTone {
   case plain, strong, faint, bad, caution, good, note, added, removed
@@ -19,9 +21,29 @@ enum TerminalTone {
     }
   }
 
+  /// The tone of a line of a diff.
+  static func ofDiff(_ line: String) -> TerminalTone {
+    switch line.first {
+    case "+": .added
+    case "-": .removed
+    case "@": .note
+    default: .plain
+    }
+  }
+
   /// Returns the text between the escape sequences of the tone.
   func paint(_ text: String, usesColor: Bool) -> String {
     guard usesColor, !text.isEmpty, let parameters else { return text }
     return "\u{1b}[\(parameters)m\(text)\u{1b}[0m"
+  }
+}
+
+extension Assessment.Verdict {
+  var tone: TerminalTone {
+    switch self {
+    case .faulty: .bad
+    case .recovered, .unknown: .caution
+    case .healthy: .good
+    }
   }
 }

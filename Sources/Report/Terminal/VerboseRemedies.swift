@@ -1,12 +1,11 @@
 import Diagnosis
 
-extension TerminalSheet {
+extension VerboseReport {
   /// The danger, the steps and the diff of every remedy, in the order of the causes.
   func remedies(on page: inout TerminalPage) {
     for (index, remedy) in assessment.remedies.enumerated() {
       if let danger = remedy.danger, !danger.isEmpty {
-        let (label, text) = Phrase.danger(danger)
-        page.labelled(label, .bad, text)
+        page.labelled("DANGER", .bad, danger)
         page.blank()
       }
       let label = assessment.remedies.count > 1 ? "FIX \(index + 1)" : "FIX"
@@ -15,8 +14,6 @@ extension TerminalSheet {
       diff(remedy.patch, on: &page)
       page.blank()
     }
-    for note in report.notes { page.labelled("NOTE", .note, note) }
-    page.blank()
   }
 
   private func steps(_ steps: [Remedy.Step], on page: inout TerminalPage) {
@@ -49,26 +46,14 @@ extension TerminalSheet {
   private func diff(_ patch: String?, on page: inout TerminalPage) {
     guard let patch, !patch.isEmpty else { return }
     page.blank()
-    page.verbatim(patch, indent: 2) { line in
-      switch line.first {
-      case "+": .added
-      case "-": .removed
-      case "@": .note
-      default: .plain
-      }
-    }
+    page.verbatim(patch, indent: 2, tone: TerminalTone.ofDiff)
   }
 
   /// The one command that tells most about what is still open.
   func nextCheck(on page: inout TerminalPage) {
-    guard let check = assessment.nextCheck else { return }
+    guard let check = report.openCheck else { return }
     page.labelled("NEXT CHECK", .note, check.why)
     page.verbatim(check.command, indent: 6)
-    if !check.separates.isEmpty {
-      page.prose(
-        (check.separates.count > 1 ? "separates: " : "decides: ")
-          + check.separates.joined(separator: ", "), tone: .faint)
-    }
     page.blank()
   }
 }

@@ -1,0 +1,33 @@
+import Diagnosis
+import Findings
+
+/// One block of the short answer: a service, what is wrong with it, the evidence and the fix.
+struct Fault {
+  /// A line of a log, or a message of the engine.
+  struct Quote {
+    var evidence: Evidence
+    /// Words to keep in sight when the line is cut.
+    var keywords: [String]
+
+    /// The part of the line that decides, in at most `width` cells.
+    func text(width: Int) -> String {
+      DecidingWords.of(evidence.text, keywords: keywords, width: width)
+    }
+  }
+
+  /// Names the service and the fault.
+  var headline: String
+  /// The services that the block speaks of.
+  var services: [String]
+  /// The cause, if one is at least likely.
+  var cause: CauseJudgement?
+  var quotes: [Quote] = []
+  /// The lines of the compose or configuration file that are at fault.
+  var excerpts: [FileExcerpt] = []
+  /// The state of the service and what follows from it, a sentence each.
+  var facts: [String] = []
+  var effects: [Effect] = []
+  /// A command that would decide what is still open.
+  var check: NextCheck?
+  var remedy: Remedy?
+}

@@ -1,0 +1,62 @@
+import Diagnosis
+import Findings
+
+extension HTMLPage {
+  /// The short answer: what the terminal report shows, with a link in the place of the steps.
+  var header: String {
+    let tone = answer.verdict == .faulty ? "bad" : answer.verdict == .healthy ? "good" : "caution"
+    let links = sections.filter { !$0.body.isEmpty }
+      .map { "<li><a href=\"#\($0.anchor)\">\(HTMLText.escaped($0.title))</a></li>" }
+    let caveats = answer.caveats.map {
+      "<p class=\"card caution\"><strong class=\"word caution\">Note:</strong> "
+        + "\(HTMLText.prose($0))</p>\n"
+    }
+    let faults = answer.faults.prefix(12).enumerated().map { index, fault in
+      (index == 0 ? "" : "<h2>\(HTMLText.prose(fault.headline))</h2>\n") + evidence(of: fault)
+    }
+    return """
+      <header>
+      <p class="word \(tone)">\(answer.verdictWord)</p>
+      <h1>\(HTMLText.prose(answer.headline))</h1>
+      \(caveats.joined())\(faults.joined())<nav aria-label="Sections"><ul>\(links.joined())</ul></nav>
+      </header>
+      """
+  }
+
+  private func evidence(of fault: Fault) -> String {
+    func place(_ location: String) -> String {
+      "<p class=\"place\"><code>\(HTMLText.escaped(location))</code></p>"
+    }
+    var html = fault.quotes.map {
+      place($0.evidence.location) + quote($0.evidence, $0.text(width: 240)) + "\n"
+    }.joined()
+    for excerpt in fault.excerpts {
+      let rows = excerpt.rows(width: 80).map { row in
+        let text = HTMLText.escaped(row.text)
+        return row.gutter + " " + (row.isMark ? "<span class=\"word bad\">\(text)</span>" : text)
+      }
+      html += place(excerpt.location) + "<pre>\(rows.joined(separator: "\n"))</pre>\n"
+    }
+    html += list(fault.facts.map(HTMLText.prose))
+    guard let remedy = fault.remedy else { return html }
+    let title = HTMLText.escaped(Wrapping.cut(remedy.title, width: 200))
+    let warning = remedy.danger?.isEmpty == false ? " (read the danger first)" : ""
+    return html
+      + "<p><strong class=\"word good\">Fix:</strong> <a href=\"#fix\">\(title)</a>\(warning)</p>\n"
+  }
+
+  /// The drawing of the dependencies, and each service's state.
+  var services: String {
+    guard let states = assessment.serviceTable else { return "" }
+    let rows = states.rows.map { row in
+      row.enumerated().map { column, cell in
+        guard column == 1, let state = ServiceStatus.State(rawValue: cell) else {
+          return HTMLText.escaped(cell)
+        }
+        return "<span class=\"word state \(state.tone)\">\(cell)</span>"
+      }
+    }
+    return HTMLServiceMap(services: assessment.services, incidents: assessment.incidents).html
+      + table(states.columns, rows)
+  }
+}

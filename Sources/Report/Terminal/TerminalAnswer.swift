@@ -1,0 +1,135 @@
+import Diagnosis
+import Findings
+
+/// Lays out the short answer: one block for each fault, as a compiler prints its errors.
+struct TerminalAnswer {
+  let answer: Answer
+  /// The command that prints every step of a fix; nil where `--verbose` has to.
+  let fixCommand: String?
+  /// Whether that command can also apply a fix.
+  let canApply: Bool
+  /// The URL of each input that a terminal can open.
+  let links: [String: String]
+
+  private static let maxFaults = 5
+  private static let maxTableRows = 4
+
+  func write(on page: inout TerminalPage) {
+    headline(answer.headline, id: answer.faults.first?.cause?.id, on: &page)
+    for caveat in answer.caveats { page.remark("note", .caution, caveat) }
+    for (index, fault) in answer.faults.prefix(Self.maxFaults).enumerated() {
+      if index > 0 {
+        page.blank()
+        headline(fault.headline, id: fault.cause?.id, on: &page)
+      }
+      page.blank()
+      evidence(of: fault, on: &page)
+      page.blank()
+      advice(for: fault, on: &page)
+    }
+    if answer.faults.count > Self.maxFaults {
+      let rest = answer.faults.dropFirst(Self.maxFaults).compactMap(\.services.first)
+      page.remark("note", .note, "--verbose has more faults, of \(Phrase.list(rest, max: 8))")
+    }
+    for remark in answer.remarks {
+      page.remark(remark.label.rawValue, remark.label == .risk ? .caution : .note, remark.text)
+    }
+  }
+
+  private func headline(_ text: String, id: String?, on page: inout TerminalPage) {
+    let word = answer.verdictWord
+    page.labelled(word, answer.verdict.tone, text, hang: word.count + 2, textTone: .strong)
+    if let id { page.tag("[\(id)]") }
+  }
+
+  private func evidence(of fault: Fault, on page: inout TerminalPage) {
+    // An unknown error is the whole answer, so it gets more room.
+    let width = (page.columns - 12) * (fault.cause == nil ? 3 : 2)
+    for quote in fault.quotes {
+      page.location(quote.evidence.location, link: links[quote.evidence.source])
+      page.quote(quote.text(width: width), around: quote.evidence.around)
+    }
+    for excerpt in fault.excerpts {
+      page.location(excerpt.location, link: links[excerpt.file])
+      let digits = excerpt.lines.map { String($0.number).count }.max() ?? 1
+      let indent = max(2, 4 - digits)
+      for row in excerpt.rows(width: page.columns - indent) {
+        page.line(
+          [(row.gutter + " ", .faint), (row.text, row.isMark ? .bad : .plain)], indent: indent)
+      }
+    }
+    for fact in fault.facts { page.prose(fact) }
+    for effect in fault.effects { page.effect(effect, maxRows: Self.maxTableRows) }
+  }
+
+  private func advice(for fault: Fault, on page: inout TerminalPage) {
+    if let check = fault.check {
+      page.remark("check", .note, check.why)
+      page.verbatim(check.command, indent: 7) { _ in .note }
+    }
+    guard let remedy = fault.remedy else { return }
+    let outline = FixOutline(remedy)
+    if let danger = outline.danger { page.remark("danger", .bad, danger) }
+    if let fixCommand, canApply, remedy.isAutomatic {
+      page.remark("fix", .good, remedy.title)
+      page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, tone: TerminalTone.ofDiff)
+      return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
+    }
+    // The title is often the first step.
+    let isTitle = outline.steps.first.map { $0.action.hasPrefix(remedy.title) } ?? false
+    page.remark("fix", .good, isTitle ? outline.steps[0].action : remedy.title)
+    for (index, step) in outline.steps.enumerated() {
+      if !isTitle {
+        page.prose("\(index + 1). \(step.action)", indent: 2, hang: 5)
+      } else if index > 0 {
+        page.prose("then: \(step.action)", indent: 2, hang: 8)
+      }
+      if outline.showsCommands, let command = step.command {
+        page.verbatim(command, indent: 7) { _ in .note }
+      }
+    }
+    page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, tone: TerminalTone.ofDiff)
+    guard !outline.showsCommands else { return }
+    let what = outline.steps.isEmpty ? "The steps" : "The commands"
+    if let fixCommand {
+      page.line([("\(what):  ", .plain), (InertText.line(fixCommand), .note)], indent: 2)
+    } else {
+      page.prose("\(what): run again with --verbose")
+    }
+  }
+}
+
+extension TerminalPage {
+  /// Writes `label: text`, the following lines aligned with the text.
+  mutating func remark(_ label: String, _ tone: TerminalTone, _ text: String) {
+    labelled(label + ":", tone, text, hang: label.count + 2, gap: 1)
+  }
+
+  /// Writes a quoted line behind a bar, with the lines around it where they were asked for.
+  mutating func quote(_ text: String, around: LinesAround?) {
+    func write(_ lines: [LinesAround.Line]?) {
+      for neighbour in lines ?? [] {
+        let number = String(neighbour.number)
+        line("\(blanks(4 - number.count))\(number) | \(LogExcerpt.of(neighbour.text))", .faint)
+      }
+    }
+    write(around?.before)
+    for row in Wrapping.lines(text, width: columns - 7) {
+      line([(around == nil ? "  | " : "> | ", .faint), (row, .plain)], indent: 3)
+    }
+    write(around?.after)
+  }
+
+  /// Writes the table and the sentence of an effect.
+  mutating func effect(_ effect: Effect, maxRows: Int) {
+    if var table = effect.table {
+      let more = table.rows.count - min(table.rows.count, maxRows)
+      table.rows.removeLast(more)
+      let laidOut = TerminalTable(table: table, width: columns - 2).lines()
+      for text in laidOut.header { line(text, .faint, indent: 2) }
+      for text in laidOut.rows { line(text, indent: 2) }
+      if more > 0 { prose("and \(more) more", tone: .faint) }
+    }
+    if !effect.text.isEmpty { prose(effect.text) }
+  }
+}

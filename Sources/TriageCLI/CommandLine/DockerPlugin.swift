@@ -1,0 +1,34 @@
+/// The protocol of Docker CLI plugins, for when the program is started as `docker-triage`.
+enum DockerPlugin {
+  /// What a command line comes to.
+  enum Call {
+    /// The arguments of an ordinary `logtriage` command line.
+    case arguments([String])
+    /// The response, where no command has to run.
+    case outcome(CommandLineProgram.Outcome)
+  }
+
+  /// Translates what the Docker CLI passes to a plugin; other command lines stay as they are.
+  ///
+  /// - Parameter words: The name that the program was started by, and its arguments.
+  /// - Returns: The arguments to run, or the response for Docker.
+  static func call(_ words: [String]) -> Call {
+    let arguments = Array(words.dropFirst())
+    guard words.first?.split(separator: "/").last == "docker-triage" else {
+      return .arguments(arguments)
+    }
+    if arguments == ["docker-cli-plugin-metadata"] { return .outcome((metadata, "", 0)) }
+    if arguments == ["help", "triage"] { return .arguments(["--help"]) }
+    if arguments.first == "triage" { return .arguments(Array(arguments.dropFirst())) }
+    // Ignoring `--context` or `--host` would analyse another engine than the one that was meant.
+    let message =
+      "error: docker triage takes no docker options; set DOCKER_HOST or DOCKER_CONTEXT instead\n"
+    return .outcome(("", message, ExitStatus.usage.rawValue))
+  }
+
+  private static let metadata = """
+    {"SchemaVersion":"0.1.0","Vendor":"logtriage","Version":"\(CommandLineProgram.version)",\
+    "ShortDescription":"Find what is broken in a stack, why, and how to fix it"}
+
+    """
+}

@@ -1,0 +1,32 @@
+import Live
+
+/// Lets a command that reads logs take the name of a container, a service or a compose project.
+enum StackOperands {
+  /// Runs `body` with a temporary bundle in the place of each operand that names containers.
+  static func resolving(
+    _ words: CommandWords, from index: Int = 0, _ terminal: Terminal,
+    _ body: (CommandWords) -> CommandLineProgram.Outcome
+  ) -> CommandLineProgram.Outcome {
+    guard index < words.operands.count else { return body(words) }
+    let name = words.operands[index]
+    // Where the engine cannot say, the command reports the missing file.
+    guard AnalyzeInput.mayBeName(name),
+      let stack = try? RunningStack(named: name, terminal.environment)
+    else { return resolving(words, from: index + 1, terminal, body) }
+    do {
+      return try stack.withBundle(
+        progress: { _ in },
+        { path, problems in
+          var words = words
+          words.operands[index] = path
+          var outcome = resolving(words, from: index + 1, terminal, body)
+          outcome.output.replace(path, with: name)
+          outcome.errors.replace(path, with: name)
+          outcome.errors += problems.map { "warning: \($0)\n" }.joined()
+          return outcome
+        })
+    } catch {
+      return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
+    }
+  }
+}

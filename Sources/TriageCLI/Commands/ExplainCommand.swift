@@ -1,0 +1,39 @@
+import Report
+
+/// `logtriage explain ID`: the page of a cause or a finding.
+package enum ExplainCommand: Command {
+  package static let redactsItself = true
+
+  package static let syntax = CommandSyntax(
+    "explain", summary: "explain an ID that a report shows in brackets",
+    operands: .words("ID", 1...1), wanted: "an ID such as postgres/auth-failed",
+    options: [PatternFolders.option],
+    discussion: [
+      "Shows what a cause or finding means, what counts as evidence for it, and what to be "
+        + "careful about. It reads no logs. To see how a cause was weighed for your stack, use "
+        + "logtriage analyze --explain ID."
+    ],
+    examples: ["logtriage explain postgres/auth-failed"],
+    statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error or unknown ID")])
+
+  package static func run(
+    _ words: CommandWords, _ surroundings: Surroundings
+  ) -> CommandLineProgram.Outcome {
+    let id = words.operands[0].filter { $0 != "[" && $0 != "]" }
+    let catalog: IDCatalog
+    do {
+      catalog = try IDCatalog(surroundings.environment, adding: words.all("--patterns"))
+    } catch {
+      return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
+    }
+    guard let page = catalog.page(of: id) else {
+      let near = catalog.ids.filter { $0.contains(id) }.prefix(6)
+      let hint =
+        near.isEmpty
+        ? WordDistance.hint(id, among: catalog.ids) : "; similar: " + near.joined(separator: ", ")
+      return refusal("unknown ID `\(id)`\(hint)")
+    }
+    let terminal = surroundings.terminal
+    return (page.text(columns: min(100, terminal.width), usesColor: terminal.usesColor), "", 0)
+  }
+}

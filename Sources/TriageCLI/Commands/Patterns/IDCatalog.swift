@@ -1,0 +1,103 @@
+import Compose
+import Diagnosis
+import Findings
+import Report
+import Signatures
+import YAML
+
+/// Everything that has an ID: causes, signatures, compose checks and the checks that are code.
+struct IDCatalog {
+  private let causes: CauseLibrary
+  private let signatures: SignatureLibrary
+  private let rules = ComposeChecks.rules
+
+  /// What the findings that are made in code are about, by the beginning of their IDs.
+  private static let families: [(prefix: String, title: String)] = [
+    ("container/", "A container's state or history, from docker inspect, events or its log"),
+    ("weaviate/api/", "A response of the Weaviate API, or a comparison of the nodes' responses"),
+    ("failure/perhaps/", "A log line that only resembles a known kind of error"),
+    ("failure/unexplained", "A log ends with an error that logtriage does not know"),
+  ]
+
+  init(_ environment: [String: String], adding added: [String]) throws(TriageKnowledge.Missing) {
+    causes = try TriageKnowledge(environment, adding: added).causes.value
+    do {
+      // The library for matching leaves out the prose of the signatures.
+      signatures = SignatureLibrary(
+        try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: added).folders)
+    } catch {
+      throw TriageKnowledge.Missing(message: error.message)
+    }
+  }
+
+  var ids: [String] {
+    Set(causes.causes.map(\.id) + signatures.signatures.map(\.id) + rules.map(\.id)).sorted()
+  }
+
+  /// The page of a cause, or else of a finding; nil for an ID that nothing has.
+  func page(of id: String) -> ExplanationPage? {
+    if let cause = causes.cause(id) { return page(of: cause) }
+    let supported = causes.causes.filter { $0.evidence.contains { $0.finding == id } }
+    let family = Self.families.first { id.hasPrefix($0.prefix) }?.title
+    let isCited = causes.causes.contains { cause in
+      cause.refutedBy.contains { $0.finding == id } || cause.overWhen.contains(id)
+    }
+    let fallback = supported.isEmpty && !isCited ? nil : "A finding that sums up several log lines"
+    guard let title = title(of: id) ?? family ?? fallback else { return nil }
+    var page = ExplanationPage(id: id, title: title)
+    if let prose = signatures.signature(id)?.prose {
+      page.paragraphs = [
+        prose.proves, prose.provesNot.isEmpty ? "" : "It does not prove: \(prose.provesNot)",
+      ]
+      page.add("Matches", signatures.signature(id)?.match.map(\.text) ?? [])
+    }
+    page.add("Evidence for", supported.map { "\($0.title) [\($0.id)]" })
+    return page
+  }
+
+  private func page(of cause: Cause) -> ExplanationPage {
+    var page = ExplanationPage(id: cause.id, title: cause.title)
+    page.paragraphs = cause.explanation.compactMap(Self.general)
+    page.add("Evidence", cause.evidence.map { described($0.finding) })
+    page.add(
+      "Ruled out when",
+      cause.refutedBy.map {
+        $0.because.isEmpty ? described($0.finding) : Self.withoutPlaceholders($0.because)
+      })
+    page.add("A risk when", cause.riskWhen.map { described($0.finding) })
+    page.add(
+      "Not to be confused with",
+      cause.confusedWith.map { "\($0.title): \(Self.withoutPlaceholders($0.because))" })
+    if let remedy = cause.remedy {
+      page.add("Danger", remedy.danger.compactMap(Self.general))
+      page.add("Fix", [Self.withoutPlaceholders(remedy.title)])
+    }
+    return page
+  }
+
+  private func title(of finding: String) -> String? {
+    signatures.signature(finding)?.title ?? rules.first { $0.id == finding }?.summary
+  }
+
+  private func described(_ finding: String) -> String {
+    title(of: finding).map { "\($0) [\(finding)]" } ?? "[\(finding)]"
+  }
+
+  /// A passage with its condition in words; nil for one that is only a placeholder.
+  private static func general(_ passage: Cause.Passage) -> String? {
+    guard passage.text.contains(" ") else { return nil }
+    let condition = passage.condition
+    let parts = [
+      condition.versions.map { "version \($0.text)" },
+      condition.when.isEmpty ? nil : "with " + condition.when.joined(separator: " or "),
+      condition.unless.isEmpty ? nil : "without " + condition.unless.joined(separator: " or "),
+    ].compactMap { $0 }
+    let prefix = parts.isEmpty ? "" : "(\(parts.joined(separator: "; "))) "
+    return prefix + withoutPlaceholders(passage.text)
+  }
+
+  /// Writes `{finding:port}` as `<port>`: there is no stack to take the value from.
+  private static func withoutPlaceholders(_ text: String) -> String {
+    text.replacing(#/\{(?:[\w./-]*[:./])?([\w-]+)\}/#) { "<\($0.output.1)>" }
+  }
+}
