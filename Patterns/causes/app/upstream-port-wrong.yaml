@@ -35,8 +35,6 @@ refuted-by:
   - finding: container/upstream-listens-elsewhere
     because: 'the proxy is the client'
 risk-when:
-  - finding: check/published-port-closed
-    explanation: 'port {check/published-port-closed:port} is published, but nothing listens on it; the host cannot reach the service'
   - finding: compose/peer-port-differs
     explanation: 'a setting has a port that the service does not listen on'
 leads-to:

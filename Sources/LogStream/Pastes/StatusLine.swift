@@ -28,6 +28,7 @@ enum StatusLine {
   private static let messageStarts: [String] = [
     "Error response from daemon", "docker: Error response from daemon", "failed to solve",
     "dependency failed to start", "ERROR: for ", "ERROR: failed to solve", "no matching manifest",
+    "external volume \"",
   ]
   private static let layerStates: [String] = [
     "Already exists", "Download", "Extracting", "Pull complete", "Pulling fs layer",

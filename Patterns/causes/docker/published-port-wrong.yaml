@@ -1,0 +1,20 @@
+title: 'The published port leads to a port on which nothing listens'
+explanation: >-
+  The right side of a mapping under ports must be the port that the program listens on. Other
+  containers still reach the service, and requests from the host get an empty reply.
+prior: normal
+class: listens-elsewhere
+evidence:
+  - finding: check/published-port-closed
+    strength: usually
+    decisive: true
+refuted-by:
+  - finding: container/health-starting
+    because: 'the service is still starting'
+remedy:
+  title: 'Publish the port that the service listens on'
+  steps:
+    - do: 'Under ports, make the right side the port that {service} listens on'
+    - do: 'Recreate {service}'
+      command: '{recreate}'
+source: 'the listening sockets of the container'
