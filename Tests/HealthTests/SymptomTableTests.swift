@@ -100,6 +100,10 @@ import Testing
 
   static let proportion: [Case] = [
     Case(
+      "every two minutes beside much work",
+      server.logs(.work, every: 5, 1...1500).logs(.error, every: 120, 900...1500), at: 1500,
+      .background, "now-and-then"),
+    Case(
       "a login refused every two minutes", server.logs(login, every: 120, 300...900), at: 900,
       .background, "stranger"),
     Case(

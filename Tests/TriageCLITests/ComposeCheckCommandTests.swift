@@ -31,7 +31,7 @@ import Testing
     #expect(outcome.output.contains("compose.yaml:7: error: "))
     #expect(outcome.output.contains("    compose/credentials-differ\n"))
     let fix =
-      "set app.environment.DB_PASSWORD to that of db.environment.POSTGRES_PASSWORD (compose.yaml:4)"
+      "set app.environment.DB_PASSWORD to that of db.environment.POSTGRES_PASSWORD, in compose.yaml:4"
     #expect(outcome.output.contains("    \(fix)\n"))
   }
 

@@ -33,6 +33,7 @@ struct SymptomFacts {
 
   var isAboutListener: Bool { symptom.failureClass == .listensElsewhere }
   var isUnknownLineOfServer: Bool { !isKnown && log.ready != nil && !(isError && isNearEnd) }
+  var isErrorWithoutSignOfWork: Bool { isError && !isEstablished && log.ready == nil }
   var isStoredAndSilent: Bool { isStored && !goesOn && !isFatalAtEnd }
 
   /// A service that calls no other one is the server in a line about a refused client.
@@ -138,10 +139,9 @@ struct SymptomFacts {
 
   /// A client that was early: its peer got ready afterwards.
   var isAnsweredByPeer: Bool {
-    symptom.isAboutPeer
-      && symptom.peers.contains { peer in
-        seconds(from: symptom.last.time, to: stack.readyTimes[peer]) ?? -1 >= 0
-      }
+    (symptom.isAboutPeer ? symptom.peers : isKnown ? [] : symptom.mentions).contains { peer in
+      seconds(from: symptom.last.time, to: stack.readyTimes[peer]) ?? -1 >= 0
+    }
   }
 
   var isErrorAtEndOfExcerpt: Bool {
@@ -270,7 +270,16 @@ struct SymptomFacts {
 
   private var occurrences: Int { cadence?.count ?? symptom.count }
 
-  var isBesideSomeWork: Bool { work >= occurrences || symptom.isAboutClient || symptom.isRoutine }
+  /// Whether it comes now and then while the service does its work. The rarer, the less work it takes.
+  var isOccasional: Bool {
+    guard !isStored else { return false }
+    return isRare && isBesideSomeWork
+      || cadence?.meanGap ?? 0 > HealthPolicy.maxRetryGap && !dominates
+  }
+
+  private var isBesideSomeWork: Bool {
+    work >= occurrences || symptom.isAboutClient || symptom.isRoutine
+  }
   var dominates: Bool { work < HealthPolicy.workPerError * (occurrences - 1) }
 
   /// Whether it began with the log, as far as its own gaps can tell.

@@ -25,7 +25,7 @@ enum SymptomTable {
   static let rows: [Row<SymptomFacts, SymptomStatus>] = [
     Row("ignored", .ignored) { $0.symptom.isIgnored },
     Row("ended-by-rule", .past) { $0.symptom.isEnded && !$0.isStillComing },
-    Row("now-and-then", .background) { $0.isRare && $0.isBesideSomeWork && !$0.isStored },
+    Row("now-and-then", .background) { $0.isOccasional },
     Row("stranger", .background) { $0.isAboutStranger && !$0.hasCrashed },
 
     // The program has crashed, so its last run holds the reason.
@@ -41,7 +41,9 @@ enum SymptomTable {
 
     // Lines that something has ended.
     Row("stored-and-repaired", .past) { $0.isStored && $0.hasStopped && $0.isShownRepaired },
-    Row("stored-fault", .unconfirmed) { $0.isStoredAndSilent && $0.symptom.isKnownFault },
+    Row("stored-fault", .unconfirmed) {
+      $0.isStoredAndSilent && ($0.symptom.isKnownFault || $0.isErrorWithoutSignOfWork)
+    },
     Row("stored", .minor) { $0.isStoredAndSilent },
     Row("earlier-run", .past) { $0.isOfEarlierRun && $0.hasWorkedInThisRun },
     Row("not-seen-since-restart", .awaitingRetry) { $0.isOfEarlierRun && $0.isError },

@@ -122,7 +122,9 @@ struct FaultSelection {
     let keywords = cause.objects + Prose.words(([cause.title] + logs.prefix(1).map(\.title)))
     let proofs = Set(logs.flatMap(\.samples).map(\.location))
     let own = report.decisive.filter { services.contains($0.service) }
-    let engine = supporting.first { $0.kind != .compose }.flatMap { group in
+    // What a check has seen in the running stack proves more than any line.
+    let check = supporting.first { $0.id.hasPrefix("check/") }
+    let engine = (check ?? supporting.first { $0.kind != .compose }).flatMap { group in
       group.kind == .container ? group.samples.first { !$0.text.isEmpty } : nil
     }
     let loud = logs.filter { $0.severity >= .warning }
@@ -130,7 +132,7 @@ struct FaultSelection {
     candidates += own.filter { $0.failureClass != nil && $0.failureClass == cause.failureClass }
       .map(\.evidence)
     candidates += loud.compactMap(\.quotable)
-    if let engine {
+    if let engine, check == nil {
       if engine.line != nil { candidates.append(engine) }
     } else {
       candidates +=
@@ -178,6 +180,11 @@ struct FaultSelection {
 
   private func blocked(by incident: Incident) -> String? {
     guard !incident.affected.isEmpty else { return nil }
+    // The nodes of a cluster share one fault, and none of them brings it about in another.
+    let isShared = assessment.services.contains {
+      incident.affected.contains($0.name) && $0.state != .blocked
+    }
+    if isShared { return "It also concerns \(Phrase.list(incident.affected, max: 5))" }
     let verb = incident.affected.count == 1 ? "fails" : "fail"
     return "\(Phrase.list(incident.affected, max: 5)) \(verb) because of \(incident.root)"
   }
@@ -230,12 +237,9 @@ struct FaultSelection {
       .map { Fault.Quote(evidence: $0, keywords: []) }
   }
 
-  /// A possible cause that rests on more than a resemblance.
+  /// The likeliest possible cause. Mere resemblances are not among the causes.
   private func guess(among causes: [CauseJudgement]) -> [String] {
-    causes.filter { cause in
-      cause.confidence == .possible
-        && !cause.supporting.allSatisfy { $0.hasPrefix("failure/perhaps/") }
-    }.prefix(1).map { cause in
+    causes.filter { $0.confidence == .possible }.prefix(1).map { cause in
       assessment.incidents.isEmpty && assessment.summary.contains(cause.title)
         ? "More about it: logtriage explain \(cause.id)"
         : "Not confirmed: \(Prose.continuing(cause.title)) [\(cause.id)]"

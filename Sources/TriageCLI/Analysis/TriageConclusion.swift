@@ -90,6 +90,9 @@ struct TriageConclusion {
     base.novel = novelty?.new ?? []
     base.stack = stack.known(findings)
     ClusterNames(reading, stack, findings).add(to: &base.stack)
+    // A node that belongs to no cluster of this stack serves all the same.
+    let ready = evidence.answers.filter { $0.question == .ready && $0.status == 200 }
+    if !ready.isEmpty { base.stack.names["serving"] = ready.map(\.service) }
     base.stack.names["weaviate.endpoints"] = reading.endpoints(stack)
 
     var assessment = Diagnostician(causes).assess(base)

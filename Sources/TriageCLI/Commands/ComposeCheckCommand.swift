@@ -79,7 +79,7 @@ package struct ComposeCheckCommand: Command {
     for service in project.services {
       let same = service.settings.first { $0.value == value }
       if let same {
-        return "set \(setting) to that of \(service.name).\(same.path) (\(same.origin))"
+        return "set \(setting) to that of \(service.name).\(same.path), in \(same.origin)"
       }
     }
     return "set \(setting) to \(shown)"
