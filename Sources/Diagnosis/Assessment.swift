@@ -30,7 +30,9 @@ package struct Assessment: Equatable, Sendable {
   package var services: [ServiceStatus] = []
   /// The faults that are going on, the most important first.
   package var incidents: [Incident] = []
-  /// Causes that rest only on a similarity to known messages. They are never the answer.
+  /// Causes that rest only on a similarity to known messages.
+  ///
+  /// They are never the answer.
   package var guesses: [CauseJudgement] = []
 
   package init(

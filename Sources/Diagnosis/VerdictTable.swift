@@ -48,8 +48,10 @@ struct VerdictTable {
     assessment.services.contains { states.contains($0.state) }
   }
 
-  /// Errors that belong to no service. Those of a compose file count where nothing else was given:
-  /// beside logs the file may be an excerpt.
+  /// Errors that belong to no service.
+  ///
+  /// Those of a compose file count where nothing else was given: beside logs the file may be an
+  /// excerpt.
   private var stackErrors: [Finding] {
     base.findings.all.filter { finding in
       guard finding.severity == .error, !base.ended.contains(finding) else { return false }

@@ -1,7 +1,9 @@
 import Findings
 import Health
 
-/// The findings about the state of one container. `ContainerTimeline` decides what the state is.
+/// The findings about the state of one container.
+///
+/// `ContainerTimeline` decides what the state is.
 struct ContainerFindings {
   let container: ContainerInspection
   /// Its runs as events tell them; empty without events.

@@ -13,9 +13,13 @@ package enum HealthPolicy {
   /// The pace of a series is that of so many last attempts: an hourly error that now comes each
   /// second is a new fault.
   static let recentAttempts = 8
-  /// A gap of this many median gaps separates two series. Random traffic leaves one in a thousand.
+  /// A gap of this many median gaps separates two series.
+  ///
+  /// Random traffic leaves one in a thousand.
   static let pauseFactor = 10.0
-  /// A series has stopped after this many mean gaps. Random traffic leaves such a gap once in twenty.
+  /// A series has stopped after this many mean gaps.
+  ///
+  /// Random traffic leaves such a gap once in twenty.
   static let quietGaps = 3.0
   /// A pause or a run must be this many times the longest one before it, since backoffs grow.
   static let margin = 1.5
@@ -29,6 +33,7 @@ package enum HealthPolicy {
   /// The engine restarts a crashing container at least this often, and few backoffs are slower.
   static let maxRetryGap = 60.0
   /// A service does its work if it writes this many ordinary records or successes for each error.
+  ///
   /// A retry loop writes up to three ordinary lines for each failure.
   static let workPerError = 4
   /// Refused requests below this count are somebody's mistyped address or password.
@@ -40,7 +45,9 @@ package enum HealthPolicy {
   package static let lastRecords = 6
   /// A program that wrote this many more records has gone on working.
   package static let manyRecords = 100
-  /// Services of one stack wait for each other about this long. What lasts longer is a fault.
+  /// Services of one stack wait for each other about this long.
+  ///
+  /// What lasts longer is a fault.
   static let startPeriod = 20.0
   /// A program that ends may write any number of records for this long.
   static let shutdownPeriod = 30.0

@@ -38,7 +38,9 @@ package struct StackHealth: Equatable, Sendable {
   /// The health of a stack of which nothing is known.
   package init() {}
 
-  /// Evaluates the timelines at a time. This is the only place that decides what holds now.
+  /// Evaluates the timelines at a time.
+  ///
+  /// This is the only place that decides what holds now.
   ///
   /// - Parameters:
   ///   - timelines: One for each service.

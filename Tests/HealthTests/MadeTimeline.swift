@@ -2,7 +2,9 @@ import Findings
 
 @testable import Health
 
-/// A small timeline, written as its log. Times are seconds after the container's start.
+/// A small timeline, written as its log.
+///
+/// Times are seconds after the container's start.
 struct MadeTimeline: Sendable {
   enum Entry: Sendable {
     case work, ready, success

@@ -100,6 +100,10 @@ import Testing
 
   static let proportion: [Case] = [
     Case(
+      "one login refused long after a series",
+      server.logs(login, every: 1, 100...130).logs(login, at: [200]), at: 200, .background,
+      "stranger"),
+    Case(
       "every two minutes beside much work",
       server.logs(.work, every: 5, 1...1500).logs(.error, every: 120, 900...1500), at: 1500,
       .background, "now-and-then"),

@@ -8,8 +8,10 @@ struct ProductFix {
       .split(separator: "`", omittingEmptySubsequences: false).map(String.init)
   }
 
-  /// The fix as one step. A compose command that ends the sentence becomes the step's command;
-  /// one whose names are not known stays in the sentence, with capitals in their place.
+  /// The fix as one step.
+  ///
+  /// A compose command that ends the sentence becomes the step's command; one whose names are not
+  /// known stays in the sentence, with capitals in their place.
   func step(_ scope: StepScope) -> Remedy.Step {
     let isLast = parts.count == 3 && parts[2].allSatisfy { ". ".contains($0) }
     if isLast, parts[0].hasSuffix(": "), parts[1].hasPrefix("{compose} "),

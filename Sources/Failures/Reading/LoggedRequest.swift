@@ -18,7 +18,9 @@ import Darwin
 /// | HAProxy | `web app/app1 0/0/1/2/3 502 217 - - ---- 1/1/0/0/0 0/0 "GET /x HTTP/1.1"` |
 /// | curl | `curl: (22) The requested URL returned error: 502` |
 struct LoggedRequest: Equatable {
-  /// A hash of the method and the path. Words with a digit do not count, so ids make no new kind.
+  /// A hash of the method and the path.
+  ///
+  /// Words with a digit do not count, so ids make no new kind.
   let kind: UInt64
   let status: Int
 

@@ -1,4 +1,6 @@
-/// The last items of a sequence, in bounded memory. Two halves give the same as the whole.
+/// The last items of a sequence, in bounded memory.
+///
+/// Two halves give the same as the whole.
 struct RecentItems<Item: Codable & Equatable & Sendable>: Codable, Equatable, Sendable {
   private var stored: [Item] = []
 

@@ -15,8 +15,9 @@ struct RequestTally: Equatable, Sendable {
     var isServerError: Bool { status >= 500 || status == 413 }
   }
 
-  /// Of a long log only some lines are read, and more failures than successes among them. So these
-  /// are the requests since the last lines that were skipped.
+  /// Of a long log only some lines are read, and more failures than successes among them.
+  ///
+  /// So these are the requests since the last lines that were skipped.
   private(set) var requests = RecentItems<Request>()
   private var hasGaps = false
   /// The last line with a server error, and the last with any other error.

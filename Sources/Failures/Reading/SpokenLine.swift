@@ -33,6 +33,7 @@ package struct SpokenLine: Codable, Equatable, Sendable {
   /// The ids of the signatures that match its first record.
   package var signatures: [String]?
   /// Its last occurrences, and the time of the first where `time` is that of a later one.
+  ///
   /// `FailureTally.suspects` fills both; they are not stored.
   var recent: [Moment] = []
   var firstTime: Timestamp?

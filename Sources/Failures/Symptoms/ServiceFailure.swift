@@ -143,8 +143,6 @@ extension LogAnalysis {
   }
 
   /// What the log shows beside its decisive line: a restart loop, and requests that keep failing.
-  ///
-  /// - Parameter statuses: The status of each symptom.
   package func findings(statuses: [SymptomStatus]) -> [Finding] {
     let subject = Subject.service(service.name)
     let restarts = loop.map { line in

@@ -45,7 +45,9 @@ struct TroubledService {
 
   var isUp: Bool { severity < .stopped }
 
-  /// Whether its trouble may come from a dependency. A crash with a reason of its own does not.
+  /// Whether its trouble may come from a dependency.
+  ///
+  /// A crash with a reason of its own does not.
   var mayBeBlocked: Bool {
     guard severity != .stopped else { return isWaiting }
     guard let symptom else { return isUp }
@@ -64,8 +66,9 @@ struct TroubledService {
     return (other.errors, name) < (errors, other.name)
   }
 
-  /// The shortest runs of words in its message that are too long to be the same by chance. Words
-  /// with digits are left out, since they vary.
+  /// The shortest runs of words in its message that are too long to be the same by chance.
+  ///
+  /// Words with digits are left out, since they vary.
   var phrases: Set<String> {
     guard let symptom, !symptom.isAboutPeer else { return [] }
     // A proxy and its upstream log the same refusals in different forms.

@@ -10,13 +10,18 @@ struct Cadence {
   let recordGap: Int
   /// How many separate attempts the kept occurrences belong to.
   let attempts: Int
+  /// Whether the last one or two attempts came long after all the others.
+  let isResumed: Bool
 
   /// Nil for a symptom that is no series.
   init?(_ symptom: Symptom) {
     guard symptom.count >= HealthPolicy.minRepeats else { return nil }
-    self.attempts = Self.attempts(symptom.recent).count
-    let attempts = Self.lastBurst(
-      Array(Self.attempts(symptom.recent).suffix(HealthPolicy.recentAttempts)))
+    let all = Self.attempts(symptom.recent)
+    let recent = Array(all.suffix(HealthPolicy.recentAttempts))
+    let burst = Self.lastBurst(recent)
+    self.attempts = all.count
+    isResumed = burst.count < min(recent.count, HealthPolicy.minRepeats)
+    let attempts = isResumed ? recent : burst
     if attempts.count >= HealthPolicy.minRepeats, let first = attempts.first {
       let gaps = zip(attempts, attempts.dropFirst()).compactMap { $1.seconds(since: $0) }
       from = first
@@ -39,8 +44,7 @@ struct Cadence {
     guard !gaps.isEmpty, gaps.count == attempts.count - 1 else { return attempts }
     let median = gaps.sorted()[gaps.count / 2]
     let pause = gaps.lastIndex { $0 > median * HealthPolicy.pauseFactor }
-    let burst = attempts.dropFirst(pause.map { $0 + 1 } ?? 0)
-    return burst.count >= HealthPolicy.minRepeats ? Array(burst) : attempts
+    return Array(attempts.dropFirst(pause.map { $0 + 1 } ?? 0))
   }
 
   private static func attempts(_ moments: [Moment]) -> [Moment] {

@@ -1,4 +1,6 @@
-/// One row of a health table. The first row whose condition holds decides.
+/// One row of a health table.
+///
+/// The first row whose condition holds decides.
 struct Row<Subject, Result: Sendable>: Sendable {
   /// The name by which `--explain` and the JSON report refer to the row.
   let name: String

@@ -83,7 +83,9 @@ struct ServiceFacts {
     }
   }
 
-  /// The symptom that says best what is wrong. The timeline lists the most telling ones first.
+  /// The symptom that says best what is wrong.
+  ///
+  /// The timeline lists the most telling ones first.
   var leadingSymptom: Symptom? {
     let current = symptoms(.current)
     return current.first { $0.level > .note } ?? symptoms(.unconfirmed).first

@@ -44,7 +44,9 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var answers = false
   /// Whether it publishes a port or says where it listens; any other service may be a job.
   package var isServer = false
-  /// Whether it should run. Hosts keep old containers, and compose keeps those of removed services.
+  /// Whether it should run.
+  ///
+  /// Hosts keep old containers, and compose keeps those of removed services.
   package var isWanted = true
   /// Whether the user accepts the crash, the stop or the failing health check of its container.
   package var isAccepted = false

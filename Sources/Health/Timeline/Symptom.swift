@@ -81,7 +81,9 @@ package struct Symptom: Equatable, Sendable {
   /// Whether a server may log it about a client that it turns away.
   var isAboutClient: Bool { failureClass?.isAboutClient == true && peers.isEmpty }
 
-  /// How often it came after a record. Occurrences that were not kept count as evenly spread.
+  /// How often it came after a record.
+  ///
+  /// Occurrences that were not kept count as evenly spread.
   func count(after record: Int) -> Int {
     guard last.record > record else { return 0 }
     guard first.record <= record else { return count }

@@ -22,6 +22,7 @@ final class LineFilter {
   /// Lines of a container that are kept until it is known whether they matter.
   private static let mostKept = 96
   /// The last lines of each block are read: they show the successes, which no prefilter looks for.
+  ///
   /// Its containers share them, and each gets the minimum.
   private static let lastLines = 48
   private static let minLastLines = 6

@@ -237,7 +237,9 @@ struct FaultSelection {
       .map { Fault.Quote(evidence: $0, keywords: []) }
   }
 
-  /// The likeliest possible cause. Mere resemblances are not among the causes.
+  /// The likeliest possible cause.
+  ///
+  /// Mere resemblances are not among the causes.
   private func guess(among causes: [CauseJudgement]) -> [String] {
     causes.filter { $0.confidence == .possible }.prefix(1).map { cause in
       assessment.incidents.isEmpty && assessment.summary.contains(cause.title)

@@ -97,8 +97,9 @@ struct LiveLogs {
   /// The last lines of a service as they came, the oldest first.
   func lastLines(of service: String) -> [String] { recent[service]?.lines ?? [] }
 
-  /// Forgets the symptoms of a service whose new container has not written yet. Findings stay, with
-  /// their times.
+  /// Forgets the symptoms of a service whose new container has not written yet.
+  ///
+  /// Findings stay, with their times.
   mutating func forgetSymptoms(of service: String, before container: String) {
     if readers[container] == nil { part.failures[service] = nil }
   }

@@ -34,6 +34,7 @@ struct StackWait {
   /// - Parameters:
   ///   - assessment: Nil where there are no containers yet.
   ///   - elapsed: The seconds since the wait began.
+  /// - Returns: The result, once it is certain.
   mutating func take(_ assessment: Assessment?, elapsed: Double) -> Result? {
     let services = assessment?.services ?? []
     let isWell = assessment?.verdict == .healthy || assessment?.verdict == .recovered

@@ -65,8 +65,9 @@ struct JudgedFindings {
       && finding.service.flatMap { health.services[$0] }.map { $0.incident == nil } ?? false
   }
 
-  /// Adds what the engine makes of the hosts and paths in log findings. Each result has the status
-  /// of the findings that it comes from.
+  /// Adds what the engine makes of the hosts and paths in log findings.
+  ///
+  /// Each result has the status of the findings that it comes from.
   mutating func addDerived(_ derive: ([Finding]) -> [Finding]) {
     let weighed = weighed.all
     let open = weighed.filter { !ended.contains($0) }
@@ -133,7 +134,9 @@ struct JudgedFindings {
       ])
   }
 
-  /// What `--explain SERVICE` prints: the rows that decided. Nil for a name that is no service.
+  /// What `--explain SERVICE` prints: the rows that decided.
+  ///
+  /// Nil for a name that is no service.
   func explanation(of name: String, in assessment: Assessment) -> [String]? {
     guard let status = assessment.services.first(where: { $0.name == name }),
       let timeline = timelines.timelines.first(where: { $0.name == name })

@@ -26,6 +26,7 @@ struct ServiceAddresses {
   ///   - text: A message, or the value of a setting.
   ///   - acceptsBareNames: Whether a name counts wherever it stands. That is right for a message
   ///     about a connection, and wrong for most others: services are called `api` and `worker`.
+  /// - Returns: The services, sorted.
   func services(in text: String, acceptsBareNames: Bool) -> [String] {
     let bytes = Array(text.utf8.prefix(Self.maxBytes))
     var found: Set<String> = []
@@ -48,7 +49,9 @@ struct ServiceAddresses {
   }
 
   /// The services that a variable names: as a host, or as its whole value if it is called like an
-  /// address. `DB_HOST=db` names a service, and `POSTGRES_USER=app` does not.
+  /// address.
+  ///
+  /// `DB_HOST=db` names a service, and `POSTGRES_USER=app` does not.
   func services(inVariable name: String, value: String) -> [String] {
     let words = name.uppercased().split(separator: "_")
     let isAddress = words.contains { word in Self.addressWords.contains(where: word.hasSuffix) }

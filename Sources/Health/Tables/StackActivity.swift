@@ -1,0 +1,26 @@
+import Findings
+
+/// What happened last in the whole stack.
+struct StackActivity {
+  let now: Timestamp?
+  /// When a service that has not crashed since was last started or got ready.
+  let lastStart: Timestamp?
+  let lastStartByHand: Timestamp?
+  /// The successful requests of the service that has the most.
+  let successes: [Timestamp]
+  let lastSuccess: Timestamp?
+  let readyTimes: [String: Timestamp]
+
+  init(_ timelines: [ServiceTimeline], now: Timestamp?) {
+    self.now = now
+    let working = timelines.filter { !$0.hasCrashed(at: now) }
+    lastStartByHand = working.compactMap {
+      $0.container?.restarts == 0 ? $0.container?.started : nil
+    }
+    .max()
+    lastStart = (working.map(\.log.ready?.time) + [lastStartByHand]).compactMap { $0 }.max()
+    readyTimes = working.reduce(into: [:]) { $0[$1.name] = $1.log.ready?.time }
+    successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []
+    lastSuccess = timelines.compactMap { $0.log.successes.last?.time }.max()
+  }
+}

@@ -1,0 +1,103 @@
+import Findings
+
+/// Whether a symptom goes on, and what shows that it is over.
+extension SymptomFacts {
+  var goesOn: Bool { cadence != nil && !hasStopped }
+
+  /// Whether a long series has not missed its next turn.
+  ///
+  /// No ready API ends that.
+  var isStillComing: Bool {
+    guard isError, cadence?.attempts ?? 0 >= HealthPolicy.longSeries, service.isRunning,
+      symptom.last.seconds(since: symptom.first) ?? 0 >= HealthPolicy.startPeriod,
+      let gap = cadence?.maxGap, let silence = secondsSince
+    else { return false }
+    return silence <= gap * HealthPolicy.margin + HealthPolicy.sameEvent
+      && service.ordinaryRecords(after: symptom.last.record) < HealthPolicy.minRepeats
+  }
+
+  var isRare: Bool { cadence?.meanGap ?? 0 > HealthPolicy.rareGap }
+
+  /// Whether a series has been silent for longer than its own gaps explain.
+  var hasStopped: Bool {
+    guard let cadence else { return false }
+    guard let mean = cadence.meanGap, let longest = cadence.maxGap, let silence = secondsSince
+    else {
+      let usual = Int(HealthPolicy.quietGaps) * cadence.recordGap
+      return recordsSince >= max(HealthPolicy.lastRecords, usual)
+        || service.isRunning && secondsSince ?? 0 >= HealthPolicy.minQuiet
+    }
+    // After a restart, silence is the expected result of a repair and needs less proof.
+    let gaps = followsRestart ? 0 : HealthPolicy.quietGaps
+    return silence >= max(HealthPolicy.minQuiet, longest * HealthPolicy.margin, mean * gaps)
+  }
+
+  /// Whether some service was started or got ready during or after the last occurrences.
+  var followsRestart: Bool {
+    guard let sinceLast = seconds(from: symptom.last.time, to: stack.lastStart) else {
+      return false
+    }
+    return sinceLast > -HealthPolicy.repairDelay
+      && seconds(from: symptom.first.time, to: stack.lastStart) ?? 0 > 0
+  }
+
+  /// Requests that succeed after a restart show at once that the peer is back.
+  var isServedSinceRestart: Bool {
+    symptom.isAboutPeer && !isOfStart
+      && seconds(from: symptom.last.time, to: stack.lastStart) ?? 0 > 0
+      && service.successes(after: symptom.last.record) >= HealthPolicy.minRepeats
+  }
+
+  var isBeforeRestartByHand: Bool {
+    service.isRunning && isKnown && symptom.persistence == .attempt
+      && seconds(from: symptom.last.time, to: stack.lastStartByHand) ?? 0 > HealthPolicy.minQuiet
+  }
+
+  var isBeforeRestart: Bool {
+    seconds(from: symptom.last.time, to: stack.lastStart) ?? 0 > HealthPolicy.sameAttempt
+      || hasStopped && followsRestart
+  }
+
+  /// Whether something besides silence shows that a series is over.
+  var isShownOver: Bool {
+    if isFollowedByWork || followsRestart && isOfStart { return true }
+    guard service.isRunning, symptom.level < .fatal else { return false }
+    // Many clients log nothing but their errors, and many servers log no success.
+    if isAnsweredElsewhere || secondsSince ?? 0 >= HealthPolicy.longTime { return true }
+    let isLong = symptom.count >= HealthPolicy.longSeries
+    if followsRestart { return isLong || symptom.isAboutClient || isProbed }
+    // The errors of a test run stop with the run, so silence alone ends only a few first retries.
+    return isOfStart && symptom.isAboutPeer && !isLong
+  }
+
+  /// A program may report damaged data a few times and then keep silent about it.
+  var isShownRepaired: Bool {
+    seconds(from: symptom.first.time, to: stack.lastStartByHand) ?? 0 > HealthPolicy.startPeriod
+      && followsRestart
+      || symptom.count >= HealthPolicy.longSeries && isFollowedByWork && !isOfStart
+  }
+
+  var isProbed: Bool { service.answers || service.container?.probe == .passing }
+
+  var isAnsweredElsewhere: Bool {
+    seconds(from: symptom.last.time, to: stack.lastSuccess) ?? 0 > 0
+  }
+
+  /// Whether the service has written ordinary records or answered requests since.
+  var isFollowedByWork: Bool {
+    guard secondsSince ?? .infinity >= HealthPolicy.minQuiet else { return false }
+    return service.successes(after: symptom.last.record) > 0
+      || service.ordinaryRecords(after: symptom.last.record)
+        >= (cadence == nil ? HealthPolicy.lastRecords : HealthPolicy.minRepeats)
+  }
+
+  /// Other requests do not show that a failed one works, until much time has passed.
+  ///
+  /// Steady traffic that stops failing after a restart does.
+  var hasMovedOn: Bool {
+    if isFarBack { return service.successes(after: symptom.last.record) > 0 }
+    // A client such as `curl --fail` logs no success.
+    return followsRestart
+      && (symptom.count >= HealthPolicy.longSeries || log.successes.isEmpty && isAnsweredElsewhere)
+  }
+}
