@@ -49,6 +49,13 @@ package struct RemedyPlanner {
         notices.append("no diff for \(remedy.cause): \(error)")
       }
       if files.isEmpty { remedy.replaceDiff() }
+      // An editor may find the wrong value in another service than the one that fails.
+      if let changed = remedy.changes.first?.service, !changed.isEmpty,
+        !remedy.changes.contains(where: { $0.service == cause.service }),
+        let known = assessment.causes.firstIndex(of: cause)
+      {
+        assessment.causes[known].service = changed
+      }
       decide(&remedy, files, confidence: cause.confidence)
       // Two causes may want the same change; it is to be shown once.
       if remedy.patch != nil,

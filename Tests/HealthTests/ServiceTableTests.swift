@@ -64,6 +64,9 @@ import Testing
       .running(since: 90).logs(.ready, at: [1]).logs(.error, at: [50]), .recovering,
       "has logged no error since a restart, and no success either"),
     Case(.logAlone().logs(.error, at: [100]), .suspect, "ends its log with an error"),
+    Case(
+      .logAlone().logs(.error, every: 1, 90...100), .suspect,
+      "logs an error again and again: 11 times"),
     Case(.logAlone().logs(.ready, at: [1]), .healthy, "has logged that it is ready"),
     Case(.logAlone().logs(.work, at: [1]), .unknown, "shows no fault, and no sign that it works"),
   ]

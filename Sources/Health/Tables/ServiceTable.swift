@@ -75,11 +75,11 @@ struct ServiceFacts {
     decisions.contains { statuses.contains($0.status) }
   }
 
-  /// One error at the end of an excerpt leaves open whether the program works.
+  /// Lines alone leave open whether a program works: many log the same error for years.
   var failsAtWork: Bool {
     symptoms(.current).contains { symptom in
-      symptom.count >= HealthPolicy.minRepeats || symptom.kind == .gaveUp
-        || symptom.level == .fatal && timeline.isRunning
+      let isGrave = symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
+      return symptom.kind != .line || isGrave && timeline.isRunning
     }
   }
 

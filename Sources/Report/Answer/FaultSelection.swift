@@ -114,7 +114,7 @@ struct FaultSelection {
     return "\(name): \(isSure ? "" : "probably ")\(Prose.continuing(cause.title))"
   }
 
-  /// One log line, and the engine's message where that is the strongest evidence.
+  /// One or two log lines, and the engine's message where that is the strongest evidence.
   private func quotes(
     for cause: CauseJudgement, _ services: [String], _ supporting: [FindingGroup]
   ) -> [Fault.Quote] {
@@ -138,7 +138,12 @@ struct FaultSelection {
       candidates +=
         logs.compactMap(\.quotable) + own.filter { $0.failureClass != nil }.map(\.evidence)
     }
-    return [engine?.line == nil ? engine : nil, candidates.first].compactMap { $0 }
+    // Where the cause is not confirmed, the next best line may be the reason.
+    let next = (own.prefix(1).map(\.evidence) + own.prefix(1).flatMap(\.also)).first {
+      cause.confidence != .confirmed && $0.location != candidates.first?.location
+        && $0.text != engine?.text
+    }
+    return [engine?.line == nil ? engine : nil, candidates.first, next].compactMap { $0 }
       .map { Fault.Quote(evidence: $0, keywords: keywords) }
   }
 

@@ -43,8 +43,8 @@ struct TerminalAnswer {
   }
 
   private func evidence(of fault: Fault, on page: inout TerminalPage) {
-    // An unknown error is the whole answer, so it gets more room.
-    let width = (page.columns - 12) * (fault.cause == nil ? 3 : 2)
+    // Unless the cause is confirmed, the reader has to judge the line, so it gets more room.
+    let width = (page.columns - 12) * (fault.cause?.confidence == .confirmed ? 3 : 5)
     for quote in fault.quotes {
       page.location(quote.evidence.location, link: links[quote.evidence.source])
       page.quote(quote.text(width: width), around: quote.evidence.around)

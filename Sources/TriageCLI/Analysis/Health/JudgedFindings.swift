@@ -61,8 +61,10 @@ struct JudgedFindings {
 
   /// The engine remembers a kill for memory while the container runs well again.
   private func isOfPastRun(_ finding: Finding) -> Bool {
-    finding.kind == .container && finding.severity == .error
-      && finding.service.flatMap { health.services[$0] }.map { $0.incident == nil } ?? false
+    guard finding.kind == .container, finding.severity == .error,
+      let service = finding.service.flatMap({ health.services[$0] })
+    else { return false }
+    return service.incident == nil && service.pastTrouble?.wasCrash == true
   }
 
   /// Adds what the engine makes of the hosts and paths in log findings.
