@@ -58,9 +58,9 @@ extension SymptomFacts {
   ///
   /// One that tries less often, or while the requests of the stack succeed, is a stranger.
   var isAboutStranger: Bool {
-    guard let cadence, symptom.isAboutClient, log.ready != nil, isEstablished,
-      service.dependencies.isEmpty
-    else { return false }
+    guard let cadence, isAboutUnknownClient, log.ready != nil, isEstablished else { return false }
+    // A web application logs such errors as the client of its database.
+    guard log.successes.isEmpty else { return false }
     let successes = stack.successes.count { seconds(from: cadence.from.time, to: $0) ?? 0 > 0 }
     return cadence.isResumed || cadence.meanGap ?? 0 > HealthPolicy.maxRetryGap
       || successes >= HealthPolicy.workPerError * occurrences

@@ -5,11 +5,19 @@ import Findings
 struct FaultSelection {
   private let report: TriageReport
   private let groups: [String: FindingGroup]
+  /// By service, since a bundle may have thousands of incidents.
+  private let statuses: [String: ServiceStatus]
+  private let decisive: [String: [DecisiveLine]]
+  private let errors: [String?: [Finding]]
   private var assessment: Assessment { report.assessment }
 
   init(_ report: TriageReport) {
     self.report = report
     groups = Dictionary(report.groups.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    statuses = Dictionary(report.assessment.services.map { ($0.name, $0) }) { first, _ in first }
+    decisive = Dictionary(grouping: report.decisive, by: \.service)
+    errors = Dictionary(
+      grouping: report.findings.filter { $0.severity == .error }, by: \.subject?.name)
   }
 
   /// One fault for each accepted cause and for each incident without one, in the incidents' order.
@@ -18,15 +26,15 @@ struct FaultSelection {
     else { return [] }
     var waiting = assessment.causes.filter { $0.confidence > .possible }
     var faults: [Fault] = []
+    var explained: Set<String> = []
     for incident in assessment.incidents {
       let own = waiting.filter { Self.explains($0, incident) }
       waiting.removeAll(where: own.contains)
-      faults += own.map { fault(of: $0, in: incident) }
-      guard own.isEmpty else { continue }
+      let found = own.map { fault(of: $0, in: incident) }
+      faults += found
+      explained.formUnion(found.flatMap(\.services))
       // The nodes of a cluster are several roots with one cause.
-      if !faults.contains(where: { $0.cause != nil && $0.services.contains(incident.root) }) {
-        faults.append(fault(of: incident))
-      }
+      if own.isEmpty, !explained.contains(incident.root) { faults.append(fault(of: incident)) }
     }
     faults += waiting.map { fault(of: $0, in: nil) }
     if faults.isEmpty { faults = [faultOfSummary] }
@@ -174,7 +182,7 @@ struct FaultSelection {
   }
 
   private func state(of incident: Incident) -> String? {
-    guard let status = assessment.services.first(where: { $0.name == incident.root }) else {
+    guard let status = statuses[incident.root] else {
       return nil
     }
     guard let since = status.since ?? incident.since, !status.reason.contains("since ") else {
@@ -186,9 +194,7 @@ struct FaultSelection {
   private func blocked(by incident: Incident) -> String? {
     guard !incident.affected.isEmpty else { return nil }
     // The nodes of a cluster share one fault, and none of them brings it about in another.
-    let isShared = assessment.services.contains {
-      incident.affected.contains($0.name) && $0.state != .blocked
-    }
+    let isShared = incident.affected.contains { statuses[$0].map { $0.state != .blocked } ?? false }
     if isShared { return "It also concerns \(Phrase.list(incident.affected, max: 5))" }
     let verb = incident.affected.count == 1 ? "fails" : "fail"
     return "\(Phrase.list(incident.affected, max: 5)) \(verb) because of \(incident.root)"
@@ -197,11 +203,11 @@ struct FaultSelection {
   // MARK: Without a cause
 
   private func fault(of incident: Incident) -> Fault {
-    let status = assessment.services.first { $0.name == incident.root }
+    let status = statuses[incident.root]
     var fault = Fault(
       headline: status?.sentence ?? "\(incident.root) fails",
       services: [incident.root] + incident.affected)
-    let lines = report.decisive.filter { $0.service == incident.root }.prefix(1)
+    let lines = (decisive[incident.root] ?? []).prefix(1)
     fault.quotes = lines.isEmpty ? loudest(of: incident.root) : quotes(of: Array(lines))
     fault.facts = lines.flatMap(\.context) + [blocked(by: incident)].compactMap { $0 }
     fault.facts += guess(among: assessment.causes.filter { Self.explains($0, incident) })
@@ -228,9 +234,8 @@ struct FaultSelection {
 
   /// An error line of a service, or of any service for nil, where no decisive line was found.
   private func loudest(of service: String?) -> [Fault.Quote] {
-    let known = report.findings.filter {
-      $0.severity == .error && (service == nil || $0.subject?.name == service)
-    }
+    let known =
+      service == nil ? report.findings.filter { $0.severity == .error } : errors[service] ?? []
     let unknown = report.unexplained.filter { $0.severity == .error }.map(\.sample).filter {
       sample in
       service.map { sample.source.split(whereSeparator: "/.".contains).contains($0[...]) } ?? true
