@@ -1,4 +1,4 @@
-title: 'A program has no permission to bind a low port'
+title: 'A program has no permission to bind a port'
 severity: error
 match:
   - 'bind: permission denied'

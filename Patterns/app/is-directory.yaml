@@ -1,4 +1,4 @@
-title: 'A file that a program needs is a folder'
+title: 'A program finds a folder where it expects a file'
 severity: error
 match:
   - 'IsADirectoryError: [Errno 21] Is a directory: ''{path}'''

@@ -1,4 +1,4 @@
-title: 'The limit of processes is near or reached'
+title: 'A resource such as a process or thread is not available'
 severity: neutral
 match:
   - 'Resource temporarily unavailable'

@@ -1,4 +1,4 @@
-title: 'A program gets too little shared memory'
+title: 'A program crashed or lacks shared memory'
 severity: error
 match:
   - 'bus error'

@@ -1,4 +1,4 @@
-title: 'A program times out waiting for a peer'
+title: 'A peer is unreachable or does not respond in time'
 severity: neutral
 match:
   - 'connection to server at "{unreachable-host:host}" ({:ip}), port {unreachable-port:port} failed: timeout expired'

@@ -31,7 +31,7 @@ unless:
   - 'build_wv_version'
   - 'weaviate'
 proves: 'The name did not resolve at that time.'
-proves-not: 'That the name is wrong: a service that does not run has no name either.'
+proves-not: 'That the name is wrong: the name of a stopped service does not resolve either.'
 source: 'the runtimes and client libraries named in the examples'
 examples:
   match:

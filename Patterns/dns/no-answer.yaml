@@ -11,7 +11,7 @@ unless:
   - ' action='
   - 'build_wv_version'
   - 'weaviate'
-proves-not: 'That the name server is down: it answers so too for a service that does not run.'
+proves-not: 'That the name server is down: a service that does not run gives the same error.'
 also: [app/unresolved]
 source: 'the Go, glibc and Node.js resolvers'
 examples:

@@ -1,4 +1,4 @@
-title: 'The program that dotnet should run is missing'
+title: 'The application or its .NET runtime is missing'
 severity: error
 match:
   - 'The application ''{file}'' does not exist'

@@ -1,4 +1,4 @@
-title: 'Elasticsearch is in production mode but has no discovery settings'
+title: 'Elasticsearch has no discovery settings'
 severity: error
 match:
   - 'the default discovery settings are unsuitable for production use'

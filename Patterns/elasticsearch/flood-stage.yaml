@@ -1,4 +1,4 @@
-title: 'A disk of Elasticsearch is over the flood stage: its indices are read-only'
+title: 'Disk usage made the Elasticsearch indices read-only'
 severity: error
 match:
   - 'flood stage disk watermark [{mark}] exceeded'

@@ -1,4 +1,4 @@
-title: 'Another Elasticsearch uses the data folder'
+title: 'Elasticsearch cannot lock its data folder'
 severity: error
 match:
   - 'failed to obtain node locks'

@@ -1,4 +1,4 @@
-title: 'An etcd member starts elections again and again'
+title: 'An etcd member keeps starting elections'
 severity: neutral
 match:
   - 'is starting a new election at term'

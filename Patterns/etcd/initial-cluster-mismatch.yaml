@@ -1,4 +1,4 @@
-title: 'The member list of an etcd member does not match its addresses or the cluster'
+title: 'An etcd member does not match the member list'
 severity: error
 match:
   - '--initial-cluster has {} but missing from --initial-advertise-peer-urls'

@@ -1,4 +1,4 @@
-title: 'The name of an etcd member is not in its own ETCD_INITIAL_CLUSTER'
+title: "An etcd member's name is not in ETCD_INITIAL_CLUSTER"
 severity: error
 match:
   - 'couldn''t find local name "{name}" in the initial cluster configuration'

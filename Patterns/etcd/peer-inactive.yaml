@@ -2,7 +2,7 @@ title: 'An etcd member currently cannot send to a peer'
 severity: neutral
 match:
   - 'peer became inactive (message send to peer failed)'
-proves-not: 'That the peer failed: the end of this member itself does the same.'
+proves-not: 'That the peer failed: a member also logs this when it stops.'
 source: 'etcd-io/etcd server/etcdserver/api/rafthttp @v3.4, and recordings of 3.4'
 examples:
   match:

@@ -1,4 +1,4 @@
-title: "HAProxy's health check times out"
+title: "HAProxy's health check times out or fails in TLS"
 severity: warning
 match:
   - 'Server {server:path} is DOWN, reason: Layer4 timeout'

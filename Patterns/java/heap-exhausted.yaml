@@ -1,4 +1,4 @@
-title: 'The Java heap is exhausted'
+title: 'Java ran out of memory'
 severity: error
 match:
   - 'java.lang.OutOfMemoryError: Java heap space'

@@ -1,4 +1,4 @@
-title: 'The jar file or main class of the start command is missing'
+title: 'Java does not find the jar file or its main class'
 severity: error
 match:
   - 'Unable to access jarfile {file:path}'

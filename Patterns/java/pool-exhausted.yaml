@@ -1,4 +1,4 @@
-title: 'Waiting for a Java connection pool timed out'
+title: 'A Java connection pool had no connection in time'
 severity: warning
 match:
   - 'Connection is not available, request timed out after'

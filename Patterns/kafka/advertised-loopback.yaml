@@ -1,4 +1,4 @@
-title: 'The Kafka broker redirected a client to localhost'
+title: 'A Kafka client cannot connect to a broker on localhost'
 severity: warning
 match:
   - 'Connection to node {id:int} (localhost/{:ip}:{port:port}) could not be established'

@@ -1,4 +1,4 @@
-title: 'A Kafka client cannot reach the address that the broker advertises'
+title: 'A Kafka client cannot reach a broker'
 severity: warning
 match:
   - 'could not be established. {}roker may not be available'

@@ -1,4 +1,4 @@
-title: 'Kafka has no cluster id configured'
+title: 'Kafka has no cluster id'
 severity: error
 match:
   - 'CLUSTER_ID is required'

@@ -1,4 +1,4 @@
-title: 'Kafka has no permission to write to its data folder'
+title: 'Kafka cannot write to its data folder'
 severity: error
 match:
   - 'Error while writing meta.properties'

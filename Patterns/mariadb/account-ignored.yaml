@@ -2,7 +2,7 @@ title: 'MariaDB ignores accounts with host names because name lookup is off'
 severity: neutral
 match:
   - 'entry ''{account}'' ignored in --skip-name-resolve mode'
-proves-not: 'That an account which is used cannot log in: these are those that the first start made.'
+proves-not: 'That a client cannot log in: these accounts are the defaults from the first start.'
 source: 'MariaDB/server sql/sql_acl.cc @10.11, and recordings of 10.11'
 examples:
   match:

@@ -1,4 +1,4 @@
-title: 'InnoDB data is damaged'
+title: 'InnoDB cannot open its data'
 severity: error
 match:
   - 'Database page corruption on disk or a failed'

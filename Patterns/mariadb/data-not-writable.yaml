@@ -1,4 +1,4 @@
-title: 'The database has no permission to write to its data directory'
+title: 'The database cannot use its data directory'
 severity: error
 match:
   - 'Operating system error number 13 in a file operation'

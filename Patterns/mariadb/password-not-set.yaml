@@ -1,4 +1,4 @@
-title: 'The database has no data yet and no root password was given'
+title: 'No root password is set for the new database'
 severity: error
 match:
   - 'Database is uninitialized and password option is not specified'

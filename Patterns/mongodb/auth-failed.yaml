@@ -1,4 +1,4 @@
-title: 'A login to MongoDB is refused'
+title: 'MongoDB refuses a login, or requires one'
 severity: error
 match:
   - 'MongoServerError: Authentication failed'

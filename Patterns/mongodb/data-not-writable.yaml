@@ -1,4 +1,4 @@
-title: 'MongoDB has no permission to write to its data directory'
+title: 'MongoDB cannot write its data or socket file'
 severity: error
 match:
   - 'Attempted to create a lock file on a read-only directory'

@@ -1,4 +1,4 @@
-title: 'The mosquitto configuration is invalid'
+title: 'The mosquitto configuration is invalid or unreadable'
 severity: error
 match:
   - 'Error found at {file:path}'

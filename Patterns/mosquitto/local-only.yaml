@@ -1,4 +1,4 @@
-title: 'mosquitto has no listener configured and accepts only local connections'
+title: 'mosquitto accepts only local connections'
 severity: error
 match:
   - 'Starting in local only mode'

@@ -1,4 +1,4 @@
-title: 'nginx has no permission to write to a folder that it needs'
+title: 'nginx cannot write to a file or folder'
 severity: error
 match:
   - 'mkdir() "{path}" failed (13: Permission denied)'

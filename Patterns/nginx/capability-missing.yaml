@@ -1,4 +1,4 @@
-title: 'The kernel does not let nginx change an owner or user: a capability is missing'
+title: 'nginx lacks the capability to change an owner or user'
 severity: error
 match:
   - 'chown("{path}", {uid:int}) failed (1: Operation not permitted)'

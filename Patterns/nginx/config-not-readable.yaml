@@ -1,4 +1,4 @@
-title: 'nginx has no permission to read its own configuration or key'
+title: 'nginx has no permission to open a file at startup'
 severity: error
 match:
   - '[emerg] {} open() "{path}" failed (13: Permission denied)'

@@ -4,7 +4,7 @@ match:
   - 'host not found in upstream "{unresolved}"'
   - '[emerg] {} host not found in "{unresolved}"'
 proves: 'The name did not resolve when nginx started.'
-proves-not: 'That the name is wrong: a service that does not run has no name either.'
+proves-not: 'That the name is wrong: the name of a stopped service does not resolve either.'
 source: 'nginx/nginx src, and recordings of 1.22'
 examples:
   match:

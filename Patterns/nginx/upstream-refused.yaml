@@ -4,7 +4,7 @@ match:
   - 'connect() failed (111: Connection refused) while connecting to upstream{}upstream: "{refused}"'
   - 'connect() failed (111: Unknown error) while connecting to upstream{}upstream: "{refused}"'
 proves: 'Nothing listened at that address and port at that time.'
-proves-not: 'That the upstream service is down; its port or its address may be another.'
+proves-not: 'That the upstream service is down: it may have another port or address.'
 source: 'nginx/nginx src, and recordings of 1.22'
 examples:
   match:

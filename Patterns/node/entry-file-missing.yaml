@@ -1,4 +1,4 @@
-title: 'The file that Node.js should run is missing'
+title: 'The file or script that Node.js should run is missing'
 severity: error
 match:
   - 'Error: Cannot find module ''/{file}'''

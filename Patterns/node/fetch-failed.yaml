@@ -1,4 +1,4 @@
-title: 'A request of Node.js failed'
+title: 'A fetch request failed in Node.js'
 severity: neutral
 match:
   - 'TypeError: fetch failed'

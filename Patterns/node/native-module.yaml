@@ -1,4 +1,4 @@
-title: 'A native Node.js module is built for another system'
+title: 'A native module was built for another platform or Node.js'
 severity: error
 match:
   - 'invalid ELF header'

@@ -1,4 +1,4 @@
-title: 'A PHP class or file is missing'
+title: 'A PHP class, file or extension is missing'
 severity: error
 match:
   - 'PHP Fatal error:  Uncaught Error: Class "{module}" not found'

@@ -1,4 +1,4 @@
-title: 'Another PostgreSQL uses the data directory'
+title: 'The PostgreSQL data directory is locked'
 severity: error
 match:
   - 'lock file "postmaster.pid" already exists'

@@ -1,10 +1,10 @@
-title: 'A password for PostgreSQL is wrong'
+title: 'A password for PostgreSQL is wrong or missing'
 severity: error
 match:
   - 'password authentication failed for user "{user}"'
   - 'fe_sendauth: no password supplied'
   - 'client password must be a string'
-proves: 'The password that a client sends is not the one that the role has.'
+proves: 'The client sends no password, or not the one that the role has.'
 proves-not: 'Which of the two is the right one.'
 source: 'postgres/postgres src/backend, and recordings of 14 to 16'
 examples:

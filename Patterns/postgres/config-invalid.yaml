@@ -1,4 +1,4 @@
-title: 'The PostgreSQL configuration is invalid'
+title: 'A PostgreSQL setting is invalid or cannot be read'
 severity: error
 match:
   - 'unrecognized configuration parameter "{parameter}"'

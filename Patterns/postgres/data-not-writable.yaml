@@ -1,4 +1,4 @@
-title: 'PostgreSQL has no permission to use its data directory'
+title: 'PostgreSQL cannot use its data directory'
 severity: error
 match:
   - 'could not change permissions of directory "{path}": Operation not permitted'

@@ -1,4 +1,4 @@
-title: 'The data directory was created by another major version of PostgreSQL'
+title: 'The data directory does not fit this PostgreSQL'
 severity: error
 match:
   - 'The data directory was initialized by PostgreSQL version {old:word}, which is not compatible with this version {new:word}'

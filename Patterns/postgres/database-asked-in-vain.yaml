@@ -3,7 +3,7 @@ severity: warning
 match:
   - '] FATAL:  database "{database}" does not exist'
   - '@{} FATAL:  database "{database}" does not exist'
-proves-not: 'That a client of the stack did: a health check without -d asks for a database that is called like its user.'
+proves-not: 'That a client asked for it: a health check without -d asks for a database named after its user.'
 source: 'postgres/postgres src/backend, and recordings of 14 to 16'
 examples:
   match:

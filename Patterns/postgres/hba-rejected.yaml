@@ -1,4 +1,4 @@
-title: 'pg_hba.conf has no entry for a client'
+title: 'pg_hba.conf does not allow a client'
 severity: error
 match:
   - 'no pg_hba.conf entry for host "{from:word}", user "{user}", database "{database}"'

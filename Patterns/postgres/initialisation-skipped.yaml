@@ -1,8 +1,8 @@
-title: 'The data directory already held a database, so POSTGRES_* variables had no effect'
+title: 'The database already existed, so POSTGRES_* had no effect'
 severity: info
 match:
   - 'Database directory appears to contain a database; Skipping initialization'
-proves-not: 'That the variables differ from what the data was made with.'
+proves-not: 'That the variables have changed since the database was created.'
 source: 'docker-library/postgres docker-entrypoint.sh'
 examples:
   match:

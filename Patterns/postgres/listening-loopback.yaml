@@ -1,4 +1,4 @@
-title: 'PostgreSQL listens only on localhost'
+title: 'PostgreSQL listens on localhost'
 severity: warning
 match:
   - 'listening on IPv4 address "127.0.0.1", port {port:port}'

@@ -5,7 +5,7 @@ match:
   - 'could not map dynamic shared memory segment'
   - 'could not attach to dynamic shared area'
 proves: 'A parallel query ended before its workers did.'
-proves-not: 'Why it ended: the line of the query itself says it.'
+proves-not: 'Why it ended: the query''s own error line says that.'
 source: 'postgres/postgres src/backend/access/transam/parallel.c @REL_16, and recordings of 14 to 16'
 examples:
   match:

@@ -1,4 +1,4 @@
-title: 'PostgreSQL has no data yet and no superuser password was given'
+title: 'No superuser password is set for the new database'
 severity: error
 match:
   - 'Database is uninitialized and superuser password is not specified'

@@ -3,7 +3,7 @@ severity: warning
 match:
   - 'server process (PID {pid:int}) was terminated by signal {signal:int}'
 proves: 'One backend died; all others were restarted.'
-proves-not: 'Who sent the signal; the kernel does for memory, a person may.'
+proves-not: 'Who sent the signal: it may be the kernel, for lack of memory, or a person.'
 source: 'postgres/postgres src/backend, and recordings of 14 to 16'
 examples:
   match:

@@ -1,4 +1,4 @@
-title: 'PostgreSQL requires TLS, but the client connects without it'
+title: 'PostgreSQL refuses a client without TLS or a certificate'
 severity: error
 match:
   - 'database "{database}", no encryption'

@@ -1,4 +1,4 @@
-title: 'A client requires TLS, but the PostgreSQL server does not support it'
+title: 'A client requires TLS, but PostgreSQL has it off'
 severity: error
 match:
   - 'server does not support SSL, but SSL was required'

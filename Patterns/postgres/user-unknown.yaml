@@ -1,4 +1,4 @@
-title: 'The user id that PostgreSQL runs as has no name in the image'
+title: "PostgreSQL's user id has no name in the image"
 severity: error
 match:
   - 'could not look up effective user ID {uid:int}: user does not exist'

@@ -1,4 +1,4 @@
-title: 'Prometheus has no permission to write to its data folder'
+title: 'Prometheus cannot write to its data folder'
 severity: error
 match:
   - 'open {path:path}queries.active: permission denied'

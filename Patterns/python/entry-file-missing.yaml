@@ -1,4 +1,4 @@
-title: 'The file that Python should run is missing'
+title: 'Python cannot load the file that it should run'
 severity: error
 match:
   - 'can''t open file ''{file}'': [Errno 2] No such file or directory'

@@ -1,4 +1,4 @@
-title: 'Python cannot start another thread'
+title: 'Python cannot start another thread or process'
 severity: error
 match:
   - 'RuntimeError: can''t start new thread'

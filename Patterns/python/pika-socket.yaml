@@ -2,7 +2,7 @@ title: 'A pika client could not connect to a RabbitMQ address'
 severity: neutral
 match:
   - 'Socket failed to connect: <socket.socket'
-proves-not: 'That the broker is down for long: clients that start first do this until it listens.'
+proves-not: 'That the broker is down: clients that start before it log this until it listens.'
 source: 'pika/pika pika/adapters/utils/io_services_utils.py @1.3, and recordings'
 examples:
   match:

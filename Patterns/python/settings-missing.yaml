@@ -1,4 +1,4 @@
-title: 'A required setting is missing'
+title: 'A required setting is missing or invalid'
 severity: error
 match:
   - 'decouple.UndefinedValueError: {variable:word} not found'

@@ -1,4 +1,4 @@
-title: 'gunicorn sees that a worker was killed'
+title: 'A gunicorn worker was killed'
 severity: warning
 match:
   - 'was sent SIGKILL! Perhaps out of memory?'

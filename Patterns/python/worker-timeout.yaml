@@ -1,4 +1,4 @@
-title: 'A request takes longer than the worker timeout of gunicorn'
+title: 'A gunicorn worker exceeded its timeout'
 severity: error
 match:
   - 'WORKER TIMEOUT (pid:{pid:int})'

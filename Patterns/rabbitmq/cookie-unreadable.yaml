@@ -1,4 +1,4 @@
-title: 'The Erlang cookie cannot be read'
+title: 'The Erlang cookie file is unreadable or has the wrong mode'
 severity: error
 match:
   - 'Error when reading {path:path}.erlang.cookie: {why:word}'

@@ -1,4 +1,4 @@
-title: 'RabbitMQ timed out waiting for tables that belong to another node or node name'
+title: 'RabbitMQ failed while waiting for its tables'
 severity: error
 match:
   - 'Error while waiting for Mnesia tables'

@@ -2,7 +2,7 @@ title: 'RabbitMQ waits for its tables'
 severity: neutral
 match:
   - 'Waiting for Mnesia tables for {ms:int} ms'
-proves-not: 'That it waits in vain: every start says so once.'
+proves-not: 'That it is stuck: every start logs this once.'
 source: 'rabbitmq/rabbitmq-server deps/rabbit/src, and recordings of 3.10'
 examples:
   match:

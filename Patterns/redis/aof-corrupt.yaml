@@ -1,4 +1,4 @@
-title: 'The append-only file of Redis is damaged'
+title: 'The append-only file of Redis is damaged or missing'
 severity: error
 match:
   - 'Bad file format reading the append only file {file:word}'

@@ -1,4 +1,4 @@
-title: 'The Redis configuration is invalid'
+title: 'The Redis configuration is invalid or unreadable'
 severity: error
 match:
   - 'FATAL CONFIG FILE ERROR'

@@ -1,4 +1,4 @@
-title: 'Redis has no connection left'
+title: 'All Redis connections are in use'
 severity: error
 match:
   - 'max number of clients reached'

@@ -1,4 +1,4 @@
-title: 'Redis refuses writes: maxmemory is reached and no keys can be evicted'
+title: 'Redis is at maxmemory and refuses writes'
 severity: error
 match:
   - 'OOM command not allowed when used memory'

@@ -1,4 +1,4 @@
-title: 'Redis has no permission to write its snapshot'
+title: 'Redis cannot write to its data folder'
 severity: error
 match:
   - 'for saving: Permission denied'

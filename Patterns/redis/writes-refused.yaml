@@ -1,4 +1,4 @@
-title: 'Redis refuses writes because it could not save its snapshot'
+title: 'Redis refuses writes because it cannot save to disk'
 severity: error
 match:
   - 'MISCONF Redis is configured to save RDB snapshots'

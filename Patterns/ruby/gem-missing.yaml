@@ -1,4 +1,4 @@
-title: 'A Ruby gem that the program needs is not installed'
+title: 'A required Ruby gem or file is missing'
 severity: error
 match:
   - 'Could not find {module:word} in locally installed gems'

@@ -1,4 +1,4 @@
-title: 'An environment variable that a Ruby program reads is not set'
+title: 'A Ruby program lacks a required variable or key'
 severity: error
 match:
   - 'key not found: "{variable}"'

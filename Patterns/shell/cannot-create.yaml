@@ -1,4 +1,4 @@
-title: 'A program has no permission to create a file or folder'
+title: 'A program cannot create a file or folder'
 severity: error
 match:
   - 'mkdir: cannot create directory ''{path}'': Permission denied'

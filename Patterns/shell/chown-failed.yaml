@@ -1,4 +1,4 @@
-title: 'An entrypoint has no permission to change the owner of a folder'
+title: 'A script cannot change the owner or mode of a path'
 severity: error
 match:
   - 'chown: changing ownership of ''{path}'': Operation not permitted'

@@ -1,4 +1,4 @@
-title: 'The program is built for a different CPU, or the script has no #! line'
+title: 'A binary is for another CPU, or a script has no #! line'
 severity: error
 match:
   - 'exec format error'

@@ -1,4 +1,4 @@
-title: 'The entrypoint is not executable'
+title: 'A script or program is not executable'
 severity: error
 match:
   - '^exec {file:path}: permission denied'

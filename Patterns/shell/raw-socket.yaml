@@ -1,4 +1,4 @@
-title: 'A program has no permission to open a raw socket: a capability is missing'
+title: 'A program has no permission to open a raw socket'
 severity: error
 match:
   - 'socket: Operation not permitted'

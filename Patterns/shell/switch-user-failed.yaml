@@ -1,4 +1,4 @@
-title: 'An entrypoint has no permission to switch to another user: a capability is missing'
+title: 'An entrypoint has no permission to switch users'
 severity: error
 match:
   - 'failed switching to "{user}": operation not permitted'

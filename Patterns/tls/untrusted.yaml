@@ -1,4 +1,4 @@
-title: 'The certificate of a peer is not trusted'
+title: 'A TLS certificate is not trusted'
 severity: error
 match:
   - 'x509: certificate signed by unknown authority'

@@ -1,5 +1,5 @@
 class: aside
-title: Reports that something ended or failed, and not why
+title: A line reports a failure without its reason
 says:
   - 'Is the server running on that host'
   - 'Data Dictionary initialization failed.'

@@ -1,5 +1,5 @@
 class: cluster-membership
-title: The members of a cluster do not find together
+title: The cluster is split or incomplete
 says:
   - 'request cluster ID mismatch'
   - 'member {id} has already been bootstrapped'

@@ -1,5 +1,5 @@
 class: connection-refused
-title: Nothing listens where a program connects
+title: A connection is refused
 says:
   - 'could not connect to server: No such file or directory'
   - 'connection to server on socket "{path}" failed: No such file or directory'

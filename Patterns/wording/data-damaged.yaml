@@ -1,5 +1,5 @@
 class: data-damaged
-title: Stored data is damaged
+title: The stored data is damaged
 says:
   - 'could not locate a valid checkpoint record'
   - 'invalid page in block {} of relation {path}'

@@ -1,5 +1,5 @@
 class: data-locked
-title: Another process holds the data, or a lock is left over
+title: The data is locked
 says:
   - 'lock file "{path}" already exists'
   - 'Unable to lock ./{file} error: {}'

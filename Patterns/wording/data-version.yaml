@@ -1,5 +1,5 @@
 class: data-version
-title: The data belongs to another version of the program
+title: The data is from another version
 says:
   - 'database files are incompatible with server'
   - 'The data directory was initialized by PostgreSQL version {old}, which is not compatible with this version {new}.'

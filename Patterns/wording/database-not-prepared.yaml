@@ -1,5 +1,5 @@
 class: database-not-prepared
-title: A database, table or user does not exist yet
+title: A database, table or user is missing
 says:
   - 'You have {count} pending migrations'
   - 'there are pending migrations'

@@ -1,5 +1,5 @@
 class: device-missing
-title: A device is not there
+title: A device is not available
 says:
   - 'could not select device driver "{driver}" with capabilities: [[gpu]]'
   - 'error gathering device information while adding custom device "{path}": {cause}'

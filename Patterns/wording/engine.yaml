@@ -1,5 +1,5 @@
 class: engine
-title: Docker itself refuses
+title: Docker reports an error
 says:
   - 'error looking up logging plugin {name}'
   - 'all predefined address pools have been fully subnetted'

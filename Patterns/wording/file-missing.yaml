@@ -1,5 +1,5 @@
 class: file-missing
-title: A file or folder that the program needs is not there
+title: A file or folder is missing
 says:
   - 'binary not found'
   - 'ENOENT: no such file or directory, {} ''{path}'''

@@ -1,5 +1,5 @@
 class: given-up
-title: A supervisor or runtime says that the program is dead
+title: A supervisor or runtime reports that the program died
 says:
   - 'terminate called after throwing'
   - 'Crash dump is being written to'

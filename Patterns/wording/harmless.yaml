@@ -1,5 +1,5 @@
 class: harmless
-title: Loud, and nothing is wrong
+title: An error or warning is harmless
 says:
   - 'incomplete startup packet'
   - 'invalid length of startup packet'

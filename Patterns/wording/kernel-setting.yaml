@@ -1,5 +1,5 @@
 class: kernel-setting
-title: A limit or right of the host or container is too small
+title: A kernel setting blocks the program
 says:
   - 'inotify_add_watch {}: no space left on device'
   - 'max virtual memory areas vm.max_map_count [{}] is too low, increase to at least [{m}]'

@@ -1,5 +1,5 @@
 class: listens-elsewhere
-title: The program listens where others cannot reach it
+title: The server listens on the wrong address
 says:
   - 'listening on IPv4 address "127.0.0.1", port {port}'
   - 'Running on http://127.0.0.1:{port}'

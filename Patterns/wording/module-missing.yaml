@@ -1,5 +1,5 @@
 class: module-missing
-title: The image lacks a library, module or extension
+title: A module or library is missing
 says:
   - 'ModuleNotFoundError: No module named ''{name}'''
   - 'ImportError: cannot import name ''{name}'' from ''{module}'' ({path})'

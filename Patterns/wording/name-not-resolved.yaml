@@ -1,5 +1,5 @@
 class: name-not-resolved
-title: A host or service name is not found
+title: A host name does not resolve
 says:
   - 'getaddrinfo ENOTFOUND {host}'
   - 'getaddrinfo EAI_AGAIN {host}'

@@ -1,5 +1,5 @@
 class: not-ready-yet
-title: Something that the program needs was not ready
+title: A dependency was not ready
 says:
   - 'the database system is starting up'
   - 'the database system is not yet accepting connections'

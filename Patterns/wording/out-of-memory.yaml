@@ -1,5 +1,5 @@
 class: out-of-memory
-title: There is not enough memory
+title: The program ran out of memory
 says:
   - 'Out of memory: Killed process {} ({name}) total-vm:{}kB'
   - 'Memory cgroup out of memory: Killed process {} ({name})'

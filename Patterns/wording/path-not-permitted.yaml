@@ -1,5 +1,5 @@
 class: path-not-permitted
-title: A file or folder has the wrong owner or permissions
+title: A path has the wrong owner or mode
 says:
   - 'can''t move {} to {path}: Resource busy'
   - 'can''t move {} to {path}: Device or resource busy'

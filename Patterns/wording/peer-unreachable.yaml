@@ -1,5 +1,5 @@
 class: peer-unreachable
-title: Another program does not answer in time
+title: A peer does not respond
 says:
   - 'connect ETIMEDOUT {ip}:{port}'
   - 'connect ENETUNREACH {ip}:{port} - Local ({})'

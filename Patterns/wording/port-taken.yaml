@@ -1,5 +1,5 @@
 class: port-taken
-title: The port is already in use
+title: A port is already in use
 says:
   - 'listen EADDRINUSE: address already in use {}:{port}'
   - 'Address already in use'

@@ -1,5 +1,5 @@
 class: program-bug
-title: The program fails by a fault of its own
+title: The program hit a bug
 says:
   - 'panic: runtime error: {}'
   - 'KeyError: {}'

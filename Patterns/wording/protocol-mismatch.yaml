@@ -1,5 +1,5 @@
 class: protocol-mismatch
-title: Two programs do not speak the same protocol or version
+title: The protocols or versions do not match
 says:
   - 'http: server gave HTTP response to HTTPS client'
   - 'tls: first record does not look like a TLS handshake'

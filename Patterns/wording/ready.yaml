@@ -1,5 +1,5 @@
 class: ready
-title: The program serves
+title: The program is ready
 says:
   - 'ready to accept connections'
   - 'ready for connections'

@@ -1,5 +1,5 @@
 class: refused-by-policy
-title: An access rule refuses the request
+title: An access rule refuses a request
 says:
   - 'Invalid HTTP_HOST header: ''{host}''. You may need to add ''{host}'' to ALLOWED_HOSTS.'
   - 'Blocked hosts: {host}'

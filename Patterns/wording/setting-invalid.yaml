@@ -1,5 +1,5 @@
 class: setting-invalid
-title: The program does not accept a setting
+title: A setting is invalid
 says:
   - 'unknown flag: --{name}'
   - 'flag provided but not defined: -{name}'

@@ -1,5 +1,5 @@
 class: setting-missing
-title: A setting that the program needs is not given
+title: A required setting is missing
 says:
   - '{VARIABLE}: unbound variable'
   - '{VARIABLE}: parameter not set'

@@ -1,3 +1,3 @@
 class: side-port
-title: A port that programs open whether they work or not
+title: An open port does not show that the program is ready
 words: [metrics, pprof, debugger, dt_socket]

@@ -1,5 +1,5 @@
 class: wrong-credentials
-title: A password, user or key is refused
+title: A login is refused
 says:
   - 'password authentication failed for user "{user}"'
   - 'Peer authentication failed for user "{user}"'

@@ -1,5 +1,5 @@
 class: wrong-platform
-title: The image does not fit this processor or system
+title: The image does not fit this platform
 says:
   - 'SIGILL (0x4)'
   - 'exec {path}: exec format error'

@@ -1,7 +1,7 @@
-title: 'A service advertises an address that its clients cannot reach'
+title: 'A server advertises an unreachable address'
 explanation: >-
-  The first connection works. Then the service sends the client to its advertised address
-  (localhost, an internal name, a wrong port), and that connection fails.
+  After the first connection, the server sends its clients to its advertised address, which they
+  cannot reach. Usually that is localhost, an internal name or a wrong port.
 prior: normal
 class: listens-elsewhere
 evidence:

@@ -1,6 +1,7 @@
-title: 'A certificate has expired, is not valid yet, or a clock is wrong'
+title: 'A certificate has expired or is not valid yet'
 explanation: >-
-  According to the client's clock, the certificate has expired or is not valid yet.
+  The client compares the certificate's dates with its own clock. Either the certificate needs
+  renewal, or a clock is wrong.
 prior: normal
 class: tls
 evidence:

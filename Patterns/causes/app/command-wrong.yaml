@@ -1,7 +1,7 @@
-title: 'The start command refers to a file that does not exist'
+title: 'The start command has a wrong file or option'
 explanation: >-
-  The interpreter exists, but the script, jar or module that it should run is missing or is at a
-  different path.
+  The program starts, but does not find the script, jar or module that it should run, or does not
+  know a flag. The file may be at another path in the image.
 prior: normal
 class: start-command-broken
 evidence:

@@ -1,4 +1,4 @@
-title: 'A client connects to localhost instead of the other service'
+title: 'A client connects to localhost, not the server'
 explanation: >-
   Inside a container, localhost is the container itself. To reach another service, use its service
   name.

@@ -1,6 +1,7 @@
-title: 'A file that the program needs is missing'
+title: 'A required file is missing'
 explanation: >-
-  The program exits or fails because a file is not at the expected path.
+  The program looks for a file at a path where there is none. The path is wrong, or the file was
+  neither copied into the image nor mounted.
 prior: normal
 class: file-missing
 evidence:

@@ -1,18 +1,13 @@
-title: 'A program has run out of heap memory'
+title: 'The program ran out of memory'
 explanation:
-  - when:
-      - node/heap-exhausted
-      - java/heap-exhausted
-      - php/memory-limit
-      - dotnet/out-of-memory
-      - elasticsearch/circuit-breaker
+  - when: [node/heap-exhausted, java/heap-exhausted, php/memory-limit, dotnet/out-of-memory, elasticsearch/circuit-breaker]
     text: >-
-      The limit is that of the runtime (-Xmx, --max-old-space-size, memory_limit), not of the
-      container. The kernel did not kill the process.
+      The program reached the limit of its runtime (-Xmx, --max-old-space-size, memory_limit), not
+      that of the container. The kernel did not kill the process.
   - when: [go/out-of-memory, python/memory-error, java/host-memory]
     text: >-
-      The program did not reach a limit of its own: the system refused to give it more memory.
-      Either the container or the user has a memory limit, or the host is out of memory.
+      The system refused it more memory; the program reached no limit of its own. Either the
+      container or the user has a memory limit, or the host is out of memory.
 prior: normal
 class: out-of-memory
 evidence:

@@ -1,7 +1,7 @@
-title: 'The service listens only on 127.0.0.1 inside its container'
+title: 'The server accepts only local connections'
 explanation: >-
-  Other containers and published ports connect to the container's network address. They cannot reach
-  its loopback address.
+  Other containers and published ports connect to the container's network address. A server that
+  serves only 127.0.0.1 refuses them.
 prior: normal
 class: listens-elsewhere
 evidence:

@@ -1,7 +1,7 @@
-title: 'The image lacks a module or library that the program imports'
+title: 'The image lacks a module or library'
 explanation: >-
-  The build did not install it, installed it for another interpreter, or the base image lacks a
-  system library.
+  The build did not install it, or installed it for another interpreter. A system library may be
+  missing from the base image.
 prior: normal
 class: module-missing
 evidence:

@@ -1,7 +1,7 @@
-title: 'Only one side uses TLS, or the two have no TLS version in common'
+title: 'Client and server disagree on TLS'
 explanation: >-
-  The client uses TLS on a plain-text port, or plain text on a TLS port. Or the two sides have no
-  protocol version in common.
+  Either only one side uses TLS, or the two have no TLS version or cipher in common. The connection
+  fails before any request is handled.
 prior: normal
 class: protocol-mismatch
 evidence:

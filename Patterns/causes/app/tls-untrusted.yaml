@@ -1,8 +1,8 @@
-title: 'The certificate of a peer is not trusted'
+title: 'A TLS certificate is not trusted'
 explanation: >-
-  The client does not know the certificate authority (CA) that signed the certificate. Common
-  reasons are a self-signed certificate, a private CA, an incomplete chain, or an image without CA
-  certificates.
+  The certificate was signed by an authority (CA) that the other side does not know, or was issued
+  for another host name. Common reasons are a self-signed certificate, a private CA, an incomplete
+  chain, or an image without CA certificates.
 prior: normal
 class: tls
 evidence:

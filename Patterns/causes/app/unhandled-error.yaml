@@ -1,6 +1,7 @@
-title: 'The program exits with an unhandled error'
+title: 'The program crashes'
 explanation: >-
-  The program logs an error and exits. The evidence shows no cause outside the program.
+  The process ends with an unhandled error or a fatal signal. The evidence shows no cause outside
+  the program.
 prior: normal
 class: program-bug
 last-resort: true

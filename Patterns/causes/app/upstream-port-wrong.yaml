@@ -1,4 +1,4 @@
-title: 'A client connects to the wrong port of a service'
+title: 'A client connects to the wrong port'
 explanation: >-
   The service is running, but it listens on a different port. Containers must connect to the
   container port, not to the published port.

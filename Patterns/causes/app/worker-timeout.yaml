@@ -1,7 +1,10 @@
-title: 'A request takes longer than the worker''s timeout'
-explanation: >-
-  gunicorn kills a worker that does not respond in time, so the request gets no response. Its
-  message "Perhaps out of memory?" is only a guess.
+title: "A request exceeds the worker's timeout"
+explanation:
+  - text: >-
+      The server stops a worker that does not finish in time, so the request fails.
+  - when: [python/worker-timeout]
+    text: >-
+      If gunicorn adds "Perhaps out of memory?", that is only a guess.
 prior: normal
 class: peer-unreachable
 evidence:

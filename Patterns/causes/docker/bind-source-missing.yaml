@@ -1,7 +1,7 @@
-title: 'The source of a bind mount was missing, so Docker created a folder there'
+title: "A bind mount's source is missing or a folder"
 explanation: >-
-  The compose file mounts a file that does not exist on the host, so Docker creates a folder with
-  that name. Then either the mount fails, or the program finds a folder where it expects a file.
+  Where a mounted file does not exist on the host, Docker creates a folder with its name or refuses
+  to start the container. With such a folder, the mount fails or the program finds no file.
 prior: normal
 class: file-missing
 evidence:

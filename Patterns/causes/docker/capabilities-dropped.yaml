@@ -1,7 +1,7 @@
-title: 'A dropped capability is needed'
+title: 'The container lacks a Linux capability'
 explanation: >-
-  cap_drop removes capabilities that even root needs in the container: CHOWN, SETUID and SETGID to
-  switch to another user, NET_BIND_SERVICE for ports below 1024, NET_RAW for ping.
+  cap_drop removes capabilities that even root needs in a container. Switching to another user takes
+  CHOWN, SETUID and SETGID, ports below 1024 take NET_BIND_SERVICE, and ping takes NET_RAW.
 prior: normal
 class: kernel-setting
 evidence:

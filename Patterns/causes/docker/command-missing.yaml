@@ -1,7 +1,7 @@
 title: 'The command is not in the image'
 explanation: >-
-  The shell or Docker cannot find the program (exit code 127). It is not installed, not on the PATH,
-  or misspelt.
+  The shell or Docker cannot find the program (exit status 127). It is not installed, not on the
+  PATH, or misspelt.
 prior: normal
 class: start-command-broken
 evidence:

@@ -1,4 +1,4 @@
-title: 'The CPU limit makes a service too slow'
+title: 'The CPU limit is too low'
 explanation: >-
   The container gets so little CPU time that requests, health checks or heartbeats time out. The
   program itself is fine.

@@ -1,7 +1,7 @@
-title: The data folder is not on a volume, so data is lost with the container
+title: The data folder is not on a volume
 explanation: >-
-  Data inside the container survives a restart. But a new image or setting recreates the container,
-  and the new one starts empty.
+  The data is lost when the container is recreated, as it is for a new image or setting. It only
+  survives a restart.
 prior: rare
 class: setting-missing
 evidence:

@@ -1,7 +1,7 @@
-title: 'A service that others need is not running'
+title: 'A required service is not running'
 explanation: >-
-  It was stopped or killed, or it exited for a reason that the evidence does not show. The errors of
-  the other services follow from this.
+  It was stopped, paused or killed, or it exited for a reason that the evidence does not show. The
+  errors of the other services follow from this.
 prior: normal
 class: connection-refused
 evidence:

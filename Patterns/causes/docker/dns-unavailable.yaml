@@ -1,7 +1,7 @@
-title: 'DNS lookups fail although the services exist'
+title: 'DNS lookups get no answer'
 explanation: >-
-  Docker's DNS server (127.0.0.11) does not respond, or the host's DNS servers that it forwards to
-  do not respond.
+  Docker's DNS server (127.0.0.11) does not respond, or the host's DNS servers behind it do not.
+  Lookups then fail even for names that exist.
 prior: rare
 class: name-not-resolved
 evidence:

@@ -1,8 +1,8 @@
 title: 'The entrypoint cannot run'
 explanation: >-
-  The script is missing, is not executable, or has Windows line endings. With Windows line endings,
-  the interpreter name in the first line ends in a carriage return. The kernel then reports "no such
-  file or directory" although the script exists.
+  The script is missing, is not executable, or has Windows line endings or no valid #! line. Windows
+  line endings add a carriage return to the interpreter's name, so the kernel reports "no such file
+  or directory" although the script exists.
 prior: normal
 class: start-command-broken
 evidence:

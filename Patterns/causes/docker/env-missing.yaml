@@ -1,8 +1,7 @@
-title: 'A required environment variable is not set'
+title: 'An environment variable is not set'
 explanation: >-
-  The program exits because an environment variable is missing. The variable is not in the compose
-  file, is misspelt, or has no value in the shell or in .env. Compose passes an empty string for a
-  variable without a value.
+  The variable is not in the compose file, is misspelt, or has no value in the shell or in .env.
+  Compose passes an empty string for a variable without a value.
 prior: frequent
 class: setting-missing
 evidence:

@@ -1,4 +1,4 @@
-title: "The container's user cannot read a file or folder"
+title: "The container's user cannot read a file"
 explanation: >-
   Mounted and copied files keep their permissions from the host. If only root can read a file, a
   process that runs as another user cannot.

@@ -1,7 +1,7 @@
-title: 'The health check is broken, but the service works'
+title: 'The health check is broken, not the service'
 explanation: >-
-  The check runs a program that is not in the image, or uses the wrong port or path. The service
-  works, but services that wait for service_healthy never start.
+  The check runs a program that is not in the image, or uses the wrong port or path. Services that
+  wait for service_healthy never start, although the service works.
 prior: normal
 class: setting-invalid
 evidence:

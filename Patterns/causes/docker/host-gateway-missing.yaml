@@ -1,4 +1,4 @@
-title: 'host.docker.internal is not defined on this Docker Engine'
+title: 'host.docker.internal does not resolve'
 explanation: >-
   Docker Desktop defines the name. Docker Engine on Linux does so only where extra_hosts maps it
   to host-gateway.

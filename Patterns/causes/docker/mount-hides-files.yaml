@@ -1,7 +1,7 @@
 title: 'A bind mount hides files of the image'
 explanation: >-
-  A mount replaces the whole folder. Mounting source code over the folder of the application
-  hides what the build put there: installed modules, compiled files.
+  A mount replaces the whole folder. Source code mounted over the application's folder hides what
+  the build put there, such as installed modules and compiled files.
 prior: normal
 class: file-missing
 evidence:

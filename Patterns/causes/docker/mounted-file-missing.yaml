@@ -1,6 +1,7 @@
-title: 'A file that the program needs is not in the mounted folder'
+title: 'The mounted folder lacks a required file'
 explanation: >-
-  The folder is mounted, but the file is not in it or has a different name.
+  The folder is mounted, but the file is not in it or has a different name. The mount also hides any
+  file that the image has there.
 prior: normal
 class: file-missing
 evidence:

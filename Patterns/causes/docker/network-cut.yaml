@@ -1,7 +1,7 @@
-title: 'A running container was disconnected from its network'
+title: 'The container was cut off from its network'
 explanation: >-
-  The container is running but is no longer attached to its network. It cannot reach other
-  containers, and they cannot reach it.
+  The container still runs, but was disconnected from the network. It cannot reach other containers,
+  and they cannot reach it.
 prior: normal
 class: peer-unreachable
 evidence:

@@ -1,6 +1,6 @@
-title: 'Network delay or packet loss between containers causes timeouts'
+title: 'The network delays or drops packets'
 explanation: >-
-  Both sides run and reach each other, but answers come late or not at all.
+  Both sides run and can reach each other. Responses come late or not at all, so requests time out.
 prior: rare
 class: peer-unreachable
 evidence:

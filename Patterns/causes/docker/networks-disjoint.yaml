@@ -1,8 +1,7 @@
-title: 'Services that need each other are not on the same network'
+title: 'Client and server share no network'
 explanation: >-
-  A container can reach only the networks that it is attached to. A service with its own networks:
-  list is no longer on the default network. It cannot reach the services there by name or by
-  address.
+  A container reaches only the networks that it is attached to, by name or by address. A service
+  with its own networks: list is no longer on the default network.
 prior: normal
 class: name-not-resolved
 evidence:

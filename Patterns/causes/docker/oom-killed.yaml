@@ -1,8 +1,8 @@
-title: "The kernel killed a process at its container's memory limit"
+title: 'A process was killed at the memory limit'
 explanation: >-
-  The container used more memory than its limit allows, so the kernel killed a process in it.
-  Its log just stops: a killed process cannot write a last line. The limit counts the heap of a
-  runtime, its stacks and buffers, and files in tmpfs mounts together.
+  The container needed more memory than its limit allows, so the kernel killed a process in it. A
+  killed process cannot write a last line, so its log just stops. The limit counts heap, stacks,
+  buffers and files in tmpfs mounts together.
 prior: frequent
 class: out-of-memory
 evidence:

@@ -1,4 +1,4 @@
-title: 'The process limit of the container is reached'
+title: "The container's process limit is reached"
 explanation: >-
   Threads count as processes. When the limit is reached, no thread and no program can be
   started.

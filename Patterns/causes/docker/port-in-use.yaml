@@ -1,7 +1,7 @@
-title: 'Two listeners use the same port in one network namespace'
+title: 'Two listeners use the same port'
 explanation: >-
-  Containers that share a network namespace (network_mode: service:…, host) and processes of one
-  container share their ports. The second listener fails.
+  The processes of one container share their ports, and so do containers with network_mode: host or
+  service:NAME. The second listener on a port fails.
 prior: normal
 class: port-taken
 evidence:

@@ -1,4 +1,4 @@
-title: 'The published port leads to a port on which nothing listens'
+title: 'Nothing listens behind the published port'
 explanation: >-
   The right side of a mapping under ports must be the port that the program listens on. Other
   containers still reach the service, and requests from the host get an empty reply.

@@ -1,7 +1,7 @@
-title: 'A one-shot command succeeds, but the restart policy keeps restarting it'
+title: 'A finished job is restarted in a loop'
 explanation: >-
-  The command exits with code 0. restart: always (or unless-stopped) restarts it each time, with
-  growing delays. Nothing crashes.
+  The command succeeds with exit status 0; nothing crashes. restart: always (or unless-stopped)
+  starts it again each time, with growing delays.
 prior: normal
 class: start-command-broken
 evidence:

@@ -1,7 +1,7 @@
-title: 'A host name in a setting matches no service, alias or host'
+title: 'A host name matches no service or host'
 explanation: >-
-  Compose makes each service reachable by its name. The client uses a name that no service has. It
-  may be a typo, a container of another project, or the old name of a renamed service.
+  Compose makes each service reachable by its name, and no service or alias has this one. It may be
+  a typo, a container of another project, or the old name of a renamed service.
 prior: frequent
 class: name-not-resolved
 evidence:

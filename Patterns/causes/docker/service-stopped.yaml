@@ -1,10 +1,11 @@
-title: 'A service of the stack is not running'
+title: 'A service is not running'
 explanation:
   - when: [container/service-down]
     text: 'Stopped, killed, never started or exited with code 0: {container/service-down}.'
   - when: [container/service-removed]
     text: 'Removed: {container/service-removed}.'
-  - text: Nothing shows a crash. If you stopped it on purpose, there is nothing to repair.
+  - text: >-
+      Nothing shows a crash; if you stopped it on purpose, there is nothing to repair.
 prior: normal
 class: connection-refused
 last-resort: true

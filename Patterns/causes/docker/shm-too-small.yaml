@@ -1,7 +1,8 @@
-title: '/dev/shm of the container is too small'
+title: "The container's /dev/shm is too small"
 explanation: >-
-  A container gets 64 MiB of /dev/shm unless shm_size is set. Parallel PostgreSQL queries, browsers
-  and data loaders need more. Here, "No space left on device" refers to /dev/shm, not to a disk.
+  A container gets 64 MiB of /dev/shm unless shm_size is set, and parallel PostgreSQL queries,
+  browsers and data loaders need more. If the log says "No space left on device", it means /dev/shm,
+  not a disk.
 prior: normal
 class: limit-reached
 evidence:

@@ -1,7 +1,7 @@
-title: 'A service connected before its dependency was ready'
+title: 'A client connected before its server was ready'
 explanation: >-
-  depends_on without a condition waits only until the container starts, not until the service is
-  ready. The client connected too early and exited, and nothing restarted it.
+  Without a condition, depends_on waits until the container starts, not until the service is ready.
+  A client that connects in between fails, and stays down unless it retries or is restarted.
 prior: normal
 class: not-ready-yet
 evidence:

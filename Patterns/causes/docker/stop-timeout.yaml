@@ -1,8 +1,8 @@
-title: 'A process did not exit on SIGTERM and was killed after its grace period'
+title: 'A process was killed because it did not stop'
 explanation: >-
-  docker stop sends SIGTERM, waits for stop_grace_period (10 seconds by default), and then sends
-  SIGKILL. The exit code is 137, but memory is not the cause. As PID 1, a shell does not forward
-  SIGTERM, and a program ignores it unless it has a handler.
+  The process did not exit on SIGTERM within stop_grace_period (10 seconds by default), so Docker
+  sent SIGKILL. The exit status is 137, but memory is not the cause. As PID 1, a shell does not
+  forward SIGTERM, and a program ignores it unless it has a handler.
 prior: normal
 class: setting-invalid
 evidence:

@@ -1,7 +1,7 @@
-title: "The container's user cannot write to a folder that it needs"
+title: "The container's user cannot write to a folder"
 explanation: >-
-  Because of user: (or a rootless image), the process runs as a user that does not own the folders
-  it writes to.
+  The process runs as a user that does not own the folder. That user comes from user: in the compose
+  file, or from an image that does not run as root.
 prior: normal
 class: path-not-permitted
 evidence:

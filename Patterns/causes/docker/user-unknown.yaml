@@ -1,6 +1,7 @@
-title: 'The container runs as a uid that is not in its passwd file'
+title: "The container's user is not in /etc/passwd"
 explanation: >-
-  Programs that ask for the name or home of their user fail when the uid has no entry.
+  Programs that look up the name or home folder of their user fail without that entry. Usually user:
+  gives a uid or name that the image does not have.
 prior: normal
 class: start-command-broken
 evidence:

@@ -1,7 +1,7 @@
 title: 'A volume or disk is full'
 explanation: >-
-  A write failed with "No space left on device". Databases then refuse writes or exit. Their data on
-  disk is intact as long as nobody deletes files by hand.
+  No space is left for writes, so databases refuse them or exit. Their data on disk is intact as
+  long as nobody deletes files by hand.
 prior: normal
 class: disk-full
 evidence:

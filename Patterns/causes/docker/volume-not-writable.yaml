@@ -1,4 +1,4 @@
-title: 'The program cannot write to a volume or to the root file system'
+title: 'A volume or folder is not writable'
 explanation: >-
   The folder belongs to a different user, or it is mounted read-only. If the source of a bind mount
   does not exist, Docker creates it with root as the owner.

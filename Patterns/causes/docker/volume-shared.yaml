@@ -1,6 +1,6 @@
-title: 'Two containers use a data volume that cannot be shared'
+title: 'Two servers use the same data folder'
 explanation: >-
-  A database needs exclusive access to its data directory. A second one on the same volume silently
+  A database needs exclusive access to its data folder. A second one on the same volume silently
   waits for a lock, refuses to start, or damages the files.
 prior: normal
 class: data-locked

@@ -1,7 +1,7 @@
-title: 'The program or image is built for a different CPU architecture'
+title: 'A binary was built for another platform'
 explanation: >-
-  A program or library in the container was compiled for another platform. Images built on an ARM
-  machine do not run on x86 and the reverse.
+  A program or library in the container was compiled for another CPU, operating system or runtime
+  version. For example, an image built on ARM does not run on x86, nor the other way round.
 prior: normal
 class: wrong-platform
 evidence:

@@ -1,4 +1,4 @@
-title: 'vm.max_map_count of the host is too low for Elasticsearch'
+title: "The host's vm.max_map_count is too low"
 explanation: >-
   A container shares the kernel settings of its host. Elasticsearch refuses to start below
   262144.

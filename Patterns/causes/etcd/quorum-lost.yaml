@@ -1,7 +1,7 @@
-title: 'A majority of the etcd members is down'
+title: 'etcd has lost its quorum'
 explanation: >-
-  Without a majority there is no leader: writes and linearizable reads fail on every member that
-  is left.
+  Without a majority of its members, the cluster has no leader. Writes and linearizable reads fail
+  on every member that is left.
 prior: normal
 class: cluster-membership
 applies-to: etcd

@@ -1,7 +1,7 @@
-title: 'An etcd member has the data of a different cluster, or has lost its data'
+title: "An etcd member's data does not fit the cluster"
 explanation: >-
-  A member's data belongs to one cluster id and one member id. The cluster rejects a member that has
-  the volume of another or earlier cluster. It also rejects a known member with an empty volume.
+  The cluster rejects a member that was removed, has the volume of another or earlier cluster, or
+  returns with an empty volume. A member's data belongs to one cluster id and one member id.
 prior: normal
 class: cluster-membership
 applies-to: etcd

@@ -1,5 +1,7 @@
 title: A clock is wrong
-explanation: '{failure/clock:means}'
+explanation: >-
+  Certificates, tokens and cluster members depend on the right time. A container has the clock of
+  its host or virtual machine.
 prior: frequent
 class: clock
 last-resort: true

@@ -1,5 +1,7 @@
-title: The members cannot form a cluster
-explanation: '{failure/cluster-membership:means}'
+title: The cluster is split or incomplete
+explanation: >-
+  A member cannot join, or the members have no quorum. They may be unable to reach each other, or
+  one has a wrong or outdated identity.
 prior: frequent
 class: cluster-membership
 last-resort: true

@@ -1,5 +1,7 @@
-title: 'A connection is refused: nothing listens at that address'
-explanation: '{failure/connection-refused:means}'
+title: 'A connection is refused'
+explanation: >-
+  Nothing listens at the address. The server is down, or the client uses a wrong port, a wrong
+  socket or localhost.
 prior: frequent
 class: connection-refused
 last-resort: true

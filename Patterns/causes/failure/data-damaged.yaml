@@ -1,5 +1,7 @@
-title: Stored data is damaged
-explanation: '{failure/data-damaged:means}'
+title: The stored data is damaged
+explanation: >-
+  The program cannot read its own files. Common reasons are a full disk, a kill during a write, or a
+  copy made while it ran.
 prior: frequent
 class: data-damaged
 last-resort: true

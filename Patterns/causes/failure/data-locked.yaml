@@ -1,5 +1,7 @@
-title: The data is locked by another process or by a stale lock
-explanation: '{failure/data-locked:means}'
+title: The data is locked
+explanation: >-
+  Another process uses the same data, or a crash left a lock behind. Locks can also fail on a
+  network file system.
 prior: frequent
 class: data-locked
 last-resort: true

@@ -1,5 +1,7 @@
-title: The data belongs to another version of the program
-explanation: '{failure/data-version:means}'
+title: The data is from another version
+explanation: >-
+  This version cannot read the data, or the data must be upgraded first. Usually the image changed
+  on an existing volume, which a tag such as latest does unnoticed.
 prior: frequent
 class: data-version
 last-resort: true

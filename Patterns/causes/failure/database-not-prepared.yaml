@@ -1,5 +1,7 @@
-title: A database, table or user does not exist yet
-explanation: '{failure/database-not-prepared:means}'
+title: A database, table or user is missing
+explanation: >-
+  A database, user, schema or table does not exist. A migration or init script has not run, or the
+  client uses a wrong name.
 prior: frequent
 class: database-not-prepared
 last-resort: true

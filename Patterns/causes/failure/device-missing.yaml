@@ -1,5 +1,7 @@
-title: A device is missing
-explanation: '{failure/device-missing:means}'
+title: A device is not available
+explanation: >-
+  A container sees a GPU, serial port or other device only if it is passed in. The host must also
+  have the device and its driver.
 prior: frequent
 class: device-missing
 last-resort: true

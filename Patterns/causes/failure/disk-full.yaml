@@ -1,5 +1,7 @@
 title: The disk is full
-explanation: '{failure/disk-full:means}'
+explanation: >-
+  The file system has no space or no inodes left. Some programs stop writing earlier, at a threshold
+  of their own.
 prior: frequent
 class: disk-full
 last-resort: true

@@ -1,5 +1,7 @@
-title: Docker itself reports an error
-explanation: '{failure/engine:means}'
+title: Docker reports an error
+explanation: >-
+  The error comes from Docker Engine or Compose, not from a program in a container. It may concern a
+  network, a volume, an image or a driver.
 prior: frequent
 class: engine
 last-resort: true

@@ -1,5 +1,7 @@
-title: A file or folder that the program needs is missing
-explanation: '{failure/file-missing:means}'
+title: A file or folder is missing
+explanation: >-
+  The path is wrong, or the file was neither copied into the image nor mounted. A mount also hides
+  what the image has at its target.
 prior: frequent
 class: file-missing
 last-resort: true

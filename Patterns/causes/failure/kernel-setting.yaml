@@ -1,5 +1,7 @@
-title: The host or container has too low a limit, or lacks a privilege
-explanation: '{failure/kernel-setting:means}'
+title: A kernel setting blocks the program
+explanation: >-
+  The program needs another sysctl, ulimit, capability, seccomp or cgroup setting. Some of these can
+  be set only on the host.
 prior: frequent
 class: kernel-setting
 last-resort: true

@@ -1,5 +1,7 @@
 title: A limit is reached
-explanation: '{failure/limit-reached:means}'
+explanation: >-
+  The program or its server has used up its connections, files, processes or quota. Either the limit
+  is too low, or something is not released.
 prior: frequent
 class: limit-reached
 last-resort: true

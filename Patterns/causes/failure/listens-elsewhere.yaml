@@ -1,5 +1,7 @@
-title: The program listens on an address that others cannot reach
-explanation: '{failure/listens-elsewhere:means}'
+title: The server listens on the wrong address
+explanation: >-
+  It listens on loopback, or on another port than its clients use. Other containers and published
+  ports cannot reach 127.0.0.1 of a container.
 prior: frequent
 class: listens-elsewhere
 last-resort: true

@@ -1,5 +1,7 @@
-title: The image lacks a library, module or extension
-explanation: '{failure/module-missing:means}'
+title: A module or library is missing
+explanation: >-
+  The program needs a library, extension or plugin that it cannot load. The image does not have it,
+  or a mount hides it.
 prior: frequent
 class: module-missing
 last-resort: true

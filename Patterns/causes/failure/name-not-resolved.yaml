@@ -1,5 +1,7 @@
-title: A host or service name is not found
-explanation: '{failure/name-not-resolved:means}'
+title: A host name does not resolve
+explanation: >-
+  The name is wrong, or DNS does not answer. A service's name resolves only while it runs, and only
+  on its own networks.
 prior: frequent
 class: name-not-resolved
 last-resort: true

@@ -1,5 +1,7 @@
-title: A dependency of the program was not ready
-explanation: '{failure/not-ready-yet:means}'
+title: A dependency was not ready
+explanation: >-
+  The program used a service that was still starting. Without a condition, depends_on waits only
+  until the container starts.
 prior: frequent
 class: not-ready-yet
 last-resort: true

@@ -1,5 +1,7 @@
-title: There is not enough memory
-explanation: '{failure/out-of-memory:means}'
+title: The program ran out of memory
+explanation: >-
+  The kernel or the runtime refused it more memory, or killed it. The limit may be that of the
+  runtime, the container or the host.
 prior: frequent
 class: out-of-memory
 last-resort: true

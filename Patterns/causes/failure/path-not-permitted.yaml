@@ -1,5 +1,7 @@
-title: A file or folder has the wrong owner or permissions
-explanation: '{failure/path-not-permitted:means}'
+title: A path has the wrong owner or mode
+explanation: >-
+  The program may not use a file or folder because of its owner, its mode, SELinux or a read-only
+  mount. Some programs also refuse a key file that other users can read.
 prior: frequent
 class: path-not-permitted
 last-resort: true

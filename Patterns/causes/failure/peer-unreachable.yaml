@@ -1,5 +1,7 @@
-title: Another program does not answer in time
-explanation: '{failure/peer-unreachable:means}'
+title: A peer does not respond
+explanation: >-
+  A connection or request timed out, or there is no route to the peer. The peer may be overloaded,
+  on another network, or behind a firewall.
 prior: frequent
 class: peer-unreachable
 last-resort: true

@@ -1,5 +1,7 @@
-title: The port is already in use
-explanation: '{failure/port-taken:means}'
+title: A port is already in use
+explanation: >-
+  Only one process can listen on an address and port. The other one may run in the same container,
+  in another one, or on the host.
 prior: frequent
 class: port-taken
 last-resort: true

@@ -1,5 +1,7 @@
-title: The program fails because of a bug
-explanation: '{failure/program-bug:means}'
+title: The program hit a bug
+explanation: >-
+  The line points to a fault in the program or in a library that it uses. Another version may not
+  have it.
 prior: frequent
 class: program-bug
 last-resort: true

@@ -1,5 +1,7 @@
-title: Two programs use different protocols or versions
-explanation: '{failure/protocol-mismatch:means}'
+title: The protocols or versions do not match
+explanation: >-
+  Client and server use different protocols, such as HTTP and HTTPS. Or one of them is too old for
+  the other.
 prior: frequent
 class: protocol-mismatch
 last-resort: true

@@ -1,5 +1,7 @@
-title: An access rule refuses the request
-explanation: '{failure/refused-by-policy:means}'
+title: An access rule refuses a request
+explanation: >-
+  The server works, but a rule of its configuration rejects the client. Examples are allowed hosts,
+  trusted proxies, CORS, ACLs and rate limits.
 prior: frequent
 class: refused-by-policy
 last-resort: true

@@ -1,5 +1,7 @@
-title: The program does not accept a setting
-explanation: '{failure/setting-invalid:means}'
+title: A setting is invalid
+explanation: >-
+  The program cannot parse a value, or does not accept it. After an upgrade, an option may have been
+  renamed or removed.
 prior: frequent
 class: setting-invalid
 last-resort: true

@@ -1,5 +1,7 @@
 title: A required setting is missing
-explanation: '{failure/setting-missing:means}'
+explanation: >-
+  The program needs a variable, option or configuration entry that is not set. Compose passes an
+  empty string for a variable without a value.
 prior: frequent
 class: setting-missing
 last-resort: true

@@ -1,5 +1,7 @@
 title: The start command cannot run
-explanation: '{failure/start-command-broken:means}'
+explanation: >-
+  The entrypoint or command is missing, is not executable, or is quoted wrongly. A script also fails
+  with Windows line endings.
 prior: frequent
 class: start-command-broken
 last-resort: true

@@ -1,5 +1,7 @@
 title: A certificate or key is not accepted
-explanation: '{failure/tls:means}'
+explanation: >-
+  The certificate is untrusted, has expired, is for another name, or could not be issued. Or its key
+  is unreadable or does not match it.
 prior: frequent
 class: tls
 last-resort: true

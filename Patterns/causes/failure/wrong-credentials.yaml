@@ -1,5 +1,7 @@
-title: A password, user or key is refused
-explanation: '{failure/wrong-credentials:means}'
+title: A login is refused
+explanation: >-
+  The server does not accept the user, password, key or token. Many images read their login
+  variables only at the first start, so a later change has no effect.
 prior: frequent
 class: wrong-credentials
 last-resort: true

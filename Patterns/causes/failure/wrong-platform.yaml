@@ -1,5 +1,7 @@
-title: The image is not compatible with this CPU or system
-explanation: '{failure/wrong-platform:means}'
+title: The image does not fit this platform
+explanation: >-
+  A program in it needs another CPU architecture, CPU feature or C library. A virtual machine may
+  hide features that the host's CPU has.
 prior: frequent
 class: wrong-platform
 last-resort: true

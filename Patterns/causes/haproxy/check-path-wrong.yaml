@@ -1,7 +1,7 @@
-title: "HAProxy's health check requests a path that does not exist"
+title: "HAProxy's health check requests a wrong path"
 explanation: >-
-  The servers answer the check with an error (404), so HAProxy marks them DOWN and answers 503
-  to clients, although the services work.
+  The servers answer the check with an error such as 404, so HAProxy marks them DOWN although they
+  work. With no server left, clients get 503.
 prior: normal
 class: setting-invalid
 applies-to: haproxy

@@ -1,7 +1,7 @@
-title: 'The Kafka data belongs to another cluster'
+title: "Kafka's data is from another cluster or broker"
 explanation: >-
-  The cluster id in meta.properties on the volume differs from the one in the broker's settings. It
-  can also differ from ZooKeeper's id, if ZooKeeper lost its volume.
+  The cluster or broker id in meta.properties on the volume differs from the one in the broker's
+  settings. The cluster id can also differ from ZooKeeper's, if ZooKeeper lost its volume.
 prior: normal
 class: cluster-membership
 applies-to: kafka

@@ -1,7 +1,8 @@
-title: 'A login to MariaDB or MySQL is refused'
+title: "MariaDB or MySQL refuses a client's login"
 explanation: >-
-  The client's user, password or host does not match an account on the server. MARIADB_PASSWORD and
-  MYSQL_PASSWORD are used only when the data directory is first created.
+  No account on the server matches the client's user, password, host and authentication method, or
+  the account may not use the database. MARIADB_PASSWORD and MYSQL_PASSWORD are used only when the
+  data directory is first created.
 prior: frequent
 class: wrong-credentials
 applies-to: mariadb

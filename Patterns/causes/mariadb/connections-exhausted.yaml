@@ -1,6 +1,7 @@
-title: 'More clients than max_connections'
+title: 'All database connections are in use'
 explanation: >-
-  All database connections are in use. New ones are refused with "Too many connections".
+  The server refuses new connections beyond max_connections, or beyond a user's
+  max_user_connections. Connections that are already open keep working.
 prior: normal
 class: limit-reached
 applies-to: mariadb

@@ -1,4 +1,4 @@
-title: 'A packet is larger than max_allowed_packet'
+title: 'A packet exceeds max_allowed_packet'
 explanation: >-
   The server closes the connection when a statement or row exceeds this limit. Clients see "server
   has gone away" or a connection reset.

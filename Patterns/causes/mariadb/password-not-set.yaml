@@ -1,7 +1,7 @@
-title: 'The database has no data yet and no root password'
+title: 'No root password is set for the new database'
 explanation: >-
-  The image does not create a database without MARIADB_ROOT_PASSWORD (or MYSQL_ROOT_PASSWORD, or one
-  of the alternative variables).
+  The image does not create a database without MARIADB_ROOT_PASSWORD, MYSQL_ROOT_PASSWORD or one of
+  their alternatives. Nothing is lost, because there is no data yet.
 prior: normal
 class: setting-missing
 applies-to: mariadb

@@ -1,7 +1,7 @@
 title: 'MongoDB needs a CPU with AVX'
 explanation: >-
-  MongoDB 5.0 and later use AVX instructions. On a CPU (or virtual CPU type) without AVX, MongoDB
-  crashes with an illegal instruction (exit code 132).
+  MongoDB 5.0 and later use AVX instructions. On a CPU or virtual CPU type without them, it crashes
+  with an illegal instruction (exit status 132).
 prior: normal
 class: wrong-platform
 applies-to: mongodb

@@ -1,4 +1,4 @@
-title: 'An upload is larger than client_max_body_size'
+title: 'An upload exceeds client_max_body_size'
 explanation: >-
   nginx refuses it with 413 before the upstream sees it. The limit is 1 MiB unless set.
 prior: normal

@@ -1,7 +1,7 @@
 title: 'The nginx configuration is invalid'
 explanation: >-
-  nginx reads its whole configuration at startup and exits at the first error. The message gives the
-  file and line.
+  nginx reads its whole configuration at startup and exits at the first error. The message names the
+  wrong line or the missing file.
 prior: normal
 class: setting-invalid
 applies-to: nginx

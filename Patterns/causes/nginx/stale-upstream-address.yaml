@@ -1,7 +1,7 @@
-title: 'nginx still uses the old IP address of its upstream'
+title: "nginx uses its upstream's old IP address"
 explanation: >-
-  nginx resolves host names only once, at startup. Since then, the upstream was recreated and got a
-  new address. The old address is unused or belongs to another container.
+  nginx resolves host names only at startup, and the upstream has since been recreated with a new
+  address. The old address is unused or belongs to another container.
 prior: normal
 class: peer-unreachable
 applies-to: nginx

@@ -1,4 +1,4 @@
-title: 'nginx connects to the wrong port of its upstream'
+title: 'nginx connects to the wrong upstream port'
 explanation: >-
   The upstream is running, but it does not listen on the port in proxy_pass (or in the upstream
   block). Every connection is refused, and nginx returns 502.

@@ -1,6 +1,7 @@
 title: 'nginx times out waiting for its upstream'
 explanation: >-
-  The upstream took longer to answer than proxy_read_timeout allows, so nginx returned 504.
+  The upstream was silent for longer than proxy_read_timeout allows. nginx then returns 504, or cuts
+  off a response that has begun.
 prior: normal
 class: peer-unreachable
 applies-to: nginx

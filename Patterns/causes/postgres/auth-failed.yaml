@@ -1,7 +1,14 @@
-title: 'A client logs in to PostgreSQL with a wrong password or role'
-explanation: >-
-  PostgreSQL reports "password authentication failed". The client's password or role differs from
-  the one that the database was created with.
+title: "PostgreSQL refuses a client's password or role"
+explanation:
+  - when: [postgres/auth-failed, postgres/role-missing]
+    text: >-
+      The client's password or role is missing, or differs from the one that the database has
+      stored.
+  - when: [postgres/hba-rejected]
+    text: >-
+      pg_hba.conf does not let this role connect to this database from the client's address.
+  - text: >-
+      The image sets up roles and access rules only when it creates the data directory.
 prior: frequent
 class: wrong-credentials
 applies-to: postgres

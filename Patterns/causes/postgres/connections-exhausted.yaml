@@ -1,7 +1,7 @@
-title: 'More clients than max_connections'
+title: 'All PostgreSQL connections are in use'
 explanation: >-
-  All PostgreSQL connections are in use, and new ones are refused. Usually the connection pools of
-  all clients add up to more than max_connections.
+  New connections are refused at max_connections, or at the limit of a role or database. Usually the
+  connection pools of all clients add up to more than that.
 prior: normal
 class: limit-reached
 applies-to: postgres

@@ -1,7 +1,7 @@
-title: 'The data directory was created by another major version of PostgreSQL'
+title: 'The data folder does not fit this PostgreSQL'
 explanation: >-
-  A major version of PostgreSQL reads only its own data directories. The image tag was changed
-  on a volume with data. The data is intact.
+  PostgreSQL reads only data that the same major version wrote on the same kind of platform. Usually
+  the image tag was changed on a volume with data. The data is intact.
 prior: normal
 class: data-version
 applies-to: postgres

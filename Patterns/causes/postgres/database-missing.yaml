@@ -1,4 +1,4 @@
-title: 'The database that a client asks for does not exist'
+title: 'The requested database does not exist'
 explanation: >-
   The server is running and accepts the login, but has no database with that name. POSTGRES_DB
   creates a database only when the data directory is first created.

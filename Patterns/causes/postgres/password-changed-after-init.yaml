@@ -1,7 +1,7 @@
-title: 'POSTGRES_PASSWORD was changed after the database was created'
+title: 'POSTGRES_PASSWORD changed after the first start'
 explanation: >-
-  The image uses POSTGRES_PASSWORD only when the data directory is empty. The settings of client and
-  server have the new password, but the database still has the old one.
+  Client and server are configured with the new password, but the database still has the old one.
+  The image uses POSTGRES_PASSWORD only when the data directory is empty.
 prior: normal
 class: wrong-credentials
 applies-to: postgres

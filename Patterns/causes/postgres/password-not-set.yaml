@@ -1,4 +1,4 @@
-title: 'PostgreSQL has an empty data directory and no superuser password'
+title: 'No password is set for the new database'
 explanation: >-
   The image does not create a database without POSTGRES_PASSWORD. Nothing is lost, because there is
   no data yet.

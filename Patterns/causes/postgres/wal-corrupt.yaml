@@ -1,4 +1,4 @@
-title: 'The write-ahead log or data of PostgreSQL is damaged'
+title: "PostgreSQL's data or write-ahead log is damaged"
 explanation: >-
   PostgreSQL finds no valid checkpoint, or finds a damaged page. Possible causes are a disk fault, a
   full disk, files deleted by hand, or a copy made while the server was running.

@@ -1,6 +1,7 @@
-title: 'A client logs in to RabbitMQ with a wrong user or password'
+title: "RabbitMQ refuses a client's login"
 explanation: >-
-  RabbitMQ answers ACCESS_REFUSED. The user guest may only log in from the container itself.
+  The user or password is wrong, or the user may not use the virtual host. The user guest may log in
+  only from the container itself.
 prior: frequent
 class: wrong-credentials
 applies-to: rabbitmq

@@ -1,6 +1,7 @@
-title: 'RabbitMQ is low on disk space and blocks publishers'
+title: 'RabbitMQ is low on disk and blocks publishers'
 explanation: >-
-  Below disk_free_limit RabbitMQ stops reading from publishers.
+  Below disk_free_limit, RabbitMQ stops reading from publishers. They stay blocked until enough
+  space is free.
 prior: normal
 class: disk-full
 applies-to: rabbitmq

@@ -1,4 +1,4 @@
-title: 'RabbitMQ is above its memory limit and blocks publishers'
+title: 'RabbitMQ is low on memory and blocks publishers'
 explanation: >-
   Above vm_memory_high_watermark, RabbitMQ stops reading from publishers. Consumers keep working.
 prior: normal

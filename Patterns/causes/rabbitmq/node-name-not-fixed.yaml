@@ -1,8 +1,7 @@
-title: 'The RabbitMQ node is named after the container id'
+title: "RabbitMQ's node name changes with the container"
 explanation: >-
-  The node name is rabbit@HOSTNAME, and its data is in a folder with that name. If hostname: is not
-  set, each new container gets a new name and starts with an empty folder. The old queues are still
-  on the volume, under the old name.
+  Without hostname:, each new container gets a new node name (rabbit@HOSTNAME) and starts with an
+  empty data folder. The old queues are still on the volume, in the folder of the old name.
 prior: normal
 class: setting-missing
 applies-to: rabbitmq

@@ -1,7 +1,7 @@
-title: 'The append-only file of Redis is damaged'
+title: 'A Redis data file is damaged'
 explanation: >-
-  Redis does not load a file that is damaged in the middle, so it exits at every start. If only the
-  last entry is incomplete, Redis repairs the file automatically.
+  Redis does not load a damaged append-only file or snapshot, so it exits at every start. By default
+  it repairs only an incomplete last entry of the append-only file.
 prior: normal
 class: data-damaged
 applies-to: redis

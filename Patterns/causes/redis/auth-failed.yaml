@@ -1,7 +1,7 @@
-title: 'A client logs in to Redis with a wrong or missing password'
+title: "A client's Redis password is wrong or missing"
 explanation: >-
-  Redis answers WRONGPASS or NOAUTH: the password of the server or of its ACL user
-  differs from the one in the client's settings.
+  Redis refuses the client, because the server or its ACL user has another password, or none. With
+  ACL users, the user name must match too.
 prior: frequent
 class: wrong-credentials
 applies-to: redis

@@ -1,7 +1,7 @@
-title: 'Redis reached maxmemory and is not allowed to evict keys'
+title: 'Redis is at maxmemory and refuses writes'
 explanation: >-
-  With maxmemory-policy noeviction, Redis refuses writes at its limit. Reads still work. The error
-  appears only in the clients' logs, not in the Redis log.
+  Redis has no key that it may evict, as with maxmemory-policy noeviction. Reads still work. The
+  error appears only in the clients' logs, not in the Redis log.
 prior: normal
 class: out-of-memory
 applies-to: redis

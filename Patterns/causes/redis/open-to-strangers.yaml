@@ -1,4 +1,4 @@
-title: 'An attacker is using this Redis to write files'
+title: 'An attacker tries to write files through Redis'
 explanation: >-
   Redis was told to save its data to a system folder, such as the one for cron jobs. Normal
   applications never do this. Someone can reach this Redis from outside without a password, and is

@@ -1,7 +1,7 @@
-title: 'Redis cannot write its snapshot and refuses writes'
+title: 'Redis cannot save its data to disk'
 explanation: >-
-  After a failed background save, Redis refuses writes (stop-writes-on-bgsave-error). The Redis log
-  shows why the save failed: a full volume, a wrong owner, or no memory to fork.
+  After a failed save, Redis refuses writes by default (stop-writes-on-bgsave-error). Its log shows
+  why the save failed: a full volume, a wrong owner, or no memory to fork.
 prior: normal
 class: path-not-permitted
 applies-to: redis

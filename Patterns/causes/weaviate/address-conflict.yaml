@@ -1,4 +1,4 @@
-title: Containers restarted with new addresses, but peers still use the old ones
+title: A node's peers still use its old IP address
 explanation: >-
   A restarted or recreated container got the address that another one had before. Peers reject a
   node's new address while they remember its old one, so the node cannot join.

@@ -1,6 +1,7 @@
-title: A node advertises an address that its peers cannot reach
+title: A node advertises an unreachable address
 explanation:
-  - text: Each node tells its peers which address to connect to. This node is not reachable at that address.
+  - text: >-
+      Each node tells its peers which address to connect to, and they cannot reach this node there.
   - when: [compose/weaviate/advertise-loopback]
     text: >-
       CLUSTER_ADVERTISE_ADDR is a loopback address, so each peer connects to itself.
@@ -8,7 +9,7 @@ explanation:
     text: >-
       {compose/weaviate/network-not-shared} is also on the network
       {compose/weaviate/network-not-shared:networks}, but some of its peers are not. It advertises
-      the address of its first interface, which those peers cannot reach.
+      the address of its first interface.
 prior: normal
 class: cluster-membership
 applies-to: weaviate

@@ -1,8 +1,8 @@
-title: The lists of API keys and users are incomplete, so Weaviate exits at startup
+title: The API keys and users do not match up
 explanation: >-
-  With AUTHENTICATION_APIKEY_ENABLED, Weaviate needs AUTHENTICATION_APIKEY_ALLOWED_KEYS and
-  AUTHENTICATION_APIKEY_USERS. There must be one user for all keys, or one user for each key, and no
-  entry may be empty.
+  With AUTHENTICATION_APIKEY_ENABLED, Weaviate exits at startup unless it has valid lists of keys
+  and users. AUTHENTICATION_APIKEY_USERS needs one user for all of
+  AUTHENTICATION_APIKEY_ALLOWED_KEYS, or one for each key. No entry may be empty.
 prior: normal
 class: setting-missing
 applies-to: weaviate

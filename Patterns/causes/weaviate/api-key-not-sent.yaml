@@ -1,4 +1,4 @@
-title: A client sends no API key, and Weaviate requires one
+title: A client lacks the required API key
 explanation: >-
   Anonymous access is off, so each REST and gRPC request needs the header Authorization: Bearer with
   a key from AUTHENTICATION_APIKEY_ALLOWED_KEYS. The readiness check needs none, so the node looks

@@ -1,4 +1,4 @@
-title: Weaviate does not know the client's API key
+title: The client's API key is unknown
 explanation: >-
   The key is not in AUTHENTICATION_APIKEY_ALLOWED_KEYS and belongs to no database user. That list is
   split at commas, and blanks count as part of a key.

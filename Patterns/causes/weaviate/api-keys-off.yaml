@@ -1,7 +1,7 @@
-title: A client sends an API key, but AUTHENTICATION_APIKEY_ENABLED is not on
+title: A client sends a key, but API keys are off
 explanation: >-
-  Weaviate refuses a request with a key unless API keys or OIDC are enabled, even if anonymous
-  access is allowed. The error mentions OIDC because the key is taken for a token.
+  Weaviate refuses a request with a key unless AUTHENTICATION_APIKEY_ENABLED or OIDC is on, even if
+  anonymous access is allowed. The error mentions OIDC because the key is taken for a token.
 prior: normal
 class: setting-missing
 applies-to: weaviate

@@ -1,4 +1,4 @@
-title: Async replication is switched off, so replicas that differ stay different
+title: Async replication is off for the cluster
 explanation: >-
   ASYNC_REPLICATION_DISABLED turns off repair for the whole cluster, regardless of the collection
   settings. Replicas that missed writes do not catch up.

@@ -1,5 +1,6 @@
-title: A backup fails because its id was used before
-explanation: Weaviate never overwrites a backup, so a job with a fixed id succeeds only once.
+title: The backup id is already in use
+explanation: >-
+  Weaviate never overwrites a backup. A job with a fixed id succeeds only once.
 prior: normal
 class: setting-invalid
 applies-to: weaviate

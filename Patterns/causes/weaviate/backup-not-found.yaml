@@ -1,7 +1,7 @@
-title: The backup to restore is not in the backend
+title: The backup to restore is not found
 explanation: >-
-  Weaviate looks for a folder with the id directly below BACKUP_FILESYSTEM_PATH, or below the path
-  in the bucket.
+  Weaviate looks for a folder that is named after the backup id. It must be directly below
+  BACKUP_FILESYSTEM_PATH, or below the path in the bucket.
 prior: normal
 class: file-missing
 applies-to: weaviate

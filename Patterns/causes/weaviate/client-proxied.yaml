@@ -1,7 +1,7 @@
-title: A client's requests to Weaviate go to a proxy, because no_proxy lacks the service
+title: Requests to Weaviate go through a proxy
 explanation: >-
-  The proxy variables apply to all hosts that no_proxy does not list. gRPC uses https_proxy even for
-  plain connections, so REST can work while gRPC fails.
+  The proxy variables apply to all hosts that no_proxy does not list, and it lacks the Weaviate
+  service. gRPC uses https_proxy even for plain connections, so REST can work while gRPC fails.
 prior: normal
 class: refused-by-policy
 applies-to: weaviate

@@ -1,9 +1,9 @@
-title: The nodes have different cluster passwords and reject each other's requests
+title: The nodes have different cluster logins
 explanation:
   - text: >-
-      CLUSTER_BASIC_AUTH_USERNAME and CLUSTER_BASIC_AUTH_PASSWORD protect the data port. They are
-      not the same on all nodes, so peers get 401. Gossip and RAFT work, and every node reports
-      ready. But the node with the different values receives no objects.
+      CLUSTER_BASIC_AUTH_USERNAME or CLUSTER_BASIC_AUTH_PASSWORD differs between nodes, so their
+      data ports answer peers with 401. Gossip and RAFT work and every node reports ready, but the
+      node that differs receives no objects.
   - when: [compose/weaviate/basic-auth-differs]
     text: The values differ on {compose/weaviate/basic-auth-differs}.
 prior: normal

@@ -1,4 +1,4 @@
-title: A client creates a collection that already exists
+title: A collection to create already exists
 explanation: >-
   The collection is still there from an earlier run, because the data is on a volume. Names that
   differ only in case count as the same.

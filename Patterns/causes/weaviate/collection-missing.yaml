@@ -1,4 +1,4 @@
-title: A client uses a collection that does not exist
+title: The requested collection does not exist
 explanation: >-
   The collection was never created here, has another name, or was lost with its volume. Names are
   case-sensitive after the first letter.

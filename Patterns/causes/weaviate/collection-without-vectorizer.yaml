@@ -1,4 +1,4 @@
-title: A client searches by text in a collection without a vectorizer
+title: The collection has no vectorizer
 explanation: >-
   nearText and hybrid search need a module that turns the text into a vector. A collection gets it
   when it is created; DEFAULT_VECTORIZER_MODULE applies only to new collections.

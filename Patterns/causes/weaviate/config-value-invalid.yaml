@@ -1,8 +1,8 @@
-title: An environment variable is invalid, so Weaviate exits at startup
+title: An environment variable is invalid
 explanation:
   - text: >-
-      Weaviate checks its environment variables first. If a value is invalid, it logs one line with
-      the name of the setting and exits.
+      Weaviate checks its environment variables at startup. At the first invalid or missing value,
+      it logs one line with the reason and exits.
   - when: [compose/weaviate/module-not-enabled]
     text: >-
       DEFAULT_VECTORIZER_MODULE is {compose/weaviate/module-not-enabled:module}, and ENABLE_MODULES

@@ -1,8 +1,8 @@
-title: The data path is not on a volume, so data is lost with the container
+title: The data path is not on a volume
 explanation: >-
-  PERSISTENCE_DATA_PATH (default /data in the image) is in the container's own file system. The data
-  survives a restart, but is lost when the container is recreated. Any change of the image or a
-  setting recreates it.
+  The data is lost when the container is recreated, as it is for any new image or setting; it only
+  survives a restart. PERSISTENCE_DATA_PATH (/data by default in the image) is in the container's
+  own file system.
 prior: rare
 class: setting-missing
 applies-to: weaviate
@@ -36,7 +36,7 @@ requires:
 risk-when:
   - finding: compose/weaviate/data-path-not-on-volume
     explanation: >-
-      The data path is not on a volume. A recreated container starts empty, and recreating all of
+      The data path is not on a volume, so a recreated container starts empty. Recreating all of
       them loses all data.
 remedy:
   title: Save what is left, and put the data path on the volume

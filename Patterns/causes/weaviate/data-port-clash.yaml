@@ -1,8 +1,8 @@
-title: CLUSTER_DATA_BIND_PORT is the same as another port of the node
+title: CLUSTER_DATA_BIND_PORT is used twice
 explanation: >-
-  The data API could not bind its port, and Weaviate does not log this. RAFT works and the readiness
-  check returns 200. But nodes cannot get objects or status from each other, because their requests
-  reach the other listener.
+  The node uses this port for something else too, so its data API cannot bind it, which Weaviate
+  does not log. RAFT works and the readiness check returns 200. But nodes get no objects or status
+  from each other, because their requests reach the other listener.
 prior: normal
 class: port-taken
 applies-to: weaviate

@@ -1,7 +1,7 @@
-title: CLUSTER_DATA_BIND_PORT is not gossip port + 1, which this version requires
+title: The data port is not the gossip port + 1
 explanation: >-
-  Before 1.32.0, peers assume that the data port is the gossip port plus one. Weaviate rejects any
-  other value and exits at startup.
+  Before 1.32.0, peers assume that CLUSTER_DATA_BIND_PORT is the gossip port plus one. Weaviate
+  rejects any other value and exits at startup.
 prior: normal
 class: setting-invalid
 applies-to: weaviate

@@ -1,15 +1,15 @@
-title: Disk usage exceeded DISK_USE_READONLY_PERCENTAGE, and shards are read-only
+title: Disk usage made shards read-only
 explanation:
   - text: >-
-      Disk usage at the data path exceeded the threshold, so this node set its loaded shards to
-      READONLY. Writes that need this replica are refused. ONE and QUORUM writes still succeed (200)
-      on the other nodes, so the replicas drift apart.
+      Disk usage exceeded DISK_USE_READONLY_PERCENTAGE, so this node set its loaded shards to
+      READONLY and refuses writes that need them. ONE and QUORUM writes still succeed (200) on the
+      other nodes, so the replicas drift apart.
   - versions: "<1.36.0"
     text: This version does not set them back to READY when space is free again.
   - unless: [weaviate/api/shards-read-only]
     text: >-
-      If you have already set them to READY, check with `logtriage cluster`. The node logs that
-      change only at the debug level.
+      If you have already set them to READY, check with `logtriage cluster`: the node logs that only
+      at the debug level.
 prior: normal
 class: disk-full
 applies-to: weaviate
@@ -39,9 +39,9 @@ risk-when:
       then. If the data is on a tmpfs, move it to a disk first: a restart deletes it.
   - finding: weaviate/disk/set-readonly
     explanation: >-
-      Disk usage is above DISK_USE_READONLY_PERCENTAGE. No shard was loaded when this was logged, so
-      nothing is read-only now. The next time the limit is exceeded, loaded shards will become
-      read-only.
+      Disk usage is above DISK_USE_READONLY_PERCENTAGE, so shards can become read-only. None is now,
+      because no shard was loaded when this was logged. Loaded shards will be the next time that the
+      limit is exceeded.
 afterwards: >-
   Writes that were refused must be sent again, and this node may lack others. Check that the disk has
   room: a restart also makes shards writable on a disk that is still full.

@@ -1,8 +1,7 @@
-title: The data was written by a newer version than the one that runs
+title: The data was written by a newer version
 explanation: >-
-  An older version cannot read what a newer one has written. It may start, be ready and even show
-  the schema, while objects are missing or the schema is empty. The files are still on disk until
-  the older version rewrites them.
+  An older version cannot read what a newer one wrote. It may start and report ready while objects
+  or the whole schema are missing. The files stay on disk until the older version rewrites them.
 prior: rare
 class: data-version
 applies-to: weaviate

@@ -1,7 +1,7 @@
-title: A replication factor is above the number of nodes
+title: A replication factor exceeds the node count
 explanation: >-
-  A collection (or REPLICATION_MINIMUM_FACTOR) asks for more replicas than there are nodes, so it
-  cannot be created.
+  A collection, or REPLICATION_MINIMUM_FACTOR, asks for more replicas than there are nodes. Such a
+  collection cannot be created.
 prior: normal
 class: setting-invalid
 applies-to: weaviate

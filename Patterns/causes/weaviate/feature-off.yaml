@@ -1,7 +1,7 @@
-title: A request needs a feature that is switched off in Weaviate
+title: A request needs a feature that is off
 explanation: >-
   Some tokenizers, the dynamic vector index, database users and GraphQL each depend on an
-  environment variable of the node.
+  environment variable of the node. A request cannot turn them on.
 prior: normal
 class: setting-missing
 applies-to: weaviate

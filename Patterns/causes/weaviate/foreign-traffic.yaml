@@ -1,4 +1,4 @@
-title: A program that is not a peer connects to a cluster port
+title: A non-member connects to a cluster port
 explanation: >-
   A scraper, probe or client sends HTTP or TLS to a RAFT, gossip or data port. Weaviate rejects it
   and keeps working. This is log noise, or at most a risk.

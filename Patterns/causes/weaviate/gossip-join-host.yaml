@@ -1,7 +1,7 @@
-title: CLUSTER_JOIN names a host that does not resolve
+title: The host in CLUSTER_JOIN does not resolve
 explanation: >-
-  The first host in CLUSTER_JOIN does not resolve on the nodes' network. The node then tries none of
-  the entries and stays alone. It waits for voters that it cannot find.
+  When the first host in CLUSTER_JOIN does not resolve on the nodes' network, the node tries none of
+  the entries. It stays alone and waits for voters that it cannot find.
 prior: normal
 class: name-not-resolved
 applies-to: weaviate

@@ -1,4 +1,4 @@
-title: The port in CLUSTER_JOIN is not a gossip port
+title: CLUSTER_JOIN has the wrong port
 explanation:
   - text: >-
       The host resolves, but it does not listen for gossip on that port, so the node cannot join.
@@ -6,8 +6,8 @@ explanation:
     text: On this version, the process exits and restarts in a loop.
   - versions: ">=1.36.23 <1.37.0, >=1.37.14 <1.38.0, >=1.38.5"
     text: >-
-      On this version, the process retries until it times out. Meanwhile its REST port stays closed,
-      and it logs only a few lines.
+      On this version, the process retries until it times out, with its REST port closed and only a
+      few log lines.
 prior: normal
 class: connection-refused
 applies-to: weaviate

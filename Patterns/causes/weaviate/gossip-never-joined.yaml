@@ -1,4 +1,4 @@
-title: A node could not reach its CLUSTER_JOIN host at startup and stayed alone
+title: A node failed to join and stayed alone
 explanation: >-
   The host in CLUSTER_JOIN is correct, but it did not resolve or respond when the node started. The
   node assumed that it was the first of a new cluster and did not retry.

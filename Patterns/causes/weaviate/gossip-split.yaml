@@ -1,9 +1,8 @@
-title: RAFT has one leader, but the nodes do not all see each other in gossip
+title: Some nodes do not see each other in gossip
 explanation: >-
-  RAFT uses the peer addresses stored on disk, but object requests find replicas through gossip. A
-  node that is missing from a gossip list is skipped, so counts and searches are incomplete without
-  an error. This happens when the first node has no CLUSTER_JOIN and restarts, or when a node
-  returns after a network outage.
+  Requests skip a node that is missing from gossip, so counts and searches are incomplete without an
+  error. RAFT still has one leader, because it uses the addresses stored on disk. This happens when
+  the first node has no CLUSTER_JOIN and restarts, or when a node returns after a network outage.
 prior: normal
 class: cluster-membership
 applies-to: weaviate

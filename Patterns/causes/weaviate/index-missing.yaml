@@ -1,4 +1,4 @@
-title: A query needs an inverted index that the collection does not have
+title: The collection lacks an index for a query
 explanation: >-
   Filters and keyword search need indexFilterable or indexSearchable of the property. Filters on
   null, length and timestamps need their option in invertedIndexConfig. These are set when the

@@ -1,7 +1,7 @@
-title: Weaviate has used nearly all memory mappings that vm.max_map_count allows
+title: vm.max_map_count is nearly used up
 explanation: >-
-  Each segment of each loaded shard is a mapping, so many collections or active tenants reach the
-  limit of the kernel. It is a setting of the host, not of the container.
+  Each segment of each loaded shard takes a memory mapping, so many collections or active tenants
+  reach the kernel's limit. It is a setting of the host, not of the container.
 prior: normal
 class: kernel-setting
 applies-to: weaviate

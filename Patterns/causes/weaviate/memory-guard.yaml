@@ -1,4 +1,4 @@
-title: Weaviate refuses writes because its heap is close to GOMEMLIMIT
+title: The heap is near GOMEMLIMIT, so writes fail
 explanation: >-
   The node checks each write against GOMEMLIMIT, not against the container's limit, and stays ready.
   GOMEMLIMIT should be about 80 % of the container's limit. Refused objects must be sent again.

@@ -1,7 +1,7 @@
-title: Memory usage exceeded MEMORY_READONLY_PERCENTAGE, and shards are read-only
+title: Memory usage made shards read-only
 explanation: >-
-  The Go heap exceeded the threshold (a share of GOMEMLIMIT) while shards were loaded, so this node
-  set them READONLY and refuses writes.
+  The Go heap exceeded MEMORY_READONLY_PERCENTAGE of GOMEMLIMIT. This node set its loaded shards to
+  READONLY and refuses writes.
 prior: rare
 class: out-of-memory
 applies-to: weaviate

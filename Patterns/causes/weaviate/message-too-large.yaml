@@ -1,7 +1,8 @@
-title: A gRPC message is larger than GRPC_MAX_MESSAGE_SIZE
+title: A gRPC message exceeds the size limit
 explanation: >-
-  A batch or a result exceeds the limit. Recent clients read the limit from the node when they
-  connect, so restart them after the change. Smaller batches work without one.
+  A batch or a result is larger than GRPC_MAX_MESSAGE_SIZE. Recent clients read the limit from the
+  node when they connect, so restart them after raising it. Smaller batches need no change of the
+  limit.
 prior: normal
 class: limit-reached
 applies-to: weaviate

@@ -1,8 +1,8 @@
-title: The nodes run different versions outside a rolling upgrade
+title: The nodes run different versions
 explanation:
   - text: >-
-      A node does not understand what another version sends: commands of the RAFT log are skipped
-      or refused, and reads through some nodes time out.
+      Outside a rolling upgrade, all nodes need the same version. Otherwise they skip or refuse
+      commands of the RAFT log, and reads through some nodes time out.
   - when: [weaviate/api/versions-differ]
     text: "Versions: {weaviate/api/versions-differ:versions}."
 prior: normal

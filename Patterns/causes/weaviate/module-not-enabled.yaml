@@ -1,4 +1,4 @@
-title: A collection or query needs a module that is not in ENABLE_MODULES
+title: A required module is not in ENABLE_MODULES
 explanation: >-
   Weaviate loads modules only at startup. Without its module a collection cannot be created, written
   or searched by text. Stored objects are not affected.

@@ -1,8 +1,7 @@
-title: An enabled module lacks a required setting, so the node exits at startup
+title: A module lacks a required setting
 explanation:
   - text: >-
-      Weaviate starts its modules first, and exits if one of them lacks a setting. The data is not
-      affected.
+      Weaviate exits at startup if an enabled module lacks a setting. The data is not affected.
   - when: [weaviate/backup/path-invalid]
     text: backup-filesystem needs BACKUP_FILESYSTEM_PATH, an absolute path.
   - when: [weaviate/module/variable-missing]

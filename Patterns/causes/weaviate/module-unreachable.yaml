@@ -1,8 +1,7 @@
-title: An enabled module's inference service cannot be reached, and the nodes wait for it
+title: A module's inference service is unreachable
 explanation: >-
-  At startup, Weaviate waits for the services of its modules before it starts REST and RAFT. This
-  service does not exist, is not ready, or has a different name. The nodes do not respond while they
-  wait, and finally exit.
+  Weaviate waits for the services of its modules before it starts REST and RAFT, so it does not
+  respond and finally exits. The service does not exist, is not ready, or has a different name.
 prior: normal
 class: connection-refused
 applies-to: weaviate

@@ -1,4 +1,4 @@
-title: A client uses a named vector that the collection does not have
+title: The collection has no vector of that name
 explanation: >-
   The collection was created with other vectors than the client expects. Recent clients create a
   vector named default, while older collections have one vector without a name.

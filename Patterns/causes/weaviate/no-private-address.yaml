@@ -1,7 +1,7 @@
-title: The node finds no private address to advertise
+title: The node has no private IP address
 explanation: >-
-  memberlist advertises the first private (RFC 1918) address of the container. This network has
-  none, so gossip cannot start and the process exits.
+  Gossip advertises the container's first private (RFC 1918) address. This network has none, so
+  gossip cannot start and the process exits.
 prior: rare
 class: setting-invalid
 applies-to: weaviate

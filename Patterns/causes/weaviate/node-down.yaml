@@ -1,14 +1,14 @@
-title: A node is down or unreachable, but the others have a quorum
+title: A node is down or unreachable
 explanation:
   - text: >-
-      The cluster has a leader and serves requests, but without this node's replicas. Collections
-      with replication factor 1 cannot be read if they have shards on this node.
+      The others have a quorum and serve requests, but without this node's replicas. Collections
+      with replication factor 1 cannot be read if they have shards on it.
   - when: [weaviate/api/node-missing]
     text: "Missing: {weaviate/api/node-missing:node}."
   - versions: ">=1.31.0"
     text: >-
-      Since 1.31, even consistency level ALL means "all live nodes". Writes still return 200, and
-      this node's replicas silently fall behind.
+      Since 1.31, even consistency level ALL means "all live nodes": writes return 200 while this
+      node's replicas fall behind.
 prior: normal
 class: cluster-membership
 applies-to: weaviate

@@ -1,8 +1,8 @@
 title: Two nodes have the same CLUSTER_HOSTNAME
 explanation:
   - text: >-
-      Node names must be unique. Two containers use the same name, so gossip keeps only one of them.
-      Every node logs a conflicting address, and RAFT never sees enough voters.
+      Gossip keeps only one node of each name. Every node logs a conflicting address, and RAFT never
+      sees enough voters.
   - when: [compose/weaviate/hostname-duplicate]
     text: The services are {compose/weaviate/hostname-duplicate}.
 prior: normal

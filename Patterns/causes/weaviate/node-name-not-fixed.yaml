@@ -1,9 +1,9 @@
-title: CLUSTER_HOSTNAME is not set, and the node's name changed when its container was recreated
+title: The node's name changed with its container
 explanation:
   - text: >-
-      Without CLUSTER_HOSTNAME, the node name is the container id, which changes whenever the
-      container is recreated. The RAFT state and the shards on the volume belong to the old name, so
-      the node cannot vote and finds no leader. The data is still there.
+      Without CLUSTER_HOSTNAME, the node is named after its container id, which changes when the
+      container is recreated. Its data is still on the volume, but belongs to the old name, so the
+      node cannot vote and finds no leader.
   - when: [weaviate/api/configuration-of-other-names]
     text: >-
       Old name: {weaviate/api/configuration-of-other-names:old}; current name:

@@ -1,8 +1,8 @@
-title: Weaviate's internal requests go to a proxy, because NO_PROXY lacks the container network
+title: The node's internal requests go to a proxy
 explanation: >-
-  A node joins its cluster with a gRPC call to an IP address, even a single node to its own. With
-  HTTPS_PROXY that call goes to the proxy, so no leader is elected. HTTP_PROXY catches the calls to
-  inference services in the same way.
+  NO_PROXY lacks the container network, so HTTPS_PROXY catches the gRPC call by which a node joins
+  its cluster. Even a single node makes that call to its own IP address, and elects no leader
+  without it. HTTP_PROXY catches the calls to inference services in the same way.
 prior: normal
 class: refused-by-policy
 applies-to: weaviate

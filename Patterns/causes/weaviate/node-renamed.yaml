@@ -1,9 +1,8 @@
-title: CLUSTER_HOSTNAME changed, but the data belongs to the old names
+title: CLUSTER_HOSTNAME changed on existing data
 explanation:
   - text: >-
-      The RAFT state and the shards on the volumes belong to the old node names. The new names are
-      not in the stored list of voters, so no node can vote and there is no leader. The data is
-      still there.
+      The RAFT state and the shards are still on the volumes, but belong to the old node names. The
+      new names are not among the stored voters, so no node can vote and there is no leader.
   - when: [weaviate/api/configuration-of-other-names]
     text: >-
       Names on disk: {weaviate/api/configuration-of-other-names:old}; current names:

@@ -1,4 +1,4 @@
-title: Ollama has not pulled the model that a collection uses
+title: Ollama lacks the collection's model
 explanation: >-
   Ollama does not download a model on request. Without a volume at /root/.ollama, pulled models are
   lost when its container is recreated.

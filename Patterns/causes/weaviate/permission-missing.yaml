@@ -1,4 +1,4 @@
-title: The client's user lacks a permission in Weaviate
+title: The client's user lacks a permission
 explanation: >-
   The key is valid, but its user may not do this. With the admin list, a user must be in
   AUTHORIZATION_ADMINLIST_USERS to write, or in AUTHORIZATION_ADMINLIST_READONLY_USERS to read. With

@@ -1,7 +1,7 @@
-title: Weaviate was not started, because its compose profile is not enabled
+title: Weaviate's compose profile is not enabled
 explanation: >-
-  Compose skips a service with profiles unless --profile or COMPOSE_PROFILES names one of them.
-  Without a container, the name of the service does not resolve.
+  Compose does not start a service with profiles unless --profile or COMPOSE_PROFILES names one of
+  them. Without a container, the name of the service does not resolve.
 prior: normal
 class: name-not-resolved
 applies-to: weaviate

@@ -1,4 +1,4 @@
-title: A client uses a property that the collection does not have
+title: The collection has no such property
 explanation: >-
   A query can name only properties of the schema. With AUTOSCHEMA_ENABLED off, the same holds for
   writes.

@@ -1,4 +1,4 @@
-title: A client writes a value of another type than its property has
+title: A value has the wrong type for its property
 explanation: >-
   The type of a property cannot change. Auto-schema takes it from the first value that is written.
 prior: normal

@@ -1,4 +1,4 @@
-title: Weaviate has no API key for a module's provider
+title: A module has no API key for its provider
 explanation:
   - text: >-
       The node calls the provider itself, so the key must be in the node's environment or in a

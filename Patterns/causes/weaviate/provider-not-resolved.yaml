@@ -1,4 +1,4 @@
-title: Weaviate cannot resolve the host that a module calls
+title: The host of a module does not resolve
 explanation: >-
   The node makes this connection, so the host must be a running service on one of its networks, or a
   public name. On Linux, host.docker.internal exists only with an extra_hosts entry.

@@ -1,4 +1,4 @@
-title: A module's provider limits Weaviate's requests
+title: A module hit its provider's rate limit
 explanation: >-
   The provider responds with 429: the account has reached its rate limit or has no quota left.
   Objects that needed a vector were not stored.

@@ -1,4 +1,4 @@
-title: Nothing listens at the endpoint that a Weaviate module calls
+title: Nothing listens at a module's endpoint
 explanation:
   - text: >-
       The node makes this connection, so the address must be right from inside the node's container.

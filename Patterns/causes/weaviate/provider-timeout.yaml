@@ -1,4 +1,4 @@
-title: A module's provider takes longer than MODULES_CLIENT_TIMEOUT
+title: A module's provider responds too slowly
 explanation: >-
   The node stops waiting for the model after MODULES_CLIENT_TIMEOUT, 50 seconds by default. A local
   model without a GPU is often slower than that. A firewall that drops the connection looks the

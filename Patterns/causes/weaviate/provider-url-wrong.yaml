@@ -1,4 +1,4 @@
-title: The baseURL or model of a collection's module is unknown to the provider
+title: A module's baseURL or model is wrong
 explanation:
   - text: >-
       The provider responds with 404. URL and model are settings of the collection, not of the

@@ -1,7 +1,7 @@
-title: Queries exceed a configured limit of Weaviate
+title: A query exceeds a configured limit
 explanation: >-
-  QUERY_CROSS_REFERENCE_DEPTH_LIMIT limits how many references a query follows, and
-  MAXIMUM_CONCURRENT_GET_REQUESTS how many queries run at once.
+  QUERY_CROSS_REFERENCE_DEPTH_LIMIT limits how many references a query follows.
+  MAXIMUM_CONCURRENT_GET_REQUESTS limits how many queries run at once.
 prior: normal
 class: limit-reached
 applies-to: weaviate

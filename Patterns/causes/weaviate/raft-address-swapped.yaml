@@ -1,9 +1,9 @@
-title: Two nodes have each other's address, and the leader cannot register them
+title: Two nodes have swapped IP addresses
 explanation: >-
-  RAFT stores an address for each node. The nodes were stopped together and started in a different
-  order, so Docker gave them each other's addresses. They respond and have a leader, but they keep
-  trying to join. After every start, they exit when RAFT_BOOTSTRAP_TIMEOUT expires (600 seconds by
-  default).
+  The nodes were stopped together and started in another order, so Docker gave each the address that
+  RAFT stores for the other. They respond and have a leader, but it cannot register them, so they
+  keep trying to join. After every start, they exit when RAFT_BOOTSTRAP_TIMEOUT expires (600 seconds
+  by default).
 prior: normal
 class: cluster-membership
 applies-to: weaviate

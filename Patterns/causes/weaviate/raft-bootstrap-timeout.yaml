@@ -1,7 +1,7 @@
-title: RAFT did not start within RAFT_BOOTSTRAP_TIMEOUT, and the node exited
+title: RAFT timed out at startup
 explanation: >-
-  The node timed out waiting for a leader or for more voters. The missing leader or voters are the
-  cause; the exit is only the result.
+  The node found no leader or too few voters within RAFT_BOOTSTRAP_TIMEOUT, and exited. The missing
+  nodes are the cause; the exit is only the result.
 prior: rare
 class: cluster-membership
 applies-to: weaviate

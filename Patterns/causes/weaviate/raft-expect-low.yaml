@@ -1,7 +1,7 @@
-title: RAFT_BOOTSTRAP_EXPECT is below the number of voters
+title: RAFT_BOOTSTRAP_EXPECT is too low
 explanation: >-
-  RAFT_BOOTSTRAP_EXPECT sets how many nodes from the start of RAFT_JOIN can vote. If it is 1, a
-  single node elects the leader, and nothing works while that node is down.
+  Only the first RAFT_BOOTSTRAP_EXPECT names of RAFT_JOIN can vote. If it is 1, a single node elects
+  the leader, and nothing works while that node is down.
 prior: normal
 class: cluster-membership
 applies-to: weaviate

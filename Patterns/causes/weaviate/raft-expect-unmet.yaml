@@ -1,9 +1,8 @@
-title: RAFT waits for more nodes than can be reached, so the cluster never forms
+title: RAFT has too few nodes to form a cluster
 explanation:
   - text: >-
-      RAFT_BOOTSTRAP_EXPECT sets how many voters are needed to form a new cluster, and fewer are
-      reachable. There is no leader, and the readiness check returns 503. After
-      RAFT_BOOTSTRAP_TIMEOUT, the nodes exit and restart.
+      Fewer voters are reachable than RAFT_BOOTSTRAP_EXPECT requires, so there is no leader and the
+      readiness check returns 503. After RAFT_BOOTSTRAP_TIMEOUT, the nodes exit and restart.
   - when: [weaviate/api/bootstrap-waiting]
     text: 'Voters found so far: {weaviate/api/bootstrap-waiting:candidates}.'
 prior: normal

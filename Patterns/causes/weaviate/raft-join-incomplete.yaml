@@ -1,4 +1,4 @@
-title: A running node is missing from RAFT_JOIN and has no vote
+title: A node is missing from RAFT_JOIN
 explanation: >-
   The node receives the schema but cannot vote. It does not count towards the quorum, so the cluster
   tolerates fewer failures than its size suggests.
@@ -21,11 +21,11 @@ refuted-by:
 risk-when:
   - finding: compose/weaviate/raft-join-incomplete
     explanation: >-
-      {compose/weaviate/raft-join-incomplete:missing} is not in any RAFT_JOIN and cannot vote. The
+      Every RAFT_JOIN lacks {compose/weaviate/raft-join-incomplete:missing}, which cannot vote. The
       cluster tolerates fewer failures than its size suggests.
   - finding: weaviate/api/non-voter
     explanation: >-
-      {weaviate/api/non-voter:node} has no vote (missing from RAFT_JOIN, or beyond the first
+      {weaviate/api/non-voter:node} cannot vote (missing from RAFT_JOIN, or beyond the first
       RAFT_BOOTSTRAP_EXPECT names).
 remedy:
   title: List every node in RAFT_JOIN on every node

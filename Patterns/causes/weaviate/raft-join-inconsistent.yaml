@@ -1,9 +1,9 @@
-title: RAFT_JOIN or RAFT_BOOTSTRAP_EXPECT differs between the nodes, so they formed several clusters
+title: A mismatch in RAFT settings split the cluster
 explanation:
   - text: >-
-      The nodes disagree about who belongs to the cluster. A node forms its own cluster if it is the
-      only one in its list, or if it is first in the list and expects one voter. The others form a
-      second cluster. A collection exists only in the cluster where it was created.
+      RAFT_JOIN or RAFT_BOOTSTRAP_EXPECT differs between the nodes, so they formed several clusters,
+      each with its own collections. A node forms its own cluster if it is alone in its list, or is
+      first in it and expects one voter.
   - when: [weaviate/api/several-leaders]
     text: 'Groups by leader: {weaviate/api/several-leaders:groups}.'
 prior: normal

@@ -1,7 +1,7 @@
-title: The names in RAFT_JOIN match no node's CLUSTER_HOSTNAME
+title: RAFT_JOIN has the wrong node names
 explanation: >-
-  RAFT_JOIN takes node names, not service names. None of its names matches a gossip member, so the
-  nodes find no voters and elect no leader. Gossip still works and lists every node.
+  RAFT_JOIN takes each node's CLUSTER_HOSTNAME, not its service name. None of its names matches a
+  node, so the nodes find no voters and elect no leader. Gossip still works and lists every node.
 prior: normal
 class: cluster-membership
 applies-to: weaviate

@@ -1,18 +1,17 @@
-title: Separate RAFT histories were merged, and schema entries are missing on some nodes
+title: A merge of RAFT clusters lost schema entries
 explanation:
   - text: >-
-      The nodes have one leader now, but each had its own RAFT history before the merge. Different
-      entries had the same index and term. RAFT treats such entries as equal, so some were dropped
-      without an error.
+      The nodes had separate RAFT histories, and the merge silently dropped entries that had the
+      same index and term.
   - when: [weaviate/api/schema-differs-under-one-leader]
     text: >-
       Collections that only some nodes have: {weaviate/api/schema-differs-under-one-leader:holders}.
   - when: [weaviate/api/schema-empty-while-led]
     text: No node has any collection now, because the RAFT log that was kept was empty.
   - text: >-
-      One leader, equal indexes and "synchronized": true do not prove that this cluster is healthy.
-      The objects are still on disk, but their schema is missing. New collections reach all nodes,
-      so the cluster looks repaired.
+      The objects are still on disk, but their schema is missing. One leader, equal indexes,
+      "synchronized": true and new collections that reach all nodes do not prove that this cluster
+      is healthy.
 prior: normal
 class: cluster-membership
 applies-to: weaviate

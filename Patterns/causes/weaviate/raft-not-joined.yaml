@@ -1,29 +1,27 @@
-title: The nodes are separate RAFT clusters because RAFT_JOIN is not set
+title: The nodes run as separate RAFT clusters
 explanation:
   - text: >-
       RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are not set, so each node assumes that it is the whole
       cluster.
   - versions: ">=1.25.0 <1.31.17, >=1.32.0 <1.32.11, >=1.33.0 <1.33.1"
     text: >-
-      On this version ({weaviate.version}) this always happens: each node bootstraps a single-node
-      RAFT cluster and never contacts the others.
+      On this version ({weaviate.version}), each node always bootstraps a single-node RAFT cluster
+      and never contacts the others.
   - versions: ">=1.31.17 <1.32.0, >=1.32.11 <1.33.0, >=1.33.1"
     text: >-
-      This version ({weaviate.version}) also tries gossip members, so the result of a first start
-      depends on timing. Here, more than one cluster formed.
+      This version ({weaviate.version}) also tries gossip members, so timing decides at the first
+      start; here, more than one cluster formed.
   - text: >-
-      Gossip still connects the nodes, so each lists all of them as HEALTHY. Each is also ready,
-      because it has its own leader. A collection and its shards exist only in the RAFT cluster
-      where it was created, regardless of the replication factor. Writing records does not make the
-      schema appear elsewhere: schema travels only through RAFT. No write, repair or replication
-      copies it to another RAFT cluster.
+      Each node still reports ready and lists the others as HEALTHY, because it has its own leader
+      and gossip works. A collection and its shards exist only in the cluster where it was created,
+      whatever the replication factor. Writing records does not make the schema appear elsewhere:
+      schema travels only through RAFT, and no repair or replication copies it.
   - versions: ">=1.25.0 <1.36.0"
     when: [weaviate/api/schema-differs, weaviate/replication/schema-version-wait]
     text: >-
-      Writes to a collection with a replication factor above 1 return 200, but take about ten
-      seconds each. The other replicas wait for a schema version that never arrives
-      (RAFT_CONSISTENCY_WAIT_TIMEOUT), and their empty response counts as success. The objects are
-      stored on one node only.
+      Writes with a replication factor above 1 return 200 after about ten seconds, but are stored on
+      one node only. The other replicas wait for a schema version that never arrives
+      (RAFT_CONSISTENCY_WAIT_TIMEOUT), and their empty response counts as success.
   - versions: ">=1.36.0"
     text: >-
       Writes that need a replica in another of these clusters fail with 500 after about ten
@@ -79,9 +77,9 @@ refuted-by:
 risk-when:
   - finding: compose/weaviate/raft-join-unset
     explanation: >-
-      RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are unset. This version also tries gossip members, so the
-      nodes found each other. But the result of a first start depends on timing, and a node that
-      starts alone forms its own cluster.
+      RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are unset, so a node that starts alone forms its own
+      cluster. This version also tries gossip members, so the nodes found each other, but at a first
+      start that depends on timing.
 leads-to:
   - weaviate/replicas-diverged
 explains:

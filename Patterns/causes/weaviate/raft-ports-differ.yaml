@@ -1,7 +1,7 @@
-title: RAFT_PORT or RAFT_INTERNAL_RPC_PORT differs between the nodes
+title: The nodes use different RAFT ports
 explanation: >-
-  A node assumes that its peers use the same ports as it does. If the ports differ, the connections
-  fail. No leader is elected, although gossip lists every node.
+  A node assumes that its peers use the same RAFT_PORT and RAFT_INTERNAL_RPC_PORT as it does, so its
+  connections fail. No leader is elected, although gossip lists every node.
 prior: normal
 class: cluster-membership
 applies-to: weaviate

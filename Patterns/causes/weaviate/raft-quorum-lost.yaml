@@ -1,9 +1,9 @@
-title: A majority of the RAFT voters is down or unreachable
+title: RAFT has lost its quorum
 explanation:
   - text: >-
-      The cluster had formed, but too few voters are left to elect a leader. Schema changes fail.
-      Object writes also fail at every consistency level, because they look up the collection on the
-      leader. Reads at level ONE may still work. The readiness check returns 503.
+      Too few voters are up and reachable to elect a leader, so the readiness check returns 503.
+      Schema changes fail, and so do object writes at every consistency level, because they look up
+      the collection on the leader. Reads at level ONE may still work.
   - when: [weaviate/api/leader-lost]
     text: 'Voters: {weaviate/api/leader-lost:voters}; not in gossip: {weaviate/api/leader-lost:away}.'
 prior: normal

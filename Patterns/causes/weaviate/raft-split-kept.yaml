@@ -1,8 +1,9 @@
-title: The settings are now correct, but the nodes keep separate RAFT clusters on disk
+title: The nodes keep their separate RAFT clusters
 explanation:
   - text: >-
-      RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are only read at the first start. The nodes hold the
-      state of separate clusters on disk, and still follow separate leaders.
+      The settings are correct now, but RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are only read at the
+      first start. The nodes hold the state of separate clusters on disk, and still follow separate
+      leaders.
 prior: normal
 class: cluster-membership
 applies-to: weaviate

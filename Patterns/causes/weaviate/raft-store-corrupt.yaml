@@ -1,7 +1,7 @@
-title: The RAFT store on disk cannot be read, so the node does not start
+title: The RAFT store on disk is damaged
 explanation: >-
-  raft.db or a snapshot of this node is damaged; the process exits at every start. The other voters
-  keep the schema while a majority of them runs.
+  The node cannot read raft.db or a snapshot, so it exits at every start. The other voters keep the
+  schema while a majority of them runs.
 prior: normal
 class: data-damaged
 applies-to: weaviate

@@ -1,4 +1,4 @@
-title: This release can delete the objects of a collection when the node restarts
+title: This release can delete objects at a restart
 explanation: >-
   On a single node, 1.25.12 to 1.25.19 and 1.26.2 to 1.26.5 replay the schema history at startup. A
   collection that was deleted and recreated with the same name loses its objects. This is fixed in

@@ -1,18 +1,18 @@
 title: Replicas of a collection hold different objects
 explanation:
   - text: >-
-      Some replicas missed writes because a node was down, disconnected, out of space or emptied.
-      They have not been repaired yet, so results depend on which node you query.
+      Some replicas missed writes while a node was down, disconnected, out of space or emptied, so
+      results depend on which node you query.
   - when: [weaviate/api/counts-differ]
     text: "Counts per node: {weaviate/api/counts-differ:counts}."
   - when: [weaviate/api/replica-empty]
     text: >-
-      Empty replicas on {weaviate/api/replica-empty:nodes}. If that node got a new volume, its
+      Empty replicas on {weaviate/api/replica-empty:nodes}: if that node got a new volume, its
       shards with replication factor 1 exist only on the old volume or in a backup.
   - versions: ">=1.26.0 <1.38.0"
     text: >-
-      On this version, async replication repairs only collections with asyncEnabled. In other
-      collections, an object is repaired only when it is read.
+      On this version, async replication repairs only collections with asyncEnabled; in the others,
+      an object is repaired only when it is read.
 prior: normal
 class: data-damaged
 applies-to: weaviate

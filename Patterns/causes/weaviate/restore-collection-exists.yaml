@@ -1,4 +1,4 @@
-title: A restore fails because the collection already exists
+title: The collection to restore already exists
 explanation:
   - text: >-
       Weaviate never restores over a collection, not even an empty one. A client with auto-schema

@@ -1,4 +1,4 @@
-title: Files of a shard are damaged, and the shard does not load
+title: A shard has damaged files
 explanation:
   - text: >-
       A segment, write-ahead log, commit log or property length file cannot be read. The node still

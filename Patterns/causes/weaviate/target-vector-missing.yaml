@@ -1,7 +1,7 @@
-title: A client does not say which named vector it means
+title: A request does not name its vector
 explanation: >-
-  In a collection with named vectors, a search needs a target vector, and an object needs its
-  vectors by name.
+  In a collection with named vectors, a search needs a target vector. An object needs its vectors by
+  name.
 prior: normal
 class: setting-missing
 applies-to: weaviate

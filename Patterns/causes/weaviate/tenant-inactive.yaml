@@ -1,5 +1,7 @@
-title: A client uses a tenant that is not active
-explanation: An inactive or offloaded tenant keeps its data, but cannot be read or written.
+title: The requested tenant is not active
+explanation: >-
+  An inactive or offloaded tenant keeps its data. It cannot be read or written until it is
+  activated.
 prior: normal
 class: database-not-prepared
 applies-to: weaviate

@@ -1,4 +1,4 @@
-title: A client and its collection disagree about multi-tenancy
+title: Client and collection disagree on tenants
 explanation: >-
   Every request to a multi-tenant collection needs a tenant, and no other request may have one. The
   mode is fixed when the collection is created.

@@ -1,4 +1,4 @@
-title: A client uses a tenant that does not exist
+title: The requested tenant does not exist
 explanation: >-
   Tenants must be created before their first use, unless the collection has autoTenantCreation.
   Their names are case-sensitive.

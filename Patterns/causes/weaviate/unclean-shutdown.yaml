@@ -1,6 +1,6 @@
-title: The process was killed and recovered from its logs
+title: The node recovered from an unclean stop
 explanation: >-
-  After a kill, write-ahead logs and commit logs end abruptly. The next start replays them. This is
+  After a kill, write-ahead logs and commit logs end abruptly. The next start replays them, which is
   normal recovery.
 prior: rare
 class: data-damaged

@@ -1,7 +1,7 @@
-title: The upgrade skipped releases, so the objects were not migrated
+title: The upgrade skipped a data migration
 explanation: >-
-  Each release migrates the files on disk by one step, and newer releases cannot read the oldest
-  layout. The collections exist, but their objects are still in the old files.
+  Each release migrates the files on disk by one step, and this upgrade skipped releases. The
+  collections exist, but their objects are still in old files that this release cannot read.
 prior: rare
 class: data-version
 applies-to: weaviate

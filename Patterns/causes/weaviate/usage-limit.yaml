@@ -1,7 +1,8 @@
-title: Weaviate has as many collections, tenants or objects as MAXIMUM_ALLOWED_* permits
+title: A usage limit is reached
 explanation: >-
-  The node refuses to create more. Each collection costs memory and startup time, so many similar
-  collections are better kept as tenants of one.
+  The node has as many collections, tenants or objects as a MAXIMUM_ALLOWED_* variable permits, and
+  refuses to create more. Each collection costs memory and startup time, so many similar collections
+  are better kept as tenants of one.
 prior: normal
 class: limit-reached
 applies-to: weaviate

@@ -1,7 +1,8 @@
-title: A client uses vectors with another number of dimensions than the collection
+title: A client sends vectors of the wrong length
 explanation: >-
-  A client's embedding model changed, or two clients use different models.
-  Such searches fail. Such objects are refused, or are stored but never found by vector search.
+  Their dimensions differ from the collection's: the client's embedding model changed, or two
+  clients use different models. Searches with them fail, and objects are refused or are stored but
+  never found by vector search.
 prior: normal
 class: setting-invalid
 applies-to: weaviate
