@@ -34,8 +34,6 @@ refuses:
     fix: Free it or set another one.
     source: manticoresoftware/manticoresearch src/searchd.cpp @e790cb57
 harmless:
-  - says: '[BUDDY] failed to'
-    why: Only the helper for some SQL commands is off; searching works.
   - says: "Backup is available for restore, but it's being skipped"
     why: There are data already.
 data:

@@ -130,14 +130,16 @@ harmless:
     why: The kernel does not allow this way to read files; the server uses another one.
   - says: 'InnoDB: liburing disabled: falling back to innodb_use_native_aio=OFF'
     why: The server uses another way to read files.
-  - says: "'user' entry '{}' ignored in --skip-name-resolve mode"
-    why: Printed by every container of this image.
+  - says: '''user'' entry ''root@{}'' ignored in --skip-name-resolve mode'
+    why: The first start makes an account for the host name of the container, which nobody uses.
   - says: 'You need to use --log-bin to make --expire-logs-days or --binlog-expire-logs-seconds work'
     why: A setting without effect.
   - says: "' as time zone. Skipping it."
     why: Printed on every first start.
   - says: 'Got an error reading communication packets'
     why: A client went away without saying so.
+  - says: '''user'' entry ''@{}'' ignored in --skip-name-resolve mode'
+    why: The anonymous account for the host name of the container, which nobody uses.
 data:
   - {path: /var/lib/mysql, uid: 999}
   - {path: /config, uid: 911, note: 'linuxserver image, uid from PUID'}

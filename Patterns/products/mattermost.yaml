@@ -7,7 +7,7 @@ refuses:
     class: path-not-permitted
     object: /mattermost/config
     means: The mounted folders belong to another user.
-    fix: 'Give them to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 2000:2000 /mattermost`'
+    fix: Give the mounted folders to the user in user:, or to 2000:2000 if none is set.
     source: seen in public reports
   - says: 'Failed to ping DB, server will exit.'
     class: connection-refused

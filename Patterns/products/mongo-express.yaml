@@ -16,7 +16,5 @@ refuses:
     fix: Use the same user and password as in the mongo service; a changed password does not reach a volume that already exists.
     source: seen in public reports
 harmless:
-  - says: 'retrying to connect to'
-    why: It waits for the database.
   - says: 'basicAuth credentials are "admin:pass"'
     why: 'The default login of the page: change it.'

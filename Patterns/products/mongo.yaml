@@ -40,19 +40,19 @@ refuses:
     class: path-not-permitted
     object: '{keyfile}'
     means: The key file may be read by group or others.
-    fix: chmod 400 and chown 999:999 the file on the host; on Windows copy it inside an entrypoint, as bind mounts cannot keep modes.
+    fix: On the host, set mode 400 on the file and give it to the user of the container (999 in the official image); on Windows copy it inside an entrypoint, as bind mounts cannot keep modes.
     source: docker-library/mongo#636
   - says: 'Error reading file {keyfile}: Permission denied'
     class: path-not-permitted
     object: '{keyfile}'
     means: The key file belongs to another user.
-    fix: 'Give {keyfile} to uid 999 on the host: sudo chown 999:999 and the path of the file.'
+    fix: On the host, give the file that is mounted at {keyfile} to the user of the container (999 in the official image).
     source: docker-library/mongo#88
   - says: 'DBPathInUse: Unable to create/open the lock file: {path} ('
     class: data-locked
     object: '{path}/mongod.lock'
     means: 'The lock file cannot be opened: wrong owner of the folder (reason Permission denied) or a second server on the same volume.'
-    fix: Give the folder to uid 999 or use a named volume; let only one container mount it.
+    fix: Let only one container mount the folder. If the reason is Permission denied, give it to the user of the container (999 in the official image).
     source: mongodb/mongo storage_engine_lock_file_posix.cpp
   - says: 'DBPathInUse: Unable to lock the lock file: {path}/mongod.lock ('
     class: data-locked

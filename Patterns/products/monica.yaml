@@ -24,6 +24,6 @@ refuses:
     source: laravel/framework src/Illuminate/Encryption/Encrypter.php
 harmless:
   - says: 'Waiting for database to settle...'
-    why: It tries again each second.
+    why: Printed once, after the database has answered.
 data:
   - {path: /var/www/html/storage}

@@ -75,7 +75,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The mysql user may not write the log file that the configuration names.
-    fix: 'Remove log-error from the configuration, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
+    fix: Remove log-error from the configuration, or give the folder of {path} to the user of the container.
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc
   - says: 'Unable to lock ./ibdata1 error: 11'
     class: data-locked

@@ -61,7 +61,7 @@ refuses:
     fix: Raise max_mem or max_file, or set limits on the streams.
     source: nats-io/nats-server server/jetstream.go @1787eee0
 harmless:
-  - says: "parser ERROR, state={}, i={}: proto='{}'"
+  - says: 'Client parser ERROR, state={}, i={}: proto=''{}'''
     why: Something else than NATS spoke to the port, often a health check by HTTP on 4222 instead of 8222.
 data:
   - {path: /data, note: only with -sd /data; the official image runs as root and stores in /tmp/nats without it}

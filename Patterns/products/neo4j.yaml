@@ -30,12 +30,12 @@ refuses:
     means: The value has not the form user/password.
     fix: Write neo4j/password or none.
     source: neo4j/docker-neo4j docker-image-src/2.3/docker-entrypoint.sh @9df98ef9
-  - says: 'Folder mounted to "{path}" is not writable from inside container.'
+  - says: 'Folder {path} is not accessible for user:'
     class: path-not-permitted
     object: '{path}'
-    means: 'The container runs with user: and cannot repair the owner itself.'
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R neo4j:neo4j /data`'
-    source: neo4j/docker-neo4j docker-image-src/3.3/docker-entrypoint.sh @9df98ef9
+    means: The user that the container runs as may not use a mounted folder.
+    fix: Give the folder that is mounted at {path} to the user in user:, or to uid 7474 if none is set.
+    source: neo4j/docker-neo4j docker-image-src/common/utilities.sh @9df98ef9
   - says: 'Store and its lock file has been locked by another process: {path}. Please ensure'
     class: data-locked
     object: store_lock
@@ -46,7 +46,7 @@ refuses:
     class: data-locked
     object: '{pid}'
     means: A pid file remained after a hard stop, or a second start was tried inside the container.
-    fix: Recreate the container (docker compose up --force-recreate), and give a longer stop_grace_period. Do not run neo4j start by docker exec.
+    fix: 'Do not run neo4j start by docker exec. If the container does not start, give it a longer stop_grace_period and recreate it: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`'
     source: neo4j/docker-neo4j#362
   - says: 'Unrecognized setting. No declared setting with name: {setting}'
     class: setting-invalid
@@ -74,6 +74,8 @@ harmless:
     why: It repairs the owner by itself.
   - says: 'You may need to add {} to the {} setting in your configuration file.'
     why: Hint for plugins when you have your own settings.
+  - says: Folder mounted to "{}" is not writable from inside container. Changing folder owner to
+    why: It repairs the owner by itself.
 data:
   - {path: /data, uid: 7474}
   - {path: /logs, uid: 7474}

@@ -83,9 +83,9 @@ refuses:
   - says: 'Console has to be executed with the user that owns the file'
     class: path-not-permitted
     object: config/config.php
-    means: config.php belongs to another user than the one that runs the program.
-    fix: 'Give the files to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:www-data /var/www/html`'
-    source: seen in public reports
+    means: occ or cron runs as another user than the owner of config.php, mostly as root through docker exec.
+    fix: Run occ and cron as the user that owns config.php (www-data in the official image). Change the owner of the file only if the line that follows names root as its owner.
+    source: nextcloud/server console.php
 harmless:
   - says: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
     why: Apache has no ServerName; it serves all the same.

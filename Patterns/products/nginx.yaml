@@ -37,7 +37,7 @@ refuses:
     class: file-missing
     object: '{file}'
     means: An included file is not in the container.
-    fix: Mount {file}. If Docker made a folder of that name on the host, remove the folder first.
+    fix: Mount {file}. If Docker made an empty folder of that name on the host, remove that first.
     source: nginx/nginx src/core/ngx_conf_file.c @3f6f7824
   - says: 'cannot load certificate "{file}": BIO_new_file() failed ('
     class: tls
@@ -127,7 +127,7 @@ refuses:
     class: setting-invalid
     object: '{upstream}'
     means: The same upstream is defined twice, often because a copy of the file lies in conf.d too.
-    fix: Remove the second file.
+    fix: Keep one upstream block of that name; often a copy of a file in conf.d is included too.
     source: nginx/nginx src @3f6f7824
   - says: '[emerg] unknown "{variable}" variable'
     class: setting-invalid
@@ -208,7 +208,7 @@ harmless:
     why: The start script wanted to add IPv6 and leaves the file as it is.
   - says: 'differs from the packaged version'
     why: A configuration of your own; ordinary.
-  - says: 'SSL_do_handshake() failed'
+  - says: 'SSL_do_handshake() failed{}while SSL handshaking, client:'
     why: Scanners and old clients; matters only when a known client complains.
   - says: 'Configuration complete; ready for start up'
     why: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.

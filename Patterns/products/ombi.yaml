@@ -8,7 +8,7 @@ refuses:
     class: setting-invalid
     object: database.json
     means: The file that names the databases has nothing in it.
-    fix: Write the settings for MySQL into it, or remove the empty file to go on with SQLite.
+    fix: Write the settings for MySQL into it. Without the file Ombi uses SQLite, and does not see what is in MySQL.
     source: Ombi-app/Ombi src/Ombi/Extensions/DatabaseExtensions.cs @86c179ca
   - says: 'Error attempting to write Base URL, see here:'
     class: path-not-permitted

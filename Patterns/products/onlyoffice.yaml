@@ -25,7 +25,7 @@ refuses:
     class: refused-by-policy
     object: ALLOW_PRIVATE_IP_ADDRESS
     means: It may not fetch the document from an address in a private network.
-    fix: Set ALLOW_PRIVATE_IP_ADDRESS=true.
+    fix: 'Set ALLOW_PRIVATE_IP_ADDRESS=true, and keep JWT on: whoever may send it requests can then reach your private network through it.'
     source: ONLYOFFICE/DocumentServer#2268
   - says:
       - 'error downloadFile:url={url};attempt={number};code:DEPTH_ZERO_SELF_SIGNED_CERT'

@@ -69,7 +69,7 @@ refuses:
   - says: 'Is a directory: {path} Expected a file for {setting}'
     class: file-missing
     means: A certificate that was missing on the host was mounted, so Docker made a folder in its place.
-    fix: Remove the folder on the host, create the file, and recreate the container.
+    fix: If Docker made an empty folder of that name on the host, put the file in its place and recreate the container.
     source: opensearch-project/security src/main/java/org/opensearch/security/ssl/DefaultSecurityKeyStore.java @bb55e64d
   - says: 'Authentication finally failed for {user} from'
     class: wrong-credentials

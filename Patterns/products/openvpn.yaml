@@ -28,8 +28,8 @@ refuses:
     fix: Use another port.
     source: OpenVPN/openvpn src/openvpn/socket.c @release
 harmless:
-  - says: 'TLS Error: TLS key negotiation failed to occur within'
-    why: One client could not connect, or a scanner asked.
+  - says: '{}.{}.{}.{}:{} TLS Error: TLS key negotiation failed to occur within'
+    why: A server logs this with the address of one client or scanner. Without an address it comes from a client whose tunnel is down.
   - says: 'TLS Error: cannot locate HMAC in incoming packet from'
     why: A scanner, or one client without the key.
   - says: 'Sysctl error for disable_ipv6, please run docker with'

@@ -38,7 +38,7 @@ refuses:
   - says: 'Exporting failed. Will retry the request after interval.'
     class: connection-refused
     means: The target does not answer.
-    fix: 'Use the service name; set tls: insecure: true for plain grpc.'
+    fix: 'Correct the endpoint of the exporter by the error in the line. Set tls: insecure: true only for a target in the stack that has no TLS.'
     source: open-telemetry/opentelemetry-collector exporter/exporterhelper/internal/retry_sender.go @934999fb
   - says: 'sending queue is full'
     class: limit-reached

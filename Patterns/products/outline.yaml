@@ -51,8 +51,6 @@ refuses:
     fix: Read the error below it; restore the backup if a step broke off.
     source: outline/outline server/utils/startup.ts @d77dcdf853
 harmless:
-  - says: 'Retrying redis connection: attempt'
-    why: Normal while Redis starts.
   - says: 'Enforced https was disabled with FORCE_HTTPS env variable'
     why: Your own setting.
 data:

@@ -46,6 +46,3 @@ refuses:
     means: etcd refuses the user or password.
     fix: Correct PATRONI_ETCD3_USERNAME and PATRONI_ETCD3_PASSWORD.
     source: patroni/patroni patroni/dcs/etcd3.py @de6b22c8
-harmless:
-  - says: 'waiting for leader to bootstrap'
-    why: A replica waits for the first node.

@@ -64,10 +64,6 @@ refuses:
     fix: Set PHOTOPRISM_ADMIN_PASSWORD (8 characters or more) before the first start.
     source: photoprism/photoprism internal/config/config_db.go @382ffa899
 harmless:
-  - says: 'config: waiting for the database to become available'
-    why: Normal while MariaDB starts.
-  - says: "config: database driver 'tidb' is deprecated, using sqlite"
-    why: An old driver name is replaced.
   - says: 'init: updating filesystem permissions'
     why: The first start sets owners; it can take long on a big library.
 data:

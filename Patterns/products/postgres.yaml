@@ -225,8 +225,6 @@ harmless:
     why: Something that does not speak the protocol (a port probe, HTTP) knocked.
   - says: 'PostgreSQL Database directory appears to contain a database; Skipping initialization'
     why: Ordinary second start; it also means that POSTGRES_ variables and init scripts are not used.
-  - says: 'database "{}" has a collation version mismatch'
-    why: The base image changed its C library; reindex text indexes at some time and refresh the version.
   - says: 'initdb: warning: enabling "trust" authentication for local connections'
     why: Printed on every first start.
   - says: 'terminating connection due to administrator command'
@@ -235,8 +233,6 @@ harmless:
     why: Somebody stopped the container, or the first start switches from the private to the public server.
   - says: 'PostgreSQL init process complete; ready for start up.'
     why: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
-  - says: 'the database system is in recovery mode'
-    why: After a crash the server checks its data; clients may try again in a moment.
   - says: 'duplicate key value violates unique constraint'
     why: One statement of a client was refused; the server is well.
   - says: 'could not receive data from client: Connection reset by peer'

@@ -25,8 +25,5 @@ refuses:
     means: The configuration has an error.
     fix: 'Correct {file}; quotes and semicolons must fit.'
     source: sysown/proxysql lib/ProxySQL_Admin.cpp @5cc418bb
-harmless:
-  - says: 'with replication lag of'
-    why: It leaves out a slow replica for a while.
 data:
   - {path: /var/lib/proxysql, note: 'settings changed at run time; they count more than the file after the first start'}

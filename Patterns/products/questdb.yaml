@@ -8,8 +8,6 @@ refuses:
     fix: Run sysctl -w vm.max_map_count=1048576 on the host; on Docker Desktop keep the data in a named volume.
     source: questdb/questdb#4303
 harmless:
-  - says: 'limit is too low [current='
-    why: A hint; it matters with thousands of partitions.
   - says: "chown: changing ownership of '/var/lib/questdb/conf/"
     why: Settings mounted read-only; they can be read.
 data:

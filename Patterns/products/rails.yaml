@@ -14,7 +14,7 @@ refuses:
     class: database-not-prepared
     object: '{name}'
     means: The database does not exist.
-    fix: 'Create it once: `docker compose -f {compose-file} run --rm {service} bin/rails db:prepare`'
+    fix: 'Check the name and the volume of the database. If it is a new one, create it: `docker compose -f {compose-file} run --rm {service} bin/rails db:prepare`'
     source: rails/rails activerecord/lib/active_record/errors.rb @2a2db1e8d6d
   - says: 'There is an issue connecting with your hostname: {host}.'
     class: connection-refused

@@ -23,7 +23,7 @@ refuses:
     class: kernel-setting
     object: '/dev/fuse'
     means: The container may not mount.
-    fix: 'Add devices: /dev/fuse, cap_add: SYS_ADMIN and security_opt: apparmor:unconfined to the service.'
+    fix: 'Add devices: /dev/fuse, cap_add: SYS_ADMIN and security_opt: apparmor:unconfined to the service. These rights remove much of its isolation from the host.'
     source: rclone/rclone cmd/mountlib/mount.md @64ab1ac3
 harmless:
   - says: 'not found - using defaults'

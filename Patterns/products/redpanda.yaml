@@ -40,10 +40,16 @@ refuses:
     means: The data folder is not there.
     fix: Mount a volume at /var/lib/redpanda/data.
     source: redpanda-data/redpanda src/v/syschecks/syschecks.cc @1c6cff34
+  - says: 'Failure during startup: {}Memory: ''{}'' below recommended: ''{}'''
+    class: out-of-memory
+    object: --memory
+    means: Each core has less memory than Redpanda requires outside developer mode.
+    fix: Give it at least 1 GiB for each core, by a higher --memory and memory limit or a lower --smp.
+    source: redpanda-data/redpanda src/v/syschecks
 harmless:
   - says: 'is on ext4, not XFS. This will probably work'
     why: A hint on speed.
   - says: 'below recommended:'
-    why: Fine for tests.
+    why: In developer mode it goes on; otherwise "Failure during startup" follows.
 data:
   - {path: /var/lib/redpanda/data}

@@ -30,7 +30,7 @@ refuses:
     class: protocol-mismatch
     object: https
     means: The Docker engine wants TLS from any registry but localhost.
-    fix: Give it a certificate, or add the address to insecure-registries on each engine.
+    fix: Give it a certificate. In a trusted network, insecure-registries on each engine works too, but images then travel unencrypted.
     source: tailscale/go src/net/http/client.go @32975027
   - says: 'tls: failed to find any PEM data in certificate input'
     class: tls
@@ -48,7 +48,7 @@ harmless:
     why: Only matters with more than one registry behind a balancer.
   - says: 'redis not configured'
     why: Ordinary.
-  - says: 'error authorizing context: basic authentication challenge'
-    why: 'Ordinary: each docker login begins with a question for the password.'
+  - says: 'error authorizing context: basic authentication challenge for realm {}: invalid authorization credential'
+    why: Each docker login begins with a request without a password.
 data:
   - {path: /var/lib/registry}

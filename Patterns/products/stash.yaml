@@ -35,8 +35,6 @@ refuses:
 harmless:
   - says: 'not found. Assuming new system...'
     why: The first start.
-  - says: "Couldn't find FFmpeg"
-    why: It can be fetched on the page of the settings.
 data:
   - {path: /root/.stash, note: 'configuration and database'}
   - {path: /generated}

@@ -28,8 +28,5 @@ refuses:
     means: Newer images have no database drivers.
     fix: 'Build your own image with the driver: pip install psycopg2-binary'
     source: apache/superset
-harmless:
-  - says: 'versioning: ENABLE_VERSIONING_CAPTURE is False;'
-    why: A notice of new versions.
 data:
   - {path: /app/superset_home}

@@ -6,8 +6,8 @@ refuses:
   - says: "Config file '{file}' does not exist"
     class: file-missing
     object: '{file}'
-    means: There is no configuration yet.
-    fix: 'Make it once: `docker compose -f {compose-file} run --rm -e SYNAPSE_SERVER_NAME=matrix.example.com -e SYNAPSE_REPORT_STATS=no {service} generate`'
+    means: The configuration is not mounted, or was never made.
+    fix: Mount the folder with the existing homeserver.yaml at /data. Only for a new server, run the image once with the command generate, SYNAPSE_REPORT_STATS and your SYNAPSE_SERVER_NAME, which cannot be changed later.
     source: element-hq/synapse docker/start.py @a58ad44e
   - says: "Environment variable '{variable}' is mandatory in `generate` mode"
     class: setting-missing

@@ -49,8 +49,5 @@ refuses:
     means: The output is too slow or away.
     fix: Look why the output does not answer; the lost values do not come back.
     source: influxdata/telegraf models/running_output.go @b2726314
-harmless:
-  - says: 'Collection took longer than expected; not complete after interval of'
-    why: One slow source.
 data:
   - {path: /etc/telegraf, note: configuration}

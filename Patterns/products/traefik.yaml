@@ -136,7 +136,5 @@ harmless:
     why: Only for systemd.
   - says: 'Error while Peeking first byte'
     why: A port probe opened a connection and closed it.
-  - says: 'http: TLS handshake error from'
-    why: A scanner or a client without trust in the certificate.
 data:
   - {path: /letsencrypt, note: or wherever storage= points; acme.json with mode 600}

@@ -30,5 +30,5 @@ refuses:
     fix: 'Mount {file}, or correct {property}.'
     source: trinodb/trino#15980
 harmless:
-  - says: 'has been replaced. Use'
+  - says: Configuration property '{}' has been replaced. Use
     why: The old name still works in this version.

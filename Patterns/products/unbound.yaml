@@ -38,8 +38,5 @@ refuses:
     means: 'A warning: the wished buffer is larger than allowed.'
     fix: Lower so-rcvbuf, or raise net.core.rmem_max on the host.
     source: NLnetLabs/unbound services/listen_dnsport.c @7fb79b06
-harmless:
-  - says: 'validation failure {} {} IN'
-    why: One domain has a faulty signature; the server is well. When all names fail, look at the clock of the machine.
 data:
   - {path: /opt/unbound/etc/unbound, note: path of mvance; others differ}

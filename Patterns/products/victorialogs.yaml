@@ -28,10 +28,6 @@ refuses:
     fix: Restore the folder of this day from a backup.
     source: VictoriaMetrics/VictoriaLogs lib/logstorage/partition.go @7c0626e0
 harmless:
-  - says: 'skipping log entry with too small timestamp='
-    why: A client sends logs older than the retention.
-  - says: 'skipping log entry with too big timestamp='
-    why: The clock of a client is ahead.
   - says: 'this could happen if VictoriaLogs shuts down uncleanly'
     why: It mends this itself.
 data:

@@ -9,9 +9,6 @@ refuses:
     means: The database does not answer or refuses the login.
     fix: Check the variables SYMFONY__ENV__DATABASE_HOST, _USER and _PASSWORD.
     source: doctrine/dbal
-harmless:
-  - says: 'Waiting for database ...'
-    why: It waits for the database.
 data:
   - {path: /var/www/wallabag/data}
   - {path: /var/www/wallabag/web/assets/images}

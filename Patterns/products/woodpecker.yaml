@@ -75,8 +75,5 @@ refuses:
     means: The server refuses the agent, or is not up yet.
     fix: Use the same secret on both sides and the address of the gRPC port (9000) in WOODPECKER_SERVER.
     source: woodpecker-ci/woodpecker agent/rpc/dial.go @a4cb541b8
-harmless:
-  - says: 'WOODPECKER_FORCE_IGNORE_SERVICE_FAILURE is true by default. To prepare for v4.0.0, set it to false and update your pipeline definitions if needed.'
-    why: A notice about a later version.
 data:
   - {path: /var/lib/woodpecker, note: 'uid: 1000 (rootless image)'}

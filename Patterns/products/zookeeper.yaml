@@ -78,6 +78,8 @@ harmless:
     why: Something spoke another protocol to the port.
   - says: 'likely client has closed socket'
     why: A health check or client closed its connection.
+  - says: Unable to read additional data from client, it probably closed the socket
+    why: A health check or client closed its connection.
 data:
   - {path: /data, uid: 1000}
   - {path: /datalog, uid: 1000, note: transaction logs; keep it together with /data}
