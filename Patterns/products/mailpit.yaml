@@ -19,7 +19,7 @@ refuses:
     class: file-missing
     object: '{file}'
     means: The list of mail users is not in the container.
-    fix: 'Mount it at {file}, or set MP_SMTP_AUTH_ACCEPT_ANY=true for tests.'
+    fix: Mount it at {file}.
     source: axllent/mailpit config/config.go @408b30d5
   - says: 'TLS certificate not found or readable: {file}'
     class: file-missing

@@ -20,7 +20,7 @@ refuses:
     class: database-not-prepared
     object: '{name}'
     means: The database was never created.
-    fix: Run rails db:setup for a new installation only.
+    fix: Check DB_NAME and the volume of the database. Run rails db:setup for a new installation only.
     source: rails/rails activerecord/lib/active_record/errors.rb @2a2db1e8d6d
   - says: 'There is an issue connecting with your hostname: {host}.'
     class: connection-refused

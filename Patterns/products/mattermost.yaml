@@ -18,7 +18,7 @@ refuses:
   - says: 'Failed to apply database migrations.{cause}'
     class: data-version
     means: The schema could not be brought up to date.
-    fix: Restore the backup, give the database user all rights on the schema, and upgrade by the extended support releases.
+    fix: Read the reason in the line, and back up the database before you change it.
     source: mattermost/mattermost server/channels/store/sqlstore/store.go @013ae5348128
   - says: 'Error while checking DB version.'
     class: protocol-mismatch

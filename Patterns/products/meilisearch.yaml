@@ -41,7 +41,7 @@ refuses:
     class: path-not-permitted
     object: /meili_data
     means: The folder cannot be written.
-    fix: Correct the owner of the mount.
+    fix: Check that the user of the container may write to the mount at /meili_data.
     source: bminor/musl src/errno/__strerror.h @86373b49
   - says: 'Index `{index}` not found.'
     class: database-not-prepared

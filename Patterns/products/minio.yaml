@@ -18,7 +18,7 @@ refuses:
   - says: 'Unable to write to the backend'
     class: path-not-permitted
     means: The data folder cannot be written.
-    fix: 'Give the folder to the user of the container (root unless user: is set), or use a named volume.'
+    fix: Check that the user of the container may write to the mounted drives.
     source: minio/minio internal/config/errors.go @7aac2a2c
   - says: 'Backend version seems to be too recent'
     class: data-version

@@ -34,7 +34,7 @@ refuses:
     class: setting-missing
     object: security.keyFile
     means: '--replSet together with a root user (or --auth) needs a key file that members share, also for a single member.'
-    fix: Mount a key file and add --keyFile to command:, or leave out the MONGO_INITDB_ROOT_ variables for a test system.
+    fix: Mount a key file and add --keyFile to command:.
     source: docker-library/mongo#475
   - says: 'permissions on {keyfile} are too open'
     class: path-not-permitted

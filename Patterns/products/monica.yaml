@@ -14,7 +14,7 @@ refuses:
     class: wrong-credentials
     object: DB_USERNAME
     means: The user may not make the database.
-    fix: Create the database of DB_DATABASE yourself, or give this user the right.
+    fix: Give the user in DB_USERNAME the CREATE privilege on the database in DB_DATABASE; the image runs the statement even if the database exists.
     source: monicahq/docker 4/apache/entrypoint.sh @7ffc7438
   - says: 'The only supported ciphers are AES-128-CBC and AES-256-CBC with the correct key lengths.'
     class: setting-invalid

@@ -7,7 +7,7 @@ refuses:
     class: listens-elsewhere
     object: listener
     means: From 2.0 on it only answers itself when no listener is configured; other containers and the host are refused.
-    fix: Mount a mosquitto.conf with listener 1883 and, for tests, allow_anonymous true.
+    fix: Mount a mosquitto.conf with listener 1883 and a password_file.
     versions: ">=2.0"
     source: eclipse-mosquitto/mosquitto src/listeners.c @7b8aba10
   - says: 'Client {} [{}:{port}] disconnected: not authorised.'
@@ -38,7 +38,7 @@ refuses:
     class: path-not-permitted
     object: '{file}'
     means: The password file is missing or belongs to somebody else.
-    fix: Make it with mosquitto_passwd, mode 0700 or stricter, uid 1883.
+    fix: Mount {file} with mode 0700 and the owner 1883. If there is none yet, make it with mosquitto_passwd -c, which overwrites an existing file.
     source: eclipse-mosquitto/mosquitto plugins/password-file/password_parse.c @7b8aba10
   - says: 'Unable to open log file {file} for writing.'
     class: path-not-permitted
@@ -61,7 +61,7 @@ refuses:
     class: tls
     object: '{file}'
     means: The key cannot be read.
-    fix: As above.
+    fix: Check the path in keyfile, and let uid 1883 read the file.
     source: eclipse-mosquitto/mosquitto src/http_api.c @7b8aba10
   - says: "Couldn't open database."
     class: data-damaged

@@ -118,7 +118,7 @@ refuses:
     class: refused-by-policy
     object: '{host}'
     means: No account matches this client address; root is often only there for localhost.
-    fix: Use the user from MYSQL_USER, or set MYSQL_ROOT_HOST before the first start.
+    fix: Create an account for {host} with CREATE USER, and grant it the database that it needs. MYSQL_USER and MYSQL_ROOT_HOST only count at the first start.
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
   - says: "Plugin 'mysql_native_password' is not loaded"
     class: module-missing

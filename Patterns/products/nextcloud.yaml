@@ -45,7 +45,7 @@ refuses:
     class: refused-by-policy
     object: '{host}'
     means: The name or address in the browser is not in trusted_domains.
-    fix: Add the host with occ config:system:set trusted_domains; NEXTCLOUD_TRUSTED_DOMAINS works only at the first installation.
+    fix: If {host} is a name of your server, add it with occ config:system:set trusted_domains N --value=NAME, where N is an unused index; NEXTCLOUD_TRUSTED_DOMAINS only counts at the installation.
     source: nextcloud/server lib/base.php @005635b13de9
   - says: 'Your data directory is invalid.'
     class: file-missing
@@ -60,7 +60,7 @@ refuses:
   - says: 'Your data directory is readable by other people.'
     class: path-not-permitted
     means: The folder has rights for everybody and they could not be taken away, as on many network and Windows shares.
-    fix: Set mode 0770 on the host, or mount the share with such a mode; check_data_directory_permissions can be switched off in config.php.
+    fix: Set mode 0770 on the host, or mount the share with such a mode.
     source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
   - says: 'Cannot write into "config" directory.'
     class: path-not-permitted
@@ -84,7 +84,7 @@ refuses:
     class: path-not-permitted
     object: config/config.php
     means: occ or cron runs as another user than the owner of config.php, mostly as root through docker exec.
-    fix: Run occ and cron as the user that owns config.php (www-data in the official image). Change the owner of the file only if the line that follows names root as its owner.
+    fix: Run occ and cron as the user that owns config.php (www-data in the official image). Change the owner of the file only if the lines that follow give 0 as its owner id.
     source: nextcloud/server console.php
 harmless:
   - says: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"

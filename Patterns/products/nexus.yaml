@@ -13,13 +13,13 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: A folder of the data volume belongs to another user.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
+    fix: 'If {path} is below /nexus-data, give that folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
     source: sonatype/chef-nexus-repository-manager#50
   - says: "Cannot open local storage '{path}'"
     class: data-damaged
     object: '{path}'
     means: 'The old OrientDB store cannot be opened: wrong owner, or damage after a hard stop.'
-    fix: Correct the owner first; otherwise restore the database backup.
+    fix: Check that the user of the container may write to {path}. If it may, copy the volume and restore a backup of the database.
     versions: "<3.71"
     source: sonatype/docker-nexus#96
   - says: 'The database is read only; SQL statement'
@@ -32,7 +32,7 @@ refuses:
     class: path-not-permitted
     object: '{name}'
     means: The blob folder on the (network) disk cannot be written.
-    fix: Correct the rights of that mount.
+    fix: Check that the user of the container may write to the mount of the blob store.
     source: sonatype/docker-nexus#56
 data:
   - {path: /nexus-data, uid: 200}

@@ -145,7 +145,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The container may not change the owner of its cache folder.
-    fix: Give back the capability CHOWN, or use the image nginxinc/nginx-unprivileged.
+    fix: Add CHOWN, SETGID and SETUID to cap_add (the workers need the last two), or use the image nginxinc/nginx-unprivileged.
     source: nginx/nginx src @3f6f7824
   - says: 'could not build {}, you should increase {option}'
     class: setting-invalid

@@ -8,8 +8,8 @@ refuses:
     class: database-not-prepared
     object: '-i base'
     means: The database exists but holds no Odoo yet.
-    fix: 'Create it in the web page, or start once with: command: odoo -i base -d NAME'
-    source: seen in public reports
+    fix: Check the name of the database. If it is meant to be new, run odoo -i base -d NAME --stop-after-init once.
+    source: odoo/odoo odoo/modules/loading.py
   - says: "Using the database user '{user}' is a security risk, aborting"
     class: refused-by-policy
     object: '{user}'

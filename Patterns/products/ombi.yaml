@@ -14,7 +14,7 @@ refuses:
     class: path-not-permitted
     object: baseurl
     means: It may not change its own start page.
-    fix: 'Remove a user: line; the image of linuxserver changes the user itself.'
+    fix: 'With the image of linuxserver, remove user: and read_only: from the service; it then makes the start page writable.'
     source: Ombi-app/Ombi src/Ombi/Program.cs @86c179ca
 harmless:
   - says: 'Swagger failed to find documentation file at'

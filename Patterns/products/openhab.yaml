@@ -11,7 +11,7 @@ refuses:
     class: device-missing
     object: '{port}'
     means: The stick is not in the container.
-    fix: 'Add devices: with the path below /dev/serial/by-id, and the group of the device to group_add.'
+    fix: 'Add devices: with the path below /dev/serial/by-id on the host and {port} in the container.'
     source: openhab/openhab-docker#173
   - says:
       - "cp: cannot create regular file '/openhab/{path}': Permission denied"

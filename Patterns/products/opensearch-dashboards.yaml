@@ -30,7 +30,7 @@ refuses:
     class: tls
     object: OPENSEARCH_SSL_VERIFICATIONMODE
     means: The dashboards do not trust the certificate of OpenSearch.
-    fix: Mount its CA and set opensearch.ssl.certificateAuthorities; for a test set OPENSEARCH_SSL_VERIFICATIONMODE=none.
+    fix: Mount its CA and set opensearch.ssl.certificateAuthorities.
     source: seen in public reports
 harmless:
   - says: 'Disabling OpenSearch Security Dashboards Plugin'

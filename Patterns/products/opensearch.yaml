@@ -58,7 +58,7 @@ refuses:
   - says: 'Empty file path for {setting}'
     class: tls
     means: A certificate setting of the security plugin has no value.
-    fix: Give all certificate paths, relative to the config folder, or let the demo setup run.
+    fix: Give all certificate paths, relative to the config folder.
     source: opensearch-project/security src/main/java/org/opensearch/security/ssl/DefaultSecurityKeyStore.java @bb55e64d
   - says: 'No SSL configuration found'
     class: tls

@@ -13,13 +13,13 @@ refuses:
     class: file-missing
     object: '/etc/openvpn/ovpn_env.sh'
     means: The server was not set up yet.
-    fix: Run ovpn_genconfig and ovpn_initpki once with the same volume.
+    fix: Mount the volume with the existing configuration at /etc/openvpn. Only for a new server, run ovpn_genconfig and ovpn_initpki; the latter erases existing keys.
     source: kylemanna/docker-openvpn bin/ovpn_run @1228577d
   - says: 'Cannot pre-load keyfile ({file})'
     class: file-missing
     object: '{file}'
     means: A key named in the configuration is not there.
-    fix: Run ovpn_initpki, or mount the volume that has the keys.
+    fix: 'Mount the volume that has the keys. Run ovpn_initpki only for a new server: it erases the CA and all client keys.'
     source: OpenVPN/openvpn src/openvpn/options.c @release
   - says: 'Socket bind failed on local address {address}'
     class: port-taken

@@ -22,7 +22,7 @@ refuses:
     class: kernel-setting
     object: capabilities
     means: The container may not give rights to its server.
-    fix: Give back the capabilities that cap_drop takes away.
+    fix: 'Remove cap_drop from the service: the image runs setcap on its server at each start.'
     source: pi-hole/docker-pi-hole src/bash_functions.sh @dd91b484
   - says: 'Cannot parse config file: {cause}'
     class: setting-invalid

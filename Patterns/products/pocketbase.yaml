@@ -7,7 +7,7 @@ refuses:
     class: path-not-permitted
     object: pb_data
     means: The data folder cannot be made by the user of the container.
-    fix: 'Give the mounted folder to the user in user:, or remove that line.'
+    fix: Check that the user of the container may write to {path}.
     source: pocketbase/pocketbase core/base.go @5d217ddb
   - says: 'failed to apply migration {file}: {cause}'
     class: data-version

@@ -56,7 +56,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: A file of the data folder does not belong to the user of the server.
-    fix: 'Give the folder back to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R postgres:postgres /var/lib/postgresql`'
+    fix: 'If {path} is in the data folder, give that back to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R postgres:postgres /var/lib/postgresql`'
     source: orioledb/postgres src/backend/storage/file/fd.c @6aeb4e48
   - says: 'password authentication failed for user "{user}"'
     class: wrong-credentials
@@ -86,7 +86,7 @@ refuses:
     class: refused-by-policy
     object: pg_hba.conf
     means: No access rule covers this client address, user and database, or the rules only allow TLS.
-    fix: 'Add a host line to pg_hba.conf, or turn on TLS in the client when the text ends in: no encryption.'
+    fix: 'If {host} is a client of yours, add a host line for it to pg_hba.conf that asks for a password; or turn on TLS in the client when the text ends in: no encryption.'
     source: orioledb/postgres src/backend/libpq/auth.c @6aeb4e48
   - says: 'sorry, too many clients already'
     class: limit-reached

@@ -55,11 +55,11 @@ refuses:
     class: database-not-prepared
     object: _prisma_migrations
     means: An earlier migration stopped half-way, so no new one is done.
-    fix: 'Repair the database, then mark it: npx prisma migrate resolve --applied NAME (or --rolled-back NAME).'
+    fix: Back up the database. Undo the steps that ran and use npx prisma migrate resolve --rolled-back NAME, or finish them by hand and use --applied NAME; both only record the state.
     source: seen in public reports
   - says: 'The database schema is not empty'
     class: data-version
     object: DATABASE_URL
     means: The database has tables that were not made by these migrations.
-    fix: 'Use an empty database, or mark the first migration as done: npx prisma migrate resolve --applied NAME'
+    fix: Check DATABASE_URL. If the tables already equal the first migration, record it with npx prisma migrate resolve --applied NAME, which does not run it.
     source: seen in public reports

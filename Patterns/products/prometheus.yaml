@@ -29,7 +29,7 @@ refuses:
   - says: 'lock DB directory: resource temporarily unavailable'
     class: data-locked
     means: Another Prometheus uses the folder.
-    fix: One container for each volume; on network shares use --storage.tsdb.no-lockfile only if you are sure.
+    fix: Let only one container use the volume, and keep it on a local disk; NFS is not supported.
     source: prometheus/prometheus tsdb/tsdbutil/dir_locker.go @d15adb9a
   - says: 'Encountered WAL read error, attempting repair'
     class: data-damaged

@@ -31,8 +31,8 @@ refuses:
   - says: 'Unable to refresh target groups{cause}'
     class: path-not-permitted
     object: /var/run/docker.sock
-    means: 'Finding containers fails: no right on the socket or it is not mounted.'
-    fix: Mount the socket.
+    means: Service discovery fails, so no new targets are found.
+    fix: Read the error in the line. With docker_sd_configs, mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
     source: prometheus/prometheus discovery/refresh/refresh.go
 harmless:
   - says: 'finished transferring logs'

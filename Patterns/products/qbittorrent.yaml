@@ -25,7 +25,7 @@ refuses:
     class: refused-by-policy
     object: '{host}'
     means: The name is not among the allowed server domains.
-    fix: Add the name to the server domains of the web settings, or switch the check off behind your own proxy.
+    fix: If {host} is a name of your server, add it to the server domains of the web settings.
     source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
   - says: "WebUI: Referer header & Target origin mismatch! Source IP: '{}'. Referer header: '{referer}'. Target origin: '{target}'"
     class: refused-by-policy

@@ -116,7 +116,7 @@ refuses:
     class: cluster-membership
     object: cluster
     means: Members lost sight of each other and went on apart.
-    fix: Choose the member whose data shall stay and restart the others; their newer messages are lost.
+    fix: Choose the partition whose data shall stay, stop all nodes of the others, then start them again; their changes since the split are lost.
     source: seen in public reports
   - says: 'failed_to_prepare_configuration'
     class: setting-invalid
@@ -133,8 +133,8 @@ harmless:
     why: Back to normal.
   - says: 'missed heartbeats from client, timeout'
     why: A client went away or was busy for too long.
-  - says: 'Deprecated features: '
-    why: A hint on a later version.
+  - says: '[warning] {} Deprecated features: '
+    why: The feature still works. A denied feature is logged with the same words, but as an error.
 data:
   - {path: /var/lib/rabbitmq, uid: 999, note: uid 100 in Alpine tags; the folder name contains the host name}
   - {path: /bitnami/rabbitmq/mnesia, uid: 1001, note: Bitnami images}

@@ -7,8 +7,8 @@ refuses:
   - says: 'A server is already running (pid: {}, file: {path}).'
     class: data-locked
     object: tmp/pids/server.pid
-    means: The file of a former run is still in the mounted folder.
-    fix: 'Remove the old file before each start: command: sh -c "rm -f tmp/pids/server.pid && bin/rails server -b 0.0.0.0"'
+    means: The pid file names a process that exists; in a container, a new process often gets the pid of the former run.
+    fix: If no other container runs a server from this folder, put rm -f tmp/pids/server.pid before the server in the start command.
     source: rack/rackup lib/rackup/server.rb @v2.3.1
   - says: 'Database not found: {name}.'
     class: database-not-prepared
@@ -50,7 +50,7 @@ refuses:
     class: refused-by-policy
     object: config.hosts
     means: The request's host name is not allowed.
-    fix: Add it to config.hosts.
+    fix: If {host} is a name of your site or service, add it to config.hosts.
     source: rails/rails actionpack/lib/action_dispatch/middleware/host_authorization.rb @2a2db1e8d6d
   - says: 'Could not load database configuration. No such file - {path}'
     class: file-missing

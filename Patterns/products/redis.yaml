@@ -8,7 +8,7 @@ refuses:
     class: wrong-credentials
     object: requirepass
     means: The server has a password and the client sent none.
-    fix: Put the password in the client's address (redis://:password@redis:6379) or remove requirepass.
+    fix: Put the password in the client's address (redis://:password@redis:6379).
     source: redis/redis src/server.c @4f8cdc2a
   - says: 'WRONGPASS invalid username-password pair or user is disabled.'
     class: wrong-credentials
@@ -92,7 +92,7 @@ refuses:
     class: refused-by-policy
     object: protected-mode
     means: Without a password and a bind line the server only answers itself.
-    fix: Set a password, or --protected-mode no inside a private network.
+    fix: Set a password with --requirepass, and give it to the clients.
     source: redis/redis src/networking.c @4f8cdc2a
   - says: 'Module {path} failed to load:'
     class: module-missing

@@ -18,13 +18,13 @@ refuses:
     class: path-not-permitted
     object: /var/lib/registry
     means: Images cannot be stored; clients see an unknown error.
-    fix: Correct the owner of the mount.
+    fix: Check that the user of the container may write to {path}.
     source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
   - says: 'The operation is unsupported.'
     class: refused-by-policy
     object: REGISTRY_STORAGE_DELETE_ENABLED
     means: Deleting is off.
-    fix: Set REGISTRY_STORAGE_DELETE_ENABLED=true.
+    fix: If a client tried to delete and shall be able to, set REGISTRY_STORAGE_DELETE_ENABLED=true.
     source: distribution/distribution registry/api/errcode/register.go @0d6b721d
   - says: 'http: server gave HTTP response to HTTPS client'
     class: protocol-mismatch

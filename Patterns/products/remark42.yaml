@@ -24,7 +24,7 @@ refuses:
     class: path-not-permitted
     object: '/srv/var'
     means: 'The database file cannot be opened: rights, or another container has it open.'
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R app:app /srv/var`'
+    fix: 'Let only one container use the folder. If the reason is permission denied, give it to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R app:app /srv/var`'
     source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
   - says: "the required flag `--secret' was not specified"
     class: setting-missing

@@ -15,7 +15,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The data folder cannot be written.
-    fix: Give the mounted folder to the user of the container.
+    fix: Read the reason in the line. Check that the user of the container may write to {path}.
     source: rethinkdb/rethinkdb src/clustering/administration/main/directory_lock.hpp @8de19b35
   - says: 'directory from a newer version of RethinkDB?'
     class: data-version

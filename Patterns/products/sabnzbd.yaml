@@ -7,7 +7,7 @@ refuses:
     class: refused-by-policy
     object: '{host}'
     means: The page is opened under a name that is not allowed.
-    fix: Add {host} to host_whitelist in /config/sabnzbd.ini and restart.
+    fix: If {host} is a name of your server, add it to host_whitelist in /config/sabnzbd.ini and restart.
     source: sabnzbd/sabnzbd @5f933ddc
 data:
   - {path: /config, note: PUID}

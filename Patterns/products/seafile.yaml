@@ -27,7 +27,7 @@ refuses:
     class: setting-missing
     object: CLUSTER_INIT_MODE
     means: A cluster has no configuration yet.
-    fix: Set CLUSTER_INIT_MODE=true for the first start of the first node.
+    fix: Mount the folder with the existing configuration. Only for a new cluster, set CLUSTER_INIT_MODE=true for one start, then remove it.
     source: haiwen/seafile-docker scripts @7ab3682f
 harmless:
   - says: 'Skip running setup-seafile-mysql.py because there is existing seafile-data folder.'

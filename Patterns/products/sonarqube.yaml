@@ -25,7 +25,7 @@ refuses:
     class: kernel-setting
     object: seccomp
     means: The container's seccomp profile forbids the filter.
-    fix: Use the default profile of Docker, or set the option that switches the filter off.
+    fix: Use Docker's default seccomp profile.
     source: elastic/elasticsearch server/src/main/java/org/elasticsearch/bootstrap/BootstrapChecks.java @04ea871751ee
   - says: 'Database was upgraded to a more recent version of SonarQube'
     class: data-version

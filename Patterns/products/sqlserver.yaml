@@ -56,7 +56,7 @@ refuses:
     class: path-not-permitted
     object: master.mdf
     means: The master database cannot be read.
-    fix: Correct the owner; if another container uses the same folder stop it.
+    fix: Check that the user of the container may write to {path}, and that no other container uses the folder.
     source: bitwarden/desktop#282
   - says: "Login failed for user '{user}'. Reason: Password did not match that for the login provided. [CLIENT: {}]"
     class: wrong-credentials

@@ -6,9 +6,9 @@ refuses:
   - says: "FATAL: Cannot open '{file}' for writing"
     class: path-not-permitted
     object: '{file}'
-    means: The folder of the log belongs to another user.
-    fix: Give /var/log/squid to the user that the container runs as.
-    source: seen in public reports
+    means: Squid writes its logs as cache_effective_user, who may not open this file.
+    fix: Let the cache_effective_user, which the next lines name, write to the folder of {file}.
+    source: squid-cache/squid src/log
   - says: 'FATAL: Bungled {file} line {line}'
     class: setting-invalid
     object: '{file}:{line}'

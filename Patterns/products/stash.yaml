@@ -15,7 +15,7 @@ refuses:
     class: path-not-permitted
     object: '/root/.stash'
     means: The configuration folder cannot be written.
-    fix: Give the mounted folder to the user of the container, and do not mount it read-only.
+    fix: Check that the user of the container may write to the configuration folder, and that it is not mounted read-only.
     source: stashapp/stash internal/manager @cf3489ef
   - says:
       - 'error creating generated directory: {cause}'
@@ -24,7 +24,7 @@ refuses:
     class: path-not-permitted
     object: '/generated'
     means: One of the mounted folders cannot be written.
-    fix: Give it to the user of the container.
+    fix: Check that the user of the container may write to the folder for generated files.
     source: stashapp/stash internal/manager @cf3489ef
   - says: 'An error occurred migrating the database to the latest schema version. The backup database file was automatically renamed to restore the database.'
     class: data-damaged

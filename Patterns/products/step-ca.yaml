@@ -7,7 +7,7 @@ refuses:
     class: setting-missing
     object: DOCKER_STEPCA_INIT_NAME
     means: The volume has no CA yet, and the settings to make one are missing.
-    fix: Set DOCKER_STEPCA_INIT_NAME and DOCKER_STEPCA_INIT_DNS_NAMES; if there was a CA, mount its volume at /home/step.
+    fix: If there was a CA, mount its volume at /home/step. Only for a new CA, set DOCKER_STEPCA_INIT_NAME and DOCKER_STEPCA_INIT_DNS_NAMES.
     source: smallstep/certificates docker/entrypoint.sh @1c44aeca
   - says: '/home/step/{file}: Permission denied'
     class: path-not-permitted

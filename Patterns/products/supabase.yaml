@@ -20,7 +20,7 @@ refuses:
     class: database-not-prepared
     object: auth schema
     means: The auth service could not change its schema, as when the first scripts of the database image did not run.
-    fix: Check that the scripts in docker/volumes/db are mounted. They run only at the first start of the database; on an existing one, run them by hand.
+    fix: Read the reason in the line, and check that the scripts in docker/volumes/db are mounted; they run only at the first start of the database.
     source: supabase/auth cmd/migrate_cmd.go @bc32168e
   - says: 'checking database connection: {cause}'
     class: connection-refused

@@ -19,13 +19,13 @@ refuses:
     class: setting-invalid
     object: LC_COLLATE
     means: The PostgreSQL database sorts texts in a way that Synapse does not accept.
-    fix: "Create the database with: CREATE DATABASE synapse ENCODING 'UTF8' LC_COLLATE='C' LC_CTYPE='C' template=template0;"
+    fix: Create a new database with ENCODING 'UTF8' LC_COLLATE='C' LC_CTYPE='C' template=template0; if the old one has data, dump it and load it there.
     source: element-hq/synapse synapse/storage/engines/postgres.py @a58ad44e
   - says: 'Database has incorrect encoding:'
     class: setting-invalid
     object: UTF8
     means: The PostgreSQL database does not use UTF8.
-    fix: Create the database with ENCODING 'UTF8' and template0.
+    fix: Create a new database with ENCODING 'UTF8' LC_COLLATE='C' LC_CTYPE='C' template=template0; if the old one has data, dump it and load it there.
     source: element-hq/synapse synapse/storage/engines/postgres.py @a58ad44e
   - says: "Permission denied: '/data/{file}'"
     class: path-not-permitted

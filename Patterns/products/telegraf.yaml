@@ -36,7 +36,7 @@ refuses:
     class: path-not-permitted
     object: /var/run/docker.sock
     means: Telegraf runs as its own user, who may not use the socket.
-    fix: 'Set user: telegraf:<gid of the socket>.'
+    fix: 'Set user: telegraf:<gid of the socket>. The socket gives control of the host, also with :ro.'
     source: moby/moby client
   - says: 'undefined but requested input: {name}'
     class: module-missing

@@ -19,7 +19,7 @@ refuses:
     class: path-not-permitted
     object: /var/run/docker.sock
     means: The user in the container may not use the socket, or SELinux forbids it.
-    fix: Add the group of the socket with group_add:, or use a socket proxy.
+    fix: Use a socket proxy, or add the group of the socket with group_add:. The socket gives control of the host, also with :ro.
     source: moby/moby client/request.go @b985e231
   - says: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock'
     class: file-missing

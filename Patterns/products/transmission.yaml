@@ -8,13 +8,13 @@ refuses:
     class: refused-by-policy
     object: '{host}'
     means: The address is not on the list of allowed clients.
-    fix: Add the network to WHITELIST or rpc-whitelist, or switch the list off.
+    fix: If {host} is a client of yours, add its address to WHITELIST or rpc-whitelist.
     source: transmission/transmission libtransmission/rpc-server.cc @85fc9d915
   - says: 'Rejected request from {host} (Host not whitelisted)'
     class: refused-by-policy
     object: '{host}'
     means: The host name that was used is not allowed.
-    fix: Add it to HOST_WHITELIST, or use the address.
+    fix: If it is a name of your server, add it to HOST_WHITELIST; or use the address.
     source: transmission/transmission libtransmission/rpc-server.cc @85fc9d915
   - says: 'Rejected request from {host} (failed authentication)'
     class: wrong-credentials

@@ -13,7 +13,7 @@ refuses:
     class: path-not-permitted
     object: '53'
     means: The user may not open port 53.
-    fix: 'Listen on 5335, or add cap_add: NET_BIND_SERVICE.'
+    fix: Listen on a port above 1023, such as 5335. If the container starts as root with cap_drop, add NET_BIND_SERVICE to cap_add.
     source: NLnetLabs/unbound services/listen_dnsport.c @7fb79b06
   - says: 'error: syntax error'
     class: setting-invalid

@@ -50,7 +50,7 @@ refuses:
     class: path-not-permitted
     object: /var/run/docker.sock
     means: The Docker monitor gets no answer.
-    fix: Mount the socket into the container.
+    fix: Check the address of the Docker host in the settings, and that its engine answers.
     source: louislam/uptime-kuma server/docker.js @6398a9581
 harmless:
   - says: 'JWT secret is not found, generate one.'

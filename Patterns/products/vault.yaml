@@ -42,7 +42,7 @@ refuses:
     class: kernel-setting
     object: IPC_LOCK
     means: Vault wants to keep its memory out of swap, and the container does not allow it.
-    fix: 'Add cap_add: [IPC_LOCK], or set disable_mlock = true in its configuration.'
+    fix: 'Add cap_add: [IPC_LOCK]. disable_mlock = true in its configuration works too, but lets secrets reach swap.'
     source: hashicorp/vault
 harmless:
   - says: 'Could not chown /vault/config (may not have appropriate permissions)'

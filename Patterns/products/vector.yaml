@@ -36,7 +36,7 @@ refuses:
     class: path-not-permitted
     object: data_dir
     means: The folder cannot be written.
-    fix: Correct the owner or a :ro at the mount.
+    fix: Check that the user of the container may write to {path}, and that it is not mounted read-only.
     source: vectordotdev/vector lib/vector-core/src/config/global_options.rs @c3445d42
   - says: 'Missing environment variable'
     class: setting-missing

@@ -9,7 +9,7 @@ refuses:
     class: path-not-permitted
     object: '/verdaccio/storage'
     means: The mounted folder does not belong to the user of the image, 10001.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /verdaccio/storage`'
+    fix: 'If the path is below /verdaccio/storage, give that folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /verdaccio/storage`'
     source: verdaccio/verdaccio#1749
   - says: 'cannot open config file {file}: ENOENT'
     class: file-missing

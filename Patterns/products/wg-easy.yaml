@@ -19,7 +19,7 @@ refuses:
     class: kernel-setting
     object: NET_ADMIN
     means: The container lacks rights, for instance with rootless engines.
-    fix: 'Run it with root rights and cap_add: NET_ADMIN.'
+    fix: Add NET_ADMIN to cap_add, and on Podman also NET_RAW.
     source: wg-easy/wg-easy#1554
   - says: 'DO NOT USE PASSWORD ENVIRONMENT VARIABLE. USE PASSWORD_HASH INSTEAD.'
     class: setting-invalid

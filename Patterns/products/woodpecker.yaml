@@ -67,7 +67,7 @@ refuses:
     class: path-not-permitted
     object: /var/run/docker.sock
     means: The agent finds no Docker to run jobs with.
-    fix: Mount the Docker socket into the agent.
+    fix: For the engine docker, mount /var/run/docker.sock into the agent. The socket gives control of the host, also with :ro.
     source: woodpecker-ci/woodpecker cmd/agent/core/agent.go @a4cb541b8
   - says: 'authenticate with server: {cause}'
     class: wrong-credentials

@@ -25,7 +25,7 @@ refuses:
     class: not-ready-yet
     object: restore
     means: The folder of a restore is not empty.
-    fix: Wait; when no restore runs, move the files out of the restore folder of the backup volume.
+    fix: 'Wait if you started a restore. Otherwise move the files out of the restore folder before the backup service starts: it replaces the database with them.'
     source: zammad/zammad bin/docker-entrypoint
 harmless:
   - says: 'Elasticsearch index does not exist yet, create it now'
