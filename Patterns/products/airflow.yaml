@@ -38,7 +38,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The folder on the host belongs to another user than the one of Airflow.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 50000:0 /opt/airflow/logs`'
+    fix: 'Let the user of the container write /opt/airflow/{path}. For the folder logs, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 50000:0 /opt/airflow/logs`'
     source: seen in public reports
   - says: 'cryptography.fernet.InvalidToken'
     class: wrong-credentials

@@ -44,7 +44,5 @@ harmless:
     why: Normal while the database starts.
   - says: 'Skip: metadata table already exists'
     why: Normal.
-  - says: 'Logging provider not supported. Logging is disabled'
-    why: Error reports to outside are off.
 data:
   - {path: /storage/uploads, note: 'uid: 82 or 33'}

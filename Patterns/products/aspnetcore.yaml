@@ -41,7 +41,7 @@ refuses:
   - says: 'A network-related or instance-specific error occurred while establishing a connection to SQL Server'
     class: connection-refused
     means: SQL Server is not found or still starts.
-    fix: Use the service name with ,1433, TrustServerCertificate=True, and wait for it.
+    fix: Use the service name of SQL Server with ,1433 in the connection string, and wait for it with a health check.
     source: seen in public reports
   - says: "Access to the path '{path}' is denied"
     class: path-not-permitted

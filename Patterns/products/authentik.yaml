@@ -28,9 +28,6 @@ refuses:
     fix: Start it; versions from 2025.10 on need none.
     versions: "<2025.10"
     source: seen in public reports
-harmless:
-  - says: 'dial unix /dev/shm/authentik-core.sock: connect: no such file or directory'
-    why: The inner server still starts; it settles after some seconds.
 data:
   - {path: /media}
   - {path: /certs}

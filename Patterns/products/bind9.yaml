@@ -36,10 +36,8 @@ refuses:
     fix: 'Set listen-on { any; }; and free port 53 where network_mode is host.'
     source: isc-projects/bind9 lib/ns/interfacemgr.c @bf74540d
 harmless:
-  - says: 'Unable to fetch DNSKEY set'
-    why: It has no way to the root servers now; own zones work.
-  - says: 'network unreachable resolving'
-    why: Mostly IPv6, which this network has not.
+  - says: "network unreachable resolving '{}': {}:{}#53"
+    why: The network has no IPv6; the server asks over IPv4 instead.
 data:
   - {path: /etc/bind}
   - {path: /var/cache/bind}

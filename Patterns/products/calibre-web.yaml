@@ -48,7 +48,7 @@ refuses:
     fix: Free the port, or set another one with CALIBRE_PORT.
     source: janeczku/calibre-web cps/server.py @7ec475e1
 harmless:
-  - says: 'version does not meet the requirements.'
+  - says: 'version does not meet the requirements. Should: {}, Found:'
     why: Optional modules have other versions; it runs.
 data:
   - {path: /config, note: 'uid: PUID'}

@@ -69,7 +69,9 @@ harmless:
     why: Ordinary in a container.
   - says: 'Cassandra server running in degraded mode'
     why: Swap or limits are not ideal; it serves.
-  - says: 'since node is in its own seed list'
+  - says:
+      - 'Unable to gossip with any peers but continuing anyway since node is in its own seed list'
+      - 'Unable to gossip with any seeds but continuing since node is in its own seed list'
     why: Ordinary for the first node.
 data:
   - {path: /var/lib/cassandra, uid: 999}

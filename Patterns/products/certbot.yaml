@@ -22,8 +22,8 @@ refuses:
   - says: 'Another instance of Certbot is already running.'
     class: data-locked
     object: .certbot.lock
-    means: Two runs at the same time, or a lock of a killed one.
-    fix: Wait; remove the lock file if none runs.
+    means: Another Certbot process that uses the same folders is running, perhaps in another container.
+    fix: 'Wait for the other run or stop it. Do not remove the lock file: a lock ends with its process.'
     source: certbot/certbot certbot/src/certbot/_internal/lock.py @f769e35e
   - says: 'You must agree in order to register with the ACME server. Do you agree?'
     class: setting-missing

@@ -13,13 +13,13 @@ refuses:
     class: refused-by-policy
     object: CLICKHOUSE_PASSWORD
     means: In recent images (seen in 25.8) the default user may only log in from inside the container when no password was given; other containers then fail.
-    fix: Set CLICKHOUSE_PASSWORD (and CLICKHOUSE_USER), or CLICKHOUSE_SKIP_USER_SETUP=1 for a test system.
+    fix: Set CLICKHOUSE_PASSWORD (and CLICKHOUSE_USER), and give the clients the same.
     source: ClickHouse/docker-library server/25.8.29.51/entrypoint.sh @b3475167
   - says: "Couldn't create necessary directory: {path}"
     class: path-not-permitted
     object: '{path}'
     means: A folder of the configuration cannot be made.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 101:101 /var/lib/clickhouse`'
+    fix: 'Let the user of the container write {path}. If it is in the data folder, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 101:101 /var/lib/clickhouse`'
     source: ClickHouse/docker-library server/25.8.29.51/entrypoint.sh @b3475167
   - says: 'ClickHouse init process timeout.'
     class: start-command-broken
@@ -36,7 +36,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The data folder belongs to somebody else.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 101:101 /var/lib/clickhouse`'
+    fix: 'Let the user of the container write {path}. If it is in the data folder, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 101:101 /var/lib/clickhouse`'
     source: ClickHouse/ClickHouse#1464
   - says: 'Cannot change directory to {path}'
     class: path-not-permitted

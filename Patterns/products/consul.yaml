@@ -20,7 +20,7 @@ refuses:
     class: cluster-membership
     object: bootstrap_expect
     means: Fewer servers than -bootstrap-expect have joined, or a single server lost its old address.
-    fix: Start all of them; for one node use -bootstrap-expect=1 and a fixed address or raft/peers.json.
+    fix: Start all servers that -bootstrap-expect counts, and give each a fixed address. Copy the data folders before any recovery by hand.
     source: hashicorp/consul agent/structs/errors.go @03658a09
   - says: 'listen tcp {address}: bind: address already in use'
     class: port-taken

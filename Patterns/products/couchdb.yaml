@@ -49,7 +49,7 @@ refuses:
 harmless:
   - says: 'contents do not match COUCHDB_ERLANG_COOKIE'
     why: The file of the first start wins.
-  - says: 'creating missing database:'
+  - says: 'creating missing database: _'
     why: Single-node setup makes its system databases.
 data:
   - {path: /opt/couchdb/data}

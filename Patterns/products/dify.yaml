@@ -53,8 +53,5 @@ refuses:
     means: The password in .env differs from the one in the existing volume.
     fix: Use the old password, or change it inside PostgreSQL; deleting the volume loses the data.
     source: langgenius/dify#18631
-harmless:
-  - says: 'Running migrations'
-    why: Normal at the start of the api container.
 data:
   - {path: /app/api/storage}

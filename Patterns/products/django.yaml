@@ -9,7 +9,7 @@ refuses:
     class: refused-by-policy
     object: ALLOWED_HOSTS
     means: The request's host name is not allowed.
-    fix: Add the name (also the service name, for calls inside the stack) to ALLOWED_HOSTS.
+    fix: If {host} is one of your names (also the service name, for calls inside the stack), add it to ALLOWED_HOSTS.
     source: django/django django/http/request.py
   - says: 'The SECRET_KEY setting must not be empty.'
     class: setting-missing
@@ -61,13 +61,13 @@ refuses:
     class: refused-by-policy
     object: CSRF_TRUSTED_ORIGINS
     means: A form behind a proxy with https is refused.
-    fix: Add the full origin with its scheme to CSRF_TRUSTED_ORIGINS and set SECURE_PROXY_SSL_HEADER.
+    fix: If {origin} is your own site, add it with its scheme to CSRF_TRUSTED_ORIGINS.
     source: seen in public reports
   - says: 'django.db.utils.OperationalError: no such table: {table}'
     class: database-not-prepared
     object: '{table}'
     means: The tables were not made yet, or the SQLite file is a new one.
-    fix: 'Run the migrations: `docker compose -f {compose-file} exec {service} python manage.py migrate`'
+    fix: 'If it had data before, mount the SQLite file that holds them. For a new database, run the migrations: `docker compose -f {compose-file} exec {service} python manage.py migrate`'
     source: seen in public reports
 harmless:
   - says: '"GET /favicon.ico HTTP/1.1" 404'

@@ -19,7 +19,7 @@ refuses:
     class: data-locked
     object: /var/run/docker.pid
     means: An old file says that Docker already runs.
-    fix: 'Recreate the container: `docker compose -f {compose-file} up -d --force-recreate {service}`'
+    fix: "Start dockerd through the image's dockerd-entrypoint.sh, which removes the old file, or recreate the container: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`"
     source: seen in public reports
 harmless:
   - says: 'Could not mount /sys/kernel/security'

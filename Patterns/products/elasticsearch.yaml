@@ -31,11 +31,17 @@ refuses:
     means: The container may open too few files.
     fix: 'Add ulimits: nofile: 65535 (soft and hard) to the service.'
     source: elastic/elasticsearch server/src/main/java/org/elasticsearch/bootstrap/BootstrapChecks.java @04ea8717
+  - says: ']: initial heap size [{}] not equal to maximum heap size'
+    class: setting-invalid
+    object: ES_JAVA_OPTS
+    means: A bootstrap check fails because -Xms and -Xmx differ.
+    fix: Give -Xms and -Xmx the same value in ES_JAVA_OPTS.
+    source: elastic/elasticsearch server/src/main/java/org/elasticsearch/bootstrap/BootstrapChecks.java
   - says: 'Likely root cause: java.nio.file.AccessDeniedException: {path}'
     class: path-not-permitted
     object: '{path}'
     means: The server may not read or write this path.
-    fix: 'Give the data folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:0 /usr/share/elasticsearch/data`'
+    fix: 'Let the user of the container use {path}. If it is in the data folder, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:0 /usr/share/elasticsearch/data`'
     source: seen in public reports
   - says: 'memory locking requested for elasticsearch process but memory is not locked'
     class: kernel-setting
@@ -59,7 +65,7 @@ refuses:
     class: data-version
     object: '{min}'
     means: An index is two major versions old.
-    fix: Go back one major version and reindex or delete that index there.
+    fix: Go back to the version that ran before and reindex that index there; deleting it loses its documents.
     source: zammad/zammad-docker-compose#127
   - says: 'must be marked as read-only using the setting'
     class: data-version
@@ -107,10 +113,8 @@ refuses:
 harmless:
   - says: 'exception during geoip databases update'
     why: It has no way to the internet; only the geoip processor needs this.
-  - says: 'this node is locked into cluster UUID'
+  - says: 'this node is locked into cluster UUID [{}] and will not attempt further cluster bootstrapping'
     why: Ordinary on a node that belongs to a cluster.
-  - says: 'this can cause resize pauses'
-    why: Minimum and maximum of the heap differ; it runs.
   - says: 'Elasticsearch built-in security features are not enabled'
     why: A hint; it runs without login.
   - says: 'unable to install syscall filter'

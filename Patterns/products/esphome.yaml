@@ -7,7 +7,7 @@ refuses:
     class: refused-by-policy
     object: ESPHOME_TRUSTED_DOMAINS
     means: The page is opened under a name that is not trusted, so its live parts fail.
-    fix: Set ESPHOME_TRUSTED_DOMAINS to that name.
+    fix: If {origin} is your own address, add its host name, without scheme and port, to ESPHOME_TRUSTED_DOMAINS.
     source: esphome/esphome esphome/dashboard/web_server.py @33fdbbe30c
   - says: 'Error reading file {path}: {cause}'
     class: file-missing
@@ -39,7 +39,7 @@ refuses:
     fix: Add it under devices:.
     source: esphome/esphome esphome/__main__.py @33fdbbe30c
 harmless:
-  - says: 'Creating cache directory'
+  - says: 'Creating cache directory {}/platformio'
     why: Normal; mount /cache to keep it.
 data:
   - {path: /config}

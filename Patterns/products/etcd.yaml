@@ -8,7 +8,7 @@ refuses:
     class: disk-full
     object: '--quota-backend-bytes'
     means: The store reached its own limit and takes no more writes.
-    fix: Compact and defragment it, then run `docker compose -f {compose-file} exec {service} etcdctl alarm disarm`; or raise --quota-backend-bytes.
+    fix: Raise --quota-backend-bytes, or compact (which drops old revisions) and defragment. In both cases, then run `docker compose -f {compose-file} exec {service} etcdctl alarm disarm`
     source: etcd-io/etcd api/v3rpc/rpctypes/error.go @c34dc7ee
   - says: 'request cluster ID mismatch'
     class: cluster-membership

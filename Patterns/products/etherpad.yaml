@@ -14,7 +14,7 @@ refuses:
     class: path-not-permitted
     object: '/opt/etherpad-lite/{file}'
     means: Etherpad may not write a file in its folder.
-    fix: 'Give the mounted folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 5001:0 /opt/etherpad-lite/var`'
+    fix: 'Let the user of the container write /opt/etherpad-lite/{file}. If it is below var, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 5001:0 /opt/etherpad-lite/var`'
     source: ether/etherpad#1774
   - says: 'Running Etherpad on Node {version} is not supported.'
     class: wrong-platform

@@ -8,12 +8,12 @@ refuses:
     class: data-version
     object: '{schemas}'
     means: The database has tables that Flyway did not make.
-    fix: Set baselineOnMigrate to true once, with the fitting baselineVersion.
+    fix: Check that this is the right database. Then set baselineOnMigrate to true once; migrations up to baselineVersion are skipped.
     source: flyway/flyway flyway-core/src/main/java/org/flywaydb/core/Flyway.java @flyway-13.0.0
   - says: 'Validate failed:'
     class: data-version
     means: Files and history differ; the next lines say which.
-    fix: Restore the old file content; use repair only when the change is meant.
+    fix: Restore the old migration files and put the change into a new one; repair only rewrites the history and runs nothing.
     source: flyway/flyway flyway-core/src/main/java/org/flywaydb/core/api/exception/FlywayValidateException.java @flyway-13.0.0
   - says: 'Detected failed migration to version {version}'
     class: data-version

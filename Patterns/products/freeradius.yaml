@@ -7,7 +7,7 @@ refuses:
     class: refused-by-policy
     object: '{address}'
     means: The device that asks is not in the list of clients.
-    fix: 'Add {address}, or its network as Docker shows it, with its secret to clients.conf.'
+    fix: If {address} is your own device, add it with its secret to clients.conf.
     source: FreeRADIUS/freeradius-server src/main/listen.c @v3.2.x
   - says: '(Shared secret is incorrect.)'
     class: wrong-credentials
@@ -27,11 +27,5 @@ refuses:
     means: The port cannot be opened.
     fix: Free ports 1812 and 1813, or run only one server in this network namespace.
     source: FreeRADIUS/freeradius-server src/main/listen.c @v3.2.x
-  - says: 'Configuration directory {path} is globally readable.'
-    class: path-not-permitted
-    object: '{path}'
-    means: Everybody may read the configuration with its secrets.
-    fix: Take away the read right for others on the host.
-    source: FreeRADIUS/freeradius-server src/lib/server/main_config.c @65a80881
 data:
   - {path: /etc/raddb, note: '/etc/freeradius in the Debian image'}

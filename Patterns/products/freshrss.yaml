@@ -13,13 +13,13 @@ refuses:
     class: path-not-permitted
     object: '{file}'
     means: The data folder cannot be written.
-    fix: Give the folder mounted at /var/www/FreshRSS/data to www-data (uid 33).
+    fix: 'Let the web server write the data folder: in the official images through the group www-data (cli/access-permissions.sh sets that), in those of linuxserver through PUID and PGID.'
     source: FreshRSS/FreshRSS cli/do-install.php @6c58b905
   - says: 'FreshRSS access right problem while creating migrations version file!'
     class: path-not-permitted
     object: /var/www/FreshRSS/data
     means: The data folder cannot be written.
-    fix: Give the folder mounted at /var/www/FreshRSS/data to www-data (uid 33).
+    fix: 'Let the web server write the data folder: in the official images through the group www-data (cli/access-permissions.sh sets that), in those of linuxserver through PUID and PGID.'
     source: FreshRSS/FreshRSS cli/do-install.php @6c58b905
   - says: 'FreshRSS invalid authentication method!'
     class: setting-invalid

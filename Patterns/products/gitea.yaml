@@ -57,9 +57,6 @@ refuses:
     means: The program was started as root.
     fix: 'Do not set user: root or USER_UID 0; the image changes the user by itself.'
     source: seen in public reports
-harmless:
-  - says: 'Backing off for {} seconds'
-    why: Normal while the database starts.
 data:
   - {path: /data, note: USER_UID}
   - {path: /var/lib/gitea, note: rootless tags}

@@ -7,7 +7,7 @@ refuses:
     class: data-damaged
     object: '{file}'
     means: The last start was cut off while it wrote this file inside the container.
-    fix: 'Make the container anew, the data stays in its volumes: `docker compose -f {compose-file} up -d --force-recreate {service}`'
+    fix: 'Make the container anew, the data stays in its volumes: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`'
     source: seen in public reports
   - says: 'It seems you are upgrading from {old} to {new}.'
     class: data-version
@@ -50,8 +50,6 @@ harmless:
     why: Printed at every start; it matters only if a permission error follows, then run update-permissions in the container.
   - says: 'Cleaning stale PIDs & sockets'
     why: Normal.
-  - says: 'Skipped reconfigure because GITLAB_SKIP_RECONFIGURE is set.'
-    why: Your own setting.
   - says: '/proc/sys/fs/file-max: Read-only file system'
     why: Ordinary in a container.
 data:

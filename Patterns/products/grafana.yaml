@@ -12,8 +12,8 @@ refuses:
   - says: "mkdir: can't create directory '{path}': Permission denied"
     class: path-not-permitted
     object: /var/lib/grafana/plugins
-    means: The line that comes with the one above.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
+    means: The user of the container may not create a folder, mostly the one for plugins.
+    fix: 'Let the user of the container create {path}. If it is in the data folder, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
     source: grafana/grafana#51931
   - says: 'attempt to write a readonly database'
     class: path-not-permitted
@@ -25,7 +25,7 @@ refuses:
     class: path-not-permitted
     object: '{file}'
     means: A mounted grafana.ini may not be read.
-    fix: Give read rights on the host.
+    fix: Let the user of the container (472 by default) read {file}; it may hold passwords, so not everybody.
     source: grafana/grafana-docker run.sh @984f4e02
   - says: 'Datasource provisioning error: data source not found'
     class: setting-invalid
@@ -61,22 +61,30 @@ refuses:
     class: data-damaged
     object: /var/lib/grafana/grafana.db
     means: The SQLite file is damaged, mostly after a full disk or a hard stop.
-    fix: Restore a backup of grafana.db.
+    fix: Stop the container, keep a copy of grafana.db, and restore a backup of it.
     source: grafana/grafana
 harmless:
-  - says: 'Could not get latest version'
-    why: It has no way to the internet; only the update hint needs it.
-  - says: "can't read datasource provisioning files from directory"
-    why: Nothing is provisioned.
-  - says: "can't read dashboard provisioning files from directory"
-    why: Nothing is provisioned.
+  - says:
+      - "can't read datasource provisioning files from directory{}no such file or directory"
+      - "no such file or directory{}can't read datasource provisioning files from directory"
+    why: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
+  - says:
+      - "can't read dashboard provisioning files from directory{}no such file or directory"
+      - "no such file or directory{}can't read dashboard provisioning files from directory"
+    why: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
   - says: 'Database locked, sleeping then retrying'
     why: It waits for another writer and goes on.
-  - says: 'Failed to read plugin provisioning files from directory'
-    why: Nothing is provisioned.
-  - says: "can't read alert notification provisioning files from directory"
-    why: Nothing is provisioned.
-  - says: 'Failed to look up user based on cookie'
+  - says:
+      - 'Failed to read plugin provisioning files from directory{}no such file or directory'
+      - 'no such file or directory{}Failed to read plugin provisioning files from directory'
+    why: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
+  - says:
+      - "can't read alert notification provisioning files from directory{}no such file or directory"
+      - "no such file or directory{}can't read alert notification provisioning files from directory"
+    why: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
+  - says:
+      - 'Failed to look up user based on cookie{}user token not found'
+      - 'user token not found{}Failed to look up user based on cookie'
     why: An old login ended.
 data:
   - {path: /var/lib/grafana, uid: 472, note: group 0}

@@ -56,5 +56,3 @@ refuses:
 harmless:
   - says: 'environment variable has been deprecated in favor of'
     why: The old name still works.
-  - says: 'No PEM keyfile given - SSL/TLS may not work.'
-    why: guacd speaks plain text inside the stack.

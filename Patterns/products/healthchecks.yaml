@@ -7,7 +7,7 @@ refuses:
     class: refused-by-policy
     object: ALLOWED_HOSTS
     means: The name in the address is not allowed.
-    fix: 'Add {host} to ALLOWED_HOSTS and set SITE_ROOT to the public address.'
+    fix: If {host} is your own name, add it to ALLOWED_HOSTS and set SITE_ROOT to the public address.
     source: django/django django/http/request.py
   - says: 'The hostname in settings.SITE_ROOT is not found in settings.ALLOWED_HOSTS'
     class: refused-by-policy

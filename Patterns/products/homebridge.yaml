@@ -46,9 +46,7 @@ refuses:
     fix: 'Write bridge: username: like CC:22:3D:E3:CE:30, with another one for each bridge.'
     source: homebridge/homebridge src/server.ts @50f91541
 harmless:
-  - says: 'config.json ({}) not found.'
-    why: The first start goes on with defaults.
-  - says: 'This plugin slows down Homebridge.'
-    why: A hint on one plugin.
+  - says: 'This plugin slows down Homebridge.{}was slow to respond'
+    why: One plugin answered late, but it answered.
 data:
   - {path: /homebridge}

@@ -47,7 +47,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The user www-data may not enter the mounted folder.
-    fix: Give others read and enter rights on the host.
+    fix: Let the user of the web server enter (x) each folder that leads to {path}.
     source: apache/httpd server/request.c @0cb68044
   - says: 'AH00957: {}: attempt to connect to {address} failed'
     class: connection-refused

@@ -39,8 +39,8 @@ refuses:
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
   - says: 'Incompatible InfluxDB 2.0 metadata found. File must be moved before influxd will start.'
     class: data-version
-    means: The data is from an early 2.0 test version.
-    fix: Move the files away and load them again from a backup.
+    means: 'The bolt file lists buckets that the engine folder does not know: that folder is missing or another one, or the data is from an early 2.0 test version.'
+    fix: 'Check that the engine folder that belongs to influxd.bolt is mounted. Do not move or delete that file: it holds the users, tokens and buckets.'
     versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
   - says: 'Failed to set up TCP listener'

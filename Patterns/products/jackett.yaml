@@ -28,7 +28,7 @@ refuses:
     fix: Do not mount over the program's folder, and pull the image again.
     source: Jackett/Jackett src/Jackett.Common/Services/IndexerManagerService.cs @7911696c
 harmless:
-  - says: 'Rejected a request to'
+  - says: 'Rejected a request to {} which is unconfigured.'
     why: An application asked for an indexer that is not set up; Jackett itself works.
   - says: 'Error while reading the Docker cgroup file.'
     why: It only tells whether it runs in Docker.

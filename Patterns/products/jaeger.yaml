@@ -24,7 +24,7 @@ refuses:
     class: path-not-permitted
     object: /badger
     means: The user 10001 may not write the folder for badger.
-    fix: Give the folder to uid 10001 on the host, or use a named volume.
+    fix: Give the mounted folder to the user of the container (10001 by default); a new named volume belongs to root and needs that too.
     source: dgraph-io/badger db.go @34dba21b
   - says: 'listen tcp {address}: bind: address already in use'
     class: port-taken

@@ -7,7 +7,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: 'The folder belongs to another user than the user: of the service.'
-    fix: Give the folder on the host to the uid in user:, or remove user:.
+    fix: 'Let the uid in user: use {path}. Change the owner only of the config and cache folders; media need only be readable.'
     source: dotnet/runtime
   - says: 'Kestrel failed to start! This is most likely due to an invalid address or port bind - correct your bind configuration in network.xml and try again'
     class: port-taken

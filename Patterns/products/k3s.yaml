@@ -9,7 +9,7 @@ refuses:
     class: kernel-setting
     object: cgroup
     means: The container does not see the cgroups that it needs.
-    fix: 'Set privileged: true for the service, as the compose file of k3s does. This gives the container control of the host.'
+    fix: 'On a rootless engine, delegate the cgroup controller that the line names on the host. Otherwise check that the host has it and that the service has privileged: true, which gives the container control of the host.'
     source: k3s-io/k3s#8971
   - says: 'bootstrap data already found and encrypted with different token'
     class: cluster-membership

@@ -75,8 +75,8 @@ refuses:
   - says: '{path} file not writable'
     class: path-not-permitted
     object: '{path}'
-    means: The user of the image (appuser, uid 1000) cannot write there.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R appuser:root /var/lib/kafka/data`'
+    means: The start script must write the configuration into this folder, and may not.
+    fix: 'Run it as the user of the image, without read_only: true, and mount your own settings at /mnt/shared/config, not at {path}.'
     source: apache/kafka docker/docker_official_images/3.7.0/jvm/resources/common-scripts/configure @1eb76443
   - says: 'Socket server failed to bind to {host}:{port}: Address already in use.'
     class: port-taken
@@ -135,12 +135,8 @@ refuses:
 harmless:
   - says: 'not set. Setting it to default value: "{}"'
     why: The official image tells its defaults.
-  - says: 'WARN [Controller id={}] Connection to node {} could not be established'
-    why: Normal for some seconds while the peers start.
   - says: 'Recovering unflushed segment'
     why: After a hard stop it reads its logs again.
-  - says: 'LEADER_NOT_AVAILABLE'
-    why: A new topic has no leader for a moment.
 data:
   - {path: /var/lib/kafka/data, uid: 1000, note: 'Confluent and official image (uid 1000, appuser); apache/kafka without settings writes to /tmp/kraft-combined-logs'}
   - {path: /bitnami/kafka, uid: 1001, note: Bitnami images}

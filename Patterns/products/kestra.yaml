@@ -13,13 +13,13 @@ refuses:
     class: path-not-permitted
     object: /var/run/docker.sock
     means: The user of the container may not use the socket of Docker, so tasks in containers fail.
-    fix: Check that the user of the container may use the Docker socket, if your tasks need it.
+    fix: If your tasks need Docker, let the user of the container use its socket. The socket gives control of the host.
     source: seen in public reports
   - says: 'com.sun.jna.LastErrorException: [2] No such file or directory'
     class: file-missing
     object: /var/run/docker.sock
     means: The socket of Docker is not mounted, so tasks in containers fail.
-    fix: Check that the Docker socket is mounted, if your tasks need it.
+    fix: If your tasks need Docker, mount its socket. The socket gives control of the host.
     source: seen in public reports
   - says: "Invalid plugin path '{path}', path ignored."
     class: file-missing

@@ -55,7 +55,10 @@ harmless:
     why: The first administrator is already there.
   - says: 'ISPN000569: Unable to persist Infinispan internal caches'
     why: Ordinary for a single server.
-  - says: 'type="LOGIN_ERROR"'
-    why: Somebody typed a wrong password.
+  - says:
+      - 'LOGIN_ERROR{}invalid_user_credentials'
+      - 'LOGIN_ERROR{}user_not_found'
+      - 'LOGIN_ERROR{}expired_code'
+    why: Somebody typed a wrong name or password, or left the login page open too long.
 data:
   - {path: /opt/keycloak/data, note: only with the file database of start-dev}

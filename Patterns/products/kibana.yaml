@@ -21,7 +21,7 @@ refuses:
     class: protocol-mismatch
     object: https
     means: Kibana speaks http to a port that wants https.
-    fix: Use https:// in ELASTICSEARCH_HOSTS and give the CA, or turn TLS off at both.
+    fix: Use https:// in ELASTICSEARCH_HOSTS and give the CA.
     source: sherifabdlnaby/elastdocker#101
   - says: 'Unable to retrieve version information from Elasticsearch nodes. security_exception: [security_exception] Reason: unable to authenticate user [{user}] for REST request'
     class: wrong-credentials
@@ -33,7 +33,7 @@ refuses:
     class: data-version
     object: '{index}'
     means: The stored settings could not be moved to this version; the rest of the line says why.
-    fix: 'Use the version that wrote them again, or remove what the line names. A full disk of Elasticsearch also does this: look at its log.'
+    fix: 'Correct what the rest of the line names, or use the version that wrote them again. A full disk of Elasticsearch also does this: look at its log.'
     source: seen in public reports
   - says: '[config validation of [elasticsearch].username]: value of "elastic" is forbidden'
     class: setting-invalid
@@ -74,11 +74,11 @@ refuses:
     fix: Mount the CA of Elasticsearch and set ELASTICSEARCH_SSL_CERTIFICATEAUTHORITIES to its path.
     source: elastic/kibana
 harmless:
-  - says: 'Generating a random key for xpack.'
-    why: Logins end at each restart until a fixed key is set.
+  - says:
+      - 'Generating a random key for xpack.security.encryptionKey'
+      - 'Generating a random key for xpack.reporting.encryptionKey'
+    why: Logins and pending reports end at each restart until a fixed key is set.
   - says: 'Chromium sandbox provides an additional layer of protection'
     why: A hint on the making of reports.
-  - says: 'Kibana server is not ready yet'
-    why: It still starts or waits for Elasticsearch; the log says for what.
 data:
   - {path: /usr/share/kibana/data, note: holds only an id and a few keys}

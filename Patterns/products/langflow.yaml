@@ -12,7 +12,7 @@ refuses:
   - says: "There's a mismatch between the models and the database."
     class: data-version
     means: The schema does not fit this version.
-    fix: Run langflow migration --fix after a backup.
+    fix: 'Use the version of Langflow that wrote the database. Its command migration --fix undoes migrations and can delete data: try it only on a copy.'
     source: seen in public reports
 harmless:
   - says: 'Received SIGTERM signal. Performing graceful shutdown...'

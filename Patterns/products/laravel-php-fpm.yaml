@@ -86,7 +86,7 @@ refuses:
     class: database-not-prepared
     object: '{table}'
     means: The tables were not made yet.
-    fix: 'Run the migrations: `docker compose -f {compose-file} exec {service} php artisan migrate --force`'
+    fix: 'Check that DB_DATABASE names the right database and back it up, then run the migrations: `docker compose -f {compose-file} exec {service} php artisan migrate --force`'
     source: seen in public reports
 harmless:
   - says: 'Nothing to migrate'

@@ -36,12 +36,8 @@ refuses:
 harmless:
   - says: 'Custom config file missing or YAML format invalid.'
     why: Without librechat.yaml it uses defaults; only where the file is mounted look at it.
-  - says: 'Meilisearch error, search will be disabled'
-    why: Only the search through old talks is off.
   - says: 'Social logins are disabled.'
     why: Set so, or by default.
-  - says: '[indexSync] Background sync failed'
-    why: Only the search index is behind.
 data:
   - {path: /app/client/public/images, note: 'pictures of the users'}
   - {path: /app/api/logs}

@@ -38,7 +38,7 @@ refuses:
     class: data-damaged
     object: '{file}'
     means: The SQLite database is malformed.
-    fix: Stop the container and put back the newest database from /config/Backups.
+    fix: Stop the container, keep a copy of {file}, and put back the newest database from /config/Backups.
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
   - says: 'Failure to connect to Postgres DB, {count} retries remaining'
     class: connection-refused

@@ -19,7 +19,7 @@ refuses:
   - says: 'Validation Failed:'
     class: data-version
     means: A changeset was changed after it had run.
-    fix: Restore its old text, or clear the checksums when the change is meant.
+    fix: Restore the old text of the changeset and put the change into a new one; clearing the checksums does not run it.
     source: liquibase/liquibase liquibase-standard/src/main/resources/liquibase/i18n/liquibase-core.properties @nightly
   - says: 'changesets check sum'
     class: data-version

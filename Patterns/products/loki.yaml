@@ -32,7 +32,7 @@ refuses:
     class: path-not-permitted
     object: /loki
     means: The data folder cannot be written.
-    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /loki`'
+    fix: 'Let the user of the container (10001 by default) create {path}. Images from 3.6 on have no chown, so change the owner on the host; for /loki in older ones, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /loki`'
     source: grafana/loki pkg/storage/chunk/client/testutils/inmemory_storage_client.go @65e30f84
   - says: 'msg="validating config"'
     class: setting-invalid
