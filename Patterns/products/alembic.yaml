@@ -5,7 +5,7 @@ refuses:
     class: data-version
     object: '{revision}'
     means: 'The database names a migration that is not in this image: an older image, or another project in the same database.'
-    fix: Use the newer image, or point to the right database; stamp only when you know the true state.
+    fix: Use the newer image, or point to the right database. Stamping a revision runs no migration and does not repair the schema.
     source: sqlalchemy/alembic alembic/script/base.py @20e58db0
   - says: 'Multiple head revisions are present for given argument'
     class: data-version

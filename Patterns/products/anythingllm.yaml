@@ -7,7 +7,7 @@ refuses:
     class: setting-missing
     object: STORAGE_DIR
     means: 'The data is not kept: it is lost when the container is replaced.'
-    fix: Set STORAGE_DIR=/app/server/storage and mount a volume there.
+    fix: Set STORAGE_DIR=/app/server/storage and mount a volume there. If the container already holds data, copy that folder out with docker cp before you recreate it.
     source: Mintplex-Labs/anything-llm docker/docker-entrypoint.sh @72aabbd1
   - says: 'unable to open database file: ../storage/anythingllm.db'
     class: path-not-permitted

@@ -13,7 +13,7 @@ refuses:
     class: database-not-prepared
     object: _APP_DB_SCHEMA
     means: The schema cannot be made.
-    fix: Give the user the rights on it.
+    fix: Correct what the rest of the line names; the log of the database service may say more.
     source: appwrite/appwrite app/http.php @0cefd06153
   - says: 'Invalid console database scheme'
     class: setting-invalid

@@ -8,12 +8,12 @@ refuses:
     class: tls
     object: ASPNETCORE_Kestrel__Certificates__Default__Path
     means: https is asked for, but no certificate is in the container.
-    fix: Use plain http inside (ASPNETCORE_HTTP_PORTS), or mount a pfx and set its path and password.
+    fix: Mount a pfx file and set its path and password. Behind a proxy that handles TLS, use plain http inside (ASPNETCORE_HTTP_PORTS).
     source: dotnet/aspnetcore src/Servers/Kestrel/Core/src/CoreStrings.resx @011a01228b95
   - says: 'The provided key file is missing or invalid.'
     class: tls
     means: The private key cannot be read.
-    fix: Mount it readable for uid 1654.
+    fix: Check the path, format and password of the key file, and that the user of the container (1654 for the user app) may read it.
     source: dotnet/aspnetcore src/Servers/Kestrel/Core/src/CoreStrings.resx @011a01228b95
   - says: "The endpoint {name} is missing the required 'Url' parameter."
     class: setting-missing
@@ -47,7 +47,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The folder belongs to another user.
-    fix: Give the folder to the user of the image (uid 1654 in newer ones), or mount a volume there.
+    fix: Check that the user of the container (1654 for the user app) may use {path}, and that its mount is not read-only.
     source: dotnet/runtime
 harmless:
   - says: 'No XML encryptor configured. Key {} may be persisted to storage in unencrypted form.'

@@ -43,12 +43,12 @@ refuses:
     class: setting-invalid
     object: access_control
     means: Without rules everything would be closed or open.
-    fix: Add rules or another default.
+    fix: Add rules below access_control. A default of one_factor or two_factor instead admits every user who can log in.
     source: authelia/authelia internal/configuration/validator/const.go @23572030
   - says: 'One or more providers had fatal failures performing startup checks'
     class: connection-refused
     means: Database, user file or mail server failed; the error field names them.
-    fix: Repair that one; disable_startup_check helps with mail.
+    fix: Repair the provider that the line names.
     source: authelia/authelia internal/commands/root.go @23572030
   - says: 'the configured encryption key does not appear to be valid for this database'
     class: wrong-credentials

@@ -6,7 +6,7 @@ refuses:
   - says: 'loading configuration: permission denied'
     class: path-not-permitted
     means: The configuration may not be read by the user bind.
-    fix: Give the mounted configuration read rights for the user of the image.
+    fix: Let the user of the container read the mounted configuration; it may hold keys, so not everybody.
     source: isc-projects/bind9 bin/named/server.c @bf74540d
   - says: 'loading configuration: file not found'
     class: file-missing

@@ -5,7 +5,7 @@ refuses:
     class: setting-missing
     object: APP_KEY
     means: No key is set, and the container waits for ever.
-    fix: Make a key with the command that the log shows and set APP_KEY; keep it, because it decrypts stored secrets.
+    fix: If it has data, set APP_KEY to the old key, which decrypts stored secrets. For a new installation, make one with the command that the log shows.
     source: linuxserver/docker-bookstack root/etc/s6-overlay/s6-rc.d/init-bookstack-config/run @v26.05.3-ls280
   - says: 'Unsupported cipher or incorrect key length.'
     class: setting-invalid

@@ -50,7 +50,7 @@ refuses:
     class: data-version
     object: 'update_{number}'
     means: A step of the upgrade of the data failed.
-    fix: Restore the backup that it made in the data folder, use the earlier image, and read the error below.
+    fix: Read the error below and copy the data folder. Then use the earlier image with the backup from before this step, if the folder has one.
     source: dgtlmoon/changedetection.io changedetectionio/store/updates.py @fce24780
 harmless:
   - says: 'Legacy datastore detected at'

@@ -27,13 +27,13 @@ refuses:
     class: setting-missing
     object: clamd.conf
     means: The mounted configuration has neither LocalSocket nor TCPSocket.
-    fix: Add LocalSocket /tmp/clamd.sock and TCPSocket 3310.
+    fix: 'Add LocalSocket /tmp/clamd.sock. For other containers add TCPSocket 3310, but do not publish that port: it has no authentication.'
     source: Cisco-Talos/clamav clamd/clamd.c @67a02aa2
   - says: "Can't save PID to file {file}: {cause}"
     class: path-not-permitted
     object: '{file}'
     means: The PID file cannot be written.
-    fix: Give its folder to the user of the image, or take the PID file out of the settings.
+    fix: Point PidFile to a folder that the user of the container may write, or take it out of the settings.
     source: Cisco-Talos/clamav clamd/clamd.c @67a02aa2
 harmless:
   - says: 'Socket for clamd not found yet, retrying'

@@ -8,7 +8,7 @@ refuses:
     class: path-not-permitted
     object: /home/coder/{path}
     means: The home folder belongs to another user.
-    fix: 'Give it to uid 1000, or set user: to the owner on the host.'
+    fix: 'Check that the user of the container may write /home/coder/{path}; for a folder of the host, set user: to its owner.'
     source: nodejs/node
 data:
   - {path: /home/coder}

@@ -7,5 +7,5 @@ refuses:
     class: refused-by-policy
     object: aliasgroup1
     means: The server that asks is not allowed to.
-    fix: Set aliasgroup1=https://cloud.example.com:443 to the address of that server.
+    fix: If the host in the line is your own file server, set aliasgroup1 to its address, such as https://cloud.example.com:443.
     source: seen in public reports

@@ -55,7 +55,7 @@ refuses:
     class: database-not-prepared
     object: '{table}'
     means: The tables were not made yet.
-    fix: 'Run the migrations: `docker compose -f {compose-file} exec {service} python manage.py migrate`'
+    fix: 'Check that DATABASES names the right database and back it up, then run the migrations: `docker compose -f {compose-file} exec {service} python manage.py migrate`'
     source: seen in public reports
   - says: 'Origin checking failed - {origin} does not match any trusted origins'
     class: refused-by-policy

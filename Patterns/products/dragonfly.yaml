@@ -25,7 +25,7 @@ refuses:
     class: listens-elsewhere
     object: '--requirepass'
     means: It answers only inside its own container.
-    fix: Set an address with --bind, or a password with --requirepass
+    fix: Set a password with --requirepass and give it to the clients.
     source: dragonflydb/dragonfly src/server/dfly_main.cc @f8eca6d0
   - says: 'Failed to load snapshot with error: {cause}'
     class: data-damaged

@@ -17,7 +17,7 @@ refuses:
     class: setting-missing
     object: discovery.type
     means: The node listens to others but has no idea of a cluster.
-    fix: For one node set discovery.type=single-node; otherwise give the seed hosts and first masters.
+    fix: For one node set discovery.type=single-node. For more, set discovery.seed_hosts, and cluster.initial_master_nodes only for the first start of a new cluster.
     source: elastic/elasticsearch bootstrap check
   - says: 'Elasticsearch died while starting up, with exit code 137'
     class: out-of-memory
@@ -90,7 +90,7 @@ refuses:
     class: wrong-credentials
     object: ELASTIC_PASSWORD
     means: Wrong password; ELASTIC_PASSWORD only counts on the first start with an empty volume.
-    fix: Reset it inside the container with elasticsearch-reset-password, or give the client the stored one.
+    fix: Give the client the stored password. If it is lost, elasticsearch-reset-password sets a new one, which all clients of that user then need.
     source: deviantony/docker-elk#777
   - says: 'because "anyController" is null'
     class: program-bug
@@ -102,7 +102,7 @@ refuses:
     class: cluster-membership
     object: discovery.seed_hosts
     means: The node does not find enough others to choose a master.
-    fix: For one node set discovery.type=single-node; for more, give all the same cluster.name, discovery.seed_hosts and cluster.initial_master_nodes.
+    fix: Start the other master nodes, and check cluster.name and discovery.seed_hosts. Only for a new cluster, set cluster.initial_master_nodes, or discovery.type=single-node for one node.
     source: seen in public reports
   - says: 'java.lang.OutOfMemoryError: Java heap space'
     class: out-of-memory

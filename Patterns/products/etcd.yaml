@@ -32,7 +32,7 @@ refuses:
     class: path-not-permitted
     object: '--data-dir'
     means: The data folder cannot be written.
-    fix: Give the folder to the user of the container (1001 in the Bitnami images).
+    fix: Let the user of the container (1001 in the Bitnami images) write the data folder. If the line asks for another file permission, set mode 700.
     source: etcd-io/etcd server/etcdserver/bootstrap.go @c34dc7ee
   - says: 'expected IP in URL for binding'
     class: setting-invalid
@@ -50,7 +50,7 @@ refuses:
     class: data-damaged
     object: '--data-dir'
     means: The store is damaged, mostly after a hard stop.
-    fix: Restore a snapshot, or replace this member by a new one when the others are well.
+    fix: Copy the data folder first. If the other members are healthy, replace this one; otherwise restore a snapshot, which loses later writes.
     source: etcd-io/etcd server/etcdserver/bootstrap.go @c34dc7ee
 harmless:
   - says: 'apply request took too long'

@@ -7,7 +7,7 @@ refuses:
     class: setting-invalid
     object: APP_KEY
     means: APP_KEY has the wrong length.
-    fix: 'Set APP_KEY to exactly 32 characters: `head /dev/urandom | LC_ALL=C tr -dc A-Za-z0-9 | head -c 32`'
+    fix: 'If it has data, put back the old APP_KEY, which decrypts them. For a new installation, set it to exactly 32 characters: `head /dev/urandom | LC_ALL=C tr -dc A-Za-z0-9 | head -c 32`'
     source: laravel/framework
   - says: 'SQLSTATE[HY000] [2002]'
     class: connection-refused

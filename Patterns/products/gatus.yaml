@@ -37,7 +37,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The configuration cannot be read.
-    fix: Give the folder read rights for the user of the container.
+    fix: 'Correct what the rest of the line names: the YAML of a file, or the right of the container''s user to read it.'
     source: TwiN/gatus config/config.go @08c46354
 harmless:
   - says: 'GATUS_CONFIG_FILE is deprecated. Please use'

@@ -25,7 +25,7 @@ refuses:
     class: data-locked
     object: migrations_lock
     means: A former start was cut off in the middle of a migration, or a second Ghost runs it now.
-    fix: 'If no other Ghost runs: back up, then set the lock row in migrations_lock back to free.'
+    fix: If no other Ghost runs, back up the database and check it for a half-done migration. Only if it is intact, set locked to 0 in the table migrations_lock.
     source: TryGhost/knex-migrator lib/locking.js @d73ee40
   - says: 'Database is in an error state.'
     class: database-not-prepared

@@ -20,7 +20,7 @@ refuses:
     class: data-version
     object: '{name}'
     means: One step of the schema change failed.
-    fix: Restore the backup, fix what the error names (rights, charset, space) and upgrade again.
+    fix: Read the reason in the line, and back up the database before you change it.
     source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
   - says: 'ORM engine initialization attempt #{}/{} failed. Error: {cause}'
     class: connection-refused

@@ -10,7 +10,7 @@ refuses:
     class: database-not-prepared
     object: 'guacamole_{table}'
     means: The tables of Guacamole were never made in the database.
-    fix: 'Write them with `docker run --rm guacamole/guacamole /opt/guacamole/bin/initdb.sh --postgresql > initdb.sql` (or --mysql) and load the file into the empty database.'
+    fix: 'Check that it points to the right database. For an empty one, write the tables with `docker run --rm guacamole/guacamole /opt/guacamole/bin/initdb.sh --postgresql > initdb.sql` (or --mysql) and load that file. It creates the administrator guacadmin with the password guacadmin: change that at once.'
     source: boschkundendienst/guacamole-docker-compose#125
   - says: 'Creation of WebSocket tunnel to guacd failed: {cause}'
     class: connection-refused
@@ -46,7 +46,7 @@ refuses:
     class: path-not-permitted
     object: guacamole.properties
     means: The file of the settings cannot be read.
-    fix: Give the mounted folder read rights for the user of the image, or use variables only.
+    fix: Correct what the rest of the line names. The file may hold passwords, so do not make it readable for everybody.
     source: apache/guacamole-client guacamole/src/main/java/org/apache/guacamole/GuacamoleServletContextListener.java @5be18be1
   - says: 'Unable to bind socket to any addresses.'
     class: port-taken

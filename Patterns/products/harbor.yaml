@@ -12,7 +12,7 @@ refuses:
   - says: 'failed to migrate the database, error: {cause}'
     class: data-version
     means: The schema could not be brought to this version, as after a skipped version or a cut upgrade.
-    fix: Upgrade in the order of the releases and restore the database from the backup before the next try.
+    fix: Read the reason in the line, back up the database before you change it, and upgrade in the order of the releases.
     source: goharbor/harbor src/core/main.go @c50c7ddd6e
   - says: 'failed to get database configuration: {cause}'
     class: setting-invalid
@@ -22,8 +22,8 @@ refuses:
     source: goharbor/harbor src/core/main.go @c50c7ddd6e
   - says: 'failed to load config: {cause}'
     class: setting-invalid
-    means: The stored configuration cannot be read, often because the secret key file changed.
-    fix: Put back the old secretkey below the data volume; a new one makes stored passwords unreadable.
+    means: The stored configuration cannot be read from the database.
+    fix: 'Correct what the rest of the line names, and look at the log of the database. Keep the secretkey file: it decrypts stored passwords.'
     source: goharbor/harbor src/core/main.go @c50c7ddd6e
   - says: 'failed to initialize cache: {cause}'
     class: connection-refused

@@ -25,5 +25,5 @@ refuses:
     class: data-version
     object: hdb_catalog
     means: The image is older than the catalog.
-    fix: Use the newer image, or downgrade with its own command first.
+    fix: Use the newer image again. To go back, back up the database and run graphql-engine downgrade with the newer image first.
     source: seen in public reports

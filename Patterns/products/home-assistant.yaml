@@ -7,7 +7,7 @@ refuses:
     class: refused-by-policy
     object: trusted_proxies
     means: Requests through a proxy are refused with 400.
-    fix: Set use_x_forwarded_for and trusted_proxies with the proxy's network in configuration.yaml.
+    fix: If the address in the line is your own proxy, set use_x_forwarded_for and add that address to trusted_proxies in configuration.yaml.
     source: seen in public reports
   - says: 'Fatal Error: Unable to find specified configuration directory {path}'
     class: file-missing

@@ -41,7 +41,7 @@ refuses:
     class: tls
     object: '{file}'
     means: The certificate is not in the container.
-    fix: Mount it; a folder made by Docker in its place must be removed first.
+    fix: Mount the certificate at {file}, and check that its source on the host is a file and not a folder.
     source: apache/httpd modules/ssl/ssl_engine_config.c @0cb68044
   - says: "AH00035: access to {uri} denied (filesystem path '{path}') because search permissions are missing on a component of the path"
     class: path-not-permitted

@@ -32,7 +32,7 @@ refuses:
     class: tls
     object: '{file}'
     means: The certificate of this node is missing or cannot be read.
-    fix: Run the node setup, with the same host name as before, and keep /data in a volume.
+    fix: 'Mount the /data volume that holds the certificate, keep the host name, and check that the file is readable. Run the node setup only for a new node: it rewrites the zone and API settings.'
     source: Icinga/icinga2 lib/remote/apilistener.cpp @81f7bce3
   - says: "Cannot bind TCP socket for host '{host}' on port '{port}': {cause}"
     class: port-taken

@@ -65,7 +65,7 @@ refuses:
   - says: 'run: open server: open tsdb store: {cause}'
     class: path-not-permitted
     means: The data folder of 1.x cannot be opened.
-    fix: Correct the owner of /var/lib/influxdb, or mount the 1.x folder and not one of 2.x.
+    fix: Correct what the rest of the line names. For permission denied, let the user of the container write /var/lib/influxdb.
     versions: "=1"
     source: influxdata/influxdb cmd/influxd/run/server.go @v1.8.9
   - says: 'run: parse config: {cause}'

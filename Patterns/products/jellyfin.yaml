@@ -58,7 +58,7 @@ refuses:
     class: data-version
     object: jellyfin.db
     means: The database could not be migrated.
-    fix: Restore the backup and go through the versions in order.
+    fix: Read the reason in the line, and copy the config folder before you change it.
     source: jellyfin/jellyfin Jellyfin.Server/Migrations/JellyfinMigrationService.cs @c3ed1407ca
 harmless:
   - says: 'I-frame image extraction failed, will attempt standard way.'

@@ -14,14 +14,14 @@ refuses:
     class: setting-missing
     object: KC_HOSTNAME
     means: The production mode wants to know its public name.
-    fix: Set KC_HOSTNAME, or KC_HOSTNAME_STRICT=false in a test system, or use start-dev.
+    fix: Set KC_HOSTNAME to the public name.
     versions: ">=25"
     source: keycloak/keycloak
   - says: 'Strict hostname resolution configured but no hostname setting provided'
     class: setting-missing
     object: KC_HOSTNAME
     means: The public address is not set; older versions say it in these words.
-    fix: Set KC_HOSTNAME to the public name, or KC_HOSTNAME_STRICT=false for tests.
+    fix: Set KC_HOSTNAME to the public name.
     versions: ">=17 <25"
     source: keycloak/keycloak
   - says: 'build time options have values that differ from what is persisted'
@@ -34,7 +34,7 @@ refuses:
     class: setting-missing
     object: KC_HTTP_ENABLED
     means: The production mode wants TLS.
-    fix: Behind a proxy set KC_HTTP_ENABLED=true and KC_PROXY_HEADERS=xforwarded; else mount certificates.
+    fix: Mount certificates. Behind a proxy that handles TLS and overwrites the X-Forwarded headers, set KC_HTTP_ENABLED=true and KC_PROXY_HEADERS=xforwarded instead.
     source: keycloak/keycloak
   - says: "Unknown option: '{option}'"
     class: setting-invalid

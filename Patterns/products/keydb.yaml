@@ -19,13 +19,13 @@ refuses:
     class: data-damaged
     object: appendonly.aof
     means: The log of the writes is damaged.
-    fix: Copy the file first, then repair it with keydb-check-aof --fix; the broken rest is lost.
+    fix: Copy the file first, then run keydb-check-aof --fix on it; all writes after the first damaged one are lost.
     source: Snapchat/KeyDB src/aof.cpp @603ebb27
   - says: "Can't open the append-only file: {cause}"
     class: path-not-permitted
     object: /data
     means: The data folder cannot be written.
-    fix: Give the mounted folder to the user of the container.
+    fix: Correct what the rest of the line names. For Permission denied, let the user of the container write the data folder.
     source: Snapchat/KeyDB src/server.cpp @603ebb27
   - says: 'Could not create server TCP listening socket {address}: {cause}'
     class: port-taken

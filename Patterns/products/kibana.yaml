@@ -57,7 +57,7 @@ refuses:
     class: data-locked
     object: .kibana
     means: An earlier upgrade was cut off, or two instances start at once.
-    fix: 'Run only one instance. If no other one runs, take a snapshot, then delete exactly the index that the line names: it is the unfinished copy.'
+    fix: Run only one instance. If no other one runs, take a snapshot and check that the index in the line is not the only copy of your saved objects; only then delete it.
     source: seen in public reports
   - says: 'Reason: missing authentication credentials'
     class: wrong-credentials

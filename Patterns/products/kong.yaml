@@ -19,11 +19,11 @@ refuses:
     class: data-version
     object: kong migrations finish
     means: An upgrade was begun and not finished.
-    fix: 'Finish it: `docker compose -f {compose-file} run --rm {service} kong migrations finish`'
+    fix: 'Back up the database and stop all nodes of the old version, which cannot start afterwards. Then finish the upgrade: `docker compose -f {compose-file} run --rm {service} kong migrations finish`'
     source: Kong/kong kong/cmd/utils/migrations.lua @22246ef2
   - says: 'could not prepare Kong prefix at {path}'
     class: path-not-permitted
     object: '{path}'
-    means: Kong cannot write its working folder.
-    fix: 'Mount a writable folder (tmpfs) at /usr/local/kong, also with read_only: true.'
+    means: Kong cannot prepare its working folder or its nginx configuration.
+    fix: Correct what the rest of the line names, often an invalid nginx setting. If the folder cannot be written, set KONG_PREFIX to a writable one.
     source: Kong/kong kong/cmd/prepare.lua @22246ef2

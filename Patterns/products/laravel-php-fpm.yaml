@@ -8,7 +8,7 @@ refuses:
     class: setting-missing
     object: APP_KEY
     means: The key is missing.
-    fix: Run artisan key:generate --show once and set APP_KEY; keep it.
+    fix: If it has data, set APP_KEY to the old key, which decrypts them. For a new installation, make one with artisan key:generate --show.
     source: laravel/framework src/Illuminate/Encryption/MissingAppKeyException.php @bd71b45fbb
   - says: 'Unsupported cipher or incorrect key length.'
     class: setting-invalid
@@ -38,7 +38,7 @@ refuses:
     class: file-missing
     object: '{path}'
     means: SQLite is the default and its file is missing.
-    fix: Create the file on a volume, or set DB_CONNECTION to your database.
+    fix: Set DB_CONNECTION to your database, or mount the SQLite file that holds the data. Create an empty file only for a new installation.
     source: laravel/framework src/Illuminate/Database/SQLiteDatabaseDoesNotExistException.php @bd71b45fbb
   - says: 'Please make sure the PHP Redis extension is installed and enabled.'
     class: module-missing

@@ -22,7 +22,7 @@ refuses:
   - says: "Couldn't run DB Migrations: {cause}"
     class: data-version
     means: The tables cannot be brought to this version.
-    fix: Put back the backup of the database and the earlier image, and read the rest of the line.
+    fix: Read the reason in the line, and back up the database before you change it.
     source: LemmyNet/lemmy crates/db_schema
 data:
   - {path: /mnt, note: 'volume of the pictrs container'}

@@ -41,7 +41,7 @@ refuses:
     class: data-version
     object: '{version}'
     means: A step of the upgrade failed in the database.
-    fix: Restore the backup and the earlier image, mend what the rest of the line says, then upgrade again.
+    fix: Read the reason in the line, and back up the database before you change it.
     source: knadh/listmonk cmd/upgrade.go @911e0b77
   - says: 'error starting HTTP server: {cause}'
     class: port-taken

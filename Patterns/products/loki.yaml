@@ -18,7 +18,7 @@ refuses:
     class: setting-invalid
     object: schema_config
     means: Old configuration with version 3.
-    fix: 'Add a schema_config entry with v13 and tsdb from tomorrow on, or set limits_config.allow_structured_metadata: false.'
+    fix: 'Set limits_config.allow_structured_metadata: false. To move to v13 later, keep the old schema_config entries and add one with tsdb and a future date (UTC).'
     versions: ">=3.0"
     source: grafana/loki pkg/loki/validation.go @65e30f84
   - says: 'CONFIG ERROR: invalid compactor config: compactor.delete-request-store should be configured when retention is enabled'
