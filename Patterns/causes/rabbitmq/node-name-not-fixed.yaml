@@ -18,10 +18,15 @@ evidence:
   - finding: container/node-name-changed
     strength: usually
     leak: specific
+  - finding: rabbitmq/queue-missing
+    strength: sometimes
+    leak: uncommon
 requires:
-  - rabbitmq/tables-timeout
-  - container/node-name-changed
+  - [rabbitmq/tables-timeout, container/node-name-changed]
+  - [rabbitmq/tables-timeout, rabbitmq/queue-missing]
 risk-when:
+  - finding: container/node-name-changed
+    explanation: 'RabbitMQ got a new node name with its new container and does not see the queues from before; they are still on the volume'
   - finding: compose/rabbitmq-hostname-unset
     explanation: 'the node gets another name, and an empty data folder, when its container is recreated'
   - finding: rabbitmq/node-name-container-id
