@@ -34,6 +34,12 @@ package enum RotatedSet {
     }
   }
 
+  /// How many of the first parts of a group are logs of an earlier run.
+  package static func earlierRuns(in paths: [String]) -> Int {
+    let present = Set(paths.map { part(of: $0).base })
+    return paths.prefix { currentRun(of: $0, among: present) != nil }.count
+  }
+
   private static let packings = [".gz", ".zst", ".xz", ".bz2"]
 
   /// The log that a file of `kubectl logs --previous` precedes; nil for any other file.

@@ -21,6 +21,9 @@ package struct ServiceStatus: Equatable, Sendable {
     case unknown
   }
 
+  /// Begins a reason that is the title of a finding or a cause.
+  package static let faultPrefix: String = "has a fault: "
+
   package var name: String
   package var state: State
   /// Words that can follow the name: `keeps crashing: 3 restarts, exit status 1`.

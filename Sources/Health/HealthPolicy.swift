@@ -5,7 +5,9 @@ package enum HealthPolicy {
   // MARK: Repetition
 
   /// One error is an accident and two may be its retry; three are a series.
-  static let minRepeats = 3
+  package static let minRepeats = 3
+  /// Beside requests that succeed, a server error counts if the same request gets it this often.
+  package static let minRequestFailures = 2
   /// Lines closer together than this belong to one attempt.
   static let sameAttempt = 0.5
   /// A series this long comes from a loop or from steady traffic, so its end at a restart is a repair.
@@ -38,6 +40,17 @@ package enum HealthPolicy {
   static let workPerError = 4
   /// Refused requests below this count are somebody's mistyped address or password.
   static let minRefusals = 8
+
+  // MARK: Restart loops that only a log shows
+
+  /// People restart a service by hand two or three times in a row.
+  package static let minLoopStarts = 4
+  /// The line that begins each run is among so many first records of the log.
+  package static let firstRecords = 3
+  /// The engine waits a minute at most between two starts, so a longer run is no part of a loop.
+  package static let maxLoopRun = 300.0
+  /// So many records of the next start may follow the last exit that a supervisor has logged.
+  package static let recordsAfterExit = 8
 
   // MARK: Position in the log
 

@@ -89,7 +89,7 @@ package struct StackHealth: Equatable, Sendable {
     service.incident = root
     if root == name, ![.failing, .stopped].contains(service.status.state) {
       if service.status.state != .suspect {
-        (service.status.reason, service.status.since) = ("has a fault: \(title)", since)
+        (service.status.reason, service.status.since) = (ServiceStatus.faultPrefix + title, since)
       }
       (service.status.state, service.status.rule) = (.failing, "cause-proven")
     }

@@ -79,6 +79,12 @@ import Testing
     Case(
       "an address that nothing maps", complains("api", .refused()), crashed("db"), gives: "db < api"
     ),
+    Case(
+      "refusals that begin with a client's errors", complains("api", .error),
+      complains("model", .requests(.refusedRequests)), gives: "api"),
+    Case(
+      "refusals that begin later", complains("api", .error),
+      complains("model", .requests(.refusedRequests), from: 110), gives: "model", "api"),
     Case("stopped services are one incident", stopped("a"), stopped("b"), gives: "a < b"),
     Case(
       "so are the nodes of a cluster", crashed("a", noKey).with { $0.cluster = "c" },

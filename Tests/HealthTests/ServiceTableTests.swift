@@ -32,6 +32,18 @@ import Testing
     }
   }
 
+  /// `docker restart` ended a run at second 50; the events end before the next run does.
+  private static func restartedByHand(startedAgain: Bool) -> MadeTimeline {
+    .container("api", .exited) { container in
+      container.runs = [.init(start: nil, end: MadeTimeline.time(50), wasAskedToEnd: true)]
+      (container.started, container.exitCode) = (MadeTimeline.time(startedAgain ? 51 : 0), 1)
+    }
+  }
+
+  /// A ready line and a fatal error in `api.previous.log`.
+  private static let afterEarlierRun = MadeTimeline.logAlone().logs(.ready, at: [1])
+    .logs(.fatal, at: [50]).with { $0.log.earlierRunEnd = 2 }
+
   private static func probed(_ probe: ContainerTimeline.Probe) -> MadeTimeline {
     .container("api", .running) { $0.probe = probe }
   }
@@ -41,6 +53,18 @@ import Testing
     Case(exited(1), .failing, "has crashed: exit status 1"),
     Case(exited(1, always: true), .stopped, "was stopped"),
     Case(exited(143), .stopped, "was stopped"),
+    Case(restartedByHand(startedAgain: true), .failing, "has crashed: exit status 1"),
+    Case(restartedByHand(startedAgain: false), .stopped, "was stopped"),
+    Case(
+      afterEarlierRun.logs(.ready, at: [60]), .recovered,
+      "ended its earlier run with an error, and works again"),
+    Case(
+      afterEarlierRun.logs(.work, every: 1, 60...90), .recovering,
+      "has logged no error since a restart, and no success either"),
+    Case(afterEarlierRun.logs(.fatal, at: [60]), .suspect, "ends its log with an error"),
+    Case(
+      .running().logs(.ready, at: [1]).logs(.error, every: 0.1, 50...51).logs(
+        .work, every: 1, 61...100), .healthy, "runs"),
     Case(exited(0), .completed, "has finished with exit status 0"),
     Case(exited(0).with { $0.isServer = true }, .stopped, "has exited with status 0"),
     Case(exited(143).with { $0.isWanted = false }, .unknown, "was stopped"),
@@ -55,7 +79,7 @@ import Testing
     Case(probed(.failing), .failing, "fails its health check"),
     Case(
       probed(.passing).logs(.error, every: 1, 90...100), .failing,
-      "logs an error again and again: 11 times"),
+      "keeps logging an error: 11 times"),
     Case(
       .running().logs(.ready, at: [1]).logs(.error, every: 1, 50...60).logs(
         .work, every: 1, 61...100), .recovered,
@@ -66,7 +90,7 @@ import Testing
     Case(.logAlone().logs(.error, at: [100]), .suspect, "ends its log with an error"),
     Case(
       .logAlone().logs(.error, every: 1, 90...100), .suspect,
-      "logs an error again and again: 11 times"),
+      "keeps logging an error: 11 times"),
     Case(.logAlone().logs(.ready, at: [1]), .healthy, "has logged that it is ready"),
     Case(.logAlone().logs(.work, at: [1]), .unknown, "shows no fault, and no sign that it works"),
   ]

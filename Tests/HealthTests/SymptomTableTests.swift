@@ -32,7 +32,14 @@ import Testing
   private static let slow = server.logs(.refused(by: "db"), every: 30, 100...400)
   private static let down = MadeTimeline.Entry.bad("server is DOWN") { $0.persistence = .state }
 
+  private static func job(startedAt start: Double) -> MadeTimeline {
+    MadeTimeline.container("api", .exited) { $0.started = MadeTimeline.time(start) }
+      .logs(.error, at: [3]).logs(.work, at: [16, 19])
+  }
+
   static let time: [Case] = [
+    Case("a job succeeds at its second try", job(startedAt: 16), at: 20, .past, "earlier-run"),
+    Case("a job ends after its error", job(startedAt: 0), at: 20, .current, "stuck-at-start"),
     Case(
       "successes after the peer's restart", slow.logs(.success, every: 1, 411...413),
       .running("db", since: 410), at: 413, .past, "served-since-restart"),

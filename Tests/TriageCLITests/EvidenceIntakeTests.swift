@@ -106,6 +106,14 @@ import Testing
     #expect(logs.map(\.sources) == [["db.previous.log", "db.log"]])
   }
 
+  @Test(arguments: [("db.previous.log", false), ("db.log.1", true)])
+  func aReadyLineOfAnEarlierRunSaysNothingOfThisOne(name: String, isHealthy: Bool) throws {
+    let folder = try TemporaryFolder()
+    try folder.write(name, Self.ready)
+    try folder.write("db.log", "reading the settings\n")
+    #expect((try outcome(folder).report.assessment.verdict == .healthy) == isHealthy)
+  }
+
   @Test(arguments: [0, 5])
   func aCutLogIsReadAndTheStackIsNotHealthy(_ missingBytes: Int) throws {
     let folder = try TemporaryFolder()

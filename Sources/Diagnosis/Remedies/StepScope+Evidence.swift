@@ -1,4 +1,5 @@
 import Findings
+import Health
 
 extension StepScope {
   /// What the steps about one cause can name: its services, whom they ask, and captured values.
@@ -37,6 +38,7 @@ extension StepScope {
     if let first = faulty.flatMap({ $0 == peer ? nil : $0 }) ?? mounting {
       services = [first] + services.filter { $0 != first }
     }
+    services.removeAll { $0 == ServiceTimeline.composeName }
     if let volume = found["volume"]?.first {
       // The first service gives the volume up: never the one that works with it.
       let serving = text.base.stack.names["serving"] ?? []

@@ -22,9 +22,11 @@ struct RequestSymptoms {
     let start = failed.joined().map(\.record).min() ?? 0
     // A busy site fails single requests all day. Where others succeed, the same one must fail again.
     let othersSucceed = successes.contains { $0.record > start }
-    add(.failedRequests, failed.filter { !othersSucceed || $0.count > 1 }, tally.lastFailure)
+    let repeated = failed.filter { !othersSucceed || $0.count >= HealthPolicy.minRequestFailures }
+    add(.failedRequests, repeated, tally.lastFailure)
     // A scanner asks for each address once.
-    let refused = unanswered.values.map { $0.filter { !$0.isServerError } }.filter { $0.count > 2 }
+    let refused = unanswered.values.map { $0.filter { !$0.isServerError } }
+      .filter { $0.count >= HealthPolicy.minRepeats }
     add(.refusedRequests, refused, tally.lastRefusal)
   }
 

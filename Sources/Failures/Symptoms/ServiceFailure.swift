@@ -86,7 +86,8 @@ package struct ServiceFailure: Sendable {
   private var isCertain: Bool {
     // A routine line that dominates a log is no longer routine.
     let isClear =
-      line.isClear || line.spoken.isHarmless && line.weights.count == 1 && line.count > 2
+      line.isClear
+      || line.spoken.isHarmless && line.weights.count == 1 && line.count >= HealthPolicy.minRepeats
     return line.ground >= .wording && isClear && line.loudness != .quiet && status == .current
   }
 
@@ -125,12 +126,18 @@ package struct ServiceFailure: Sendable {
 
   private func title(_ known: FailureClass) -> String {
     let kind = analysis.judge.knowledge.titles[known] ?? known.rawValue
-    guard let object = line.objects.first else { return kind }
+    guard let object = line.objects.first(where: Self.isName) else { return kind }
     // A version or an address in the line is not the name of a setting.
     if known == .settingInvalid || known == .settingMissing, !object.contains(where: \.isLetter) {
       return kind
     }
     return "\(kind): \(object)"
+  }
+
+  /// Whether an object can stand in a title: a short name, path or address, and no piece of code.
+  private static func isName(_ object: String) -> Bool {
+    object.count <= 60 && !object.contains("::") && object.first != "_"
+      && object.allSatisfy { $0.isLetter || $0.isNumber || "/._-:@+".contains($0) }
   }
 }
 

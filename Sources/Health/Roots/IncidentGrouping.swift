@@ -36,6 +36,7 @@ struct IncidentGrouping {
     linkDependencies()
     linkServersOfFailingClients()
     linkUnaddressedComplaints()
+    linkRefusalsOfUnknownClients()
     for service in ordered { roots[service.name] = root(of: service.name) }
     incidents = ranked()
   }
@@ -86,7 +87,9 @@ struct IncidentGrouping {
     let (own, theirs) = (service.symptom?.text ?? "", other.symptom?.text ?? "")
     // Two programs may crash for a missing file each, and have nothing to do with each other.
     guard service.isUp || other.isUp || own == theirs else { return }
-    if needs && isNeeded || own == theirs && needs == isNeeded {
+    // Servers behind one proxy refuse the same requests, each in a line of its own.
+    let isSame = own == theirs || service.symptom?.kind == .refusedRequests
+    if needs && isNeeded || isSame && needs == isNeeded {
       return link(service, to: other, .member)
     }
     // Where nothing shows who calls whom, the client is the one that wraps the other's message.
@@ -153,6 +156,20 @@ struct IncidentGrouping {
     else { return }
     for service in ordered where service.symptom?.isAboutPeer == true {
       if service.dependencies.isEmpty { link(service, to: root, .blocked) }
+    }
+  }
+
+  /// A server that begins to refuse requests when another service begins to fail is refusing that one.
+  private mutating func linkRefusalsOfUnknownClients() {
+    let needed = Set(links.values.map(\.target))
+    let roots = ordered.filter { links[$0.name] == nil && $0.isUp }
+    guard let client = roots.first(where: { $0.symptom?.kind == .line }), let onset = client.since
+    else { return }
+    for server in roots where server.symptom?.kind == .refusedRequests {
+      let apart = server.since.map { abs($0.seconds(since: onset)) } ?? .infinity
+      if apart <= HealthPolicy.sameEvent, !needed.contains(server.name) {
+        link(server, to: client, .witness)
+      }
     }
   }
 

@@ -75,7 +75,7 @@ struct Reason {
 
   static func fault(_ facts: ServiceFacts) -> Reason {
     let fault = facts.timeline.faults.first
-    return Reason("has a fault: \(fault?.text ?? "")", since: fault?.since)
+    return Reason(ServiceStatus.faultPrefix + (fault?.text ?? ""), since: fault?.since)
   }
 
   static func symptom(_ facts: ServiceFacts) -> Reason {
@@ -89,7 +89,7 @@ struct Reason {
       case .refusedRequests: "logs \(count(symptom.count, "refused request"))"
       case .gaveUp: "is not started again by its supervisor"
       case .line where symptom.count >= HealthPolicy.minRepeats:
-        "logs \(what) again and again: \(symptom.count) times"
+        "keeps logging \(what): \(symptom.count) times"
       case .line: isLast ? "ends its log with \(what)" : "has logged \(what)"
       }
     return Reason(text, since: symptom.first.time)

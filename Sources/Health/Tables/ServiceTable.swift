@@ -20,7 +20,7 @@ enum ServiceTable {
     Row("start-failed", Outcome(.failing, Reason.startFailed)) { $0.startError != nil },
     Row("crash-loop", Outcome(.failing, Reason.crashLoop)) { $0.hasCrashed && $0.isLooping },
     Row("crashed", Outcome(.failing, Reason.crashed)) { $0.hasCrashed },
-    Row("job-done", Outcome(.completed, Reason.completed)) { $0.isFinishedJob },
+    Row("job-done", Outcome(.completed, Reason.completed)) { $0.timeline.isFinishedJob },
     Row("left-over", Outcome(.unknown, Reason.stopped)) { $0.isDown && !$0.timeline.isWanted },
     Row("not-running", Outcome(.stopped, Reason.stopped)) { $0.isDown },
     Row("health-check-fails", Outcome(.failing, Reason.probe)) { $0.container?.probe == .failing },
@@ -59,12 +59,6 @@ struct ServiceFacts {
     max(container?.restarts ?? 0, (timeline.log.loopStarts ?? 1) - 1)
   }
 
-  /// Without events, the orderly end of a server looks like that of a job that is done.
-  var isFinishedJob: Bool {
-    guard let container, container.phase == .exited else { return false }
-    return container.exitCode == 0 && !container.wasStopped && !timeline.isServer
-  }
-
   var isDown: Bool { container.map { $0.phase != .running } ?? false }
 
   func symptoms(_ statuses: SymptomStatus...) -> [Symptom] {
@@ -93,8 +87,8 @@ struct ServiceFacts {
   }
 
   var works: Bool {
-    timeline.isRunning || timeline.log.ready != nil || !timeline.log.successes.isEmpty
-      || pastTrouble != nil
+    timeline.isRunning || timeline.hasServed
+      || pastTrouble != nil && timeline.log.earlierRunEnd == nil
   }
 
   /// The last trouble that is over: crashes, or a series of errors after the first start.
@@ -106,9 +100,22 @@ struct ServiceFacts {
         text: "crashed\(status)", wasCrash: true, first: crashes.first?.end,
         last: crashes.last?.end ?? container.finished)
     }
+    if let end = timeline.log.earlierRunEnd,
+      let last = symptoms(.past).first(where: { symptom in
+        symptom.level >= .error
+          && (0..<HealthPolicy.lastRecords).contains(end - symptom.last.record)
+      })
+    {
+      return PastTrouble(
+        text: "ended its earlier run with an error", wasCrash: true, first: last.first.time,
+        last: last.last.time)
+    }
     let series = symptoms(.past).filter { symptom in
       let age = timeline.log.start.flatMap { symptom.last.time?.seconds(since: $0) }
+      // A burst, as when a peer is restarted, is no outage.
+      let length = symptom.last.seconds(since: symptom.first)
       return symptom.level >= .error && symptom.count >= HealthPolicy.minRepeats
+        && length ?? .infinity > HealthPolicy.sameEvent
         && age ?? .infinity >= HealthPolicy.startPeriod
     }
     return series.max { $0.last.record < $1.last.record }.map { symptom in

@@ -65,8 +65,10 @@ extension SymptomFacts {
 
   /// The engine dates a start when the program may have written its first lines already.
   var isOfEarlierRun: Bool {
-    seconds(from: symptom.last.time, to: service.container?.started) ?? 0 > HealthPolicy.sameAttempt
-      && service.isRunning && !goesOnAcrossRuns
+    if symptom.last.record <= log.earlierRunEnd ?? -1 { return true }
+    let beforeStart = seconds(from: symptom.last.time, to: service.container?.started) ?? 0
+    return beforeStart > HealthPolicy.sameAttempt
+      && (service.isRunning && !goesOnAcrossRuns || service.isFinishedJob)
   }
 
   /// A restart by the policy repairs nothing, so the series must fall silent like any other.
@@ -74,7 +76,9 @@ extension SymptomFacts {
 
   /// What stopped an earlier start would have stopped this one at once.
   var hasWorkedInThisRun: Bool {
-    isStuck || isBeforeReady || service.container?.probe == .passing || isFollowedByWork
+    // Any line of a run that nobody sees running may be its last one.
+    guard service.isRunning else { return service.isFinishedJob || service.hasServed }
+    return isStuck || isBeforeReady || service.container?.probe == .passing || isFollowedByWork
       || hasStopped && isShownOver
   }
 

@@ -81,8 +81,13 @@ package struct ContainerTimeline: Equatable, Sendable {
   package var wasStopped: Bool {
     guard phase == .exited else { return false }
     if alwaysRestarts { return true }
-    return runs.last { $0.end != nil }?.wasAskedToEnd ?? Self.signalStatuses.contains(exitCode)
+    // Events may end before the inspection, and then their last end is that of an earlier run.
+    let last = runs.last { run in run.end.map { $0 >= started ?? $0 } ?? false }
+    return last?.wasAskedToEnd ?? Self.signalStatuses.contains(exitCode)
   }
+
+  /// Whether its program ended by itself, with status 0.
+  var hasFinished: Bool { phase == .exited && exitCode == 0 && !wasStopped }
 
   /// Whether it keeps crashing: the present run has not yet outlasted the runs that failed.
   package func isCrashLoop(at now: Timestamp?) -> Bool {

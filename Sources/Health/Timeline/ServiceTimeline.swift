@@ -16,6 +16,8 @@ package struct ServiceTimeline: Equatable, Sendable {
     package var exitCode: Int?
     /// How often the program started, if the log shows that it starts again and again.
     package var loopStarts: Int?
+    /// The last record of an earlier run whose log was saved apart, as `NAME.previous.log`.
+    package var earlierRunEnd: Int?
 
     package init(start: Timestamp? = nil, end: Moment = Moment(record: 0)) {
       self.start = start
@@ -33,6 +35,9 @@ package struct ServiceTimeline: Equatable, Sendable {
       self.since = since
     }
   }
+
+  /// The name under which compose's own output counts as a log.
+  package static let composeName: String = "docker compose"
 
   package var name: String
   /// Nil where the engine was not asked.
@@ -69,6 +74,14 @@ package struct ServiceTimeline: Equatable, Sendable {
 
   /// Whether the engine or its API shows that the program runs.
   var isRunning: Bool { answers || container?.phase == .running }
+
+  /// Without events, the orderly end of a server looks like that of a job that is done.
+  var isFinishedJob: Bool { container?.hasFinished == true && !isServer }
+
+  /// Whether a ready line or a successful request shows that the present run works.
+  var hasServed: Bool {
+    [log.ready, log.successes.last].contains { $0?.record ?? 0 > log.earlierRunEnd ?? 0 }
+  }
 
   /// The records after one that are no errors.
   func ordinaryRecords(after record: Int) -> Int {

@@ -17,6 +17,8 @@ struct LogPass {
   private var spans: [String: ServiceLog] = [:]
   /// What may tell why a service is broken, by service.
   private(set) var failures: [String: FailureTally] = [:]
+  /// The last record of the earlier run of each service that has a log of one.
+  private(set) var earlierRunEnds: [String: Int] = [:]
   /// All services that have a log, wanted or not.
   private(set) var services: Set<String> = []
   /// Records of the wanted services that a selection chose and left out; 0 without one.
@@ -55,6 +57,11 @@ struct LogPass {
             file.path, "log", "left out by --service", bytes: file.statistics.bytes)
         }
       } else {
+        let earlier = part.files.prefix(RotatedSet.earlierRuns(in: log.paths))
+        if !earlier.isEmpty {
+          let before = failures[service]?.records ?? 0
+          earlierRunEnds[service] = earlier.reduce(before) { $0 + $1.statistics.records }
+        }
         add(part, &restricted) { _ in service }
       }
     }

@@ -8,9 +8,6 @@ import Weaviate
 
 /// Builds the timeline of each service from its log, its container and its settings.
 struct StackTimelines {
-  /// The name under which compose's own output counts as a log.
-  static let compose = "docker compose"
-
   /// Sorted by name.
   private(set) var timelines: [ServiceTimeline] = []
   private(set) var logs: [String: LogAnalysis] = [:]
@@ -44,11 +41,14 @@ struct StackTimelines {
     var tallies = Self.withExits(pass.failures)
     // The lines of a combined log that name no container are compose's own.
     if !own.isEmpty, containers["unknown"] == nil { tallies["unknown"] = nil }
-    // What compose printed is over where the containers are there.
-    if own.isEmpty { tallies[Self.compose] = Self.tally(of: evidence.composeOutput) }
     let answering = Set(
       evidence.answers.filter { $0.question == .ready && $0.status == 200 }.map(\.service))
     let reported = findings.all.filter { Self.isFault($0, containers) }.compactMap(\.service)
+    // Compose's output is over where the containers are there, and is about the service it names.
+    let started = reported.min() ?? ServiceTimeline.composeName
+    if own.isEmpty, tallies[started] == nil {
+      tallies[started] = Self.tally(of: evidence.composeOutput)
+    }
     let names = Set(containers.keys).union(tallies.keys).union(answering).union(reported)
     let addresses = ServiceAddresses(services: names.union(composed.keys), evidence.project, own)
     let running = own.filter(\.state.isRunning)
@@ -72,6 +72,10 @@ struct StackTimelines {
       timeline.dependencies = dependencies(of: name, addresses)
       if let tally = tallies[name] {
         addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
+        // Where the present run has written nothing, the earlier one is all that is known.
+        timeline.log.earlierRunEnd = pass.earlierRunEnds[name].flatMap {
+          $0 < tally.records ? $0 : nil
+        }
       }
       for finding in own where finding.kind == .log { add(finding, to: &timeline, signatures) }
       for (index, symptom) in timeline.symptoms.enumerated() where symptom.level > .note {
