@@ -36,6 +36,16 @@ import Testing
     #expect((report["incidents"] as? [Any])?.count == incidents)
   }
 
+  @Test(arguments: [("failure/name-not-resolved", "HEALTHY"), ("failure/tls", "FAULTY")])
+  func anIgnoredClassCoversTheSignaturesOfItsLines(id: String, verdict: String) throws {
+    var stack = MadeStack()
+    stack.add("stats")
+    for second in 30...60 {
+      stack.log("stats", at: second, "curl: (6) Could not resolve host: telemetry.invalid")
+    }
+    #expect(try stack.report("--ignore", id).hasPrefix(verdict))
+  }
+
   @Test(arguments: [("container/crashes", true), ("postgres/auth-failed", false)])
   func theComposeFileMayAcceptACrash(id: String, isAccepted: Bool) throws {
     var stack = MadeStack()
