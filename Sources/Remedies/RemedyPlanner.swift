@@ -50,8 +50,9 @@ package struct RemedyPlanner {
       }
       if files.isEmpty { remedy.replaceDiff() }
       // An editor may find the wrong value in another service than the one that fails.
-      if let changed = remedy.changes.first?.service, !changed.isEmpty,
-        !remedy.changes.contains(where: { $0.service == cause.service }),
+      let edited = files.isEmpty ? [] : text.servicesChanged(by: files)
+      let services = remedy.changes.map(\.service).filter { !$0.isEmpty } + edited
+      if let changed = services.first, !services.contains(cause.service ?? ""),
         let known = assessment.causes.firstIndex(of: cause)
       {
         assessment.causes[known].service = changed
