@@ -38,7 +38,7 @@ struct VerdictTable {
     if has(.starting) { return decided(.unknown, sentences(about: .starting), isFaultSeen: false) }
     if !assessment.recovered.isEmpty {
       let titles = assessment.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
-      return decided(.recovered, "Nothing is broken now. It was: \(titles).", isFaultSeen: false)
+      return decided(.recovered, "Nothing is broken now. Earlier: \(titles).", isFaultSeen: false)
     }
     if has(.healthy, .completed) { return decided(.healthy, well, isFaultSeen: false) }
     return decided(.unknown, unshown, isFaultSeen: false)
@@ -80,7 +80,7 @@ struct VerdictTable {
       if !roots.isEmpty, roots.allSatisfy({ $0.state == .recovering }) {
         "Try what failed once more: if it works now, these errors are old."
       } else if let first = assessment.causes.first {
-        "Perhaps this: \(first.title)."
+        "Not confirmed: \(first.title)."
       } else {
         base.inputs == ["compose"]
           ? "The compose file has errors." : "No known cause explains this evidence."
@@ -95,7 +95,9 @@ struct VerdictTable {
     let isUncompared = !base.inputs.contains("api") && base.clusterNodes.count > 1
     let comparison =
       " Whether the nodes hold the same data is not known: `logtriage cluster` compares them."
-    return "Nothing is broken in what was looked at." + (isUncompared ? comparison : "") + tail
+    let names = assessment.services.filter { $0.state != .unknown }.map(\.name)
+    let whom = names.count == 1 ? names[0] : "\(names.count) services"
+    return "No fault was found in \(whom)." + (isUncompared ? comparison : "") + tail
   }
 
   private var unshown: String {

@@ -15,22 +15,24 @@ enum LogExcerpt {
   static func of(_ text: String) -> String {
     let bytes = Array(text.utf8)
     let fields = fields(of: bytes)
-    guard let message = fields.first(where: { messages.contains($0.name) })?.value else {
-      return text
-    }
+    let message = fields.first { messages.contains($0.name) } ?? fields.first { $0.name == "error" }
+    guard let message else { return text }
     let level = fields.first { levels.contains($0.name) }.map { $0.value + ": " } ?? ""
     let others = fields.filter {
-      !messages.contains($0.name) && !levels.contains($0.name) && !repeated.contains($0.name)
+      $0.name != message.name && !messages.contains($0.name) && !levels.contains($0.name)
+        && !repeated.contains($0.name)
         && !$0.name.hasPrefix("build_") && !$0.value.isEmpty && $0.value != "{}"
     }
-    return level + message + others.map { " \($0.name)=\($0.value)" }.joined()
+    return level + message.value + others.map { " \($0.name)=\($0.value)" }.joined()
   }
 
   /// The members of the object that the text begins with; strings without quotes and escapes.
   private static func fields(of bytes: [UInt8]) -> [(name: String, value: String)] {
     var index = bytes.run(from: 0, while: \.isSpace)
-    guard index < bytes.count, bytes[index] == UInt8(ascii: "{") else { return [] }
-    index += 1
+    // A sample of a long record may begin at one of its members.
+    let opening = ["{", "…"].first { bytes[index...].starts(with: $0.utf8) }
+    guard let opening else { return [] }
+    index += opening.utf8.count
     var fields: [(name: String, value: String)] = []
     while index < bytes.count, fields.count < 64 {
       index = bytes.run(from: index) { $0.isSpace || $0 == UInt8(ascii: ",") }

@@ -22,9 +22,17 @@ enum Excerpt {
     let places = entry.signature.match.compactMap { $0.firstMatch(in: text)?.range.lowerBound }
     let first = text[head].string(limit: longest)
     guard let place = places.first, place > head.upperBound else { return first }
-    let found = text[line(at: place, in: text)].string(limit: longest)
-    return SecretCut.text(first.prefix(Evidence.longestText / 4)) + gap
-      + found.drop { $0.isWhitespace }
+    var shown = line(at: place, in: text)
+    var lines = [text[shown].string(limit: longest)]
+    // An indented line is a frame, and the next line without an indent names the exception.
+    while lines[0].first?.isWhitespace == true, shown.upperBound + 1 < text.count {
+      shown = line(at: shown.upperBound + 1, in: text)
+      guard text[shown].string(limit: 1).first?.isWhitespace == false else { continue }
+      lines.append(text[shown].string(limit: longest))
+      break
+    }
+    return SecretCut.text(first.prefix(Evidence.longestText / 4))
+      + lines.map { gap + $0.drop(while: \.isWhitespace) }.joined()
   }
 
   /// The record as it is; of a long one what it says, without the rest of its fields.

@@ -12,6 +12,12 @@ import Testing
     ),
     (#"{"msg":"cut off he"#, "cut off he"),
     (#"{"msg":"m","servers":["a","b…"#, #"m servers=["a","b…"#),
+    (
+      #"…"error":"no such host","level":"warning","msg":"no join"}"#,
+      "warning: no join error=no such host"
+    ),
+    (#"…"error":"no key","path":"/a"#, "no key path=/a"),
+    (#"…"a" is no record"#, #"…"a" is no record"#),
     (#"{"a":1}"#, #"{"a":1}"#),
     ("{", "{"), (#"{"msg"#, #"{"msg"#), ("{]},\"", "{]},\""),
     (#"{"message":"hi"}"#, "hi"),

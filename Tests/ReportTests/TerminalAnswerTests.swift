@@ -195,6 +195,34 @@ extension TriageReport {
     #expect(cut.contains("password authentication") && DisplayWidth.of(cut) <= width)
   }
 
+  @Test func aWrappedErrorKeepsItsEnd() {
+    let line =
+      "ERROR index failed: health check of the search service: rpc error: code = 14: "
+      + "dial tcp 10.0.0.2:50051: connect: connection refused"
+    #expect(DecidingWords.of(line, keywords: [], width: 70).hasSuffix("connection refused"))
+  }
+
+  @Test(arguments: [true, false])
+  func onlyTheStartOfAContainerJoinsTheSentenceOfAChange(isStart: Bool) {
+    let text = Self.text { report in
+      if isStart { report.assessment.remedies[0].steps[1].operation = .compose([["up", "api"]]) }
+    }
+    #expect(text.contains("fix: Copy the value of line 9 to line 23; then recreate api") == isStart)
+    #expect(text.contains("2. Recreate api") == !isStart)
+  }
+
+  @Test(arguments: [("cause-proven", false), ("crash-loop", true)])
+  func aStateThatOnlyTheCauseGivesIsNotRepeated(rule: String, isTold: Bool) {
+    let text = Self.text { $0.assessment.services[0].rule = rule }
+    #expect(text.contains("api keeps crashing") == isTold)
+  }
+
+  @Test(arguments: [("api", true), ("proxy", false)])
+  func theServiceToChangeDoesNotFailBecauseOfAnother(service: String, isTold: Bool) {
+    let text = Self.text { $0.assessment.causes[0].service = service }
+    #expect(text.contains("proxy fails because of api") == isTold)
+  }
+
   @Test(arguments: [
     ("2026-01-01 10:00:00.000 UTC [7] FATAL:  no", "[7] FATAL: no"),
     ("404 is what it got", "404 is what it got"), ("10:00:00", "10:00:00"),

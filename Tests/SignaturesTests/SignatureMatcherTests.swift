@@ -90,6 +90,9 @@ import Testing
     #expect(
       plain.samples.map(\.text)
         == ["Traceback (most recent call last): … OSError: cannot reach node1 now"])
+    let frame = try #require(Self.finding("match: connect()", trace))
+    #expect(
+      frame.samples.first?.text.hasSuffix("connect() … OSError: cannot reach node1 now") == true)
     let filler = String(repeating: "x", count: 500)
     let long = #"{"filler":"\#(filler)","msg":"cannot reach","error":"a\nb"}"#
     let structured = try #require(Self.finding("match: cannot reach", long))

@@ -37,17 +37,22 @@ struct Answer {
     remarks = faults.isEmpty ? Self.withoutFault(report) : Self.beside(faults, report)
   }
 
+  /// The caveats for a terminal, where `logtriage fix` says why a diff is left out.
+  var shortCaveats: [String] { caveats.filter { !$0.hasPrefix(TriageReport.diffNotePrefix) } }
+
   /// `FAULTY`, `RECOVERED`, `HEALTHY` or `UNKNOWN`.
   var verdictWord: String { verdict.rawValue.uppercased() }
 
   /// The sentences of the summary that no fault's block says, such as that an API refused access.
   private static func restOfSummary(_ report: TriageReport) -> String? {
     let assessment = report.assessment
-    let said = assessment.causes.map(\.title) + assessment.services.map(\.sentence) + report.notes
+    let said =
+      assessment.causes.map(\.title) + report.notes
+      + assessment.services.map { "\($0.name) \($0.reason)" }
     // The first sentence is what the headline says.
     let later = Prose.sentences(assessment.summary).dropFirst().joined(separator: " ")
     let rest = said.filter { !$0.isEmpty }.reduce(later) { $0.replacing($1, with: "") }
-    // What is left of "Perhaps this: TITLE." is no sentence.
+    // What is left of "Not confirmed: TITLE." is no sentence.
     let sentences = Prose.sentences(rest).filter { $0.split(separator: " ").count > 4 }
     return sentences.isEmpty ? nil : sentences.joined(separator: " ")
   }
@@ -74,7 +79,7 @@ struct Answer {
     let named = Set(faults.flatMap(\.services))
     let others = report.assessment.services.filter {
       [.failing, .suspect, .stopped].contains($0.state) && !named.contains($0.name)
-        && !report.assessment.summary.contains($0.sentence)
+        && !report.assessment.summary.contains("\($0.name) \($0.reason)")
     }
     var remarks = capped(others.map { Remark(label: .note, text: $0.sentence) })
     if faults.allSatisfy({ $0.cause == nil && $0.check == nil }), LookedAt(report).isLogsOnly {
@@ -94,6 +99,11 @@ struct Answer {
   }
 }
 
+extension TriageReport {
+  /// Begins the note about a diff that redaction has left out.
+  static let diffNotePrefix: String = "The diff of "
+}
+
 extension Assessment {
   /// The summary, or the meaning of the verdict where there is none.
   var sentence: String { summary.isEmpty ? verdict.meaning : summary }
@@ -101,5 +111,13 @@ extension Assessment {
 
 extension ServiceStatus {
   /// `api keeps crashing: 3 restarts, exit status 1`.
-  var sentence: String { "\(name) \(reason.isEmpty ? "is " + state.rawValue : reason)" }
+  var sentence: String {
+    faultTitle.map { Prose.naming([name], in: $0) }
+      ?? "\(name) \(reason.isEmpty ? "is " + state.rawValue : reason)"
+  }
+
+  /// The title of the finding or cause for which the service fails, where that is its reason.
+  var faultTitle: String? {
+    reason.hasPrefix(Self.faultPrefix) ? String(reason.dropFirst(Self.faultPrefix.count)) : nil
+  }
 }

@@ -8,10 +8,12 @@ struct Fault {
     var evidence: Evidence
     /// Words to keep in sight when the line is cut.
     var keywords: [String]
+    /// The names, paths and addresses that the fault is about; they count more than words.
+    var objects: [String] = []
 
     /// The part of the line that decides, in at most `width` cells.
     func text(width: Int) -> String {
-      DecidingWords.of(evidence.text, keywords: keywords, width: width)
+      DecidingWords.of(evidence.text, keywords: keywords, objects: objects, width: width)
     }
   }
 

@@ -38,7 +38,10 @@ struct FaultSelection {
     }
     faults += waiting.map { fault(of: $0, in: nil) }
     if faults.isEmpty { faults = [faultOfSummary] }
-    if faults[0].cause != nil { faults[0].facts += misleadingMessage }
+    if faults[0].cause != nil, let (message, remark) = misleadingMessage {
+      faults[0].quotes.removeAll { $0.evidence.text.contains(message) }
+      faults[0].facts.append(remark)
+    }
     faults[0].effects = assessment.effects
     faults[0].check = assessment.nextCheck.flatMap { Self.decides($0, faults[0]) ? $0 : nil }
     return Self.withoutRepeats(faults)
@@ -52,6 +55,8 @@ struct FaultSelection {
   private static func decides(_ check: NextCheck, _ fault: Fault) -> Bool {
     guard ShellText.isPlain(check.command) else { return false }
     guard let cause = fault.cause else { return true }
+    // `fix --apply` checks an edit by its result.
+    guard fault.remedy?.edits.isEmpty ?? true else { return false }
     return cause.confidence < .confirmed && check.separates.count > 1
       && check.separates.contains(cause.id)
   }
@@ -91,11 +96,16 @@ struct FaultSelection {
     fault.excerpts = FileExcerpt.of(remedy, supporting)
     // A marked line or the engine's own words need no explanation.
     let isPlain = !fault.excerpts.isEmpty || fault.quotes.contains { $0.evidence.line == nil }
-    let reason =
-      supporting.first { $0.kind == .api }?.title
-      ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
+    let answered = supporting.first { $0.kind == .api }?.title
+    let reason = answered ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
     let states =
-      incident.map(consequences) ?? state(of: name, in: supporting, besides: fault.quotes)
+      incident.map { incident in
+        let facts = IncidentFacts(incident, name: name, statuses: statuses)
+        return [
+          facts.state(isQuoted: !fault.quotes.isEmpty, isAnswered: answered != nil), facts.spread,
+        ]
+        .compactMap { $0 }
+      } ?? state(of: name, in: supporting, besides: fault.quotes)
     let said = ([cause.title] + states).joined(separator: " ")
     fault.facts = (Prose.repeats(reason, said) ? [] : [reason]) + states
     return fault
@@ -118,7 +128,7 @@ struct FaultSelection {
     guard let name else {
       return isSure ? cause.title : "Probably \(Prose.continuing(cause.title))"
     }
-    if isSure, cause.title.hasPrefix(name + " ") { return cause.title }
+    if isSure, cause.title.lowercased().hasPrefix(name + " ") { return cause.title }
     return "\(name): \(isSure ? "" : "probably ")\(Prose.continuing(cause.title))"
   }
 
@@ -127,13 +137,15 @@ struct FaultSelection {
     for cause: CauseJudgement, _ services: [String], _ supporting: [FindingGroup]
   ) -> [Fault.Quote] {
     let logs = supporting.filter { $0.kind == .log }
-    let keywords = cause.objects + Prose.words(([cause.title] + logs.prefix(1).map(\.title)))
+    let keywords = Prose.words([cause.title] + logs.prefix(1).map(\.title))
     let proofs = Set(logs.flatMap(\.samples).map(\.location))
     let own = report.decisive.filter { services.contains($0.service) }
     // What a check has seen in the running stack proves more than any line.
     let check = supporting.first { $0.id.hasPrefix("check/") }
     let engine = (check ?? supporting.first { $0.kind != .compose }).flatMap { group in
-      group.kind == .container ? group.samples.first { !$0.text.isEmpty } : nil
+      // `nobody` or `exit code 127` says no more than the state of the service.
+      group.kind == .container
+        ? group.samples.first { $0.text.split(separator: " ").count > 3 } : nil
     }
     let loud = logs.filter { $0.severity >= .warning }
     var candidates = own.filter { proofs.contains($0.evidence.location) }.map(\.evidence)
@@ -142,17 +154,18 @@ struct FaultSelection {
     candidates += loud.compactMap(\.quotable)
     if let engine, check == nil {
       if engine.line != nil { candidates.append(engine) }
-    } else {
+    } else if !supporting.contains(where: { $0.kind == .api }) {
+      // A routine line is quoted only where nothing better shows the cause.
       candidates +=
         logs.compactMap(\.quotable) + own.filter { $0.failureClass != nil }.map(\.evidence)
     }
     // Where the cause is not confirmed, the next best line may be the reason.
     let next = (own.prefix(1).map(\.evidence) + own.prefix(1).flatMap(\.also)).first {
       cause.confidence != .confirmed && $0.location != candidates.first?.location
-        && $0.text != engine?.text
+        && $0.text != engine?.text && (engine == nil || own.first?.failureClass != nil)
     }
     return [engine?.line == nil ? engine : nil, candidates.first, next].compactMap { $0 }
-      .map { Fault.Quote(evidence: $0, keywords: keywords) }
+      .map { Fault.Quote(evidence: $0, keywords: keywords, objects: cause.objects) }
   }
 
   /// What the engine says of a container, where no incident tells its state.
@@ -167,37 +180,14 @@ struct FaultSelection {
   }
 
   /// What a log message means that people take for the cause, where the report quotes it as such.
-  private var misleadingMessage: [String] {
-    assessment.ruledOut.filter { entry in
-      guard entry.because.hasPrefix("\"") else { return false }
-      let message = entry.because.dropFirst().prefix { $0 != "\"" }
-      return entry.evidence.compactMap { groups[$0]?.quotable }.contains {
-        $0.text.contains(message)
-      }
-    }.prefix(1).map { "Not the cause: " + Prose.sentences($0.because, fitting: 140) }
-  }
-
-  private func consequences(of incident: Incident) -> [String] {
-    [state(of: incident), blocked(by: incident)].compactMap { $0 }
-  }
-
-  private func state(of incident: Incident) -> String? {
-    guard let status = statuses[incident.root] else {
-      return nil
+  private var misleadingMessage: (message: String, remark: String)? {
+    for entry in assessment.ruledOut where entry.because.hasPrefix("\"") {
+      let message = String(entry.because.dropFirst().prefix { $0 != "\"" })
+      let lines = entry.evidence.compactMap { groups[$0]?.quotable }
+      guard lines.contains(where: { $0.text.contains(message) }) else { continue }
+      return (message, "Not the cause: " + Prose.sentences(entry.because, fitting: 70))
     }
-    guard let since = status.since ?? incident.since, !status.reason.contains("since ") else {
-      return status.sentence
-    }
-    return "\(status.sentence) (since \(Phrase.clock(since).dropFirst(11)) UTC)"
-  }
-
-  private func blocked(by incident: Incident) -> String? {
-    guard !incident.affected.isEmpty else { return nil }
-    // The nodes of a cluster share one fault, and none of them brings it about in another.
-    let isShared = incident.affected.contains { statuses[$0].map { $0.state != .blocked } ?? false }
-    if isShared { return "It also concerns \(Phrase.list(incident.affected, max: 5))" }
-    let verb = incident.affected.count == 1 ? "fails" : "fail"
-    return "\(Phrase.list(incident.affected, max: 5)) \(verb) because of \(incident.root)"
+    return nil
   }
 
   // MARK: Without a cause
@@ -209,7 +199,9 @@ struct FaultSelection {
       services: [incident.root] + incident.affected)
     let lines = (decisive[incident.root] ?? []).prefix(1)
     fault.quotes = lines.isEmpty ? loudest(of: incident.root) : quotes(of: Array(lines))
-    fault.facts = lines.flatMap(\.context) + [blocked(by: incident)].compactMap { $0 }
+    fault.facts =
+      lines.flatMap(\.context)
+      + [IncidentFacts(incident, name: nil, statuses: statuses).spread].compactMap { $0 }
     fault.facts += guess(among: assessment.causes.filter { Self.explains($0, incident) })
     return fault
   }
@@ -217,9 +209,10 @@ struct FaultSelection {
   /// Something is wrong, and neither an incident nor an accepted cause says what.
   private var faultOfSummary: Fault {
     let lines = Array(report.decisive.prefix(3))
+    let possible = assessment.causes.prefix(1).flatMap(\.supporting).compactMap { groups[$0] }
     var fault = Fault(headline: assessment.sentence, services: lines.map(\.service))
     fault.quotes = lines.isEmpty ? loudest(of: nil) : quotes(of: lines)
-    fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error })
+    fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
     fault.facts = lines.prefix(1).flatMap(\.context) + guess(among: assessment.causes)
     return fault
   }
@@ -228,7 +221,7 @@ struct FaultSelection {
   private func quotes(of lines: [DecisiveLine]) -> [Fault.Quote] {
     lines.enumerated().flatMap { index, line in
       ([line.evidence] + line.also.prefix(index == 0 ? 1 : 0))
-        .map { Fault.Quote(evidence: $0, keywords: line.objects) }
+        .map { Fault.Quote(evidence: $0, keywords: [], objects: line.objects) }
     }
   }
 

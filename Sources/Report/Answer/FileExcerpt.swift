@@ -21,16 +21,23 @@ struct FileExcerpt: Equatable {
 
   /// Returns the lines whose values a remedy replaces, or else those of the first compose finding.
   static func of(_ remedy: Remedy?, _ findings: [FindingGroup]) -> [FileExcerpt] {
-    let edits = (remedy?.edits ?? []).filter { !$0.old.isEmpty }.prefix(maxLines)
+    // Beside added lines, a removed one is replaced.
+    let isWhole = remedy.map(showsAllEdits) ?? false
+    let edits = (remedy?.edits ?? []).filter { !$0.old.isEmpty && (isWhole || !$0.new.isEmpty) }
+      .prefix(maxLines).map(withWholePath)
     guard edits.isEmpty else {
       return byFile(
         edits.enumerated().map { index, edit in
-          let change = edit.new.isEmpty ? "remove this" : "should be \(edit.new)"
-          let note = index > 0 || edit.note.isEmpty ? change : "\(edit.note); \(change)"
+          let change = change(of: edit)
+          // `api listens on 5000` says already what the value should be.
+          let isSaid = !edit.new.isEmpty && edit.note.hasSuffix(" " + edit.new)
+          let note =
+            index > 0 || edit.note.isEmpty
+            ? change : isSaid ? edit.note : "\(edit.note); \(change)"
           return (edit.file, Line(number: edit.line, text: edit.text, marked: edit.old, note: note))
         })
     }
-    for group in findings where group.kind == .compose {
+    for group in findings where group.kind == .compose && group.severity != .info {
       let samples = (group.findings.first?.samples ?? []).prefix(maxLines)
       let lines = samples.enumerated().compactMap { index, sample -> (String, Line)? in
         guard let number = sample.line, !sample.text.isEmpty else { return nil }
@@ -43,6 +50,22 @@ struct FileExcerpt: Equatable {
       if !lines.isEmpty { return byFile(lines) }
     }
     return []
+  }
+
+  private static func change(of edit: Remedy.Edit) -> String {
+    guard !edit.new.isEmpty else { return "remove this" }
+    // `./data:/data:ro` without its `:ro` is not said as "should be data".
+    if edit.old.hasPrefix(edit.new + ":") { return "remove " + edit.old.dropFirst(edit.new.count) }
+    return "should be \(edit.new)"
+  }
+
+  /// Adds the first slash of a path to the changed part, which begins with a word.
+  private static func withWholePath(_ edit: Remedy.Edit) -> Remedy.Edit {
+    guard !edit.new.isEmpty, " =".contains(where: { edit.text.contains("\($0)/\(edit.old)") })
+    else { return edit }
+    var edit = edit
+    (edit.old, edit.new) = ("/" + edit.old, "/" + edit.new)
+    return edit
   }
 
   /// Whether the marked lines show all that a remedy edits, so that its diff would repeat them.

@@ -11,6 +11,7 @@ struct FixOutline {
   /// Whole wherever a step is listed.
   let danger: String?
 
+  private static let diffHint = ": apply the diff below"
   private static let maxSteps = 4
   private static let maxActionCharacters = 360
   private static let maxCommandLines = 4
@@ -28,8 +29,14 @@ struct FixOutline {
     diff = isShort && isDiffShort ? changes : []
     steps = (isShort ? needed : []).map { step in
       var step = step
-      if isMarked { step.action.replace("apply the diff below", with: "as marked above") }
-      if !isDiffShort { step.action.replace("the diff below", with: "the diff") }
+      if isMarked, step.action.hasSuffix(Self.diffHint) {
+        // The first sentence says what is changed, and any other one why.
+        step.action.removeLast(Self.diffHint.count)
+        let end = step.action.firstRange(of: ". ")?.lowerBound ?? step.action.endIndex
+        step.action.insert(contentsOf: ", as marked", at: end)
+      }
+      let hasDiff = isDiffShort && !changes.isEmpty && step.operation == .edit
+      step.action.replace(Self.diffHint, with: hasDiff ? "" : ": apply the diff")
       return step
     }
     showsCommands =
@@ -38,6 +45,22 @@ struct FixOutline {
     danger = remedy.danger.flatMap { text in
       text.isEmpty ? nil : isShort ? text : Prose.sentences(text, fitting: 210)
     }
+  }
+
+  /// Whether the steps are one change, and the starts of containers that bring it into effect.
+  var isOneChange: Bool {
+    !steps.isEmpty
+      && steps.dropFirst().allSatisfy { if case .compose = $0.operation { true } else { false } }
+  }
+
+  /// The diff for the first step that edits, or else for the last step; empty for any other.
+  func diff(below step: Remedy.Step) -> [String] {
+    step == steps.first { $0.operation == .edit } ?? steps.last ? diff : []
+  }
+
+  /// Whether a diff or a command stands below a step.
+  func hasDetails(_ step: Remedy.Step) -> Bool {
+    !diff(below: step).isEmpty || showsCommands && step.command != nil
   }
 
   /// The added and removed lines of a unified diff, below `file:line` of each hunk.

@@ -283,7 +283,7 @@ private struct ReportRedaction {
     remedy.patch = nil
     remedy.replaceDiff()
     notes.append(
-      "The diff of \(remedy.file ?? "the compose file") is left out: it changes a line with a secret."
-        + " --no-redact prints it.")
+      TriageReport.diffNotePrefix + (remedy.file ?? "the compose file")
+        + " is left out: it changes a line with a secret. --no-redact prints it.")
   }
 }

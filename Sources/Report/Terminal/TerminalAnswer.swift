@@ -16,7 +16,7 @@ struct TerminalAnswer {
 
   func write(on page: inout TerminalPage) {
     headline(answer.headline, id: answer.faults.first?.cause?.id, on: &page)
-    for caveat in answer.caveats { page.remark("note", .caution, caveat) }
+    for caveat in answer.shortCaveats { page.remark("note", .caution, caveat) }
     for (index, fault) in answer.faults.prefix(Self.maxFaults).enumerated() {
       if index > 0 {
         page.blank()
@@ -44,7 +44,7 @@ struct TerminalAnswer {
 
   private func evidence(of fault: Fault, on page: inout TerminalPage) {
     // Unless the cause is confirmed, the reader has to judge the line, so it gets more room.
-    let width = (page.columns - 12) * (fault.cause?.confidence == .confirmed ? 3 : 5)
+    let width = (page.columns - 12) * (fault.cause?.confidence == .confirmed ? 2 : 5)
     for quote in fault.quotes {
       page.location(quote.evidence.location, link: links[quote.evidence.source])
       page.quote(quote.text(width: width), around: quote.evidence.around)
@@ -76,25 +76,46 @@ struct TerminalAnswer {
       return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
     }
     // The title is often the first step.
-    let isTitle = outline.steps.first.map { $0.action.hasPrefix(remedy.title) } ?? false
-    page.remark("fix", .good, isTitle ? outline.steps[0].action : remedy.title)
-    for (index, step) in outline.steps.enumerated() {
-      if !isTitle {
+    if outline.isOneChange || outline.steps.first?.action.hasPrefix(remedy.title) == true {
+      change(outline, on: &page)
+    } else {
+      page.remark("fix", .good, remedy.title)
+      for (index, step) in outline.steps.enumerated() {
         page.prose("\(index + 1). \(step.action)", indent: 2, hang: 5)
-      } else if index > 0 {
-        page.prose("then: \(step.action)", indent: 2, hang: 8)
-      }
-      if outline.showsCommands, let command = step.command {
-        page.verbatim(command, indent: 7) { _ in .note }
+        details(of: step, outline, on: &page)
       }
     }
-    page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, tone: TerminalTone.ofDiff)
     guard !outline.showsCommands else { return }
     let what = outline.steps.isEmpty ? "The steps" : "The commands"
     if let fixCommand {
       page.line([("\(what):  ", .plain), (InertText.line(fixCommand), .note)], indent: 2)
     } else {
       page.prose("\(what): run again with --verbose")
+    }
+  }
+
+  /// Writes one change and what brings it into effect, in one sentence where nothing stands between.
+  private func change(_ outline: FixOutline, on page: inout TerminalPage) {
+    var (label, actions) = ("fix", [String]())
+    for step in outline.steps {
+      let isFirst = label == "fix" && actions.isEmpty
+      actions.append(
+        isFirst ? step.action : step.action.prefix(1).lowercased() + step.action.dropFirst())
+      guard outline.hasDetails(step) || step == outline.steps.last else { continue }
+      let clauses = actions.dropLast().map {
+        $0.hasSuffix(".") || $0.hasSuffix(":") ? String($0.dropLast()) : $0
+      }
+      page.remark(label, .good, (clauses + actions.suffix(1)).joined(separator: "; then "))
+      details(of: step, outline, on: &page)
+      (label, actions) = ("then", [])
+    }
+  }
+
+  private func details(of step: Remedy.Step, _ outline: FixOutline, on page: inout TerminalPage) {
+    page.verbatim(
+      outline.diff(below: step).joined(separator: "\n"), indent: 2, tone: TerminalTone.ofDiff)
+    if outline.showsCommands, let command = step.command {
+      page.verbatim(command, indent: 7) { _ in .note }
     }
   }
 }

@@ -5,6 +5,8 @@ struct TerminalPage {
   private var lines: [String] = []
   /// The cell at which the last labelled text ends.
   private var labelledEnd = 0
+  /// The number of lines just after the last tag that stands alone.
+  private var loneTagEnd = 0
 
   /// - Parameters:
   ///   - columns: The width in cells; less than 40 is taken as 40.
@@ -19,9 +21,9 @@ struct TerminalPage {
     lines.dropLast(lines.last == "" ? 1 : 0).joined(separator: "\n") + "\n"
   }
 
-  /// Leaves one empty line, never two.
+  /// Leaves one empty line, never two; a tag on a line of its own separates as well.
   mutating func blank() {
-    if lines.last?.isEmpty == false { lines.append("") }
+    if lines.last?.isEmpty == false, lines.count != loneTagEnd { lines.append("") }
   }
 
   /// Writes a label and prose beside it; the following lines start at `hang`.
@@ -45,7 +47,11 @@ struct TerminalPage {
     // In a very wide window the edge is too far from the text.
     let edge = min(columns, max(80, labelledEnd + 2 + DisplayWidth.of(text)))
     let gap = edge - labelledEnd - DisplayWidth.of(text)
-    guard gap >= 2, !lines.isEmpty else { return flushRight([text], indent: 2) }
+    guard gap >= 2, !lines.isEmpty else {
+      flushRight([text], indent: 2)
+      loneTagEnd = lines.count
+      return
+    }
     lines[lines.count - 1] += blanks(gap) + paint(text, .faint)
   }
 
