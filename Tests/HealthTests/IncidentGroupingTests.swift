@@ -85,6 +85,9 @@ import Testing
     Case(
       "refusals that begin later", complains("api", .error),
       complains("model", .requests(.refusedRequests), from: 110), gives: "model", "api"),
+    Case(
+      "a server that calls nobody follows nobody", complains("api", .refused()),
+      complains("proxy", .refused(by: "api")), crashed("db"), gives: "api < proxy", "db"),
     Case("stopped services are one incident", stopped("a"), stopped("b"), gives: "a < b"),
     Case(
       "so are the nodes of a cluster", crashed("a", noKey).with { $0.cluster = "c" },

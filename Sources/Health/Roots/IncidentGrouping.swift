@@ -154,8 +154,11 @@ struct IncidentGrouping {
       let root = ordered.first(where: { links[$0.name] == nil && !$0.mayBeBlocked })
         ?? ordered.first(where: { links[$0.name] == nil && $0.symptom?.isAboutPeer != true })
     else { return }
+    let needed = Set(ordered.flatMap(\.dependencies))
     for service in ordered where service.symptom?.isAboutPeer == true {
-      if service.dependencies.isEmpty { link(service, to: root, .blocked) }
+      // A server that is known to call nobody complains about its clients.
+      let isServer = service.isInspected && service.isUp && needed.contains(service.name)
+      if service.dependencies.isEmpty, !isServer { link(service, to: root, .blocked) }
     }
   }
 

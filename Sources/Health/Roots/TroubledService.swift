@@ -21,6 +21,8 @@ struct TroubledService {
   let cluster: String?
   /// Whether compose still waits for a dependency before it starts the container.
   let isWaiting: Bool
+  /// Whether the engine describes its container, so that its peers' addresses are known too.
+  let isInspected: Bool
   let errors: Int
 
   init(_ facts: ServiceFacts, _ status: ServiceStatus) {
@@ -40,6 +42,7 @@ struct TroubledService {
     mentioned = Set(symptom?.mentions ?? []).subtracting([status.name])
     cluster = facts.timeline.cluster
     isWaiting = facts.container?.phase == .created
+    isInspected = facts.container != nil
     errors = active.reduce(0) { $0 + $1.count }
   }
 
