@@ -124,20 +124,21 @@ remedy:
     to.
   apply-fixes-of: [compose/data-volume-read-only, compose/read-only-root]
   steps:
-    - do: 'Make the root file system writable'
-      when: [compose/read-only-root, container/read-only-rootfs]
-      set: {read_only: null}
-    - do: 'Mount {mount-target} as writable'
-      when: [compose/data-volume-read-only, container/read-only-mount]
+    - do: 'Mount {mount-read-only} as writable'
       set: {'volumes.{mount-target}': '{mount-source}:{mount-target}'}
       otherwise:
-        - do: 'Remove ":ro" from the mount that it writes to'
-    - do: 'Make the container''s user the owner of {mount-data}'
-      command: '{root:chown} -R {user} {mount-data}'
-      automatic: true
-      unless: [compose/data-volume-read-only, compose/read-only-root, container/read-only-mount, container/read-only-rootfs]
-      otherwise:
+        - do: 'Make the root file system {read-only-root} writable'
+          set: {read_only: null}
+        - do: 'Remove ":ro" or read_only from the mount or container that {service} writes to'
+          when: [app/read-only, weaviate/disk/read-only-file-system]
+        - do: 'Make the container''s user the owner of {mount-data}'
+          command: '{root:chown} -R {user} {mount-data}'
+          automatic: true
         - do: 'Make the user that {service} runs as the owner of the folder that it cannot write to'
+    - do: 'Make the root file system {read-only-root} writable'
+      when: [compose/data-volume-read-only]
+      set: {read_only: null}
+      otherwise: []
     - do: 'Recreate {service}'
       command: '{recreate}'
 source: 'see the sources of its signatures and checks'

@@ -14,6 +14,7 @@ package struct KnownService: Equatable, Sendable {
   package var mounts: [Mount] = []
   /// Whether its data is on a tmpfs.
   package var keepsDataInMemory = false
+  package var hasReadOnlyRoot = false
   package var ports: [Port] = []
   /// More names of it: `port`, `endpoint`, `node`, `volume`, `data-path` and so on.
   package var names: [String: [String]] = [:]

@@ -67,6 +67,9 @@ package struct StepScope {
     switch name {
     case "taken-inner-port": service.port(published: found["port"]?.first)?.inner
     case "taken-port-moved": service.port(published: found["port"]?.first)?.onAnyPort
+    case "read-only-root":
+      service.hasReadOnlyRoot && service.mount(holding: found["path"]?.first)?.isReadOnly != false
+        ? "/" : nil
     case "old-image": found["old"]?.first.flatMap(service.postgresImage)
     default: nil
     }
@@ -84,6 +87,7 @@ package struct StepScope {
     guard let mount = service.mount(holding: found["path"]?.first) else { return nil }
     switch name {
     case "mount-target": return mount.target
+    case "mount-read-only": return mount.isReadOnly && found["path"] != nil ? mount.target : nil
     case "mount-source": return mount.source
     case "mount-folder": return mount.isOfHost ? mount.source : nil
     case "mount-data": return isData(mount, of: service) ? mount.target : nil

@@ -50,6 +50,7 @@ extension StackFacts {
     service.command = written?.command?.value ?? container?.command ?? []
     service.names = names(written, container).merging(limits(written, container)) { $1 }
     service.mounts = mounts(written, container)
+    service.hasReadOnlyRoot = written?.isReadOnly?.value ?? container?.hasReadOnlyRoot ?? false
     service.ports = (written?.ports ?? []).compactMap { port in
       guard let published = port.published, port.target.count == 1 else { return nil }
       return KnownService.Port(
