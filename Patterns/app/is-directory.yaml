@@ -2,6 +2,7 @@ title: 'A program finds a folder where it expects a file'
 severity: error
 match:
   - 'IsADirectoryError: [Errno 21] Is a directory: ''{path}'''
+  - 'can''t find ''__main__'' module in ''{path}'''
   - 'EISDIR: illegal operation on a directory'
   - 'read {path:path}: is a directory'
   - '"{path:path}" failed (21: Is a directory)'
@@ -17,6 +18,7 @@ source: 'the runtimes and client libraries named in the examples'
 examples:
   match:
     - 'IsADirectoryError: [Errno 21] Is a directory: ''/config/app.yaml'''
+    - '/usr/bin/python3: can''t find ''__main__'' module in ''/app/server.py'''
     - 'Error: EISDIR: illegal operation on a directory, read'
     - 'read /config/app.yaml: is a directory'
     - 'java.io.FileNotFoundException: /config/app.yaml (Is a directory)'

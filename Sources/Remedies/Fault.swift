@@ -80,6 +80,8 @@ struct Proposal {
   /// Compose settings that are placed after those edits.
   var changes: [SettingChange] = []
   var danger: String?
+  /// A step for a person that brings the edit into effect, instead of new containers and restarts.
+  var activation: Remedy.Step?
   /// A service whose image has to be built again.
   var rebuilt: String?
   /// Steps that follow the new containers, with the names of a step in braces.

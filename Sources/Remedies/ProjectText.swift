@@ -103,6 +103,22 @@ package struct ProjectText {
     return Array(files.prefix(Self.maxFilesPerService))
   }
 
+  /// For a bind mount that has no file, the path from the project's folder that was meant.
+  func meantSource(of mount: VolumeMount) -> (wrong: String, right: String)? {
+    guard let source = source(of: mount), !source.isEmpty, source.hasPrefix(folder),
+      !paths.contains(where: { $0 == source || $0.hasPrefix(source + "/") })
+    else { return nil }
+    let used = project.services.flatMap(\.volumes).compactMap(self.source(of:)) + project.files
+    var unused: Set<String> = []
+    for path in paths where path.hasPrefix(folder) {
+      let parts = path.dropFirst(folder.count).split(separator: "/").prefix(8)
+      unused.formUnion(parts.indices.map { parts[...$0].joined(separator: "/") })
+    }
+    unused.subtract(used.map { String($0.dropFirst(folder.count)) })
+    let wrong = String(source.dropFirst(folder.count))
+    return MountSource.meant(by: wrong, among: unused).map { (wrong, $0) }
+  }
+
   /// The source of a bind mount within the input; nil outside of it.
   private func source(of mount: VolumeMount) -> String? {
     guard mount.kind == .bind, let source = mount.source else { return nil }

@@ -12,7 +12,7 @@ package struct RemedyPlanner {
   private static var preferred: [any Editor.Type] {
     [
       DollarEditor.self, LoginEditor.self, MemoryLimitEditor.self, StartOrderEditor.self,
-      NetworkEditor.self,
+      NetworkEditor.self, MemoryVolumeEditor.self,
     ]
   }
   /// These are asked where nothing wants a setting changed.
@@ -20,7 +20,8 @@ package struct RemedyPlanner {
     [
       LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self, BindAddressEditor.self,
       AddressEditor.self, PublishedPortEditor.self, HiddenModulesEditor.self,
-      MountTargetEditor.self, LimitEditor.self, SpellingEditor.self,
+      MountSourceEditor.self, MountTargetEditor.self, LimitEditor.self, NamedLimitEditor.self,
+      AllowedHostEditor.self, SpellingEditor.self,
     ]
   }
 
@@ -90,7 +91,9 @@ package struct RemedyPlanner {
       step.operation = .edit
       remedy.title = proposal.action
       remedy.changes = proposal.changes
-      remedy.steps = [step] + activation.steps(for: files, rebuilt: proposal.rebuilt)
+      let next =
+        proposal.activation.map { [$0] } ?? activation.steps(for: files, rebuilt: proposal.rebuilt)
+      remedy.steps = [step] + next
       if let (service, template) = proposal.followUp {
         var writer = StepWriter(StepScope(stack: evidence.stack, services: [service]))
         remedy.steps += writer.steps([template])

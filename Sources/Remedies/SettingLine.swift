@@ -74,4 +74,24 @@ struct SettingLine: Hashable {
     let found = ranges(of: value)
     return found.isEmpty ? nil : replacing(found, with: new)
   }
+
+  /// The number and its unit in `name value`, `name = value` or `--name=value`.
+  func amount(after name: String) -> Substring? {
+    let dashed = name.replacing("_", with: "-")
+    guard let range = [name, "--" + name, "--" + dashed].flatMap(ranges(of:)).first else {
+      return nil
+    }
+    let amount = text[range.upperBound...].drop { " \t=:\"'".contains($0) }
+      .prefix { $0.isLetter || $0.isNumber }
+    return amount.first?.isNumber == true ? amount : nil
+  }
+
+  /// The line with one of its amounts doubled; nil for zero, a fraction and a huge number.
+  func doubling(_ amount: Substring) -> SettingLine? {
+    let digits = amount.prefix(while: \.isNumber)
+    guard digits.count <= 9, let value = Int(digits), value > 0,
+      text[digits.endIndex...].first != "."
+    else { return nil }
+    return replacing([digits.startIndex..<digits.endIndex], with: "\(value * 2)")
+  }
 }

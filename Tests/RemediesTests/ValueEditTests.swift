@@ -121,4 +121,52 @@ import Testing
     #expect(remedy.after.contains(":/docker-entrypoint-initdb.d/a.sql"))
     #expect(!remedy.isAutomatic)
   }
+
+  @Test(arguments: [("8000", ["compose.yaml:2 80>8000"]), ("80", [])])
+  func aHealthCheckAsksThePortThatIsListenedOn(port: String, changed: [String]) {
+    var stack = PlannedStack("app: {image: app, healthcheck: {test: curl -f localhost:80/up}}")
+    stack.found("app/listening", "app", ["listening": [port]])
+    #expect(
+      stack.remedy("docker/healthcheck-broken", .settingInvalid, of: "app").changed == changed)
+  }
+
+  @Test(arguments: [("200", true), ("500", false)])
+  func aBalancerChecksAPathThatItsServerAnswered(status: String, isEdited: Bool) {
+    var stack = PlannedStack(
+      "lb: {image: haproxy, volumes: ['./a.cfg:/a.cfg']}\nweb: {image: web}",
+      files: ["a.cfg": "option httpchk GET /health\nserver a web:80 check\n"])
+    stack.logs["web"] = ["\"GET /ready HTTP/1.1\" \(status)", "\"GET /health HTTP/1.1\" 404"]
+    let remedy = stack.remedy("haproxy/check-path-wrong", .settingInvalid, of: "lb")
+    #expect(remedy.after.contains("GET /ready") == isEdited)
+  }
+
+  @Test(arguments: [
+    ("Raise POOL_SIZE, or wait.", "pool_size = 5\n", "pool_size = 10\n"),
+    ("Raise limits.rate_mb.", "limits:\n  rate_mb: 4\n", "limits:\n  rate_mb: 8\n"),
+    ("Raise POOL_SIZE.", "pool_size = 0\n", ""), ("Raise POOL_SIZE.", "min_pool_size = 5\n", ""),
+    ("Raise the queue.", "the = 5\n", ""), ("Lower POOL_SIZE.", "pool_size = 5\n", ""),
+  ])
+  func theLimitThatAProductsFixNamesIsDoubled(fix: String, before: String, after: String) {
+    var stack = PlannedStack(
+      "pool: {image: pool, volumes: ['./a.ini:/a.ini']}", files: ["a.ini": before])
+    stack.found("failure/limit-reached", "pool", ["fix": [fix]])
+    #expect(stack.remedy(.limitReached, of: "pool").after == after)
+  }
+
+  @Test(arguments: [
+    ("a.test", "a.test,web"), ("a.test b.test", "a.test b.test web"),
+    (#"["a.test"]"#, #"["a.test","web"]"#),
+  ])
+  func aHostIsAllowedInTheFormOfTheList(before: String, after: String) {
+    var stack = PlannedStack("app: {image: app, environment: {ALLOWED_HOSTS: '\(before)'}}")
+    stack.found(
+      "compose/host-not-allowed", "app", ["variable": ["ALLOWED_HOSTS"], "missing-host": ["web"]])
+    #expect(stack.remedy(.refusedByPolicy, of: "app").after.contains("'\(after)'"))
+  }
+
+  @Test func aHostThatOnlyALogNamesIsNotAllowed() {
+    var stack = PlannedStack("app: {image: app, environment: {ALLOWED_HOSTS: a.test}}")
+    stack.found("failure/refused-by-policy", "app", ["host": ["stranger.test"]])
+    #expect(stack.remedy(.refusedByPolicy, of: "app").edits.isEmpty)
+  }
 }

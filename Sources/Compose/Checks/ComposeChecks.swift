@@ -17,7 +17,7 @@ package enum ComposeChecks {
     PeerHosts(), PeerPorts(), Credentials(), PostgresSettings(), ClusterMembers(),
     ProductSettings(), SharedVolumes(), DataPersistence(), HostPorts(), Healthchecks(),
     StartOrder(), ProjectVariables(), ProjectFilesPresent(), MemoryLimits(), ResourceLimits(),
-    Privileges(), Hygiene(),
+    Privileges(), AllowedHosts(), Hygiene(),
   ]
 
   /// Every rule of every check, by id.

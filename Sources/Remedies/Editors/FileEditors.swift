@@ -86,9 +86,11 @@ enum MountTargetEditor: Editor {
     guard service.productKind == "postgres", target.hasSuffix(".sql"),
       let file = ShellWord.quoted(target), !file.contains("{")
     else { return StepTemplate(action) }
+    // The container has only just been created.
+    let wait = "{exec} sh -c 'for i in $(seq 60); do pg_isready -q && break; sleep 1; done'"
     return StepTemplate(
       action, why: "Read it first: it runs against the existing data.",
-      command: "{sql} -v ON_ERROR_STOP=1 --single-transaction -f \(file)")
+      command: wait + "\n{sql} -v ON_ERROR_STOP=1 --single-transaction -f \(file)")
   }
 
   /// `/a/b` gives `/a` and `/a/b`.

@@ -39,7 +39,7 @@ enum LimitEditor: Editor {
     for service in names.compactMap({ fault.project[service: $0] }) {
       let lines = fault.text.lines(of: service).filter(\.isProgramSetting)
       let found = lines.compactMap { line -> (line: SettingLine, text: Substring, amount: Int)? in
-        guard let text = value(of: limit.setting, in: line),
+        guard let text = line.amount(after: limit.setting),
           let amount = quantity(text, isTime: isTime), amount > 0
         else { return nil }
         return (line, text, amount)
@@ -47,12 +47,10 @@ enum LimitEditor: Editor {
       var changed = found.filter { $0.amount < wanted }.map {
         $0.line.replacing([$0.text.startIndex..<$0.text.endIndex], with: limit.value)
       }
-      if found.count == 1, changed.isEmpty {
-        let digits = found[0].text.prefix(while: \.isNumber)
-        let doubled = "\((Int(digits) ?? 0) * 2)"
-        changed = [found[0].line.replacing([digits.startIndex..<digits.endIndex], with: doubled)]
+      if found.count == 1, changed.isEmpty, let doubled = found[0].line.doubling(found[0].text) {
+        changed = [doubled]
       }
-      let isSet = lines.contains { value(of: limit.setting, in: $0) != nil }
+      let isSet = lines.contains { $0.amount(after: limit.setting) != nil }
       if !isSet, let block = limit.block { changed = adding(limit, to: block, lines) }
       guard !changed.isEmpty else { continue }
       return Proposal(
@@ -78,17 +76,6 @@ enum LimitEditor: Editor {
     }
   }
 
-  /// What follows `name value`, `name = value` or `--name=value`.
-  private static func value(of name: String, in line: SettingLine) -> Substring? {
-    let dashed = name.replacing("_", with: "-")
-    guard let range = [name, "--" + name, "--" + dashed].flatMap(line.ranges(of:)).first else {
-      return nil
-    }
-    let text = line.text[range.upperBound...].drop { " \t=:\"'".contains($0) }
-      .prefix { $0.isLetter || $0.isNumber }
-    return text.first?.isNumber == true ? text : nil
-  }
-
   /// Bytes or milliseconds.
   private static func quantity(_ text: Substring, isTime: Bool) -> Int? {
     let digits = text.prefix(while: \.isNumber)
@@ -101,6 +88,35 @@ enum LimitEditor: Editor {
       return nil
     }
     return number * factor
+  }
+}
+
+/// Doubles the number that a product's own fix says to raise, where the project sets it once.
+enum NamedLimitEditor: Editor {
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.isOf(.limitReached), let service = fault.services.first,
+      let name = fault.values("fix").first.flatMap(setting)
+    else { return nil }
+    let lines = fault.text.lines(of: service).filter(\.isProgramSetting)
+    // Images take the settings of a configuration file as variables in capitals.
+    let found = lines.compactMap { line in
+      [name, name.lowercased(), name.uppercased()].lazy.compactMap { spelling in
+        line.amount(after: spelling).map { (line: line, name: spelling, text: $0) }
+      }.first
+    }
+    guard found.count == 1, let place = found.first, let changed = place.line.doubling(place.text)
+    else { return nil }
+    return Proposal(
+      action: "Double \(place.name) of \(service.name)", note: "too low",
+      files: fault.text.files(with: [changed]))
+  }
+
+  /// The setting in a fix that begins `Raise SETTING`; a plain word is no setting.
+  private static func setting(in fix: String) -> String? {
+    guard fix.hasPrefix("Raise ") else { return nil }
+    let word = fix.dropFirst("Raise ".count).prefix { !" ,;".contains($0) }
+    let name = word.hasPrefix("-") ? word.prefix { $0 != "." } : word.split(separator: ".").last
+    return name.flatMap { $0.contains("_") || $0.hasPrefix("-") ? String($0) : nil }
   }
 }
 

@@ -18,7 +18,20 @@ extension CheckCase {
     services(postgres, "app: {build: ., environment: {\(environment)}}")
   }
 
+  private static func allowing(_ hosts: String) -> String {
+    services(
+      "app: {build: ., environment: {ALLOWED_HOSTS: '\(hosts)'}}",
+      "web: {image: nginx, volumes: ['./a.conf:/a.conf']}",
+      "job: {build: ., environment: {API_URL: 'http://web'}}")
+  }
+
   private static let peers: [CheckCase] = [
+    CheckCase(
+      rule: "host-not-allowed", fires: allowing("app"), isSilent: allowing("shop.test,web"),
+      files: ["a.conf": "proxy_pass http://app:8000;\nproxy_set_header Host $host;\n"]),
+    CheckCase(
+      rule: "host-not-allowed", fires: allowing("web"), isSilent: allowing("shop.test app"),
+      files: ["a.conf": "proxy_pass http://app:8000;\n"]),
     CheckCase(
       rule: "host-unknown", fires: client("DB_HOST: dbb, DB_USER: shop"),
       isSilent: client("DB_HOST: db, DB_USER: shop"), fixes: ["app.environment.DB_HOST=db"]),

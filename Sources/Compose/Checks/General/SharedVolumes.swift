@@ -110,9 +110,25 @@ extension ComposeService {
 extension ComposeProject {
   /// Whether a server keeps its data on a tmpfs, which is emptied when its container stops.
   package func keepsDataInMemory(_ service: ComposeService) -> Bool {
-    guard let mount = service.dataMount else { return false }
-    return mount.kind == .tmpfs
-      || volumes.contains { $0.name == mount.source && $0.driverOptions["type"] == "tmpfs" }
+    service.dataMount?.kind == .tmpfs || !memoryVolumes(of: service).isEmpty
+  }
+
+  /// The named tmpfs volumes that hold a service's data.
+  ///
+  /// Where its data folder is not known, that is each one outside of the usual scratch folders.
+  package func memoryVolumes(of service: ComposeService) -> [VolumeMount] {
+    let mounts =
+      service.dataPath != nil
+      ? service.dataMount.map { [$0] } ?? []
+      : service.volumes.filter { mount in
+        !mount.isReadOnly
+          && Set(mount.target.split(separator: "/")).isDisjoint(with: [
+            "tmp", "run", "cache", "shm",
+          ])
+      }
+    return mounts.filter { mount in
+      volumes.contains { $0.name == mount.source && $0.driverOptions["type"] == "tmpfs" }
+    }
   }
 }
 

@@ -1,0 +1,27 @@
+title: 'ALLOWED_HOSTS lacks the name that clients use'
+explanation: >-
+  The application answers 400 to a request whose Host header is not in its list. Django logs no
+  reason for it when DEBUG is off.
+prior: normal
+class: refused-by-policy
+evidence:
+  - finding: compose/host-not-allowed
+    strength: always
+    leak: specific
+  - finding: http/requests-refused
+    strength: always
+    leak: uncommon
+  - finding: http/status-400
+    strength: always
+    leak: uncommon
+requires:
+  - [compose/host-not-allowed]
+  - [http/requests-refused]
+  - [http/status-400]
+remedy:
+  title: 'Allow the names that clients use'
+  steps:
+    - do: 'Add the host names that clients use to {found.variable}; do not write *'
+    - do: 'Recreate {service}'
+      command: '{up}'
+source: 'a recording of Django behind nginx'

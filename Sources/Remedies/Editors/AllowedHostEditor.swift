@@ -1,0 +1,52 @@
+import Compose
+import Diagnosis
+import Findings
+
+/// Adds the names by which the stack reaches a service to its list of allowed hosts.
+///
+/// The names come from the compose file, never from a log: anybody can send any Host header.
+enum AllowedHostEditor: Editor {
+  private static let rule = "compose/host-not-allowed"
+
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard fault.isOf(.refusedByPolicy) else { return nil }
+    let logged = fault.findings.flatMap(\.samples).map(\.text)
+    for service in fault.services {
+      guard
+        let finding = fault.evidence.findings.all(rule).first(where: {
+          $0.subject?.name == service.name
+        }), let names = finding.values["missing-host"],
+        let list = finding.values["variable"]?.first.flatMap({ service[environment: $0] }),
+        fault.cause.supporting.contains(rule)
+          || names.contains(where: { name in logged.contains { $0.contains("'\(name)'") } })
+      else { continue }
+      var proposal = Proposal(
+        action: "Add \(names.joined(separator: ", ")) to \(list.name)",
+        note: "clients use other names")
+      if list.value.contains(where: { "\"'".contains($0) }) {
+        guard let line = appending(names, toJSON: list, fault.text) else { continue }
+        proposal.files = fault.text.files(with: [line])
+        return proposal
+      }
+      let separator = [", ", ",", " "].first { list.value.contains($0) }
+      let value = ([list.value] + names).joined(separator: separator ?? ",")
+      proposal.changes = [.environment(service.name, list.name, value)]
+      if separator == nil {
+        proposal.danger =
+          "If the application splits this list at blanks, write blanks for the commas."
+      }
+      return proposal
+    }
+    return nil
+  }
+
+  /// The line of a JSON list with more names; nil where the list is not written out there.
+  private static func appending(
+    _ names: [String], toJSON list: EnvironmentVariable, _ text: ProjectText
+  ) -> SettingLine? {
+    guard list.value.hasPrefix("[\""), list.value.hasSuffix("]") else { return nil }
+    let longer = String(list.value.dropLast()) + names.map { ",\"\($0)\"" }.joined() + "]"
+    return text.lines(of: list.origin.file).first { $0.number == list.origin.line }?
+      .replacing(list.value, with: longer)
+  }
+}
