@@ -95,7 +95,7 @@ let package = Package(
     tests("FailuresTests", ["Failures", "Findings", "Health", "YAML"]),
     tests("DiagnosisTests", ["Diagnosis", "Findings", "Health", "YAML"]),
     tests("RemediesTests", ["Remedies", "Compose", "Diagnosis", "Findings"]),
-    tests("FixTests", ["TriageCLI", "Diagnosis", "Report"]),
+    tests("FixTests", ["TriageCLI", "Compose", "Diagnosis", "Docker", "Report"]),
     tests("ReportTests", ["Report", "Diagnosis", "Findings"], exclude: ["Goldens", "Secrets"]),
     tests(
       "TriageCLITests",

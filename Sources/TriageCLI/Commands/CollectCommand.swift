@@ -42,7 +42,8 @@ package enum CollectCommand: Command {
         + "project in the current folder. With --all, or if the folder has no compose file, it "
         + "collects the logs of all containers. You can also select containers by name.",
       "The bundle also contains the output of docker inspect, ps and events, the local "
-        + "compose files and the files they mount, and Weaviate API responses. It records the "
+        + "compose files, the files they mount, the configuration files and start scripts in "
+        + "folders they mount, and Weaviate API responses. It records the "
         + "host's memory, disk and clock, and the results of read-only checks: listening ports, "
         + "owners of mounts and free space. A manifest lists sizes and errors.",
       "If one part fails, the rest is still collected. Secrets are hidden before anything is "

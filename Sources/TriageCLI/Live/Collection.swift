@@ -1,4 +1,3 @@
-import Compose
 import Docker
 import Findings
 import Live
@@ -94,7 +93,8 @@ struct Collection {
     progress("checking containers")
     parts += readChecks()
     let evidence = source.evidence(of: .init(inspections: inspections))
-    parts += readCompose(evidence)
+    let composeFiles = source.composeFiles + LiveEvidence.composeFiles(inspections)
+    parts += ProjectMembers.all(of: evidence, composeFile: composeFiles.first)
     parts += readEngine()
     progress("asking nodes")
     parts += readAnswers() + unreachedNodes()
@@ -184,42 +184,6 @@ struct Collection {
       of: EngineInfo(json: info), at: EngineLocation(environment: source.environment))
     let note = ["note": "the engine runs on another machine; see engine-info.json"]
     return Member(name: "host.json", bytes: facts.map { Self.json($0) } ?? Self.json(note))
-  }
-
-  /// The compose files, what they include, their env files and the small files that they mount.
-  private func readCompose(_ evidence: StackEvidence) -> [Member] {
-    guard let project = evidence.project else { return [] }
-    // `POSTGRES_PASSWORD_FILE: /run/secrets/x` says what the file there is.
-    let named = Set(
-      project.services.flatMap(\.environment).filter { $0.name.hasSuffix("_FILE") }
-        .compactMap(\.value))
-    var secret: Set<String> = []
-    let mounted = project.services.flatMap(\.volumes).compactMap { mount -> String? in
-      guard mount.kind == .bind, let path = mount.source, path.hasPrefix("./") else { return nil }
-      let name = String(path.dropFirst(2))
-      let target = mount.target
-      if SecretFiles.isSecret(name) || named.contains(target) || target.hasPrefix("/run/secrets/") {
-        secret.insert(name)
-      }
-      return name
-    }
-    let envFiles = project.services.flatMap(\.environmentFiles).map(\.path)
-    let paths = project.files + [".env"] + envFiles + mounted + editableFiles(of: project)
-    var seen: Set<String> = []
-    return paths.compactMap { path in
-      guard !path.hasPrefix("/"), !path.split(separator: "/").contains(".."),
-        seen.insert(path).inserted, let bytes = evidence.readFile(path), bytes.count <= 256 << 10
-      else { return nil }
-      return Member(name: path, bytes: bytes, isSecret: secret.contains(path))
-    }
-  }
-
-  /// Remedies need these as they are, so only a collection that is not redacted has them.
-  private func editableFiles(of project: ComposeProject) -> [String] {
-    guard !isRedacted, let file = LiveEvidence.composeFiles(inspections).first,
-      let slash = file.lastIndex(of: "/")
-    else { return [] }
-    return EditableFiles.paths(of: project, in: String(file[..<slash]))
   }
 
   // MARK: Redaction
