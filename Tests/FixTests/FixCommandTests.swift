@@ -1,4 +1,5 @@
 import Diagnosis
+import Docker
 import Foundation
 import Report
 import TestSupport
@@ -70,5 +71,25 @@ import Testing
       D /app/gone
       """)
     #expect(changes.possibleData(beside: ["/conf/a.conf"]) == ["/app/shop.db"])
+  }
+
+  @Test(arguments: [
+    (#""listeners": [],"#, ["api"]), (#""listeners": [{"scope": "all", "port": 80}],"#, []),
+    ("", []),
+  ])
+  func aServerThatWasSeenWithoutASocketIsStillStarting(listeners: String, names: [String]) throws {
+    let inspect = """
+      [{"Id": "a", "Name": "/a", "State": {"Status": "running", "Running": true},
+        "Config": {"Image": "api", "Labels": {"com.docker.compose.service": "api"}},
+        "HostConfig": {"PortBindings": {"80/tcp": [{"HostIp": "", "HostPort": "8080"}]}},
+        "NetworkSettings": {"Ports": {"80/tcp": [{"HostIp": "0.0.0.0", "HostPort": "8080"}]}}}]
+      """
+    let check = Data("{\(listeners) \"container\": \"a\", \"paths\": {}}".utf8)
+    let well = Assessment(verdict: .healthy, summary: "")
+    let diagnosis = FixDiagnosis(
+      assessment: well, shown: well, redactor: Redactor(),
+      containers: try ContainerInspection.list(json: Array(inspect.utf8)),
+      checks: [try JSONDecoder().decode(ContainerCheck.self, from: check)])
+    #expect(diagnosis.notListening.sorted() == names)
   }
 }

@@ -156,6 +156,7 @@ struct FixSession {
     let start = ContinuousClock.now
     var progress = RepairProgress(
       since: Timestamp(nanoseconds: Int64(Date().timeIntervalSince1970 * 1e9)), timeout: timeout)
+    let started = Set(remedies.flatMap(\.steps).flatMap(\.operation.calls).joined())
     var summary = "The engine does not answer."
     var outcome: RepairProgress.Outcome?
     say("waiting for the result, at most \(Int(timeout)) s")
@@ -166,7 +167,15 @@ struct FixSession {
       if let shown = diagnosis?.shown {
         summary = shown.summary + (shown.causes.first.map { " [\($0.id)]" } ?? "")
       }
-      outcome = progress.observe(diagnosis?.assessment, after: seconds)
+      var assessment = diagnosis?.assessment
+      // A server that is still starting logs no error, and has not shown that it works.
+      if diagnosis?.isBroken == false,
+        let name = diagnosis?.notListening.intersection(started).min()
+      {
+        summary = "\(name) does not listen on its published port yet."
+        assessment = nil
+      }
+      outcome = progress.observe(assessment, after: seconds)
     }
     let hint = remedies.contains { !$0.files.isEmpty } ? "\n" + Self.undoHint : ""
     switch outcome {

@@ -20,9 +20,20 @@ struct FixDiagnosis {
   /// The containers of a running stack; none for saved input.
   var containers: [ContainerInspection] = []
   var problems: [String] = []
+  var checks: [ContainerCheck] = []
 
   var isBroken: Bool {
     assessment.verdict == .faulty || assessment.verdict == .unknown && assessment.isFaultSeen
+  }
+
+  /// The services that publish a TCP port and were seen without any listening socket.
+  var notListening: Set<String> {
+    let silent = Set(checks.filter { $0.listeners?.isEmpty == true }.map(\.container))
+    return Set(
+      containers.filter { container in
+        silent.contains(container.name)
+          && container.publishedPorts.contains { $0.containerPort.hasSuffix("/tcp") }
+      }.map(\.service))
   }
 
   /// Takes remedies out of the automatic ones that would recreate a container with data in it.
@@ -105,6 +116,9 @@ struct FixSource {
         try? ContainerInspection.list(json: $0.contents(limit: 32 << 20).bytes)
       }
       let containers = isRunning ? inspect ?? [] : []
+      let checks = reading.intake.files(.checks).first.flatMap {
+        try? ChecksFile(json: $0.contents(limit: 32 << 20).bytes)
+      }
       var redactor = Redactor()
       redactor.keep(report.meaningfulNames)
       // The script is run on this machine, so the path of its folder has to stay whole.
@@ -113,7 +127,8 @@ struct FixSource {
       let shown = redacts ? report.redacted(by: &redactor) : report
       return FixDiagnosis(
         assessment: report.assessment, shown: shown.assessment, redactor: redactor,
-        containers: containers, problems: reading.outcome.problems)
+        containers: containers, problems: reading.outcome.problems, checks: checks?.containers ?? []
+      )
     }
   }
 }
