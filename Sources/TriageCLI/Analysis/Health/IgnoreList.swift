@@ -51,8 +51,7 @@ struct IgnoreList {
       case .refusedRequests: "http/requests-refused"
       default: ServiceFailure.findingPrefix + (symptom.failureClass?.rawValue ?? "unexplained")
       }
-    // A signature's finding without a class has an id of its own, and is not unexplained.
-    return (!symptom.isSummary || symptom.failureClass != nil) && covers(id, of: service)
+    return !symptom.isSummary && covers(id, of: service)
   }
 
   /// Whether the container is in trouble, and the finding for that trouble is ignored.

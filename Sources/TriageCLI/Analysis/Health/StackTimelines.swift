@@ -85,10 +85,7 @@ struct StackTimelines {
         timeline.symptoms[index].mentions = addresses.services(
           in: symptom.text, acceptsBareNames: true)
       }
-      for (index, symptom) in timeline.symptoms.enumerated()
-      where signatures.ignored.covers(symptom, of: name) {
-        timeline.symptoms[index].isIgnored = true
-      }
+      markIgnored(in: &timeline, signatures.ignored)
       if timeline.isAccepted { accepted.insert(name) }
       timelines.append(timeline)
     }
@@ -112,6 +109,21 @@ struct StackTimelines {
     if log.isNoise(finding) { return noise.insert(finding) }
     if let index = signatures.add(finding, to: &timeline, log) {
       symptomOfFinding.append((finding, index))
+    }
+  }
+
+  /// Marks the lines that the user accepts, and each finding that rests on such lines alone.
+  private func markIgnored(in timeline: inout ServiceTimeline, _ ignored: IgnoreList) {
+    for (index, symptom) in timeline.symptoms.enumerated()
+    where ignored.covers(symptom, of: timeline.name) {
+      timeline.symptoms[index].isIgnored = true
+    }
+    let own = symptomOfFinding.reversed().prefix { $0.finding.service == timeline.name }
+    for (finding, index) in own {
+      let lines = logs[timeline.name]?.symptoms(matchedBy: finding.id) ?? []
+      if !lines.isEmpty, lines.allSatisfy({ timeline.symptoms[$0].isIgnored }) {
+        timeline.symptoms[index].isIgnored = true
+      }
     }
   }
 
