@@ -1,4 +1,5 @@
 import Findings
+import Health
 
 /// What to hand over next where nothing known explains the evidence: the first kind of input that
 /// is not there, in the order in which they decide most.
@@ -32,7 +33,10 @@ struct WantedEvidence {
         "docker compose config", "settings that contradict each other show in the compose file only"
       )
     }
-    if !base.inputs.contains("events") {
+    // Events say nothing about the errors of a service that runs.
+    let runs =
+      base.health.incidents.first.flatMap { base.health.services[$0.root] }?.isDown == false
+    if !base.inputs.contains("events"), !runs {
       return collect(
         "docker events --since 24h --until 0s --format '{{json .}}'",
         "who stopped, killed or disconnected a container, and when, is in the events only")

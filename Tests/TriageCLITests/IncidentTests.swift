@@ -67,6 +67,15 @@ import Testing
     #expect(try !stack.report().contains("[failure/"))
   }
 
+  @Test(arguments: [true, false])
+  func eventsAreAskedForOnlyWhereAServiceIsDown(isDown: Bool) throws {
+    var stack = MadeStack()
+    if isDown { stack.add("api", exit: 1) } else { stack.add("api") }
+    stack.files["compose.yaml"] = "services:\n  api: {image: shop}\n"
+    for second in 30...60 { stack.log("api", at: second, "ERROR E4012 the ledger is behind") }
+    #expect(try stack.report().contains("docker events") == isDown)
+  }
+
   @Test func explainPrintsTheRowsThatDecided() throws {
     let lines = try Self.twoFaults().report("--explain", "db").split(separator: "\n")
     #expect(lines.first?.hasPrefix("db: failing [errors-go-on]") == true)
