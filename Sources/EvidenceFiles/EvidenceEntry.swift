@@ -72,7 +72,7 @@ package struct EvidenceEntry: Sendable, Equatable {
     switch location {
     case .file(let name): (try? DescriptorSource(path: name))?.size != nil
     case .pipe, .wide, .saved, .unpacked, .headed(_, rest: .pipe): false
-    case .memory, .descriptor, .headed, .part, .deflated, .copy, .piece: true
+    case .memory, .headed, .part, .deflated, .copy, .piece: true
     }
   }
 
@@ -81,14 +81,12 @@ package struct EvidenceEntry: Sendable, Equatable {
     case file(String)
     /// Standard input, or a pipe that the user named.
     case pipe(Int32)
-    /// An open file without a name.
-    case descriptor(Int32)
     /// A small member of a packed archive.
     case memory([UInt8])
     /// A larger member of a packed archive: its first bytes, and where the others are.
     case headed([UInt8], rest: Location)
-    /// An archive that was unpacked into a temporary file.
-    case copy(ArchiveCopy)
+    /// An unpacked archive or a long standard input, in a temporary file.
+    case copy(UnnamedFile)
     case piece(PastePiece)
     /// UTF-16 text, read as UTF-8.
     case wide(Location, isBigEndian: Bool)
@@ -135,12 +133,8 @@ extension EvidenceEntry.Location {
     switch self {
     case .file(let name): return try DescriptorSource(path: name)
     case .pipe(let pipe): return DescriptorSource(descriptor: pipe, path: path, owned: false)
-    case .copy(let copy): return copy.source(from: 0)
+    case .copy(let copy): return copy.source()
     case .piece(let piece): return piece.source()
-    case .descriptor(let file):
-      let source = DescriptorSource(descriptor: file, path: path, owned: false)
-      try source.seek(to: 0)
-      return source
     case .memory(let bytes): return MemorySource(bytes)
     case .headed(let head, let rest):
       return HeadedSource(head) { () throws(LogStreamError) in try rest.open(path: path) }

@@ -66,11 +66,10 @@ package struct EvidenceTree: Sendable {
     entries = [EvidenceEntry(path: "-", size: bytes.count, location: .memory(bytes))]
   }
 
-  /// Standard input that was written to a file; only one source at a time may read it.
-  package init(standardInput file: Int32) {
+  /// Standard input that was written to a file.
+  package init(standardInput file: UnnamedFile) {
     limits = Limits()
-    let size = DescriptorSource(descriptor: file, path: "-", owned: false).size ?? 0
-    entries = [EvidenceEntry(path: "-", size: size, location: .descriptor(file))]
+    entries = [EvidenceEntry(path: "-", size: file.size, location: .copy(file))]
   }
 
   /// Opens an entry; every call starts at its first byte.
@@ -221,7 +220,8 @@ package struct EvidenceTree: Sendable {
     }
     let top = EvidencePath.commonTop(listing.members.map(\.path))?.count ?? 0
     let copy =
-      isPacked ? ArchiveCopy(location, members: listing.members, in: limits.temporaryFolder) : nil
+      isPacked
+      ? ArchiveCopy.file(of: location, members: listing.members, in: limits.temporaryFolder) : nil
     for member in Self.lastOfEach(listing.members, by: \.path) {
       var place = EvidenceEntry.Location.part(location, offset: member.offset, size: member.size)
       if isPacked, member.head.count == member.size {
