@@ -80,7 +80,7 @@ struct LineJudge {
 
     var judged = JudgedLine(
       evidence: Evidence(
-        source: spoken.source, line: spoken.line + offset, time: spoken.time,
+        source: spoken.source, line: spoken.lineNumber(at: offset), time: spoken.time,
         text: Self.shortened(offset == 0 ? spoken.written : line, around: findings.focus)),
       said: line, spoken: spoken, offset: offset, score: signs.score, failureClass: nil,
       ground: .none, isClear: false,

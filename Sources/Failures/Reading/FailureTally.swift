@@ -14,13 +14,16 @@ package struct FailureTally: Codable, Sendable {
     package var isHarmless: Bool
     package var source: String
     package var line: Int
+    /// For each line of `text`, its distance from `line`; by default they follow each other.
+    package var lineOffsets: [Int]
     package var time: Timestamp?
 
     package init(
       text: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer,
       loudness: Loudness, isHarmless: Bool = false, source: String, line: Int,
-      time: Timestamp? = nil
+      lineOffsets: [Int]? = nil, time: Timestamp? = nil
     ) {
+      self.lineOffsets = lineOffsets ?? Array(0...text.count { $0 == 0x0A })
       self.isHarmless = isHarmless
       self.text = text
       self.message = message
@@ -166,7 +169,7 @@ package struct FailureTally: Codable, Sendable {
       failures.takes(frame.loudness)
     else { return }
     var line = frame.worded(
-      record.text, message: record.message, reasons: reasons,
+      record.text, message: record.message, reasons: reasons, lineOffsets: record.lineOffsets,
       longest: isOneOfMany ? LastWords.longest : SpokenLine.longestSaid)
     line.signatures = signatures()
     failures.keep(kind, line, most: most)

@@ -9,6 +9,7 @@ struct LatestFailures: Sendable {
     var text: [UInt8] = []
     var message: [UInt8] = []
     var reasons: [String] = []
+    var lineOffsets: [Int] = []
     var frame: SpokenLine
   }
 
@@ -36,6 +37,7 @@ struct LatestFailures: Sendable {
     heard[place].frame = frame
     heard[place].frame.signatures = signatures()
     heard[place].reasons = reasons
+    heard[place].lineOffsets = record.lineOffsets
     Self.copyEnds(of: record.text, to: &heard[place].text)
     Self.copyEnds(of: record.message, to: &heard[place].message)
   }
@@ -54,7 +56,9 @@ struct LatestFailures: Sendable {
     var lines = told
     for (slot, one) in zip(slots, heard) {
       lines[slot.kind] = one.text.withUnsafeBytes { text in
-        one.message.withUnsafeBytes { one.frame.worded(text, message: $0, reasons: one.reasons) }
+        one.message.withUnsafeBytes {
+          one.frame.worded(text, message: $0, reasons: one.reasons, lineOffsets: one.lineOffsets)
+        }
       }
     }
     return Self.last(lines, most)

@@ -11,7 +11,7 @@ extension SpokenLine {
   /// The line with the words of its record; `reasons` are what the error fields of that say.
   func worded(
     _ text: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer, reasons: [String],
-    longest: Int = SpokenLine.longestSaid
+    lineOffsets: [Int], longest: Int = SpokenLine.longestSaid
   ) -> SpokenLine {
     var line = self
     line.written = Self.telling(
@@ -20,10 +20,20 @@ extension SpokenLine {
     let isTold =
       !reasons.isEmpty || loudness == .quiet && !message.isEmpty
       || SpeechMarks.found(in: message) == .failure
-    line.said = (isTold ? message : text).bounded(longest)
-    for reason in reasons where !line.said.contains(reason) {
-      line.said += ": " + SecretCut.text(reason.prefix(longest))
+    let (front, end) = (isTold ? message : text).ends(longest)
+    line.said = end.map { front + "\n" + $0 } ?? front
+    // The lines of the front count from the record's start, and those of the end from its end.
+    var offsets = (0...front.lineBreaks).map { lineOffsets.prefix($0 + 1).last ?? 0 }
+    if let end {
+      offsets += (0...end.lineBreaks).reversed().map { lineOffsets.suffix($0 + 1).first ?? 0 }
     }
+    for reason in reasons where !line.said.contains(reason) {
+      let added = SecretCut.text(reason.prefix(longest))
+      line.said += ": " + added
+      // A field stands in the record's first line, whatever line breaks it encodes.
+      offsets += repeatElement(0, count: added.lineBreaks)
+    }
+    line.lineOffsets = offsets.elementsEqual(offsets.indices) ? nil : offsets
     return line
   }
 }
@@ -43,8 +53,20 @@ extension UnsafeRawBufferPointer {
 
   /// The front and the end of a long text: a trace names its cause in its last lines.
   func bounded(_ most: Int, joint: String = "\n") -> String {
-    guard count > most else { return String(decoding: self, as: UTF8.self) }
-    return SecretCut.text(self, keeping: 0..<(most / 2)) + joint
-      + SecretCut.text(self, keeping: (count - most / 2)..<count)
+    let (front, end) = ends(most)
+    return end.map { front + joint + $0 } ?? front
   }
+
+  /// The two parts of `bounded`; a text that fits has no `end`.
+  fileprivate func ends(_ most: Int) -> (front: String, end: String?) {
+    guard count > most else { return (String(decoding: self, as: UTF8.self), nil) }
+    return (
+      SecretCut.text(self, keeping: 0..<(most / 2)),
+      SecretCut.text(self, keeping: (count - most / 2)..<count)
+    )
+  }
+}
+
+extension String {
+  fileprivate var lineBreaks: Int { utf8.count { $0 == 0x0A } }
 }

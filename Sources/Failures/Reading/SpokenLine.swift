@@ -23,6 +23,8 @@ package struct SpokenLine: Codable, Equatable, Sendable {
   package var written: String
   /// What the record says behind its header, with the lines that follow.
   package var said: String
+  /// For each line of `said`, its distance from `line` in the log; nil where they follow each other.
+  var lineOffsets: [Int]?
   /// How many records said so, and the numbers of the first and last among those of the container.
   package var count = 1
   package var first: Int
@@ -40,7 +42,7 @@ package struct SpokenLine: Codable, Equatable, Sendable {
 
   private enum CodingKeys: String, CodingKey {
     case source, line, lastLine, time, loudness, isHarmless, written, said, count, first, last
-    case lastTime, gaps, signatures
+    case lastTime, gaps, signatures, lineOffsets
   }
 
   static let longestWritten = 600
@@ -53,6 +55,12 @@ package struct SpokenLine: Codable, Equatable, Sendable {
     let step = 5 * second
     let off = min(gaps.lowerBound % step, step - gaps.lowerBound % step)
     return off < second / 4 && gaps.upperBound - gaps.lowerBound < second / 2
+  }
+
+  /// The number in the log of a 0-based line of `said`; details that were added follow the record.
+  func lineNumber(at index: Int) -> Int {
+    guard let lineOffsets, let last = lineOffsets.indices.last else { return line &+ index }
+    return line &+ lineOffsets[min(index, last)] &+ max(0, index - last)
   }
 
   /// Of a long JSON line the part from its message on; other lines as they are.

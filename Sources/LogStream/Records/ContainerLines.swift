@@ -48,6 +48,8 @@ final class ContainerLines {
   @exclusivity(unchecked) var textEnd = 0
   @exclusivity(unchecked) var firstLineEnd = 0
   @exclusivity(unchecked) var held: [HeldLine] = []
+  /// See `Record.lineOffsets`; without those of `tail`.
+  @exclusivity(unchecked) private var lineOffsets: [Int] = []
   /// The last lines of a record that has outgrown `bytes`.
   @exclusivity(unchecked) var tail = RecordTail()
   /// What the `LineFilter` knows of it.
@@ -68,12 +70,15 @@ final class ContainerLines {
   /// What is kept of text, in bytes.
   var keptBytes: Int {
     bytes.capacity + outputPieces.bytes.capacity + errorPieces.bytes.capacity
-      + tail.lines.reduce(0) { $0 + $1.count }
+      + lineOffsets.capacity * MemoryLayout<Int>.size + tail.lines.reduce(0) { $0 + $1.count }
   }
 
   /// Gives back memory that is not in use.
   func shrink() {
-    if origin == nil, held.isEmpty { bytes.removeAll() }
+    if origin == nil, held.isEmpty {
+      bytes.removeAll()
+      lineOffsets = []
+    }
     for store in [bytes, outputPieces.bytes, errorPieces.bytes] { store.shrink() }
   }
 
@@ -100,6 +105,7 @@ final class ContainerLines {
     self.header = header
     indent = text.skippingBlanks(from: 0)
     lineCount = 1
+    if !lineOffsets.isEmpty { lineOffsets.removeAll(keepingCapacity: true) }
     trace = Self.trace(of: text, message: header.message, header.isPresent)
     held.removeAll(keepingCapacity: true)
   }
@@ -113,7 +119,8 @@ final class ContainerLines {
   }
 
   /// Adds the held lines and `text` to the record; returns the bytes that were dropped for them.
-  func extend(_ text: ByteText, _ state: TraceState) -> Int {
+  func extend(_ text: ByteText, _ origin: LineOrigin, _ state: TraceState) -> Int {
+    if lineOffsets.isEmpty { lineOffsets.append(0) }
     trace = state
     lineCount += held.count + 1
     defer { held.removeAll(keepingCapacity: true) }
@@ -121,15 +128,28 @@ final class ContainerLines {
       bytes.count + text.count < RecordAssembler.byteLimit
     else {
       var dropped = 0
-      for line in held { dropped += tail.append(bytes.text[line.range]) }
+      for line in held {
+        dropped += tail.append(bytes.text[line.range], lineOffset: lineOffset(of: line.origin))
+      }
       bytes.truncate(to: textEnd)
-      return dropped + tail.append(text)
+      return dropped + tail.append(text, lineOffset: lineOffset(of: origin))
     }
+    for line in held { lineOffsets.append(lineOffset(of: line.origin)) }
+    lineOffsets.append(lineOffset(of: origin))
     bytes.append(UInt8(ascii: "\n"))
     bytes.append(text)
     textEnd = bytes.count
     return 0
   }
+
+  /// A line in the next file of a rotated set has no distance, and counts as the record's first.
+  private func lineOffset(of line: LineOrigin) -> Int {
+    guard let origin, origin.file == line.file else { return 0 }
+    return max(0, line.line - origin.line)
+  }
+
+  /// The offsets of all lines of the record, until its text is taken.
+  var recordLineOffsets: [Int] { tail.isEmpty ? lineOffsets : lineOffsets + tail.lineOffsets }
 
   /// The text of the record; one with a tail is put together in `store`, and the tail is emptied.
   func takeText(joinedIn store: ByteStore) -> ByteText {

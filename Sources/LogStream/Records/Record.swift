@@ -43,6 +43,10 @@ package struct Record {
   package var container: String?
   /// The 1-based number of the record's first line in its input.
   package var line: Int
+  /// For each line of `text`, its distance from `line` in the input; empty for one input line.
+  ///
+  /// The lines of other containers may stand between them, and a long record loses its middle.
+  package var lineOffsets: [Int] = []
   /// The 0-based byte offset of the record's first line in its input.
   package var offset: Int
   /// Which file of a rotated set the record starts in, 0-based in reading order.

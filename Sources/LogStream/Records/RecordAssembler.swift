@@ -64,7 +64,7 @@ final class RecordAssembler {
       header.isPresent
       ? TraceRules.Verdict.starts : TraceRules.judge(text, after: container.context)
     switch verdict {
-    case .continues(let state): cutRecordBytes += container.extend(text, state)
+    case .continues(let state): cutRecordBytes += container.extend(text, origin, state)
     case .held(let state): container.hold(text, origin, state, isBlank: false)
     case .starts:
       finish(container, body)
@@ -135,6 +135,7 @@ final class RecordAssembler {
   private func emitText(
     _ container: ContainerLines, _ origin: LineOrigin, _ body: (Record) -> Void
   ) {
+    let lineOffsets = container.recordLineOffsets
     let text = container.takeText(joinedIn: longRecord)
     let header = container.header
     if container.filtering.isNew, let level = header.level, header.message > 0 {
@@ -148,12 +149,11 @@ final class RecordAssembler {
       recordFields = RecordFields(fields)
       message = self.message(of: text) ?? (pairs > 0 ? trimmed(text[header.message..<pairs]) : text)
     }
-    emit(
-      Record(
-        line: origin.line, offset: origin.offset, text: text, message: message,
-        fields: recordFields, level: header.level, stream: origin.stream,
-        container: container.name),
-      origin, application: header.time, body)
+    var record = Record(
+      line: origin.line, offset: origin.offset, text: text, message: message, fields: recordFields,
+      level: header.level, stream: origin.stream, container: container.name)
+    record.lineOffsets = lineOffsets
+    emit(record, origin, application: header.time, body)
   }
 
   /// Hands out a JSON line as a record; false when it is not one whole object.

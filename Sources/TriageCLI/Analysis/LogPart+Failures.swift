@@ -28,7 +28,7 @@ extension LogPart {
       record.message.withBytes { message in
         let spoken = FailureTally.Spoken(
           text: text, message: message, loudness: Self.loudness(record.level),
-          isHarmless: isHarmless, source: path, line: record.line,
+          isHarmless: isHarmless, source: path, line: record.line, lineOffsets: record.lineOffsets,
           time: record.time.map(Timestamp.init(nanoseconds:)))
         failures[container, default: FailureTally(isOneOfMany: isOneOfMany)]
           .take(spoken, reasons: reasons, known: phrases, signatures: matcher.matchedIDs)
