@@ -2,6 +2,11 @@
 final class ContainerFollower {
   let id: String
   private(set) var child: ChildStream?
+  /// Until a line was read: how many of the last lines are wanted, and the earliest time.
+  private var tail: Int?
+  private var since: String?
+  /// Set while the log is searched for its last lines, before it is followed.
+  private var search: TailSearch?
   private var window = ResumeWindow()
   private var partial: [UInt8] = []
   private var filter = LogLineFilter()
@@ -17,25 +22,27 @@ final class ContainerFollower {
   private var isDue = false
   /// Lines handed out so far.
   private(set) var lines = 0
-  /// How often the container was seen to start.
-  private(set) var runs = 0
 
   /// A line longer than this is handed out in parts.
   private static let longestLine = 1 << 20
 
-  init(id: String) {
+  /// - Parameters:
+  ///   - id: The container.
+  ///   - driver: Its log driver; empty if unknown.
+  ///   - tail: How many of the last lines are wanted; nil for all.
+  ///   - since: The earliest time that is wanted.
+  init(id: String, driver: String, tail: Int?, since: String?) {
     self.id = id
+    self.since = since
+    if let tail, tail > 0, !TailSearch.isTailSafe(driver: driver) {
+      search = TailSearch(lines: tail)
+    } else {
+      self.tail = tail
+    }
   }
 
-  /// Begins to read, or goes on where reading ended.
-  ///
-  /// - Parameters:
-  ///   - program: Speaks to the engine.
-  ///   - tail: For the first time: how many of the last lines are wanted.
-  ///   - since: For the first time: the earliest time that is wanted.
-  /// - Returns: Whether the program could be started.
-  func start(_ program: DockerProgram, tail: Int?, since: String?) -> Bool {
-    if retryAt == nil { runs += 1 }
+  /// Begins to read, or goes on where reading ended; false if the program cannot be started.
+  func start(_ program: DockerProgram) -> Bool {
     guard child == nil else {
       isDue = true
       return true
@@ -44,7 +51,7 @@ final class ContainerFollower {
     let place = window.resume()
     // The engine reads a log from its start even with `--since`; only `--tail 0` passes damage.
     let wanted = isDamaged ? 0 : place == nil ? tail : nil
-    child = program.start(.logs(id, since: place ?? since, tail: wanted, isFollowed: true))
+    child = program.start(.logs(id, since: place ?? since, tail: wanted, isFollowed: search == nil))
     return child != nil
   }
 
@@ -52,6 +59,8 @@ final class ContainerFollower {
   enum Outcome {
     case more
     case idle
+    /// The start of the last lines is known; the log is to be followed now.
+    case searched
     /// The log has ended: the container stopped, or the engine did.
     case ended
     /// The stream ended with an error, and is read again at `retryAt`.
@@ -66,8 +75,15 @@ final class ContainerFollower {
     switch child.read(into: chunk) {
     case .nothing: return .idle
     case .bytes(let count):
-      take(UnsafeRawBufferPointer(rebasing: UnsafeRawBufferPointer(chunk)[..<count]), body)
+      let bytes = UnsafeRawBufferPointer(rebasing: UnsafeRawBufferPointer(chunk)[..<count])
+      if search != nil { search?.take(bytes) } else { take(bytes, body) }
       return .more
+    case .end where search != nil:
+      // An error that ended the search comes again when the log is followed, and is told then.
+      child.wait()
+      since = search?.since ?? since
+      (self.child, search) = (nil, nil)
+      return .searched
     case .end:
       if !partial.isEmpty {
         let rest = partial + [0x0a]

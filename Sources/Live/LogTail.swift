@@ -19,9 +19,8 @@ package enum LogTail {
 
   /// Reads the last whole lines of a log.
   ///
-  /// A log is read from its start first. Only one that takes too long for that, or is damaged, is
-  /// read from its end with `--tail`: on a damaged log of the driver `local`, that option can
-  /// crash an engine (seen with 20.10).
+  /// A log is read from its start first. One that takes too long for that, or is damaged, is read
+  /// from its end with `--tail`, if its driver allows that (see `TailSearch`).
   ///
   /// - Parameters:
   ///   - id: The container.
@@ -41,6 +40,7 @@ package enum LogTail {
         .logs(id, since: since, tail: tail, isFollowed: false), program, limit: limit,
         until: start + .seconds(seconds))
     }
+    guard TailSearch.isTailSafe(driver: driver) else { return run(tail: nil, within: seconds).part }
     let forward = run(tail: nil, within: seconds / 10)
     if forward.end == .timeout {
       return newest(limit: limit, seen: forward.part) { run(tail: $0, within: seconds) }
@@ -119,7 +119,7 @@ package enum LogTail {
       if filter.isDamaged {
         (end, part.problem) = (.damage, "damaged, so lines are missing: \(filter.message ?? "")")
       } else if child.status == nil {
-        part.problem = "not read to its end within the time limit"
+        part.problem = "not read to its end within the time limit; --since skips older lines"
       } else if child.status != 0 {
         (end, part.problem) = (.failure, DockerProgram.words(output, program.name))
       } else {

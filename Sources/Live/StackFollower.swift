@@ -79,10 +79,19 @@ package final class StackFollower {
   package func start() throws(DockerProgram.Failure) -> [ListedContainer] {
     events = program.start(.events(choice, since: nil, until: nil))
     let listed = ListedContainer.list(try program.ask(.list(choice)))
-    for container in listed where isWanted([container.name, container.service, container.id]) {
-      follow(container.id)
+    let ids = listed.filter { isWanted([$0.name, $0.service, $0.id]) }.map(\.id)
+    let drivers = tail == nil ? [:] : logDrivers(of: ids)
+    for id in ids where !id.isEmpty {
+      followers[id] = ContainerFollower(id: id, driver: drivers[id] ?? "", tail: tail, since: since)
+      follow(id)
     }
     return listed
+  }
+
+  /// The log drivers of containers by id; none if the engine does not answer.
+  private func logDrivers(of ids: [String]) -> [String: String] {
+    let inspections = (try? ContainerInspection.list(json: program.ask(.inspect(ids)))) ?? []
+    return Dictionary(inspections.map { ($0.id, $0.logDriver) }) { first, _ in first }
   }
 
   /// What happened in the last hour, as far as the engine remembers; empty where it does not tell.
@@ -124,9 +133,10 @@ package final class StackFollower {
 
   private func follow(_ id: String) {
     guard !id.isEmpty else { return }
-    let follower = followers[id] ?? ContainerFollower(id: id)
+    // A container that was made during the watch has no earlier lines to leave out.
+    let follower = followers[id] ?? ContainerFollower(id: id, driver: "", tail: nil, since: since)
     followers[id] = follower
-    _ = follower.start(program, tail: tail, since: since)
+    _ = follower.start(program)
   }
 
   // MARK: Turns
@@ -145,7 +155,7 @@ package final class StackFollower {
     // While the engine is away, its return restarts every log.
     for follower in followers.values where retryAt == nil {
       guard let time = follower.retryAt, ContinuousClock.now >= time else { continue }
-      _ = follower.start(program, tail: tail, since: since)
+      _ = follower.start(program)
     }
     let open = followers.values.filter { $0.child != nil }
     var polled = open.map { follower in
@@ -165,6 +175,9 @@ package final class StackFollower {
     let outcome = follower.read(chunk) { body(.lines(container: follower.id, $0)) }
     switch outcome {
     case .more, .idle: return
+    case .searched:
+      _ = follower.start(program)
+      return
     case .ended: body(.runEnded(container: follower.id))
     case .broken(let why, let losesLines):
       // Of repeated breaks only the first is told, and none while the whole engine is away.
@@ -173,7 +186,7 @@ package final class StackFollower {
       }
     }
     if leaving.remove(follower.id) != nil { followers[follower.id] = nil }
-    if follower.mustGoOn { _ = follower.start(program, tail: tail, since: since) }
+    if follower.mustGoOn { _ = follower.start(program) }
   }
 
   // MARK: Events

@@ -54,6 +54,47 @@ struct LogReadingTests {
     #expect(log.problem?.contains("damaged") == true)
   }
 
+  @Test func `A slow log of the driver local is never read with --tail`() throws {
+    let engine = try ScriptedEngine("echo '\(Self.stamp) 1'; exec sleep 600")
+    #expect(read(engine, driver: "local", seconds: 1).problem?.contains("--since") == true)
+    #expect(!engine.asked.contains { $0.contains("--tail") })
+  }
+
+  @Test(arguments: [
+    ("json-file", 2, ["--follow --tail 2 a1"]), ("local", 0, ["--follow --tail 0 a1"]),
+    ("local", 2, ["a1", "--follow --since 2026-01-02T03:04:08Z a1"]),
+    ("fluentd", 8, ["a1", "--follow --since 2026-01-02T03:04:02Z a1"]),
+    ("local", 9, ["a1", "--follow a1"]), ("", 9, ["a1", "--follow a1"]),
+  ])
+  func `A watch asks for --tail only where that is safe`(
+    driver: String, tail: Int, expected: [String]
+  ) throws {
+    let engine = try ScriptedEngine(
+      """
+      case "$*" in
+        ps*) echo '{"ID":"a1","Names":"app","State":"running"}' ;;
+        inspect*) echo '[{"Id":"a1","State":{"Status":"running"},'
+          echo '"HostConfig":{"LogConfig":{"Type":"\(driver)"}}}]' ;;
+        events*) exec sleep 600 ;;
+        *--follow*) echo '\(Self.stamp) followed' ;;
+        *) seq -f '2026-01-02T03:04:0%g.000000000Z searched' 9 ;;
+      esac
+      """)
+    let follower = StackFollower(
+      program: engine.program(), choice: ContainerChoice(), names: [], tail: tail, since: nil)
+    defer { follower.stop() }
+    _ = try follower.start()
+    var text = ""
+    for _ in 0..<1200 where follower.active > 0 {
+      _ = follower.turn(50) { news in
+        if case .lines(_, let bytes) = news { text += String(decoding: bytes, as: UTF8.self) }
+      }
+    }
+    #expect(text == "\(Self.stamp) followed\n")
+    #expect(
+      engine.asked.filter { $0.hasPrefix("logs") } == expected.map { "logs --timestamps " + $0 })
+  }
+
   /// Follows one container until a line says "after", or its log has ended for good.
   private func follow(ending: String) throws -> (text: String, breaks: [Bool], asked: [String]) {
     let engine = try ScriptedEngine(

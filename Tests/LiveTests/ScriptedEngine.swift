@@ -9,9 +9,13 @@ final class ScriptedEngine {
   static let stamp = "2026-01-02T03:04:05.000000000Z"
 
   init(_ script: String) throws {
-    try write("docker", "#!/bin/sh\necho \"$@\" >> '\(folder.path())/asked'\n\(script)\n")
-    try FileManager.default.setAttributes(
-      [.posixPermissions: 0o755], ofItemAtPath: folder.appending(path: "docker").path())
+    try write("script", "#!/bin/sh\necho \"$@\" >> '\(folder.path())/asked'\n\(script)\n")
+    // A file that this process wrote cannot be run while another test's child inherits it open.
+    let install = Process()
+    install.executableURL = URL(filePath: "/usr/bin/install")
+    install.arguments = ["script", "docker"].map { folder.appending(path: $0).path() }
+    try install.run()
+    install.waitUntilExit()
   }
 
   deinit { try? FileManager.default.removeItem(at: folder) }

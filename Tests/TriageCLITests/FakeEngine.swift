@@ -58,7 +58,8 @@ struct FakeEngine {
     {"Id":"id\(service)","Name":"/stack-\(service)-1","RestartCount":0,"State":{"Status":"running",\
     "Running":true,"ExitCode":0,"StartedAt":"2026-01-02T03:04:00Z"},"Config":{"Image":"\(service):1",\
     "Env":["DB_PASSWORD=Kx93-hidden-Pw"],"Labels":{"com.docker.compose.service":"\(service)",\
-    "com.docker.compose.project":"stack"}},"HostConfig":{"RestartPolicy":{"Name":"no"}},"Mounts":[],\
+    "com.docker.compose.project":"stack"}},"HostConfig":{"RestartPolicy":{"Name":"no"},\
+    "LogConfig":{"Type":"json-file"}},"Mounts":[],\
     "NetworkSettings":{"Networks":{},"Ports":{}}}
     """
   }
