@@ -28,7 +28,7 @@ enum StatusLine {
   private static let messageStarts: [String] = [
     "Error response from daemon", "docker: Error response from daemon", "failed to solve",
     "dependency failed to start", "ERROR: for ", "ERROR: failed to solve", "no matching manifest",
-    "external volume \"",
+    "external volume \"", "failed to resolve reference \"",
   ]
   private static let layerStates: [String] = [
     "Already exists", "Download", "Extracting", "Pull complete", "Pulling fs layer",
@@ -58,7 +58,17 @@ enum StatusLine {
     }
     if words[0] == "[+]", words.count >= 3, words[2].first?.isNumber == true { return .progress }
     if progressStarts.contains(where: text.hasPrefix) { return .progress }
-    if messageStarts.contains(where: text.hasPrefix) { return .message }
+    // A pull is the first thing that compose 2 and 1 print: ` web Pulling`, `Pulling web (nginx)...`.
+    if words.count == 2 && words[1] == "Pulling" && words[0].first?.isUppercase == false
+      || words.count == 3 && words[0] == "Pulling" && words[2].hasSuffix(")...")
+    {
+      return .progress
+    }
+    if messageStarts.contains(where: text.hasPrefix)
+      || text.hasPrefix("service \"") && text.contains("\" didn't complete successfully")
+    {
+      return .message
+    }
     if ["WARN", "time=", "w ", "v "].contains(where: text.hasPrefix) {
       if harmlessWarnings.contains(where: text.contains) { return .progress }
       if text.contains("variable is not set. Defaulting to") { return .message }
