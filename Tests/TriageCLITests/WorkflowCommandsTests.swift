@@ -1,4 +1,5 @@
 import Foundation
+import Templates
 import TestSupport
 import Testing
 
@@ -45,5 +46,43 @@ import Testing
 
   @Test func ownAnnotationsStayCommands() throws {
     #expect(try Self.report("github").hasPrefix("::"))
+  }
+
+  @Test func markupGetsCharacterReferences() {
+    #expect(
+      WorkflowCommands.defused("<?xml ?>\n::error::a ##[b]")
+        == "<?xml ?>\n:&#58;error::a #&#35;[b]")
+  }
+
+  @Test func aBaselineKeepsItsTemplates() throws {
+    let text = "logtriage-templates 2\nmessages 1 level 1\n1 - - ##[a]\ncontents 0 level 1\n"
+    let shown = WorkflowCommands.defused(text)
+    #expect(!shown.contains("##["))
+    #expect(try TemplateBaseline(parsing: Array(shown.utf8)).text == text)
+  }
+
+  private static func written(by words: [String]) throws -> String {
+    let folder = try TemporaryFolder()
+    try folder.write("app.log", "FATAL cannot open /data/app.db: permission denied ##[error]b\n")
+    _ = CommandLineProgram.dispatch(
+      words + [folder.path + "/app.log", "--output", folder.path + "/out"],
+      terminal: Terminal(environment: [:], outputIsTerminal: false))
+    return try withExtendedLifetime(folder) {
+      try String(contentsOfFile: folder.path + "/out", encoding: .utf8)
+    }
+  }
+
+  @Test(arguments: [
+    ["analyze"], ["analyze", "--format", "markdown"], ["analyze", "--format", "json"],
+    ["analyze", "--format", "html"], ["scan"],
+  ])
+  func aWrittenFileHasNoCommand(words: [String]) throws {
+    let text = try Self.written(by: words)
+    #expect(text.contains("[error]b") && !text.contains("##["))
+  }
+
+  @Test func writtenAnnotationsAndRedactedCopiesStay() throws {
+    #expect(try Self.written(by: ["analyze", "--format", "github"]).hasPrefix("::"))
+    #expect(try Self.written(by: ["redact"]).contains("##[error]b"))
   }
 }

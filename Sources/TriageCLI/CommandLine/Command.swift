@@ -80,16 +80,21 @@ extension Command {
       surroundings.terminal.errorsAreTerminal = false
     }
     var outcome = OutputGate.outcome(of: self, words, surroundings)
+    let scope = OutputGate.workflowScope(of: self, words)
     if let path, !outcome.output.isEmpty {
       let status = ExitStatus(rawValue: outcome.status) ?? .incomplete
-      outcome = OutputFile.deliver(outcome.output, errors: outcome.errors, status, to: path)
+      outcome = OutputFile.deliver(
+        outcome.output, errors: outcome.errors, status, to: path, defusing: scope)
     }
     if words.has("--quiet") {
       outcome.output = ""
       outcome.errors = outcome.errors.split(separator: "\n").filter { !$0.hasPrefix("note: ") }
         .map { $0 + "\n" }.joined()
     }
-    return OutputGate.withoutWorkflowCommands(outcome, of: self, words)
+    return (
+      WorkflowCommands.defused(outcome.output, scope), WorkflowCommands.defused(outcome.errors),
+      outcome.status
+    )
   }
 
   /// The outcome of a command line that is not understood.

@@ -44,7 +44,9 @@ struct ReportDelivery {
       ? withClosingLine(options.text(report, terminal, isFile: output != nil), terminal)
       : explanation.map { $0 + "\n" }.joined()
     let errors = messages.map { "warning: \($0)\n" }.joined()
-    var outcome = OutputFile.deliver(text, errors: errors, status, to: output)
+    var outcome = OutputFile.deliver(
+      text, errors: errors, status, to: output,
+      defusing: options.format == .github ? .exceptAnnotations : .all)
     if outcome.output.isEmpty, terminal.outputIsTerminal, explained == nil {
       outcome.output = TerminalRenderer(
         columns: terminal.width, usesColor: terminal.usesColor, detail: .brief

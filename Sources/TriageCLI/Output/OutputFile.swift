@@ -13,11 +13,12 @@ enum OutputFile {
   /// The outcome of a command whose text may go to a file that only its owner can read; a file that
   /// cannot be written loses nothing, because the text is then printed and the old file stays.
   static func deliver(
-    _ text: String, errors: String, _ status: ExitStatus, to path: String?
+    _ text: String, errors: String, _ status: ExitStatus, to path: String?,
+    defusing scope: WorkflowCommands.Scope = .all
   ) -> CommandLineProgram.Outcome {
     guard let path, path != "-" else { return (text, errors, status.rawValue) }
     do throws(NewFile.Failure) {
-      try write(text, to: path)
+      try write(text, to: path, defusing: scope)
       return ("", errors, status.rawValue)
     } catch {
       return (
@@ -27,9 +28,12 @@ enum OutputFile {
     }
   }
 
-  static func write(_ text: String, to path: String) throws(NewFile.Failure) {
+  /// Writes a file without workflow commands, which a CI job would run when it prints the file.
+  static func write(_ text: String, to path: String, defusing scope: WorkflowCommands.Scope = .all)
+    throws(NewFile.Failure)
+  {
     let file = try NewFile(path: path, isPrivate: true)
-    try file.write(text.utf8)
+    try file.write(WorkflowCommands.defused(text, scope).utf8)
     try file.finish()
   }
 

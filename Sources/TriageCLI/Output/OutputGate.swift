@@ -29,17 +29,12 @@ enum OutputGate {
     return outcome
   }
 
-  /// What is about to be printed, without anything that a CI runner would obey.
-  static func withoutWorkflowCommands(
-    _ outcome: CommandLineProgram.Outcome, of command: any Command.Type, _ words: CommandWords
-  ) -> CommandLineProgram.Outcome {
-    // A redacted copy and a diff are data that must stay exact.
-    let isData = command == RedactCommand.self || command == ComposeFixCommand.self
-    let output =
-      isData
-      ? outcome.output
-      : WorkflowCommands.defused(outcome.output, keepsAnnotations: words["--format"] == "github")
-    return (output, WorkflowCommands.defused(outcome.errors), outcome.status)
+  /// Which workflow commands are defused in the output of a command.
+  static func workflowScope(
+    of command: any Command.Type, _ words: CommandWords
+  ) -> WorkflowCommands.Scope {
+    if command == RedactCommand.self || command == ComposeFixCommand.self { return .nothing }
+    return words["--format"] == "github" ? .exceptAnnotations : .all
   }
 
   private static func redactor(

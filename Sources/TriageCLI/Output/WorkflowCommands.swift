@@ -8,35 +8,50 @@ import LogStream
 enum WorkflowCommands {
   private static let bracketed = ["[", "vso[", "teamcity["]
 
-  /// Puts a blank into each command's marker: `: :error::`, `## [error]`.
+  /// Which commands of an output are defused.
+  enum Scope {
+    case all
+    /// Lines that begin with `::` are the program's own annotations.
+    case exceptAnnotations
+    /// The output is data that must stay exact and has no escapes: a redacted copy or a diff.
+    case nothing
+  }
+
+  /// Breaks the marker of each command: `: :error::`, `## [error]`.
   ///
-  /// - Parameters:
-  ///   - text: An output. In JSON a `#` is escaped instead, which leaves the values unchanged.
-  ///   - keepsAnnotations: Whether lines that begin with `::` are the program's own commands.
-  /// - Returns: The text that is safe to print.
-  static func defused(_ text: String, keepsAnnotations: Bool = false) -> String {
+  /// JSON, HTML, XML and baselines get an escape instead of a blank, which keeps their values.
+  static func defused(_ text: String, _ scope: Scope = .all) -> String {
+    guard scope != .nothing else { return text }
     let bytes = Array(text.utf8)
-    let isJSON = JSONTexts.isDocument(text)
+    let (hash, colon) = replacements(in: text)
     var result: [UInt8] = []
     var (copied, lineStart) = (0, 0)
     var isFirstColon = true
     for index in bytes.indices {
       switch bytes[index] {
       case 0x0a, 0x0d: (lineStart, isFirstColon) = (index + 1, true)
-      case UInt8(ascii: ":") where isFirstColon && !keepsAnnotations:
+      case UInt8(ascii: ":") where isFirstColon && scope == .all:
         isFirstColon = false
         guard isLineCommand(bytes[index...], after: bytes[lineStart..<index]) else { continue }
-        result += bytes[copied...index] + [0x20]
-        copied = index + 1
+        result += bytes[copied...index] + Array(colon.utf8)
+        copied = index + 2
       case UInt8(ascii: "#") where index > 0 && bytes[index - 1] == UInt8(ascii: "#"):
         let rest = bytes[(index + 1)...].prefix(9).map { $0.isUpper ? $0 | 0x20 : $0 }
         guard bracketed.contains(where: { rest.starts(with: $0.utf8) }) else { continue }
-        result += bytes[copied..<index] + Array((isJSON ? "\\u0023" : "# ").utf8)
+        result += bytes[copied..<index] + Array(hash.utf8)
         copied = index + 1
       default: break
       }
     }
     return copied == 0 ? text : String(decoding: result + bytes[copied...], as: UTF8.self)
+  }
+
+  /// What is written for the second `#` and the second `:` of a marker, by the output's format.
+  private static func replacements(in text: String) -> (hash: String, colon: String) {
+    if text.hasPrefix("<!DOCTYPE") || text.hasPrefix("<?xml") { return ("&#35;", "&#58;") }
+    // No line of a baseline or of JSON begins inside a value.
+    if text.hasPrefix("logtriage-templates ") { return ("\\x23", " :") }
+    return (JSONTexts.isDocument(text) ? "\\u0023" : "# ", " :")
   }
 
   /// Whether `::name` begins after white space and the line has a second `::`; `::1` is an address.
