@@ -77,11 +77,11 @@ import Testing
   }
 
   @Test func aSecretThatASettingNamesIsHiddenInEarlierText() {
-    var report = Self.report(holding: "login with Tr0ub4dor&3 failed")
+    var report = Self.report(holding: "start with Tr0ub4dor&3 failed")
     report.inputs[0].note = "DB_PASSWORD=Tr0ub4dor&3"
     var redactor = Redactor()
     let redacted = report.redacted(by: &redactor)
-    #expect(redacted.assessment.summary == "login with <password-1> failed")
+    #expect(redacted.assessment.summary == "start with <password-1> failed")
     #expect(redacted.redacted == ["password": 1])
   }
 

@@ -167,9 +167,9 @@ import TestSupport
 
   @Test func aTextThatComesAgainHidesWhatWasLearntSince() {
     var redactor = Redactor()
-    #expect(redactor.redact("login with Tr0ub4dor&3 failed") == "login with Tr0ub4dor&3 failed")
+    #expect(redactor.redact("start with Tr0ub4dor&3 failed") == "start with Tr0ub4dor&3 failed")
     redactor.learn("A_PASSWORD=Tr0ub4dor&3")
-    #expect(redactor.redact("login with Tr0ub4dor&3 failed") == "login with <password-1> failed")
+    #expect(redactor.redact("start with Tr0ub4dor&3 failed") == "start with <password-1> failed")
   }
 
   @Test(arguments: [

@@ -36,7 +36,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("planted", 1), ("planted-forms", 1), ("planted-products", 6), ("planted-services", 8),
+    ("planted", 1), ("planted-forms", 1), ("planted-products", 2), ("planted-services", 4),
+    ("planted-notations", 14), ("planted-logs", 18),
   ])
   func fewSecretsAreMissed(list: String, allowed: Int) throws {
     let lines = try Self.lines(list)
@@ -46,7 +47,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("harmless", 3), ("harmless-forms", 1), ("harmless-products", 4), ("harmless-services", 1),
+    ("harmless", 1), ("harmless-forms", 0), ("harmless-products", 2), ("harmless-services", 0),
+    ("harmless-notations", 9), ("harmless-logs", 3),
   ])
   func littleHarmlessTextIsHidden(list: String, allowed: Int) throws {
     let lines = try Self.lines(list)
@@ -55,7 +57,9 @@ import Testing
     #expect(harmed.count <= allowed, "\(harmed)")
   }
 
-  @Test(arguments: ["planted", "planted-forms", "planted-products", "planted-services"])
+  @Test(arguments: [
+    "planted", "planted-forms", "planted-products", "planted-services", "planted-notations",
+  ])
   func aLineInsideJSONStaysJSON(list: String) throws {
     let broken = try Self.lines(list).filter { line in
       let json = String(decoding: try JSONEncoder().encode([line, "next"]), as: UTF8.self)

@@ -76,7 +76,8 @@ extension SecretScanner {
         name.startsLine || bytes.has(oneOf: Self.shellLeads, before: name.range.lowerBound)
       return Value(range: first..<(isShellWord ? end : phraseEnd(after: first..<end)), form: .word)
     }
-    if SecretValues.isRemark(bytes[first..<end]) { return nil }
+    let text = bytes[first..<end]
+    if SecretValues.isRemark(text) || SecretValues.tellsOutcome(text) { return nil }
     let next = bytes.run(from: end, limit: 4, while: \.isBlank)
     let isAlone =
       next == end || bytes.at(next).isLineEnd || bytes.has("(", at: next) || opensSetting(at: next)

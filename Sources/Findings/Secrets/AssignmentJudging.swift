@@ -5,13 +5,20 @@ extension SecretScanner {
     let text = bytes[value.range]
     guard !isLookAlike(value, of: assignment) else { return false }
     guard assignment.hint.isCertain else { return isLikely(text, assignment) }
+    if assignment.hint.mayBeSetting, isOrdinarySetting(text) { return false }
     return value.form != .prose || SecretValues.looksRandom(text) && !SecretValues.isCamelCase(text)
+  }
+
+  /// Whether a value is plain, and does not call itself a secret as `supersecret` does.
+  func isOrdinarySetting(_ text: ArraySlice<UInt8>) -> Bool {
+    ReadableText.isPlainSetting(text) && SecretNames.kind(of: text) == nil
   }
 
   /// Whether the text after `name: ` is said about the name, as in `password: too short` and
   /// `Token: 12 objects`.
   func isRemark(_ range: Range<Int>, of assignment: Assignment) -> Bool {
     if SecretValues.isRemark(bytes[range]) { return true }
+    if SecretValues.tellsOutcome(bytes[range]) { return true }
     let name = bytes[assignment.name.range]
     let words = bytes[range].split(whereSeparator: { $0.isOne(of: " ,;") })
     if name.elementsEqual("PASS".utf8), bytes.has("Test", at: range.lowerBound) { return true }
@@ -28,6 +35,8 @@ extension SecretScanner {
   private func isLookAlike(_ value: Value, of assignment: Assignment) -> Bool {
     let (text, name) = (bytes[value.range], assignment.name)
     if SecretValues.isPath(text) || text.starts(with: "!secret ".utf8) { return true }
+    if ReadableText.isSourceLocation(text) || ReadableText.isDate(text) { return true }
+    if value.form != .quoted, isNameOfSomething(text, assignment) { return true }
     // The version of a package that is named like a secret, and the symbol that a parser calls a token.
     let isVersion =
       text.count { $0 == 0x2e } == 2 && text.allSatisfy { $0.isDigit || $0.isOne(of: ".^~") }
@@ -42,6 +51,22 @@ extension SecretScanner {
     }
     if assignment.isColon, name.quote == nil, isPartOfLocation(text, assignment) { return true }
     return value.form != .quoted && isExpression(value.range, assignment)
+  }
+
+  /// Whether an unquoted value names an algorithm, a task (`secret:rotate`) or a stack's secrets.
+  private func isNameOfSomething(_ text: ArraySlice<UInt8>, _ assignment: Assignment) -> Bool {
+    let name = assignment.name.range
+    guard assignment.isColon, assignment.hint.kind != .password else { return false }
+    if bytes.has("secrets: [", at: name.lowerBound) {
+      return text.split { $0.isOne(of: "[], ") }.allSatisfy(ReadableText.isPlainSetting)
+    }
+    if bytes.has(oneOf: ["signature", "authorization"], before: name.upperBound) {
+      return text.startIndex == bytes.run(from: assignment.separator + 1, while: \.isBlank)
+        && (ReadableText.isIdentifier(text) || text.count <= 5 && text.allSatisfy(\.isLetter))
+    }
+    return text.startIndex == assignment.separator + 1 && !assignment.name.startsLine
+      && bytes.has(" ", at: name.lowerBound - 1) && bytes[name].allSatisfy(\.isLower)
+      && text.count <= 8 && text.allSatisfy(\.isLower)
   }
 
   /// Whether `name:value` is the end of a path, a host with its port or an image with its tag.
@@ -67,6 +92,13 @@ extension SecretScanner {
     let end = bytes.run(from: range.lowerBound, limit: 128) { $0.isLetter || $0.isOne(of: "._") }
     let path = bytes[range.lowerBound..<end].split(separator: UInt8(ascii: "."))
     let isSpaced = bytes.has(" = ", at: assignment.separator - 1)
+    if isSpaced, bytes.has(oneOf: ["await ", "new "], before: end + 1) { return true }
+    // A type: `password: Optional[str] = None`, `token: Token | None`.
+    if assignment.isColon, bytes[range.lowerBound].isUpper,
+      bytes.has(" | ", at: end) || bytes.has("[str]", at: end)
+    {
+      return true
+    }
     if bytes.at(end).isOne(of: "([") {
       let inside = bytes.at(end + 1)
       let isClosed = bytes[range].contains { $0.isOne(of: ")]") } || bytes.at(end + 1).isLineEnd
@@ -77,7 +109,10 @@ extension SecretScanner {
     }
     let isArgument =
       bytes.at(end).isOne(of: ",)") && last.elementsEqual(bytes[assignment.name.range])
-    return isArgument
+    let isMember =
+      isSpaced
+      && bytes.has(oneOf: ["self.", "this."], before: assignment.name.range.lowerBound + 5)
+    return isArgument || isMember
       || path.count > 1 && SecretNames.kind(of: last) != nil
         && (isSpaced || bytes.at(end).isOne(of: ",)"))
   }
@@ -89,7 +124,8 @@ extension SecretScanner {
     if SecretValues.looksLikeKey(text) {
       // `key=` before a hash is mostly the place of something in a store.
       let isPlain = bytes[name.range].elementsEqual("key".utf8)
-      return !isPlain || SecretValues.looksDrawn(text)
+      let isInQuery = bytes.at(name.range.lowerBound - 1).isOne(of: "?&")
+      return !isPlain || isInQuery || SecretValues.looksDrawn(text)
     }
     if bytes.has("auth", at: name.range.upperBound - 4) {
       guard !text.contains(where: { $0.isOne(of: " (") }) else { return false }
@@ -107,7 +143,10 @@ extension SecretScanner {
       return true
     }
     let isVariable = name.isUppercase && name.range.count > 3
-    if SecretValues.isUUID(text) { return isVariable || assignment.hint.kind == .secret }
+    let isQualifiedKey = name.range.count > 3 && bytes.has("key", at: name.range.upperBound - 3)
+    if SecretValues.isUUID(text) {
+      return isVariable || assignment.hint.kind == .secret || isQualifiedKey
+    }
     if SecretValues.isStrong(text) { return isVariable || assignment.hint.kind == .password }
     return isVariable && text.count >= 8 && text.allSatisfy(\.isAlphanumeric)
       && SecretValues.looksRandom(text)

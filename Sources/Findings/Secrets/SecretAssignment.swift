@@ -30,7 +30,7 @@ extension SecretScanner {
     else { return [] }
     let assignment = Assignment(
       name: name, hint: hint, separator: separator, isColon: bytes.has(":", at: separator))
-    let isList = bytes.has("keys", at: name.range.upperBound - 4)
+    let isList = bytes.has(oneOf: ["keys", "tokens"], before: name.range.upperBound)
     return values(at: start, of: assignment).flatMap { value -> [SecretSpan] in
       if isWord(value.range, ofSettingAt: separator, name, hint) {
         return [SecretSpan(range: value.range, kind: hint.kind)]
@@ -64,7 +64,7 @@ extension SecretScanner {
     hint.isCertain && !range.isEmpty && name.startsLine && bytes[separator] == UInt8(ascii: "=")
       && name.range.upperBound == separator && range.lowerBound == separator + 1
       && (range.upperBound == bytes.count || bytes[range.upperBound] == 0x0a)
-      && name.isUppercase
+      && name.isUppercase && !(hint.mayBeSetting && isOrdinarySetting(bytes[range]))
       && bytes[range].allSatisfy { $0.isLetter || $0 == UInt8(ascii: "_") }
       && !SecretValues.isSwitch(bytes[range])
   }

@@ -9,6 +9,11 @@ extension SecretScanner {
       let hint = SecretNames.hint(of: bytes[start..<end])
     else { return nil }
     guard hint.isCertain else {
+      if let value = pairedValue(start..<end), SecretValues.isStrong(bytes[value]),
+        !bytes[start..<end].contains(where: \.isLower)
+      {
+        return span(value, hint.kind)
+      }
       // Vault prints `secret_id` and its value as a row.
       guard hint.kind == .secret, let value = lastWord(after: end),
         SecretValues.isUUID(bytes[value])
@@ -86,11 +91,17 @@ extension SecretScanner {
 
   private func isSecret(_ value: Range<Int>, after name: Range<Int>, _ kind: SecretKind) -> Bool {
     let text = bytes[value]
-    guard !SecretValues.isRemark(text), !SecretValues.isPath(text) else { return false }
+    guard !SecretValues.isRemark(text), !SecretValues.isPath(text),
+      !ReadableText.isSourceLocation(text), !ReadableText.isDate(text)
+    else { return false }
     if bytes.has(oneOf: Self.setters, before: name.lowerBound) || SecretValues.isStrong(text) {
       return true
     }
-    guard kind == .password, !text.allSatisfy(\.isDigit) else { return false }
+    // In a settings file, `Shared_Key word` is as sure as a password.
+    let isKeySetting =
+      kind == .apiKey && text.count >= 8 && bytes[name].contains(UInt8(ascii: "_"))
+      && startsLine(name.lowerBound)
+    guard kind == .password || isKeySetting, !text.allSatisfy(\.isDigit) else { return false }
     let isCompound =
       bytes[name].contains { $0.isOne(of: "_-") } || bytes.has("pw", at: name.upperBound - 2)
     let isPassword = bytes.has("password", at: name.upperBound - 8)

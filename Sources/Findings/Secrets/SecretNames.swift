@@ -10,6 +10,8 @@ package enum SecretNames {
     package var isCertain: Bool
     /// Whether another word follows the one for the secret, as in `PASSWORD_PROD` and `SALT_COST`.
     var isQualified = false
+    /// Whether that word may make it an ordinary setting: `TOKEN_CACHE`, but not `TOKEN_PROD`.
+    var mayBeSetting = false
 
     package init(kind: SecretKind, isCertain: Bool) {
       self.kind = kind
@@ -33,6 +35,9 @@ package enum SecretNames {
     for index in words.indices {
       guard var hint = hint(at: index, in: words) else { continue }
       hint.isQualified = Self.hint(at: words.count - 1, in: words) == nil
+      hint.mayBeSetting =
+        hint.isQualified && ![.password, .apiKey, .privateKey].contains(hint.kind)
+        && !words.suffix(1).contains { variants.contains($0) || encodings.contains($0) }
       // etcd's `INITIAL_CLUSTER_TOKEN` is the name of the cluster.
       if words[..<index].contains(where: counting.contains)
         || words[..<index].suffix(2) == ["initial", "cluster"]
@@ -89,7 +94,7 @@ package enum SecretNames {
 
   /// Splits a name at `_`, `-`, `.` and where lower case turns into upper case; lower-cases it and
   /// drops the number at the end of each word.
-  private static func words(of name: some Collection<UInt8>) -> [String] {
+  static func words(of name: some Collection<UInt8>) -> [String] {
     var words: [String] = []
     var word: [UInt8] = []
     var wasLower = false
@@ -149,13 +154,19 @@ package enum SecretNames {
   /// Words after `key` that only say how it is written.
   private static let encodings: Set<String> = ["data", "base", "b", "pem", "hex", "value"]
 
+  /// Words after that for a secret which only say which one it is.
+  private static let variants: Set<String> = [
+    "prod", "production", "dev", "development", "staging", "test", "old", "new", "previous",
+    "default", "plain", "raw", "string", "admin", "root", "primary", "secondary",
+  ]
+
   private static let single: [String: SecretKind] = [
     "password": .password, "passwd": .password, "passphrase": .password, "pass": .password,
     "pw": .password, "requirepass": .password, "masterauth": .password, "passwords": .password,
     "secret": .secret, "secrets": .secret, "credential": .secret, "credentials": .secret,
     "passwort": .password, "kennwort": .password, "senha": .password, "pswd": .password,
     "passw": .password, "pword": .password, "mnemonic": .secret,
-    "masterkey": .apiKey, "creds": .secret, "cred": .secret, "psk": .secret,
+    "masterkey": .apiKey, "creds": .secret, "cred": .secret, "psk": .password,
     "salt": .secret, "token": .token, "jwt": .jwt, "apikey": .apiKey, "apikeys": .apiKey,
     "authorization": .token, "cookie": .cookie, "signature": .token,
     "privatekey": .privateKey, "accountkey": .azureKey, "sharedaccesskey": .azureKey,
@@ -167,7 +178,8 @@ package enum SecretNames {
     "auth": .secret, "basicauth": .secret, "otp": .secret, "pin": .password, "pat": .token,
     "pepper": .secret, "encrypt": .secret, "seed": .secret, "bearer": .token, "sig": .token,
     "sessionid": .cookie, "jsessionid": .cookie, "phpsessid": .cookie, "sessid": .cookie,
-    "sid": .cookie, "passcode": .password,
+    "sid": .cookie, "passcode": .password, "tokens": .token, "preshared": .secret,
+    "community": .password, "appid": .apiKey,
   ]
 
   private static let suffixes: [(String, SecretKind)] = [
@@ -175,7 +187,7 @@ package enum SecretNames {
     ("pwd", .password), ("pass", .password), ("pw", .password), ("secret", .secret),
     ("token", .token), ("apikey", .apiKey), ("accesskey", .apiKey), ("secretkey", .apiKey),
     ("privatekey", .privateKey), ("authkey", .apiKey), ("secretaccess", .awsKey), ("salt", .secret),
-    ("psk", .secret),
+    ("psk", .password),
     ("cookie", .cookie),
   ]
 
@@ -195,7 +207,7 @@ package enum SecretNames {
 
   /// Words that make a following `key` a place in a table, a queue or a store.
   private static let placing: Set<String> = [
-    "primary", "foreign", "public", "sort", "partition", "shard", "cache", "routing", "host",
+    "primary", "foreign", "public", "sort", "partition", "shard", "cache", "gpg", "host",
     "lookup", "object", "row", "hash", "range", "unique", "index", "group", "idempotency", "config",
     "label", "tag", "map", "bucket", "event", "message", "record", "document", "metric", "redis",
     "registry", "etcd", "composite", "translation", "metadata", "sharding", "dedup", "s",
@@ -217,12 +229,14 @@ package enum SecretNames {
     "complexity", "mode", "strategy", "scope", "scopes", "prefix", "location", "source", "engine",
     "seconds", "minutes", "hours", "days", "duration", "validity", "httponly", "label", "arn",
     "helper", "command", "cmd", "scheme", "hint", "strength", "attempts", "directory", "driver",
+    "template", "hashers", "hasher", "validator", "validators", "region", "class", "param",
   ]
 
   /// Words before the secret's word that say the value counts or bounds something.
   private static let counting: Set<String> = [
     "max", "min", "num", "total", "n", "no", "use", "has", "is", "allow", "skip", "unexpected",
     "invalid", "missing", "stop", "existing", "ask", "without", "eos", "bos", "pad", "unk",
+    "first", "last", "next",
   ]
 
   private static let vendors: [(String, SecretKind)] = [

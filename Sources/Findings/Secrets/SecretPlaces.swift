@@ -5,7 +5,7 @@ extension SecretScanner {
     let start = colon + 3
     let end = authorityEnd(from: start)
     guard let at = bytes[start..<end].lastIndex(of: UInt8(ascii: "@")) else {
-      return webhook(start, end) ?? cutPassword(start, end)
+      return cutPassword(start, end)
     }
     let slash = bytes[start..<at].firstIndex { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "?") }
     guard let mark = bytes[start..<at].firstIndex(of: UInt8(ascii: ":")) else {
@@ -67,17 +67,6 @@ extension SecretScanner {
       !$0.isSpace && $0 != UInt8(ascii: "\"") && $0 != UInt8(ascii: "@") && $0 != UInt8(ascii: "/")
     }
     return end < bytes.count && bytes[end] == UInt8(ascii: "@") ? end + 1 : nil
-  }
-
-  /// The secret path of an incoming web hook.
-  private func webhook(_ start: Int, _ end: Int) -> SecretSpan? {
-    for (host, skip): (StaticString, Int) in [
-      ("hooks.slack.com/services/", 25), ("discord.com/api/webhooks/", 25),
-      ("discordapp.com/api/webhooks/", 28), ("api.telegram.org/bot", 20),
-    ] where bytes.has(host, at: start) && end > start + skip {
-      return SecretSpan(range: (start + skip)..<end, kind: .webhook)
-    }
-    return nil
   }
 
   /// The password before an `@` without a scheme: `user:password@host:5432`, Go's

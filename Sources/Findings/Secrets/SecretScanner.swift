@@ -16,7 +16,8 @@ package struct SecretScanner {
   package static func spans(in bytes: [UInt8]) -> [SecretSpan] {
     let view = DecodedView(unambiguousEscapesOf: bytes)
     let scanner = SecretScanner(view?.bytes ?? bytes)
-    let spans = scanner.scan() + scanner.scanEscapedLines()
+    let named = SecretSpan.merged(scanner.scan() + scanner.scanEscapedLines())
+    let spans = named + scanner.scanContexts(outside: named)
     guard let view else { return SecretSpan.merged(spans) }
     return SecretSpan.merged(spans.map { SecretSpan(range: view.written($0.range), kind: $0.kind) })
   }
@@ -82,7 +83,7 @@ package struct SecretScanner {
     case UInt8(ascii: "="): return assignment(at: index)
     case UInt8(ascii: ":"):
       guard bytes.has("://", at: index) else { return assignment(at: index) }
-      span = userInfo(at: index)
+      return [userInfo(at: index), secretPath(ofURLAt: index)].compactMap { $0 }
     case UInt8(ascii: "("): return loginArguments(at: index)
     case UInt8(ascii: "@"): span = dataSource(at: index) ?? address(at: index)
     case UInt8(ascii: "/"), UInt8(ascii: "\\"): span = home(at: index)

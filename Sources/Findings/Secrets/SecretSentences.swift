@@ -74,7 +74,7 @@ extension SecretScanner {
     return nil
   }
 
-  /// The text of an XML element whose name, or whose `name` attribute, tells a secret.
+  /// The text of an XML element whose name, `name` attribute or sibling tells a secret.
   func element(at close: Int) -> SecretSpan? {
     let isData = bytes.has("<![CDATA[", at: close + 1)
     let first = close + (isData ? 10 : 1)
@@ -86,8 +86,20 @@ extension SecretScanner {
     let stop = bytes.run(from: start + 1, limit: 64) {
       $0.isTokenByte || $0 == UInt8(ascii: ".")
     }
-    guard let kind = SecretNames.kind(of: bytes[(start + 1)..<stop]) else { return nil }
+    var name = bytes[(start + 1)..<stop]
+    if name.elementsEqual("value".utf8) || name.elementsEqual("string".utf8) {
+      name = textOfElement(before: open)
+    }
+    guard let kind = SecretNames.kind(of: name) else { return nil }
     return SecretValues.isPath(bytes[first..<end]) ? nil : span(first..<end, kind)
+  }
+
+  /// The name in `<name>…</name>` or `<key>…</key>` before the `<` of the element with its value.
+  private func textOfElement(before open: Int) -> ArraySlice<UInt8> {
+    let end = bytes.run(before: open, limit: 64, while: \.isSpace)
+    guard bytes.has(oneOf: ["</name>", "</key>"], before: end) else { return [] }
+    let close = bytes.run(before: end, limit: 8) { $0 != UInt8(ascii: "<") } - 1
+    return bytes[bytes.run(before: close, limit: Self.longestName, while: \.isNameByte)..<close]
   }
 
   /// The token of a Telegram bot: its number, a colon and 35 characters.

@@ -90,7 +90,7 @@ enum SecretTokens {
       !bytes.has("sha256-", at: start),
       // A part of a path, an address or a longer text in base64 is something else.
       end == bytes.count || !"/+.@(".utf8.contains(bytes[end]),
-      start == 0 || !"+.-".utf8.contains(bytes[start - 1])
+      start == 0 || !"+.-".utf8.contains(bytes[start - 1]), !PublicLabels.precede(start, in: bytes)
     else { return nil }
     return SecretSpan(range: start..<end, kind: .secret)
   }

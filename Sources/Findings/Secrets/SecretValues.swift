@@ -74,20 +74,37 @@ package enum SecretValues {
     return remarks.contains(String(decoding: first, as: UTF8.self).lowercased())
   }
 
+  /// Whether a text of plain words tells how something ended: `password updated`, `expired_token`.
+  static func tellsOutcome(_ value: ArraySlice<UInt8>) -> Bool {
+    let words = value.split { $0.isOne(of: " _,:.()") }
+    return words.allSatisfy { $0.allSatisfy(\.isLetter) }
+      && words.contains { outcomes.contains($0.lowercased) }
+  }
+
+  private static let outcomes: Set<String> = [
+    "canceled", "cancelled", "closed", "connected", "denied", "eof", "error", "exceeded", "expired",
+    "failed", "failure", "invalid", "refused", "revoked", "successfully", "timeout", "unavailable",
+    "updated",
+  ]
+
   /// Whether a value looks like a key that a machine made: long, of letters and digits, and no id,
   /// number, time or name.
   static func looksLikeKey(_ value: ArraySlice<UInt8>) -> Bool {
     guard value.count >= 16, value.allSatisfy({ $0.isBase64Byte || "=:.".utf8.contains($0) }),
       value.contains(where: \.isDigit), value.contains(where: \.isLetter),
       !value.starts(with: "0x".utf8),
-      !isUUID(value)
+      !isUUID(value), !ReadableText.isDate(value),
+      // Names of resources have this form: `shop_db_2024`, `service-account-k8s-prod1`.
+      value.contains(where: \.isUpper) || !ReadableText.isIdentifier(value)
+        || value.allSatisfy(\.isAlphanumeric)
     else { return false }
     return changes(in: value) * 4 >= value.count
   }
 
   /// Whether a word of a sentence can only be a secret.
   static func isStrong(_ value: ArraySlice<UInt8>) -> Bool {
-    guard value.count >= 8, !value.contains(where: { $0.isQuote || $0.isBackslash || $0.isSpace })
+    guard value.count >= 8, !value.contains(where: { $0.isQuote || $0.isBackslash || $0.isSpace }),
+      !ReadableText.isSourceLocation(value), !ReadableText.isDate(value)
     else { return false }
     if value.contains(UInt8(ascii: "/")) {
       return value.count >= 20 && looksLikeKey(value) && looksDrawn(value) && !isPath(value)
@@ -133,10 +150,11 @@ package enum SecretValues {
     return scheme != nil || !needsScheme && parts.count == 2
   }
 
-  /// Whether a value is a small number or a duration: `12`, `30s`, `15m`.
+  /// Whether a value is a small number or a duration: `12`, `30s`, `1.5ms`.
   static func isQuantity(_ value: ArraySlice<UInt8>) -> Bool {
     let number = value.prefix(while: \.isDigit)
-    let unit = value.dropFirst(number.count).lowercased
+    let rest = value.dropFirst(number.count)
+    let unit = (rest.first == 0x2e ? rest.dropFirst().drop(while: \.isDigit) : rest).lowercased
     return (1...4).contains(number.count) && ["", "ms", "s", "m", "h", "d"].contains(unit)
   }
 

@@ -1,0 +1,40 @@
+/// URLs whose path is the credential: web hooks, pings, notifications and live streams.
+extension SecretScanner {
+  private static let knownHooks: [StaticString] = [
+    "hooks.slack.com/services/", "discord.com/api/webhooks/", "discordapp.com/api/webhooks/",
+    "api.telegram.org/bot",
+  ]
+
+  /// Words in such a URL, or in the name of its setting.
+  private static let hookCues: [StaticString] = ["hook", "ping", "notif", "rtmp", "/push/"]
+
+  /// The secret path of the URL whose `://` is at `colon`, from its first random segment on.
+  func secretPath(ofURLAt colon: Int) -> SecretSpan? {
+    let start = colon + 3
+    var end = bytes.run(from: start, limit: 512) {
+      !$0.isSpace && !$0.isQuote && !$0.isOne(of: "<>,\\")
+    }
+    if let host = Self.knownHooks.first(where: { bytes.has($0, at: start) }) {
+      let path = start + host.utf8CodeUnitCount
+      return end > path ? SecretSpan(range: path..<end, kind: .webhook) : nil
+    }
+    end = bytes[start..<end].firstIndex { $0.isOne(of: "?#)") } ?? end
+    let segments = bytes[start..<end].split(separator: UInt8(ascii: "/")).dropFirst()
+    guard let key = segments.first(where: Self.isKeySegment) else { return nil }
+    let lead = bytes.run(before: colon, limit: Self.longestName) {
+      $0.isNameByte || $0.isOne(of: "=: \"'")
+    }
+    let isHook = (lead..<key.startIndex).contains { index in
+      // `shipping` is no ping.
+      Self.hookCues.contains { bytes.has($0, at: index) }
+        && !(bytes.has("ping", at: index) && bytes.at(index - 1).isLetter)
+    }
+    return isHook ? SecretSpan(range: key.startIndex..<end, kind: .webhook) : nil
+  }
+
+  private static func isKeySegment(_ segment: ArraySlice<UInt8>) -> Bool {
+    guard segment.count >= 10, !ReadableText.isIdentifier(segment) else { return false }
+    return SecretValues.isUUID(segment.prefix(36)) || SecretValues.looksLikeKey(segment)
+      || SecretValues.isScrambled(segment)
+  }
+}
