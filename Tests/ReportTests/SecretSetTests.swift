@@ -36,8 +36,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("planted", 1), ("planted-forms", 1), ("planted-products", 2), ("planted-services", 4),
-    ("planted-notations", 14), ("planted-logs", 18),
+    ("planted", 1), ("planted-forms", 1), ("planted-products", 1), ("planted-services", 3),
+    ("planted-notations", 12), ("planted-logs", 4), ("planted-unseen", 7),
   ])
   func fewSecretsAreMissed(list: String, allowed: Int) throws {
     let lines = try Self.lines(list)
@@ -48,7 +48,7 @@ import Testing
 
   @Test(arguments: [
     ("harmless", 1), ("harmless-forms", 0), ("harmless-products", 2), ("harmless-services", 0),
-    ("harmless-notations", 9), ("harmless-logs", 3),
+    ("harmless-notations", 9), ("harmless-logs", 1), ("harmless-unseen", 2),
   ])
   func littleHarmlessTextIsHidden(list: String, allowed: Int) throws {
     let lines = try Self.lines(list)

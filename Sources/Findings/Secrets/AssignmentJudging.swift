@@ -88,10 +88,19 @@ extension SecretScanner {
 
   /// Whether an unquoted value is source code: `request.form["password"]`, `f(password=password)`.
   private func isExpression(_ range: Range<Int>, _ assignment: Assignment) -> Bool {
-    guard !assignment.name.isUppercase, bytes[range.lowerBound].isLetter else { return false }
+    guard bytes[range.lowerBound].isLetter else { return false }
     let end = bytes.run(from: range.lowerBound, limit: 128) { $0.isLetter || $0.isOne(of: "._") }
     let path = bytes[range.lowerBound..<end].split(separator: UInt8(ascii: "."))
     let isSpaced = bytes.has(" = ", at: assignment.separator - 1)
+    guard !assignment.name.isUppercase else {
+      // A constant that is read from a variable: `SECRET_KEY = env("SECRET_KEY")`.
+      let argument = bytes.has("(", at: end) ? string(at: end + 1) : nil
+      return isSpaced
+        && argument.map {
+          bytes.has(")", at: $0.end) && SecretNames.hint(of: bytes[$0.content]) != nil
+            && !bytes[$0.content].contains(where: \.isLower)
+        } == true
+    }
     if isSpaced, bytes.has(oneOf: ["await ", "new "], before: end + 1) { return true }
     // A type: `password: Optional[str] = None`, `token: Token | None`.
     if assignment.isColon, bytes[range.lowerBound].isUpper,
@@ -137,6 +146,9 @@ extension SecretScanner {
       return isSetting && isWord
         || (mark != nil || name.isUppercase && !text.contains(0x2d))
           && SecretValues.looksRandom(password)
+    }
+    if name.range.count == 1 {
+      return SecretValues.looksRandom(text) && !text.allSatisfy(\.isDigit)
     }
     let isPIN = bytes.has(oneOf: ["pin", "code"], before: name.range.upperBound)
     if isPIN, assignment.hint.kind == .password, text.count >= 4, text.allSatisfy(\.isDigit) {

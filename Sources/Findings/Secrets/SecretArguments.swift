@@ -113,7 +113,10 @@ extension SecretScanner {
     var index = end
     while words.count < max, let word = typed(after: index) {
       if !word.range.isEmpty { words.append(word.range) }
-      index = word.end
+      // A list of settings is one argument: `cn=admin,dc=example`.
+      let isList = bytes.has(",", at: word.end) && opensSetting(at: word.end + 1)
+      index =
+        isList ? bytes.run(from: word.end, limit: 512) { !$0.isSpace && !$0.isQuote } : word.end
     }
     return words
   }

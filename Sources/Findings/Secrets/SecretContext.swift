@@ -42,13 +42,32 @@ extension SecretScanner {
     }
     if SecretValues.isUUID(bytes[word]) || word.count >= 24 && bytes[word].allSatisfy(\.isHexDigit)
     {
-      // Most of these are ids, so nothing less than the full name of a secret counts.
-      return kind(namedRightBefore: word.lowerBound).flatMap { span(word, $0) }
+      // Most of these are ids, so the full name of a secret has to stand right before it.
+      if let kind = kind(namedRightBefore: word.lowerBound) { return span(word, kind) }
+      // Or a sentence about a secret ends with one: `No SECRET_KEY set, generated one: …`.
+      let isAnnounced =
+        word.count >= 32 && !SecretValues.isUUID(bytes[word])
+        && bytes.has(": ", at: word.lowerBound - 2) && bytes.at(word.upperBound).isLineEnd
+        && hasCue(["secret", "password", "token", "api key"], before: word.lowerBound)
+      return isAnnounced && !PublicLabels.precede(word.lowerBound, in: bytes)
+        ? span(word, .secret) : nil
     }
     guard !bytes.has("-", at: word.lowerBound), isPasswordLike(bytes[word]),
       !PublicLabels.precede(word.lowerBound, in: bytes)
     else { return nil }
     if hasCue(Self.secretCues, before: word.lowerBound) { return span(word, .secret) }
+    // Few ids are this long and have neither a label nor brackets.
+    let labelsItself = word.contains { bytes.has("-id-", at: $0) }
+    if word.count >= 20, !labelsItself, SecretValues.looksDrawn(bytes[word]),
+      !bytes.at(word.lowerBound - 1).isOne(of: "/(")
+    {
+      return span(word, .secret)
+    }
+    // `NAME=account:password`.
+    let account = bytes.run(before: word.lowerBound - 1, limit: 32, while: \.isLower)
+    if bytes.has(":", at: word.lowerBound - 1), bytes.has("=", at: account - 1) {
+      return span(word, .password)
+    }
     let gap = bytes.run(before: word.lowerBound, limit: 6) { $0.isOne(of: " \"'\\") }
     let isNamed =
       bytes.has("=", at: gap - 1) || gap < word.lowerBound && bytes.has(":", at: gap - 1)
@@ -97,6 +116,8 @@ extension SecretScanner {
     for index in (max(0, end - Self.contextBytes)..<end).reversed() {
       if bytes[index] == 0x0a, !bytes.has(":", at: index - 1) { return false }
       let before = bytes.at(index - 1)
+      // This cue also counts inside a word: `htpasswd`, `smtppassword`.
+      if before.isLetter, bytes.has("passw", at: index) { return true }
       // A pseudonym, a path or a Java package says nothing about what follows it.
       guard
         !before.isAlphanumeric && !before.isOne(of: "</.") || before.isLower && bytes[index].isUpper

@@ -230,6 +230,7 @@ package enum SecretNames {
     "seconds", "minutes", "hours", "days", "duration", "validity", "httponly", "label", "arn",
     "helper", "command", "cmd", "scheme", "hint", "strength", "attempts", "directory", "driver",
     "template", "hashers", "hasher", "validator", "validators", "region", "class", "param",
+    "exception",
   ]
 
   /// Words before the secret's word that say the value counts or bounds something.

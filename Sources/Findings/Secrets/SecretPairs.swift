@@ -11,6 +11,10 @@ extension SecretScanner {
       let text = string(at: start)
       arguments.append(text?.content)
       index = text?.end ?? bytes.run(from: start, limit: 64) { $0.isNameByte || $0 == 0x24 }
+      // PHP's traces print an object as `Object(Class)`.
+      if text == nil, bytes.has("Object(", at: start) {
+        index = bytes.run(from: index, limit: 128) { !$0.isOne(of: ")\n") } + 1
+      }
     }
     guard arguments.count > 1 else {
       // Redis' clients take the password alone.
@@ -26,7 +30,9 @@ extension SecretScanner {
       || arguments.count == 2
         && arguments[0].map { Self.accounts.contains(bytes[$0].lowercased) } == true
     guard
-      isLogin || ["connect", "construct", "pdo", "mysqli"].contains(where: { callee.contains($0) })
+      isLogin
+        || ["connect", "construct", "pdo", "mysqli", "bind"].contains(where: { callee.contains($0) }
+        )
     else { return [] }
     let isPair =
       arguments.count == 2

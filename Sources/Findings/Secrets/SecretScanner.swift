@@ -86,7 +86,7 @@ package struct SecretScanner {
       return [userInfo(at: index), secretPath(ofURLAt: index)].compactMap { $0 }
     case UInt8(ascii: "("): return loginArguments(at: index)
     case UInt8(ascii: "@"): span = dataSource(at: index) ?? address(at: index)
-    case UInt8(ascii: "/"), UInt8(ascii: "\\"): span = home(at: index)
+    case UInt8(ascii: "/"), UInt8(ascii: "\\"): span = home(at: index) ?? secretPath(at: index)
     case UInt8(ascii: "-"): span = pem(at: index) ?? flag(at: index)
     case UInt8(ascii: "$"), UInt8(ascii: "{"): span = PasswordHashes.span(in: bytes, at: index)
     case UInt8(ascii: ">"): span = element(at: index) ?? accessRule(at: index)

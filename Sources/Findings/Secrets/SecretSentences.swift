@@ -19,9 +19,12 @@ extension SecretScanner {
       else { continue }
       let value = string(at: first)?.content ?? first..<wordEnd(from: first)
       let isLast = bytes.at(value.upperBound).isLineEnd
+      let isAssigned =
+        first == end + 4 && SecretValues.looksRandom(bytes[value])
+        && bytes[value].contains(where: \.isDigit) && bytes[value].allSatisfy(\.isAlphanumeric)
       // Inside a sentence an id in lower case is more likely than a secret.
       if isStrong(value) && (isLast || bytes[value].contains(where: \.isUpper))
-        || isLast && kind == .password && SecretValues.isScrambled(bytes[value])
+        || isLast && kind == .password && (isAssigned || SecretValues.isScrambled(bytes[value]))
       {
         return shaped(value, kind)
       }

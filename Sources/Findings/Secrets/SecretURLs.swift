@@ -32,6 +32,14 @@ extension SecretScanner {
     return isHook ? SecretSpan(range: key.startIndex..<end, kind: .webhook) : nil
   }
 
+  /// The same in a request line, which has no scheme: `POST /api/webhook/…`, `POST /bot…/getMe`.
+  func secretPath(at slash: Int) -> SecretSpan? {
+    if bytes.has("/bot", at: slash) { return bot(at: slash + 4) }
+    guard bytes.has(oneOf: ["hook", "hooks"], before: slash) else { return nil }
+    let key = (slash + 1)..<bytes.run(from: slash + 1, limit: 256, while: \.isTokenByte)
+    return Self.isKeySegment(bytes[key]) ? SecretSpan(range: key, kind: .webhook) : nil
+  }
+
   private static func isKeySegment(_ segment: ArraySlice<UInt8>) -> Bool {
     guard segment.count >= 10, !ReadableText.isIdentifier(segment) else { return false }
     return SecretValues.isUUID(segment.prefix(36)) || SecretValues.looksLikeKey(segment)
