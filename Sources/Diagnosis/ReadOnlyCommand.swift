@@ -51,7 +51,7 @@ package enum ReadOnlyCommand {
       let starts = allowed.contains { start in
         start.isEmpty ? arguments.isEmpty : arguments.starts(with: start)
       }
-      return starts && !arguments.contains("-out")
+      return starts && !arguments.contains("-out") && !arguments.contains("--yes")
     }
     switch program {
     case "docker", "podman": return DockerCommand.reads(arguments) { reads($0, depth: depth + 1) }

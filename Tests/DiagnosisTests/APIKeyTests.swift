@@ -33,6 +33,7 @@ import Testing
 
   @Test func otherStepsNeedNone() {
     #expect(Self.steps("docker compose up -d").count == 1)
+    #expect(Self.steps("logtriage cluster verify").count == 1)
   }
 
   @Test func aSingleCommandReadsItFirst() {

@@ -24,9 +24,9 @@ package struct APIKey: Equatable, Sendable {
       "export \(variable)=\"$(\(settings) | sed -n 's/^\(setting).//p' | cut -d , -f \(place))\"")
   }
 
-  /// Whether a command needs it: this program takes it from the same variable.
+  /// Whether a command needs it: `cluster copy` takes it from the same variable.
   private func isNeeded(by command: String) -> Bool {
-    command.contains("$\(variable)") || command.contains("logtriage cluster")
+    command.contains("$\(variable)") || command.contains("logtriage cluster copy ")
   }
 
   /// The steps with one before them that makes the key known, where one needs it.

@@ -12,6 +12,7 @@ struct RemedyWriter {
     var changes = writer.changes
     let stops =
       steps.contains { $0.command?.contains(" stop ") ?? false }
+      || plan.steps.contains { $0.command?.contains("{cluster:set-aside}") ?? false }
       || !scope.stack.isComposed
         && plan.steps.contains { $0.command?.contains("{compose} stop ") ?? false }
     if !writer.missing.isEmpty, stops {

@@ -99,9 +99,18 @@ struct UnsavedData {
     step.command?.split(separator: "\n").contains { makesAnew($0, service) } ?? false
   }
 
+  /// The `logtriage cluster` commands that recreate nodes, or work on their volumes.
+  private static let repairs: [String] = [
+    "set-aside", "start", "restart", "save", "copy-raft", "repair-shards", "repair-disk",
+    "restore-names",
+  ]
+
   /// Whether a line creates the service again, or looks for its data in another container.
   private static func makesAnew(_ line: Substring, _ service: KnownService) -> Bool {
-    line.ranges(of: " up -d").contains { isMeant(service, in: line[$0.upperBound...]) }
+    service.product == "weaviate" && !line.contains("--from-container")
+      && repairs.contains { line.hasPrefix("logtriage cluster \($0) ") }
+      || line.hasPrefix("logtriage cluster writable ") && line.hasSuffix(" \(service.service)")
+      || line.ranges(of: " up -d").contains { isMeant(service, in: line[$0.upperBound...]) }
       || ["sh", "tar"].contains { program in
         line.ranges(of: " --entrypoint \(program) ").contains {
           isMeant(service, in: line[$0.upperBound...])

@@ -27,8 +27,19 @@ struct ClusterNames {
   /// Adds the names to those of the stack.
   func add(to stack: inout KnownStack) {
     stack.apiKey = ClusterKey.key(of: nodes, stack)
-    stack.shell = ClusterShell.texts(wantsKey: stack.apiKey != nil)
-    guard !nodes.isEmpty else { return }
+    if !nodes.isEmpty { addNodes(to: &stack) }
+    let collections = reading.placement.collections
+    let commands = ClusterCommands(
+      stack: stack, nodes: nodes,
+      mayHaveReplicas: collections.isEmpty || collections.contains { $0.factor > 1 })
+    stack.shell = ClusterShell.texts(wantsKey: stack.apiKey != nil).merging(commands.texts) { $1 }
+    if let files = stack.names["weaviate.damaged.segments"] {
+      let words = files.compactMap(ShellWord.quoted).map { "--segment \($0)" }
+      stack.shell["weaviate.segment-options"] = words.joined(separator: " ")
+    }
+  }
+
+  private func addNodes(to stack: inout KnownStack) {
     let founder = nodes.first(where: \.isFounder)
     // A stop empties a tmpfs, so such a node is never restarted for the sake of another.
     let inMemory = Set(stack.services.filter(\.keepsDataInMemory).map(\.service))
@@ -46,7 +57,9 @@ struct ClusterNames {
     stack.lists["weaviate.nodes"] = nodes.map(\.row)
     for (name, ids) in Self.concerned {
       let services = Set(ids.flatMap { findings.all($0) }.compactMap { $0.subject?.name })
-      stack.lists["weaviate.\(name)"] = nodes.filter { services.contains($0.service) }.map(\.row)
+      let concerned = nodes.filter { services.contains($0.service) }
+      stack.lists["weaviate.\(name)"] = concerned.map(\.row)
+      stack.names["weaviate.\(name).services"] = concerned.map(\.service)
     }
     var names: [String: [String]?] = [
       "services": nodes.map(\.service), "ports": all(nodes, \.port), "pairs": all(nodes, \.pair),
@@ -137,6 +150,7 @@ struct ClusterNames {
       early.append(node)
     }
     return [
+      "kept.service": kept.first.map { [$0.service] },
       "kept.port": kept.lazy.compactMap(\.port).first.map { [$0] },
       "aside.services": aside.map(\.service), "aside.pairs": all(aside, \.named),
       "majority.services": early.map(\.service),
@@ -199,6 +213,7 @@ struct ClusterNames {
     return [
       "damaged.replicated": places.filter { $0.value.count == 1 && (factor($0.key) ?? 0) > 1 }
         .keys.sorted(),
+      "damaged.segments": files,
       "damaged.files": places.contains { $0.value.count > 1 || factor($0.key) == 1 } ? files : nil,
     ]
   }

@@ -6,8 +6,11 @@ struct CopyPage {
   private let report: CopyReport
   private let copy: ClusterCopy
   private let width: Int
+  /// Whether it is the copy after a split, where the cluster may hold later versions.
+  private let isRecovery: Bool
 
-  init(_ report: CopyReport, _ copy: ClusterCopy, width: Int) {
+  init(_ report: CopyReport, _ copy: ClusterCopy, width: Int, isRecovery: Bool = false) {
+    self.isRecovery = isRecovery
     self.report = report
     self.copy = copy
     self.width = width
@@ -48,6 +51,9 @@ struct CopyPage {
         ? "nothing was copied yet: add --yes to copy from \(sources) to \(copy.to[0])"
         : "there is nothing to copy in \(sources)"
     }
+    if isRecovery, report.isRecovered, !report.isWhole {
+      return "recovered: \(words); keep before-repair until you have read the notes below"
+    }
     return report.isWhole ? "all there: \(words)" : "MISSING: not everything is there; \(words)"
   }
 
@@ -78,7 +84,7 @@ struct CopyPage {
     let tally = collection.tally
     guard !report.isPlan else { return collection.gaps + tally.samples + collection.notes }
     var details = [collection.refusal].compactMap { $0 } + collection.gaps + tally.samples
-    if tally.kept > 0 {
+    if tally.kept > 0, !isRecovery {
       details.append(
         "\(tally.kept) objects have other content on the target, written later; if that is the copy "
           + "of another node, name all nodes with --from in one command, and the newest wins")

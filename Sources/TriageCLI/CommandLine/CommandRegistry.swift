@@ -1,6 +1,8 @@
 /// The commands that there are, in the order of the overview.
 package enum CommandRegistry {
-  package static let commands: [any Command.Type] = [
+  package static let commands: [any Command.Type] = general + repairs
+
+  private static let general: [any Command.Type] = [
     AnalyzeCommand.self, FixCommand.self, WatchCommand.self, CollectCommand.self,
     CompareCommand.self, ExplainCommand.self,
     ClusterCommand.self, ClusterCopyCommand.self, ProbeCommand.self,
@@ -11,6 +13,17 @@ package enum CommandRegistry {
     PatternsExplainCommand.self, PatternsNewCommand.self, PatternsCountCommand.self,
     PatternsPathCommand.self,
     YAMLCommand.self, SchemaCommand.self, CompletionsCommand.self, InstallDocsCommand.self,
+  ]
+
+  /// The steps of repairs for Weaviate.
+  static let repairs: [any Command.Type] = [
+    ClusterWaitCommand.self, ClusterVerifyCommand.self, ClusterStartCommand.self,
+    ClusterRestartCommand.self, ClusterRejoinCommand.self, ClusterReaddressCommand.self,
+    ClusterFillCommand.self, ClusterWritableCommand.self, ClusterSaveCommand.self,
+    ClusterLoadCommand.self, ClusterSetAsideCommand.self, ClusterRecoverCommand.self,
+    ClusterCopyRaftCommand.self, ClusterRepairShardsCommand.self, ClusterRepairDiskCommand.self,
+    ClusterRestoreNamesCommand.self, ClusterRestoreVotersCommand.self,
+    ClusterCopyCredentialsCommand.self, ClusterShrinkCommand.self,
   ]
 
   /// What a broken stack needs, and all that `--help` lists.

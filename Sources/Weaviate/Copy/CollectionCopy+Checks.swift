@@ -7,7 +7,9 @@ extension CollectionCopy {
       ?? target.members.shortage(factor: (existing ?? settings).schema.factor)
     if let obstacle { throw CopyStop(words: obstacle, isPartial: true) }
     try readTenants()
-    report.gaps += try settings.schema.hasTenants ? unseenTenants() : unseenShards()
+    let unseen = try settings.schema.hasTenants ? unseenTenants() : unseenShards()
+    report.gaps += unseen
+    report.hasUnseenTenants = settings.schema.hasTenants && !unseen.isEmpty
     if (existing ?? settings).expiresByWriteTime {
       report.gaps.append(
         "its objects expire by their creation or update time, which a copy sets anew: they live "

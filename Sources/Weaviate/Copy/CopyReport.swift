@@ -25,6 +25,8 @@ package struct CopyReport: Equatable, Sendable {
     package var refusal: String?
     /// What differs, could not be seen or cannot be kept, apart from single objects.
     package var gaps: [String] = []
+    /// Whether one of the gaps is about tenants that a source does not show.
+    package var hasUnseenTenants = false
     /// Side effects that the user should know of; they are no failure.
     package var notes: [String] = []
 

@@ -7,10 +7,17 @@ import JSON
 enum OwnCount {
   /// The count through one server; nil where it cannot be told (GraphQL can be switched off).
   static func ask(_ server: CopyServer, _ place: CopyPlace) throws(CopyStop) -> Int? {
+    read(try server.send(.post, "/v1/graphql", query(place)), place)
+  }
+
+  /// The body of the request to `/v1/graphql`.
+  static func query(_ place: CopyPlace) -> String {
     let tenant = place.tenant.map { #"tenant:\"\#($0)\","# } ?? ""
     let filter = #"where:{path:[\"id\"],operator:Like,valueText:\"*\"}"#
-    let body = #"{"query":"{Aggregate{\#(place.collection)(\#(tenant)\#(filter)){meta{count}}}}"}"#
-    let reply = try server.send(.post, "/v1/graphql", body)
+    return #"{"query":"{Aggregate{\#(place.collection)(\#(tenant)\#(filter)){meta{count}}}}"}"#
+  }
+
+  static func read(_ reply: HTTPReply, _ place: CopyPlace) -> Int? {
     let rows = JSONValue(reply.body)?["data"]?["Aggregate"]?[place.collection]
     return rows?.elements.first?["meta"]?["count"]?.integer
   }

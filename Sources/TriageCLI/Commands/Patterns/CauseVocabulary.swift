@@ -18,7 +18,7 @@ struct CauseVocabulary {
     findings = Set(builtIn.signatures.map(\.id) + library.ids + ComposeChecks.rules.map(\.id))
     findings.formUnion(FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.otherFindings)
     causes = Set((builtIn.causes + library.causeFiles).map(\.id))
-    names = Set(Self.otherNames + Self.products)
+    names = Set(Self.otherNames + Self.products + ClusterCommands.names)
     for reference in builtIn.causes.flatMap({ CauseReference.all(in: $0.bytes) }) {
       switch reference.kind {
       case .name: names.insert(Self.withoutRole(reference.text))
@@ -92,7 +92,8 @@ struct CauseVocabulary {
       with-damaged-counts read-only alone missing aside aside.services aside.pairs kept.services
       kept.port majority.services sound.service sound.port sound.data-path single collections
       replicated unequal filled damaged.replicated damaged.files lost-voters all-voters all-count
-      left.service left.node left.port left.volume left.image left.address
+      left.service left.node left.port left.volume left.image left.address addresses partial project
+      old-container
       """
     ).map { "weaviate.\($0)" }
 

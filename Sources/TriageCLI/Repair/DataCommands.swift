@@ -1,0 +1,142 @@
+import Weaviate
+
+/// `logtriage cluster save`.
+enum ClusterSaveCommand: RepairCommand {
+  static let syntax = step(
+    "save", "save the data of nodes as SERVICE-data.tar",
+    operands: .words("SERVICE", 0...100),
+    options: [
+      OptionSyntax("--from-container", summary: "the data is on no volume; leave the nodes stopped")
+    ],
+    discussion:
+      "A running node is stopped while it is saved, unless its data is on a tmpfs. An older "
+      + "archive is renamed.",
+    example: "--yes node1")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.save(repair.nodes(words.operands), fromContainer: words.has("--from-container"))
+  }
+}
+
+/// `logtriage cluster load`.
+enum ClusterLoadCommand: RepairCommand {
+  static let syntax = step(
+    "load", "unpack saved data into the volume of a node",
+    operands: .words("SERVICE", 1...1),
+    options: [
+      OptionSyntax("--into", .text("PATH"), summary: "the folder in the container")
+    ],
+    discussion: "Unpacks SERVICE-old.tar if it exists, else SERVICE-data.tar. It refuses if the "
+      + "folder holds a node's data.",
+    example: "--into /var/lib/weaviate --yes node1")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.load(repair.node(words.operands[0]), into: words.required("--into"))
+  }
+}
+
+/// `logtriage cluster set-aside`.
+enum ClusterSetAsideCommand: RepairCommand {
+  static let syntax = step(
+    "set-aside", "stop all nodes, and move the data of some aside",
+    operands: .words("SERVICE", 1...100),
+    discussion: "Saves each schema as schema-PORT.json, stops all nodes, and moves the data of the "
+      + "named ones into the folder before-repair of their volumes. Nothing is deleted.",
+    example: "--yes node2 node3")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.setAside(repair.nodes(words.operands))
+  }
+}
+
+/// `logtriage cluster recover`.
+enum ClusterRecoverCommand: RepairCommand {
+  static let syntax = step(
+    "recover", "copy the data that was set aside into the cluster",
+    operands: .words("SERVICE", 1...100),
+    options: [
+      OptionSyntax("--to", .text("SERVICE"), summary: "a node that kept its data"),
+      OptionSyntax("--shared", summary: "nodes stored shards for each other: put those back first"),
+      OptionSyntax("--orphans", summary: "rebuild collections that are in no schema"),
+      OptionSyntax(
+        "--port", .integer("PORT", 1...65_000), summary: "first port of the temporary nodes"),
+    ],
+    discussion:
+      "Opens before-repair of each named node as a temporary node, and copies from all in "
+      + "one run, so that the newest version of an object wins. It fails if an object is "
+      + "missing in the end. Later versions in the cluster and differing settings are only "
+      + "named.",
+    example: "--to node1 --yes node2 node3")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    var recovery = ClusterRepair.Recovery()
+    recovery.isShared = words.has("--shared")
+    recovery.hasOrphans = words.has("--orphans")
+    recovery.port = words["--port"].flatMap { Int($0) } ?? recovery.port
+    let target = try repair.node(words.required("--to"))
+    try repair.recover(repair.nodes(words.operands), into: target, recovery) { copy in
+      let progress = CopyProgress(columns: nil, show: CommandLineProgram.tell)
+      let report = copy.run(progress.take)
+      output = CopyPage(report, copy, width: 100, isRecovery: true).text
+      return report
+    }
+  }
+}
+
+/// `logtriage cluster copy-raft`.
+enum ClusterCopyRaftCommand: RepairCommand {
+  static let syntax = step(
+    "copy-raft", "replace a damaged RAFT state by that of another node",
+    operands: .words("SERVICE", 1...1),
+    options: [
+      OptionSyntax("--from", .text("SERVICE"), summary: "a node that works")
+    ],
+    discussion:
+      "The damaged state is kept as raft.broken. Do not change the schema while this runs.",
+    example: "--from node1 --yes node2")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.copyRaft(
+      to: repair.node(words.operands[0]), from: repair.node(words.required("--from")))
+  }
+}
+
+/// `logtriage cluster repair-shards`.
+enum ClusterRepairShardsCommand: RepairCommand {
+  static let syntax = step(
+    "repair-shards", "move damaged files of shards aside",
+    operands: .words("SERVICE", 0...100),
+    options: [
+      OptionSyntax(
+        "--segment", .text("PATH"), isRepeatable: true, summary: "a damaged segment file"),
+      OptionSyntax(
+        "--whole-collection", summary: "move a replica's collection, as 1.37 and later need"),
+      OptionSyntax("--lengths", summary: "rename damaged proplengths files"),
+    ],
+    discussion: "A replica is moved into the folder damaged only if the other nodes agree on its "
+      + "count. Of a last copy only the damaged segment is moved, or the vector index is "
+      + "rebuilt. Without an option, the logs say which vector indexes are damaged.",
+    example: "--lengths --yes node2")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    let (nodes, files) = (try repair.nodes(words.operands), words.all("--segment"))
+    if words.has("--lengths") { return try repair.repairLengths(on: nodes) }
+    if files.isEmpty { return try repair.repairVectorIndexes() }
+    try repair.repairSegments(files, on: nodes, movesCollection: words.has("--whole-collection"))
+  }
+}
+
+/// `logtriage cluster repair-disk`.
+enum ClusterRepairDiskCommand: RepairCommand {
+  static let syntax = step(
+    "repair-disk", "bring back nodes whose disk was full",
+    operands: .words("SERVICE", 0...100),
+    discussion: "Run it before you free space: it notes the full nodes in full-disk.txt and stops. "
+      + "Run it again when there is room: it restarts them, and replaces replicas or rebuilds "
+      + "vector indexes that were half written. If space is already free, name the nodes.",
+    example: "--yes")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.repairFullDisk(words.operands.map(repair.node))
+  }
+}

@@ -1,0 +1,116 @@
+import Compose
+import Findings
+import Live
+import Report
+import Weaviate
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// This machine, for the repair commands: its engine, the current folder and standard error.
+struct LocalRepairHost: RepairHost {
+  let surroundings: Surroundings
+  /// The files that were named with `-f`.
+  let composeFiles: [String]
+  let isQuiet: Bool
+
+  private static let maxOutput = 256 << 20
+
+  func docker(_ call: EngineCall) throws -> String {
+    var bytes: [UInt8] = []
+    do {
+      let file = try call.output.map { try NewFile(path: $0, isPrivate: true) }
+      try DockerProgram(environment: surroundings.environment).transfer(
+        call.arguments, environment: surroundings.environment, input: call.input,
+        joinsErrors: call.joinsErrors
+      ) { chunk in
+        if let file { return try file.write(chunk) }
+        guard bytes.count < Self.maxOutput else {
+          throw DockerProgram.Failure(reason: "its output is too long")
+        }
+        bytes += chunk
+      }
+      try file?.finish()
+    } catch let error as DockerProgram.Failure {
+      let command = call.arguments.prefix { $0 != "-ec" }.joined(separator: " ")
+      throw RepairStop.failed("`docker \(command)` failed: \(error.reason)")
+    } catch let error as NewFile.Failure {
+      throw RepairStop.failed("\(call.output ?? "") cannot be written: \(error.reason)")
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+
+  func size(of path: String) -> Int? {
+    let size = (try? FileManager.default.attributesOfItem(atPath: path))?[.size]
+    guard let bytes = size as? any BinaryInteger else { return nil }
+    return Int(clamping: bytes)
+  }
+
+  func read(_ path: String) -> String? {
+    (try? surroundings.readFile(path)).map { String(decoding: $0, as: UTF8.self) }
+  }
+
+  func write(_ text: String, to path: String) throws { try write(Array(text.utf8), to: path) }
+
+  /// A new file may hold secrets, so it is private; an existing one keeps its permissions.
+  private func write(_ bytes: [UInt8], to path: String) throws {
+    let mode = (try? FileManager.default.attributesOfItem(atPath: path))?[.posixPermissions]
+    do {
+      let file = try NewFile(path: path, isPrivate: true)
+      try file.write(bytes)
+      try file.finish()
+    } catch {
+      throw RepairStop.failed("\(path) cannot be written: \(error.reason)")
+    }
+    if let mode {
+      try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: path)
+    }
+  }
+
+  func rename(_ path: String, to newPath: String) throws {
+    guard (try? FileManager.default.moveItem(atPath: path, toPath: newPath)) != nil else {
+      throw RepairStop.failed("\(path) cannot be renamed to \(newPath)")
+    }
+  }
+
+  func remove(_ path: String) { try? FileManager.default.removeItem(atPath: path) }
+
+  func setEnvironment(_ values: [String: [String: String?]]) throws {
+    let changes = values.sorted { $0.key < $1.key }.flatMap { service, variables in
+      variables.sorted { $0.key < $1.key }.map {
+        SettingChange(service: service, path: "environment.\($0.key)", value: $0.value)
+      }
+    }
+    let files = ComposeFiles(composeFiles)
+    let patch: ComposePatch
+    do {
+      patch = try ComposePatch(changes, files: files.names) { [surroundings] in
+        try? surroundings.readFile(files.folder + $0)
+      }
+    } catch {
+      throw RepairStop.failed("the compose file cannot be edited (\(error)); edit it by hand")
+    }
+    for file in patch.files {
+      let path = files.folder + file.path
+      if size(of: "\(path).before") == nil { try write(file.before, to: "\(path).before") }
+      try write(file.after, to: path)
+      tell("edited \(path); its first version is in \(path).before")
+    }
+  }
+
+  var now: Double { Date().timeIntervalSince1970 }
+
+  func pause(_ seconds: Double) { Interruption.rest(max(1, seconds)) }
+
+  var isInterrupted: Bool { surroundings.isInterrupted() }
+
+  func tell(_ line: String) {
+    guard !isQuiet else { return }
+    var redactor = Redactor()
+    redactor.learn(line)
+    CommandLineProgram.tell(InertText.line(redactor.redact(line)) + "\n")
+  }
+}

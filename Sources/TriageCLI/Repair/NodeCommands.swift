@@ -1,0 +1,139 @@
+import Weaviate
+
+/// `logtriage cluster wait`.
+enum ClusterWaitCommand: RepairCommand {
+  static let syntax = step(
+    "wait", "wait until nodes are ready",
+    operands: .words("SERVICE", 0...100),
+    options: [
+      OptionSyntax("--writable", summary: "also wait until no shard is read-only")
+    ],
+    changes: false,
+    discussion: "Waits for the named nodes, or for all. If one does not become ready, it shows its "
+      + "last log lines.",
+    example: "node2")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.wait(for: repair.nodes(words.operands))
+    if words.has("--writable") { try repair.waitUntilWritable() }
+  }
+}
+
+/// `logtriage cluster verify`.
+enum ClusterVerifyCommand: RepairCommand {
+  static let syntax = step(
+    "verify", "check for one cluster whose replicas agree and can be read",
+    options: [
+      OptionSyntax("--orphans", summary: "also fail if a folder's collection is in no schema"),
+      OptionSyntax("--no-split", summary: "only check that there is at most one leader"),
+      OptionSyntax("--names", summary: "only check that each volume fits the name of its node"),
+    ],
+    changes: false,
+    discussion: "Waits until all nodes are ready, follow one leader, see each other, have the same "
+      + "collections, count the same objects and can read one. Of a collection with tenants "
+      + "it checks 100 active ones. It gives up when nothing has changed for two minutes.",
+    example: "--timeout 60")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    guard !words.has("--no-split") else { return try repair.requireNoSplit() }
+    guard !words.has("--names") else { return try repair.requireFittingNames() }
+    try repair.verify()
+    if words.has("--orphans") { try repair.requireNoOrphans() }
+  }
+}
+
+/// `logtriage cluster start`.
+enum ClusterStartCommand: RepairCommand {
+  static let syntax = step(
+    "start", "start nodes so that one with data becomes the leader",
+    operands: .words("SERVICE", 1...100),
+    options: [
+      OptionSyntax("--first", .text("SERVICE"), summary: "the node that the others join"),
+      OptionSyntax("--kept", .text("SERVICE"), summary: "a node that kept its data"),
+    ],
+    discussion:
+      "Starts the node that the others join, then the named majority, then all nodes, and "
+      + "waits after each.",
+    example: "--first node1 --kept node2 --yes node1 node2")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.start(
+      first: repair.node(words.required("--first")), majority: repair.nodes(words.operands),
+      kept: repair.node(words.required("--kept")))
+  }
+}
+
+/// `logtriage cluster restart`.
+enum ClusterRestartCommand: RepairCommand {
+  static let syntax = step(
+    "restart", "apply the compose file to one node at a time",
+    discussion: "Goes on only when a node is ready and sees all others. It refuses if data is on a "
+      + "tmpfs.",
+    example: "--yes")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.restartInTurn()
+  }
+}
+
+/// `logtriage cluster rejoin`.
+enum ClusterRejoinCommand: RepairCommand {
+  static let syntax = step(
+    "rejoin", "wait for nodes, and reconnect one that stays alone",
+    operands: .words("SERVICE", 0...100),
+    discussion: "A node without CLUSTER_JOIN contacts nobody after a restart. If it is not ready "
+      + "after 40 seconds, this restarts another node, but none whose data is on a tmpfs.",
+    example: "--yes node1")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.rejoin(repair.nodes(words.operands))
+  }
+}
+
+/// `logtriage cluster readdress`.
+enum ClusterReaddressCommand: RepairCommand {
+  static let syntax = step(
+    "readdress", "give nodes new IP addresses if they got each other's",
+    options: [
+      OptionSyntax("--now", summary: "do it at once, whatever the logs say")
+    ],
+    discussion: "If nodes still try to join after a minute, this stops all nodes, blocks their "
+      + "addresses with temporary containers, and starts them again. If one then stays "
+      + "outside, it restarts the leader.",
+    example: "--yes")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.readdress(isCertain: words.has("--now"))
+  }
+}
+
+/// `logtriage cluster fill`.
+enum ClusterFillCommand: RepairCommand {
+  static let syntax = step(
+    "fill", "make replicas catch up",
+    options: [
+      OptionSyntax("--read", summary: "only read the collections whose counts differ, at ALL")
+    ],
+    discussion: "Enables async replication for collections with a factor above 1. Where "
+      + "ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead.",
+    example: "--yes")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try words.has("--read") ? repair.readRepair() : repair.fill()
+  }
+}
+
+/// `logtriage cluster writable`.
+enum ClusterWritableCommand: RepairCommand {
+  static let syntax = step(
+    "writable", "let read-only shards take writes again",
+    operands: .words("SERVICE", 0...100),
+    discussion: "Sets read-only shards to READY, if every disk is below its limit. Named nodes are "
+      + "recreated instead, unless their data is on a tmpfs.",
+    example: "--yes")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    guard !words.operands.isEmpty else { return try repair.makeWritable() }
+    try repair.recreateWritable(repair.nodes(words.operands))
+  }
+}

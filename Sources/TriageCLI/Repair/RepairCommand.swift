@@ -1,0 +1,111 @@
+import Live
+import Weaviate
+
+/// A `logtriage cluster` command that is one step of a repair.
+protocol RepairCommand: Command {
+  /// Does the step; what it returns goes to standard output.
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws
+}
+
+extension RepairCommand {
+  /// The syntax of a step, with the options and exit statuses that all steps have.
+  static func step(
+    _ verb: String, _ summary: String, operands: OperandSyntax = .none,
+    options: [OptionSyntax] = [], changes: Bool = true, discussion: String, example: String
+  ) -> CommandSyntax {
+    let yes = OptionSyntax("--yes", summary: "do it (default: only say what would be done)")
+    return CommandSyntax(
+      "cluster", verb, summary: summary, operands: operands,
+      options: options + (changes ? [yes] : []) + RepairOptions.syntax,
+      discussion: [
+        discussion,
+        "`logtriage fix` prints this command where a repair needs it. Run it in the folder of the "
+          + "compose file, on the machine of the engine. You can run it again after a failure.",
+      ],
+      examples: ["logtriage cluster \(verb) \(example)"],
+      statuses: [
+        .init(.nothingFound, "done, or there was nothing to do"),
+        .init(.found, changes ? "failed, or --yes was not given" : "the check failed"),
+        .init(.usage, "usage error"), .init(.incomplete, "interrupted"),
+      ], refused: ClusterArguments.refused)
+  }
+
+  static func run(
+    _ words: CommandWords, _ surroundings: Surroundings
+  ) -> CommandLineProgram.Outcome {
+    var output = ""
+    do {
+      let options = try RepairOptions.read(words, surroundings)
+      guard EngineLocation(environment: surroundings.environment) == .local else {
+        throw RepairStop.failed("the engine is remote; run this command on its machine")
+      }
+      // From here on a signal ends the command between two calls, after its cleanup.
+      Interruption.holdEverySignal()
+      let host = LocalRepairHost(
+        surroundings: surroundings, composeFiles: words.all("--file"), isQuiet: words.has("--quiet")
+      )
+      let transport = WebTransport(environment: surroundings.environment, perHost: 16)
+      try run(ClusterRepair(options, host: host, transport: transport), words, output: &output)
+      return (output, "", ExitStatus.nothingFound.rawValue)
+    } catch let error as CommandLineRefusal {
+      return refusal("\(error)")
+    } catch RepairStop.notConfirmed(let plan) {
+      return ("nothing was changed: add --yes to \(plan)\n", "", ExitStatus.found.rawValue)
+    } catch RepairStop.failed(let reason) where !surroundings.isInterrupted() {
+      return (output, "error: \(reason)\n", ExitStatus.found.rawValue)
+    } catch {
+      let reason = surroundings.isInterrupted() ? "interrupted" : "\(error)"
+      return (
+        output, "error: \(reason); run the same command again\n", ExitStatus.incomplete.rawValue
+      )
+    }
+  }
+}
+
+/// The options that say which stack a step repairs.
+enum RepairOptions {
+  static let syntax: [OptionSyntax] =
+    [
+      OptionSyntax("--project-name", short: "p", .text("NAME"), summary: "the compose project"),
+      OptionSyntax("--file", short: "f", .file, isRepeatable: true, summary: "a compose file"),
+      ComposeFiles.environmentOption,
+      OptionSyntax(
+        "--services", .text("A,B"),
+        summary: "the services of the cluster (default: all with an image named weaviate)"),
+      OptionSyntax(
+        "--containers", .text("A,B"), summary: "the containers of a cluster without compose"),
+      OptionSyntax("--timeout", .seconds(1...86_400), summary: "the longest wait (default: 600)"),
+    ] + ClusterKeyOptions.syntax
+
+  static func read(_ words: CommandWords, _ surroundings: Surroundings) throws
+    -> ClusterRepair.Options
+  {
+    var options = ClusterRepair.Options()
+    let passed = ["--project-name": "-p", "--file": "-f", "--env-file": "--env-file"]
+    options.compose = words.options.flatMap { option in
+      passed[option.name].map { [$0, option.value] } ?? []
+    }
+    options.services = words.list("--services")
+    options.containers = words.list("--containers")
+    options.isConfirmed = words.has("--yes")
+    options.timeout = words["--timeout"].flatMap(Double.init) ?? options.timeout
+    let keys = try ClusterKeyOptions(words, surroundings)
+    options.keys = { [given = keys.key, usesOwn = keys.usesContainerKeys] node in
+      [given, usesOwn ? ClusterKey.value { node.environment[$0] } : nil].compactMap { $0 }
+    }
+    return options
+  }
+}
+
+extension CommandWords {
+  /// The values of an option that are separated by commas.
+  func list(_ name: String) -> [String] {
+    all(name).flatMap { $0.split(separator: ",") }.map(String.init)
+  }
+
+  /// The value of an option that must be given.
+  func required(_ name: String) throws -> String {
+    guard let value = self[name] else { throw CommandLineRefusal("\(name) is required") }
+    return value
+  }
+}

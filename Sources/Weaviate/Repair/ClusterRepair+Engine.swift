@@ -1,0 +1,157 @@
+/// The file system below a node's data path, in kilobytes.
+struct DiskUse {
+  var isInMemory: Bool
+  var isFull: Bool
+  var total: Int
+  var used: Int
+  var available: Int
+  var mountPoint: String
+
+  /// Reads the output of `df -Pk`.
+  init?(_ output: String) {
+    let words = output.lines.last?.split(separator: " ", maxSplits: 5) ?? []
+    let numbers = words.dropFirst().prefix(3).compactMap { Int($0) }.filter { $0 < 1 << 50 }
+    guard words.count == 6, numbers.count == 3 else { return nil }
+    (isInMemory, isFull) = (words[0] == "tmpfs", words[4] == "100%")
+    (total, used, available) = (numbers[0], numbers[1], numbers[2])
+    mountPoint = String(words[5].drop { $0 == " " })
+  }
+}
+
+/// The calls of the container engine that repairs share.
+extension ClusterRepair {
+  var isComposed: Bool { options.containers.isEmpty }
+
+  /// Runs `docker`; after a signal only a cleanup still does.
+  @discardableResult
+  func docker(
+    _ arguments: [String], input: String? = nil, output: String? = nil, isCleanup: Bool = false
+  ) throws -> String {
+    guard isCleanup || !host.isInterrupted else { throw RepairStop.interrupted }
+    return try host.docker(EngineCall(arguments: arguments, input: input, output: output))
+  }
+
+  @discardableResult
+  func compose(_ arguments: [String]) throws -> String {
+    guard isComposed else { throw RepairStop.failed("this command needs a compose project") }
+    return try docker(prefix + arguments)
+  }
+
+  /// The words before a verb that `docker` and `docker compose` both have.
+  private var prefix: [String] { isComposed ? ["compose"] + options.compose : [] }
+
+  // MARK: Starting and stopping
+
+  func stop(_ nodes: [RepairNode]) throws { try docker(prefix + ["stop"] + nodes.services) }
+
+  func restart(_ node: RepairNode) throws { try docker(prefix + ["restart", node.service]) }
+
+  /// Starts stopped containers, also after a signal.
+  func start(_ nodes: [RepairNode]) throws {
+    try docker(prefix + ["start"] + nodes.services, isCleanup: true)
+  }
+
+  /// Starts nodes with the settings of the compose file, also after a signal.
+  func up(_ nodes: [RepairNode], alone: Bool = false) throws {
+    guard isComposed else { return try start(nodes) }
+    let verb = alone ? ["up", "-d", "--no-deps"] : ["up", "-d"]
+    try docker(prefix + verb + nodes.services, isCleanup: true)
+  }
+
+  func isRunning(_ node: RepairNode) throws -> Bool {
+    let filter = isComposed ? [node.service] : ["--filter", "name=^/?\(node.service)$"]
+    return try !docker(prefix + ["ps", "--quiet"] + filter).lines.isEmpty
+  }
+
+  /// The id or name of a node's container, running or not.
+  func container(of node: RepairNode) throws -> String {
+    guard isComposed else { return node.service }
+    guard let id = try compose(["ps", "--all", "--quiet", node.service]).lines.first else {
+      throw RepairStop.failed("\(node.service) has no container")
+    }
+    return id
+  }
+
+  func logs(of nodes: [RepairNode], _ filter: String...) throws -> [String] {
+    try nodes.flatMap { node in
+      let arguments = prefix + ["logs"] + filter + [node.service]
+      return try host.docker(EngineCall(arguments: arguments, joinsErrors: true)).lines
+    }
+  }
+
+  /// Runs some work while idle containers hold an address and the volumes of each node.
+  func withPlaceholders(for nodes: [RepairNode], seconds: Int, _ work: () throws -> Void) throws {
+    var ids: [String] = []
+    // They remove themselves when their time is up, so a failure to remove them is none.
+    defer { if !ids.isEmpty { _ = try? docker(["rm", "-f"] + ids, isCleanup: true) } }
+    for node in nodes {
+      ids += try docker(newContainer(node, "-d", "sleep") + ["\(seconds)"]).lines.suffix(1)
+    }
+    try work()
+  }
+
+  // MARK: Programs in containers
+
+  /// Runs a program in a node's running container.
+  @discardableResult
+  func exec(_ node: RepairNode, _ words: [String], output: String? = nil) throws -> String {
+    let verb = isComposed ? ["exec", "-T"] : ["exec"]
+    return try docker(prefix + verb + [node.service] + words, output: output)
+  }
+
+  /// Runs a program in a new container with a node's volumes; it works while the node does not.
+  @discardableResult
+  func runBeside(
+    _ node: RepairNode, _ program: String, _ words: [String], input: String? = nil,
+    output: String? = nil
+  ) throws -> String {
+    let start = newContainer(node, isComposed ? "-T" : "-i", program)
+    return try docker(start + words, input: input, output: output)
+  }
+
+  private func newContainer(_ node: RepairNode, _ mode: String, _ program: String) -> [String] {
+    isComposed
+      ? prefix + ["run", "--rm", "--no-deps", mode, "--entrypoint", program, node.service]
+      : ["run", "--rm", mode, "--volumes-from", node.service, "--entrypoint", program, node.image]
+  }
+
+  /// Runs a script beside a node, in its data path or a folder below it, and returns its lines.
+  @discardableResult
+  func script(
+    _ text: String, on node: RepairNode, in folder: String = ".", _ arguments: [String] = [],
+    input: String? = nil
+  ) throws -> [String] {
+    let words = Self.shell(text, in: "\(node.dataPath)/\(folder)", arguments)
+    return try runBeside(node, "sh", words, input: input).lines
+  }
+
+  /// The arguments of `sh` for a script that ends at its first failure; values never become text.
+  static func shell(_ text: String, in folder: String, _ arguments: [String] = []) -> [String] {
+    ["-ec", "cd \"$1\"; shift\n\(text)", "sh", folder] + arguments
+  }
+
+  // MARK: Disks
+
+  func disk(of node: RepairNode) throws -> DiskUse {
+    let words = ["-Pk", node.dataPath]
+    let output = try (try? exec(node, ["df"] + words)) ?? runBeside(node, "df", words)
+    guard let use = DiskUse(output) else {
+      throw RepairStop.failed("df does not describe the disk of \(node.service)")
+    }
+    return use
+  }
+
+  /// Fails if a stop would delete the data of one of these nodes.
+  func requireDisks(_ nodes: [RepairNode]) throws {
+    let inMemory = try nodes.filter { try disk(of: $0).isInMemory }
+    guard !inMemory.isEmpty else { return }
+    throw RepairStop.failed(
+      "the data of \(inMemory.list) is on a tmpfs, which a stop empties; copy it with "
+        + "`logtriage cluster save`, and put it on a volume first")
+  }
+}
+
+extension String {
+  /// The lines that are not empty.
+  var lines: [String] { split(whereSeparator: \.isNewline).map(String.init) }
+}

@@ -1,0 +1,122 @@
+/// Finding out which node's data a volume holds, and correcting settings in the compose files.
+extension ClusterRepair {
+  /// Prints those of its arguments that own every shard with objects; nothing without RAFT state.
+  private static let fittingNames = #"""
+    set +e; [ -e raft/raft.db ] || exit 0; echo :
+    src() { cat raft/raft.db; grep -ohs "\"schema\":\"[^\"]*" raft/snapshots/*/state.bin |
+      sed "s/.*\"//" | while read -r b; do echo "$b" | busybox base64 -d; done; }
+    for n; do fits=$n; for d in */*/; do d=${d%/}
+      [ "$(ls -A "$d/lsm/objects" 2>/dev/null)" ] || continue
+      o=$(src | grep -ao "\"name\":\"${d##*/}\"[^}]*" | grep -o "belongsToNodes[^]]*")
+      case "$o" in ""|*"\"$n\""*) ;; *) fits=; esac; done
+    [ -z "$fits" ] || echo "$n"; done
+    """#
+
+  /// Gives each key one of its candidates, those with the fewest choices first.
+  static func assign(_ candidates: [String: [String]]) -> [String: String] {
+    var (left, chosen) = (candidates, [String: String]())
+    while let next = left.min(by: { ($0.value.count, $0.key) < ($1.value.count, $1.key) }) {
+      left[next.key] = nil
+      guard let name = next.value.min() else { continue }
+      chosen[next.key] = name
+      left = left.mapValues { $0.filter { $0 != name } }
+    }
+    return chosen
+  }
+
+  /// Fails if a volume holds shards that belong to another name than the compose file gives.
+  package func requireFittingNames() throws {
+    for node in nodes {
+      guard let name = node.name, try script(Self.fittingNames, on: node, [name]) == [":"] else {
+        continue
+      }
+      throw RepairStop.failed(
+        "the data of \(node.service) does not belong to the name \(name), and its objects would "
+          + "be missing. Take the last edit back, and make it for the other service")
+    }
+    host.tell("the data of each node fits its name")
+  }
+
+  /// Writes into the compose files the old name that the data of each node belongs to.
+  package func restoreNames(_ old: [String]) throws {
+    var candidates: [String: [String]] = [:]
+    for node in nodes {
+      let fitting = try script(Self.fittingNames, on: node, old)
+      candidates[node.service] = fitting.isEmpty ? old : Array(fitting.dropFirst())
+    }
+    let chosen = Self.assign(candidates)
+    var renamed: [String: String] = [:]
+    var values: [String: [String: String?]] = [:]
+    for node in nodes {
+      guard let name = chosen[node.service] else {
+        throw RepairStop.failed("the data of \(node.service) fits no name that is left")
+      }
+      if let now = node.name { renamed[now] = name }
+      if name != node.name { values[node.service] = ["CLUSTER_HOSTNAME": name] }
+    }
+    guard !values.isEmpty else { return host.tell("each node has its old name") }
+    for node in nodes {
+      guard let join = node.environment["RAFT_JOIN"], !join.isEmpty else { continue }
+      let voters = join.split(separator: ",").map { voter in
+        let name = voter.prefix { $0 != ":" }
+        return (renamed[String(name)] ?? String(name)) + voter.dropFirst(name.count)
+      }
+      values[node.service, default: [:]]["RAFT_JOIN"] = voters.joined(separator: ",")
+    }
+    let pairs = chosen.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
+    try confirm("set these names in the compose file: \(pairs.joined(separator: ", "))")
+    try host.setEnvironment(values)
+  }
+
+  /// Gives all nodes the CLUSTER_BASIC_AUTH values of one, in the compose files.
+  package func copyCredentials(from source: RepairNode) throws {
+    var values: [String: [String: String?]] = [:]
+    for name in ["CLUSTER_BASIC_AUTH_USERNAME", "CLUSTER_BASIC_AUTH_PASSWORD"] {
+      for node in nodes where node.environment[name] != source.environment[name] {
+        values[node.service, default: [:]].updateValue(source.environment[name], forKey: name)
+      }
+    }
+    guard !values.isEmpty else { return host.tell("all nodes have the same credentials") }
+    let names = values.keys.sorted().joined(separator: ", ")
+    try confirm("give \(names) the credentials of \(source.service) in the compose file")
+    try host.setEnvironment(values)
+  }
+
+  // MARK: Voters without a service
+
+  /// Writes a service for each lost voter whose volume still exists, as a copy of the first node.
+  package func restoreVoters(_ lost: [String], in file: String, port: Int) throws {
+    let missing = lost.filter { name in !nodes.contains { $0.name == name } }
+    guard !missing.isEmpty else { return host.tell("each voter has a service") }
+    let label = "label=com.docker.compose.project=\(project)"
+    var candidates: [String: [String]] = [:]
+    let own = nodes.compactMap(\.volume).map { "\(project)_\($0)" }
+    for volume in try docker(["volume", "ls", "--quiet", "--filter", label]).lines {
+      let users = try docker(["ps", "--quiet", "--filter", "volume=\(volume)"])
+      guard users.lines.isEmpty, !own.contains(volume) else { continue }
+      let start = ["run", "--rm", "--network", "none", "-v", "\(volume):/old:ro"]
+      let words = Self.shell(Self.fittingNames, in: "/old", missing)
+      let output = try docker(start + ["--entrypoint", "sh", nodes[0].image] + words)
+      candidates[volume] = Array(output.lines.dropFirst())
+    }
+    let volumes = Self.assign(candidates).sorted { $0.value < $1.value }
+    guard !volumes.isEmpty, let text = host.read(file) else {
+      throw RepairStop.failed(
+        "no volume with the data of \(missing.joined(separator: ", ")) was found. Add their "
+          + "services with the old names and empty volumes; the other nodes then fill them")
+    }
+    let voters = volumes.enumerated().map {
+      ServiceCopy.Voter(name: $1.value, volume: $1.key, port: port + 1 + $0)
+    }
+    guard let edited = ServiceCopy(of: nodes[0]).adding(voters, to: text) else {
+      throw RepairStop.failed(
+        "\(nodes[0].service) in \(file) cannot be copied; add these services by hand: "
+          + voters.map { "\($0.name) with the volume \($0.volume)" }.joined(separator: ", "))
+    }
+    try confirm(
+      "add " + voters.map { "\($0.name) (\($0.volume))" }.joined(separator: ", ") + " to \(file)")
+    try keepOlder("\(file).before")
+    try host.write(text, to: "\(file).before")
+    try host.write(edited, to: file)
+  }
+}

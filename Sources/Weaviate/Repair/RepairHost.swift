@@ -1,0 +1,41 @@
+/// The machine that a repair runs on: the container engine, the current folder, and the user.
+package protocol RepairHost: Sendable {
+  /// Runs `docker`, and returns its standard output unless that goes to a file.
+  func docker(_ call: EngineCall) throws -> String
+  /// The size of a file in bytes; nil if it does not exist.
+  func size(of path: String) -> Int?
+  func read(_ path: String) -> String?
+  /// Replaces a file as a whole.
+  func write(_ text: String, to path: String) throws
+  func rename(_ path: String, to newPath: String) throws
+  func remove(_ path: String)
+  /// Edits the compose files; `values` maps each service to variables, where nil removes one.
+  func setEnvironment(_ values: [String: [String: String?]]) throws
+  /// Seconds since 1970.
+  var now: Double { get }
+  /// Waits so many seconds, or until a signal comes.
+  func pause(_ seconds: Double)
+  var isInterrupted: Bool { get }
+  /// Shows one line to the user at once.
+  func tell(_ line: String)
+}
+
+/// One call of `docker`.
+package struct EngineCall: Equatable, Sendable {
+  package var arguments: [String]
+  /// The file that becomes its standard input.
+  package var input: String?
+  /// The file that takes its standard output; it is replaced only if the call succeeds.
+  package var output: String?
+  /// Whether standard error counts as output, as it does for logs.
+  package var joinsErrors = false
+}
+
+/// Why a repair command ends without success.
+package enum RepairStop: Error, Equatable {
+  /// What went wrong, and what to do next.
+  case failed(String)
+  /// What the command would do if `--yes` were given.
+  case notConfirmed(String)
+  case interrupted
+}

@@ -1,0 +1,63 @@
+/// Copies the text of a node's service in a compose file, for voters that lost theirs.
+struct ServiceCopy {
+  struct Voter {
+    var name: String
+    /// The volume as the engine calls it.
+    var volume: String
+    var port: Int
+  }
+
+  private let node: RepairNode
+
+  init(of node: RepairNode) {
+    self.node = node
+  }
+
+  /// The file with a service and an external volume for each voter.
+  ///
+  /// Nil unless the service's own lines give its name, port and volume: a copy must share none.
+  func adding(_ voters: [Voter], to text: String) -> String? {
+    var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+    guard let name = node.name, let port = node.port, let volume = node.volume,
+      let start = lines.firstIndex(where: {
+        $0.hasPrefix(" ") && $0.split(separator: " ") == ["\(node.service):"]
+      })
+    else { return nil }
+    let end =
+      lines[(start + 1)...].firstIndex { line in
+        line.contains { $0 != " " } && !line.drop { $0 == " " }.hasPrefix("#")
+          && Self.indent(line) <= Self.indent(lines[start])
+      } ?? lines.count
+    let block = lines[start..<end].filter {
+      !$0.contains("container_name:") && !$0.contains("CLUSTER_JOIN")
+    }
+    guard block.contains(where: { $0.contains("CLUSTER_HOSTNAME") && $0.contains(name) }),
+      ["\(port):", "\(volume):"].allSatisfy({ text in block.contains { $0.contains(text) } })
+    else { return nil }
+    let join = "\(node.service):\(node.environment["CLUSTER_GOSSIP_BIND_PORT"] ?? "7946")"
+    let copies = voters.flatMap { voter in
+      [block[0].replacing(node.service, with: voter.name)]
+        + block.dropFirst().flatMap { line -> [String] in
+          guard line.contains("CLUSTER_HOSTNAME") else {
+            return [
+              line.replacing("\(volume):", with: "\(voter.name)-data:")
+                .replacing("\(port):\(node.innerPort)", with: "\(voter.port):\(node.innerPort)")
+            ]
+          }
+          return [
+            line.replacing(name, with: voter.name),
+            line.replacing(name, with: join).replacing("CLUSTER_HOSTNAME", with: "CLUSTER_JOIN"),
+          ]
+        }
+    }
+    lines.insert(contentsOf: copies, at: end)
+    guard let section = lines.firstIndex(of: "volumes:") else { return nil }
+    let next = lines[(section + 1)...].first { $0.contains(":") } ?? "  "
+    let pad = String(repeating: " ", count: max(1, Self.indent(next)))
+    let volumes = voters.map { "\(pad)\($0.name)-data: {name: \($0.volume), external: true}" }
+    lines.insert(contentsOf: volumes, at: section + 1)
+    return lines.joined(separator: "\n")
+  }
+
+  private static func indent(_ line: String) -> Int { line.prefix { $0 == " " }.count }
+}

@@ -1,0 +1,104 @@
+import Synchronization
+import Testing
+
+@testable import Weaviate
+
+/// An engine with two nodes that records the calls which change something.
+private final class FakeHost: RepairHost, NodeTransport {
+  let changes = Mutex<[String]>([])
+  let clock = Mutex(0.0)
+  let fileSystem: String
+  /// The change after which a signal comes.
+  let signalAfter: String?
+
+  init(fileSystem: String = "/dev/sda", signalAfter: String? = nil) {
+    (self.fileSystem, self.signalAfter) = (fileSystem, signalAfter)
+  }
+
+  func repair(isConfirmed: Bool = true) throws -> ClusterRepair {
+    var options = ClusterRepair.Options()
+    options.isConfirmed = isConfirmed
+    return try ClusterRepair(options, host: self, transport: self)
+  }
+
+  func docker(_ call: EngineCall) -> String {
+    let words = call.arguments.filter { $0 != "compose" }
+    let node = #"{"image":"a/weaviate:1","ports":[{"target":8080,"published":"1"}]}"#
+    if words[0] == "config" { return #"{"services":{"a":\#(node),"b":\#(node),"db":{}}}"# }
+    if words.contains("df") { return "Filesystem\n\(fileSystem) 100 10 90 10% /data\n" }
+    if words[0] == "logs" { return "" }
+    let change = words.contains("sleep") ? "hold" : words.joined(separator: " ")
+    changes.withLock { $0.append(change) }
+    return "id\n"
+  }
+
+  func send(_ requests: [HTTPRequest]) -> [HTTPReply] {
+    requests.map { _ in HTTPReply(status: 200) }
+  }
+  func size(of path: String) -> Int? { nil }
+  func read(_ path: String) -> String? { nil }
+  func write(_ text: String, to path: String) {}
+  func rename(_ path: String, to newPath: String) {}
+  func remove(_ path: String) {}
+  func setEnvironment(_ values: [String: [String: String?]]) {}
+  var now: Double { clock.withLock { $0 } }
+  func pause(_ seconds: Double) { clock.withLock { $0 += seconds } }
+  var isInterrupted: Bool { made.contains { $0 == signalAfter } }
+  func tell(_ line: String) {}
+  var made: [String] { changes.withLock { $0 } }
+}
+
+@Suite struct ClusterRepairTests {
+  @Test func newAddressesLeaveNoContainerBehind() throws {
+    let host = FakeHost()
+    try host.repair().readdress(isCertain: true)
+    #expect(host.made == ["stop a b", "hold", "hold", "start a b", "rm -f id id"])
+  }
+
+  @Test func nodesThatHaveJoinedKeepTheirAddresses() throws {
+    let host = FakeHost()
+    try host.repair().readdress(isCertain: false)
+    #expect(host.made == [])
+  }
+
+  @Test func aSignalStartsTheNodesAgain() throws {
+    let host = FakeHost(signalAfter: "hold")
+    #expect(throws: RepairStop.interrupted) { try host.repair().readdress(isCertain: true) }
+    #expect(host.made == ["stop a b", "hold", "rm -f id", "start a b"])
+  }
+
+  @Test func nothingChangesWithoutConfirmation() throws {
+    let host = FakeHost()
+    let repair = try host.repair(isConfirmed: false)
+    #expect(throws: RepairStop.self) { try repair.readdress(isCertain: true) }
+    #expect(throws: RepairStop.self) { try repair.restartInTurn() }
+    #expect(throws: RepairStop.self) { try repair.save(repair.nodes) }
+    #expect(host.made == [])
+  }
+
+  @Test func aNodeOnATmpfsIsNotStopped() throws {
+    let host = FakeHost(fileSystem: "tmpfs")
+    let repair = try host.repair()
+    #expect(throws: RepairStop.self) { try repair.readdress(isCertain: true) }
+    #expect(throws: RepairStop.self) { try repair.setAside(repair.nodes) }
+    #expect(host.made == [])
+  }
+
+  @Test func eachVolumeGetsANameThatNoOtherNeeds() {
+    #expect(ClusterRepair.assign(["a": ["x", "y"], "b": ["x"]]) == ["a": "y", "b": "x"])
+    #expect(ClusterRepair.assign(["a": ["x"], "b": ["x"]]) == ["a": "x"])
+  }
+
+  @Test func aLogLineNamesTheShardWithADamagedIndex() {
+    let line = #"init shard \"my_docs_x1\": hnsw index: restore hnsw index \"main\": "#
+    #expect(ClusterRepair.damagedIndex(in: line + "EOF")?.folder == "my_docs")
+    #expect(ClusterRepair.damagedIndex(in: line + "permission denied")?.folder == nil)
+  }
+
+  @Test(arguments: [(1, true), (2, false)])
+  func onlyLaterVersionsMayDifferAfterARecovery(different: Int, expected: Bool) {
+    var collection = CopyReport.Collection(name: "A")
+    (collection.tally.kept, collection.tally.different) = (1, different)
+    #expect(CopyReport(collections: [collection]).isRecovered == expected)
+  }
+}
