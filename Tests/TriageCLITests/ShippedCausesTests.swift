@@ -39,10 +39,7 @@ import Testing
   ])
   func noCommandReachesBeyondItsServiceOrPrintsSecrets(text: String) {
     let found = Self.causes.filter { !$0.id.hasPrefix("weaviate/") }.filter { cause in
-      // The steps for a full Weaviate node edit only the lists that they wrote themselves.
-      let steps = Self.all(cause.remedy?.steps ?? []).filter {
-        !$0.condition.when.contains("weaviate/disk/no-space")
-      }
+      let steps = Self.all(cause.remedy?.steps ?? [])
       return (steps.flatMap { [$0.command, $0.check] } + [cause.nextCheck?.command])
         .contains { $0?.contains(text) ?? false }
     }
@@ -60,6 +57,14 @@ import Testing
         ?? false)
     }
     #expect(changing.map { "\($0.id): \($0.nextCheck?.command ?? "")" } == [])
+  }
+
+  @Test(arguments: ["{define:", "() {", "sed ", "grep ", "awk ", "curl"])
+  func aWeaviateRemedyHasNoShellProgram(text: String) {
+    let found = Self.causes.filter { $0.id.hasPrefix("weaviate/") }.filter { cause in
+      Self.all(cause.remedy?.steps ?? []).contains { $0.command?.contains(text) ?? false }
+    }
+    #expect(found.map(\.id) == [])
   }
 
   @Test func stepsNameOnlyWhatCanBeKnown() {
@@ -112,6 +117,8 @@ import Testing
       stack: stack, services: ["app"], peer: "redis",
       found: Dictionary(uniqueKeysWithValues: values.map { ($0, ["/data/x"]) })
         .merging(["data": ["/data"]]) { $1 },
-      other: { $0.contains("/") || $0.hasPrefix("weaviate.") ? ["x"] : nil })
+      other: {
+        $0.contains("/") || $0.hasPrefix("weaviate.") || $0.hasPrefix("cluster:") ? ["x"] : nil
+      })
   }
 }

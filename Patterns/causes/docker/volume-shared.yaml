@@ -59,16 +59,6 @@ remedy:
     uses it.
   apply-fixes-of: [compose/volume-shared]
   steps:
-    - do: 'Read from the data which Weaviate node owns the volume'
-      why: 'Under another name, a node does not serve the collections with factor 1.'
-      command: |-
-        {define:names}
-        for n in {weaviate.named}; do
-          {run:sh} -c "$look" sh {env.PERSISTENCE_DATA_PATH} ${n#*:} </dev/null | sed "s/.*/the data fits ${n%:*}/"; done
-      expect: >-
-        the other service that mounts it, or nothing if there is no data yet. If of the two it fits
-        only {service}, that one keeps the volume: do the next steps for the other service instead
-      otherwise: []
     - do: 'Stop {service}, which should not have this volume'
       command: '{stop}'
     - do: 'Give it its own volume'
@@ -79,8 +69,15 @@ remedy:
         - do: 'Give it its own volume'
           set: {'volumes.{data-path}': '{service}-data:{data-path}'}
         - do: 'Give this service a volume of its own'
+    - do: Check that the data of each Weaviate node fits its name
+      why: under another name, a node does not serve the collections with factor 1
+      command: '{cluster:verify} --names'
+      otherwise: []
     - do: 'Recreate the container'
       command: '{up}'
       check: '{logs}'
       expect: 'both log that they are ready'
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
+      otherwise: []
 source: 'see the sources of its signatures and checks'

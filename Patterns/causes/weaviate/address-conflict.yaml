@@ -33,24 +33,13 @@ remedy:
     - text: Do not remove volumes for this; only addresses are stale.
   steps:
     - do: Wait until all nodes are ready
-      why: >-
-        peers reject the new address of a known node for up to a minute, then accept it
-        automatically
-      command: |-
-        {define:ready}
-        for p in {weaviate.ports}; do ready $p; done
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+      why: peers reject the new address of a known node for up to a minute, then accept it automatically
+      command: '{cluster:wait}'
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings seed-no-raft-info@1.24.26

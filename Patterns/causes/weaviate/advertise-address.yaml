@@ -58,21 +58,11 @@ remedy:
     - do: Start the nodes with the new settings; their volumes are kept
       command: |-
         {compose} up -d
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: only "yes" under "ready" and "all {weaviate.count}" under "sees", within a minute
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings advertise-bad-address; weaviate/weaviate usecases/cluster/state.go @v1.32.5

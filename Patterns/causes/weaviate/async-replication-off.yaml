@@ -35,49 +35,22 @@ remedy:
     - compose/weaviate/async-replication-disabled
   steps:
     - do: Read every object once at consistency level ALL, through each node
-      why: >-
-        this copies missing objects to the other replicas immediately, on every version; it prints
-        one dot per 1000 objects. Each node passes on only the objects that it has
-      command: |-
-        for c in {weaviate.unequal}; do for p in {weaviate.ports}; do a=; while
-          r=$({weaviate.curl} -s localhost:$p/v1/graphql -H 'content-type: application/json' -d "{\"query\":\"{ Get { $c(consistencyLevel:ALL,limit:1000,after:\\\"$a\\\") { _additional { id } } } }\"}")
-          n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
-          printf '%.300s\n' "$r"; done; done
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: one number under "objects", with no node name, for each collection without tenants
+      why: this copies missing objects to the other replicas at once, on every version
+      command: '{cluster:fill} --read --yes'
+      otherwise: []
     - do: Remove ASYNC_REPLICATION_DISABLED
       set: {}
     - do: Restart the nodes one at a time
-      command: |-
-        {define:ready}
-        {define:back}
-        for n in {weaviate.pairs}; do {compose} up -d --no-deps ${n%:*} && back ${n#*:} || break; done
-      expect: one line for each node. The command stops if a node does not come back
-    - do: Enable async replication, so that Weaviate repairs replicas automatically
-      why: before 1.38 it is off by default, so a replica does not get the objects that it missed
-      versions: ">=1.26.0 <1.38.0"
-      command: |-
-        for c in {weaviate.filled}; do
-          {weaviate.curl} -s localhost:{weaviate.any.port}/v1/schema/$c | sed 's/"asyncEnabled":false/"asyncEnabled":true/' |
-            {weaviate.curl} -s -X PUT localhost:{weaviate.any.port}/v1/schema/$c -H 'content-type: application/json' -d @- -o /dev/null -w '%{http_code}\n'
-        done
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: one number under "objects", with no node name, for each collection without tenants, after seconds or minutes
+      command: '{cluster:restart} --yes'
+    - do: Fill the replicas
+      why: before 1.38, a replica does not get the objects that it missed by itself
+      command: '{cluster:fill} --yes'
       otherwise: []
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: weaviate/weaviate adapters/repos/db/index.go @v1.32.5; recordings async-disabled-cluster-wide

@@ -52,37 +52,18 @@ remedy:
     - text: 'Do not repair the replicas first: the repair seems to succeed, but copies nothing.'
   steps:
     - do: Give all nodes the credentials of {found.agreed}, in {compose-file}
-      why: any value works if all nodes have it. A copy of the old file is kept in the same folder
-      command: |-
-        [ -e {compose-file}.before ] || cp {compose-file} {compose-file}.before
-        for v in CLUSTER_BASIC_AUTH_USERNAME CLUSTER_BASIC_AUTH_PASSWORD; do
-          word=$({compose} run --rm --no-deps -T --entrypoint printenv {found.agreed} $v </dev/null | sed 's/[&|\]/\\&/g'); [ -z "$word" ] ||
-            sed -i.bak -e "s|\(${v}[\"']\{0,1\}[:=] *\)\([\"']\)[^\"']*\2|\1\2$word\2|" -e t -e "s|\(${v}[:=] *\)[^\"' ,]*|\1$word|" {compose-file}; done
-      check: |-
-        {compose} config | grep CLUSTER_BASIC_AUTH | sort | uniq -c | cut -d : -f 1
-      expect: >-
-        each of the two variables once, with the count {weaviate.count}. If a node lacks one, add it to the compose file
+      why: any value works if all nodes have it. The old file is kept in the same folder
+      command: '{cluster:copy-credentials} --yes {found.agreed}'
       otherwise:
-        - do: >-
-            Give {compose/weaviate/basic-auth-differs} the CLUSTER_BASIC_AUTH values of the other
-            nodes
+        - do: Give {compose/weaviate/basic-auth-differs} the CLUSTER_BASIC_AUTH values of the other nodes
     - do: Recreate that node's container; a restart would keep the old value
       command: |-
         {compose} up -d
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: only "yes" under "ready" and "all {weaviate.count}" under "sees", within a minute
     - do: Read every object once at consistency level ALL, through each node
-      why: >-
-        this copies missing objects to the other replicas immediately, on every version; it prints
-        one dot per 1000 objects. Each node passes on only the objects that it has
-      command: |-
-        for c in {weaviate.unequal}; do for p in {weaviate.ports}; do a=; while
-          r=$({weaviate.curl} -s localhost:$p/v1/graphql -H 'content-type: application/json' -d "{\"query\":\"{ Get { $c(consistencyLevel:ALL,limit:1000,after:\\\"$a\\\") { _additional { id } } } }\"}")
-          n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
-          printf '%.300s\n' "$r"; done; done
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: one number under "objects", with no node name, for each collection without tenants
+      why: this copies missing objects to the other replicas at once, on every version
+      command: '{cluster:fill} --read --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings auth-mismatch, auth-between-nodes-differs; weaviate/weaviate adapters/handlers/rest/clusterapi @v1.32.5

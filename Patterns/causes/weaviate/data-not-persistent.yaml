@@ -56,48 +56,33 @@ remedy:
         only you can tell such a container from one of another project. Compose removes the
         containers that it replaces; then only a backup has the data
     - do: Stop the nodes, and save the data from their containers
-      why: stop the clients first; data on a tmpfs is copied while the node still runs
-      for-each: weaviate.nodes
-      command: |-
-        [ ! -s {service}-data.tar ] || mv {service}-data.tar {service}-data.tar.$(date +%s)
-        if {exec} df -P {data-path} </dev/null 2>/dev/null | grep -q '^tmpfs'; then
-          {exec} tar -C {data-path} -cf - . </dev/null > {service}-data.tar && {stop}
-        else
-          {stop}; docker cp {container}:{data-path}/. - > {service}-data.tar
-        fi
-        ls -l {service}-data.tar; echo "it belongs on {found.mounts}"
-      expect: one non-empty file for each node
+      for-each: found.mounts
+      why: >-
+        stop the clients first; data on a tmpfs is copied while the node still runs. It belongs
+        on {found.mounts}
+      command: '{cluster:save} --from-container --yes'
       otherwise: []
     - do: Put the data path on the volume
       set: {}
       otherwise: []
     - do: Put the saved data on the volumes
       for-each: weaviate.nodes
-      command: |-
-        {run:ls} {found.mounts}/raft 2>/dev/null || { f={service}-old.tar; [ -s $f ] || f={service}-data.tar; {run:tar} -C {found.mounts} -xf - < $f; }
-      expect: >-
-        no output. If files are listed, the volume already has a node's data, and nothing was copied
+      command: '{cluster:load} --into {found.mounts} --yes {service}'
       otherwise: []
+    - do: Start the nodes with the new settings
+      unless: [weaviate/api/holds-nothing]
+      command: '{compose} up -d'
     - do: Start the nodes with the new settings
       why: data from an older container replaces the empty copy; this is done only once
       command: |-
         for s in {weaviate.services}; do [ ! -s $s-old.tar ] || [ ! -d $s-data ] || [ -e $s-data-empty ] || { mv $s-data $s-data-empty && mkdir $s-data && tar -C $s-data -xf $s-old.tar; }; done
         {compose} up -d
-      check: |-
-        for p in {weaviate.ports}; do curl -s -o /dev/null -w '%{http_code}\n' localhost:$p/v1/.well-known/ready; done
-      expect: 200 for each node, within a minute
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+      when: [weaviate/api/holds-nothing]
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings data-path-not-on-volume

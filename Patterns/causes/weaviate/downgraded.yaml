@@ -48,46 +48,17 @@ remedy:
       command: |-
         {compose} stop {weaviate.services}
     - do: Save the data of each node before anything starts again
-      command: |-
-        for s in {weaviate.services}; do [ ! -s saved-$s.tar ] || mv saved-$s.tar saved-$s.tar.$(date +%s)
-          {compose} run --rm --no-deps -T --entrypoint tar $s -C {weaviate.data-path} -cf - . > saved-$s.tar; done; ls -l saved-*.tar
-      expect: one non-empty file for each node
+      command: '{cluster:save} --yes'
     - do: Set the image back to the version that wrote the data
       set: {}
     - do: Start the nodes
       command: |-
         {compose} up -d
-      check: |-
-        for p in {weaviate.ports}; do curl -s -o /dev/null -w '%{http_code}\n' localhost:$p/v1/.well-known/ready; done
-      expect: 200 for each node, within a minute
-    - do: Count the objects of each collection
-      command: |-
-        for c in {weaviate.collections}; do for p in {weaviate.ports}; do printf "$c $p: "
-          {weaviate.curl} -s localhost:$p/v1/graphql -H 'content-type: application/json' -d '{"query":"{ Aggregate { '$c'(where:{path:[\"id\"],operator:Like,valueText:\"*\"}) { meta { count } } } }"}'
-          echo; done; done
-      expect: >-
-        the same counts as before. Data that the older version discarded can only be restored from a
-        backup
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
       otherwise: []
-    - do: Read one object of each collection
-      why: the counts come from the index of ids, which can outlive the objects
-      command: |-
-        for c in {weaviate.collections}; do for p in {weaviate.ports}; do printf "$c $p: "
-          {weaviate.curl} -s "localhost:$p/v1/objects?class=$c&limit=1" | grep -c '"creationTimeUnix"'; done; done
-      expect: 1 for each collection that had objects. 0 means that they are lost; restore a backup
-      otherwise: []
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings downgraded

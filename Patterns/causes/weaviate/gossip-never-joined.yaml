@@ -48,28 +48,17 @@ remedy:
         collections.
   steps:
     - do: Check that the isolated node is not the leader of its own cluster
-      command: |-
-        {weaviate.curl} -s localhost:{port}/v1/cluster/statistics | grep -o '"leaderId":"[^"]*"' | sort -u
-      for-each: weaviate.alone
-      expect: >-
-        an empty name. If it is the name of the node itself, do not restart it: the clusters
-        would be merged and lose collections
+      why: joining separate clusters would lose collections
+      command: '{cluster:verify} --no-split'
     - do: Restart it while the others run
       for-each: weaviate.alone
       command: |-
         {restart}
     - do: Wait until it is ready
-      command: |-
-        {define:ready}
-        ready {port} ready 40 || { {compose} restart {fetcher} && ready {port}; }
-      why: >-
-        this node does not contact the others. If it stays alone, the command restarts another node,
-        which then connects to it
-      otherwise:
-        - do: Wait until it is ready
-          command: |-
-            {define:ready}
-            ready {port}
-          for-each: weaviate.alone
-      for-each: weaviate.alone
+      why: a node without CLUSTER_JOIN contacts nobody; if it stays alone, another node is restarted
+      command: '{cluster:rejoin} --yes {weaviate.alone.services}'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
+      otherwise: []
 source: recordings founder-stuck; weaviate/weaviate usecases/cluster/state.go @v1.36.0

@@ -44,42 +44,21 @@ remedy:
     - compose/weaviate/mixed-versions
   steps:
     - do: Check that there is one leader
-      command: |-
-        for p in {weaviate.ports}; do {weaviate.curl} -s localhost:$p/v1/cluster/statistics | grep -o '"leaderId":"[^"]*"' | sort -u; done
-      expect: the same name for each node
+      why: joining separate clusters would lose collections
+      command: '{cluster:verify} --no-split'
     - do: Save the data of {service}, which the newer version will change
       for-each: compose/weaviate/mixed-versions
-      command: |-
-        [ ! -s {service}-data.tar ] || mv {service}-data.tar {service}-data.tar.$(date +%s)
-        {stop}
-        {run:tar} -C {data-path} -cf - . > {service}-data.tar; ls -l {service}-data.tar
-        {start}
-      expect: a file of more than 0 bytes
+      command: '{cluster:save} --yes {service}'
       otherwise: []
     - do: Set the same image on all nodes
       set: {}
     - do: Restart the nodes one at a time
-      command: |-
-        {define:ready}
-        {define:back}
-        for n in {weaviate.pairs}; do {compose} up -d --no-deps ${n%:*} && back ${n#*:} || break; done
-      expect: one line for each node. The command stops if a node does not come back
-    - do: Check the versions
-      command: |-
-        for p in {weaviate.ports}; do {weaviate.curl} -s localhost:$p/v1/meta | grep -o '"version":"[^"]*"'; done
-      expect: the same version for each node
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+      command: '{cluster:restart} --yes'
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings mixed-versions; weaviate/weaviate cluster/store_apply.go @v1.27.27

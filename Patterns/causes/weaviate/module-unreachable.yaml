@@ -57,30 +57,18 @@ remedy:
     - do: Start everything, the inference service too
       command: |-
         {compose} up -d
-      check: |-
-        for p in {weaviate.ports}; do curl -s -o /dev/null -w '%{http_code}\n' localhost:$p/v1/.well-known/ready; done
-      expect: 200 for each node, within a minute
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
       otherwise: []
-    - do: If the service does not exist, check whether a collection uses its module
-      why: >-
-        if one does, add the service with the same model as before: vectors of another model do not
-        match the stored ones. If none does, you can remove the module on every node, in one edit:
-        from ENABLE_MODULES, from DEFAULT_VECTORIZER_MODULE (set it to none), and its own variables
-      command: |-
-        {weaviate.curl} -s localhost:{weaviate.any.port}/v1/schema | grep -oE '"classes"|"class":"[^"]*"|'"$(echo {env.ENABLE_MODULES} | tr -s ', ' '|')" | uniq
-      expect: '"classes", then each collection with its modules below it. No output means that the node did not answer'
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
+    - do: If the service does not exist, look in /v1/schema whether a collection uses its module
+      optional: true
+      why: >-
+        if one does, add the service with the same model as before: vectors of another model do
+        not match the stored ones. If none does, you can remove the module on every node, in one
+        edit: from ENABLE_MODULES, from DEFAULT_VECTORIZER_MODULE (set it to none), and its own
+        variables
 source: recordings vectorizer-unreachable; weaviate/weaviate modules @v1.32.5

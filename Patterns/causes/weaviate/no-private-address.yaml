@@ -27,24 +27,17 @@ remedy:
         file; this shows the current one
       command: |-
         docker network inspect --format '{{json .IPAM.Config}}' {network}
-    - do: Recreate the network and the containers; the volumes are kept
-      command: |-
-        {compose} stop && docker network rm {network}; {compose} up -d --force-recreate
-      check: |-
-        for p in {weaviate.ports}; do curl -s -o /dev/null -w '%{http_code}\n' localhost:$p/v1/.well-known/ready; done
-      expect: 200 for each node, within a minute
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+    - do: Stop the containers
+      command: '{compose} stop'
+    - do: Remove the network
+      command: 'docker network rm {network}'
+    - do: Create the network and the containers again; the volumes are kept
+      command: '{compose} up -d --force-recreate'
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: weaviate/weaviate usecases/cluster/state.go @v1.32.5 (hashicorp/memberlist)

@@ -73,51 +73,14 @@ remedy:
       command: |-
         {compose} up -d
     - do: Wait until it is ready
-      command: |-
-        {define:ready}
-        ready {port} ready 40 || { {compose} restart {fetcher} && ready {port}; }
-      why: >-
-        this node does not contact the others. If it stays alone, the command restarts another node,
-        which then connects to it
-      otherwise:
-        - do: Wait until it is ready
-          command: |-
-            {define:ready}
-            ready {port}
-          for-each: weaviate.missing
-      for-each: weaviate.missing
-    - do: Enable async replication, so that Weaviate repairs replicas automatically
-      why: before 1.38 it is off by default, so a replica does not get the objects that it missed
-      versions: ">=1.26.0 <1.38.0"
-      unless: [compose/weaviate/async-replication-disabled]
-      command: |-
-        for c in {weaviate.filled}; do
-          {weaviate.curl} -s localhost:{weaviate.any.port}/v1/schema/$c | sed 's/"asyncEnabled":false/"asyncEnabled":true/' |
-            {weaviate.curl} -s -X PUT localhost:{weaviate.any.port}/v1/schema/$c -H 'content-type: application/json' -d @- -o /dev/null -w '%{http_code}\n'
-        done
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: one number under "objects", with no node name, for each collection without tenants, after seconds or minutes
+      why: a node without CLUSTER_JOIN contacts nobody; if it stays alone, another node is restarted
+      command: '{cluster:rejoin} --yes {weaviate.missing.services}'
       otherwise: []
-    - do: Wait until the replicas have caught up; this version repairs them automatically
-      versions: ">=1.38.0"
-      unless: [compose/weaviate/async-replication-disabled]
-      command: |-
-        for c in {weaviate.replicated}; do for p in {weaviate.ports}; do printf "$c $p: "
-          {weaviate.curl} -s localhost:$p/v1/graphql -H 'content-type: application/json' -d '{"query":"{ Aggregate { '$c'(where:{path:[\"id\"],operator:Like,valueText:\"*\"}) { meta { count } } } }"}'
-          echo; done; done
-      expect: the same count on every port for each collection; repeat the command until they match
+    - do: Fill the replicas
+      why: before 1.38, a replica does not get the objects that it missed by itself
+      command: '{cluster:fill} --yes'
       otherwise: []
-    - do: Read every object once at consistency level ALL, through each node
-      when: [compose/weaviate/async-replication-disabled]
-      why: ASYNC_REPLICATION_DISABLED is set, so nothing else fills the replicas
-      command: |-
-        for c in {weaviate.replicated}; do for p in {weaviate.ports}; do a=; while
-          r=$({weaviate.curl} -s localhost:$p/v1/graphql -H 'content-type: application/json' -d "{\"query\":\"{ Get { $c(consistencyLevel:ALL,limit:1000,after:\\\"$a\\\") { _additional { id } } } }\"}")
-          n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
-          printf '%.300s\n' "$r"; done; done
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: one number under "objects", with no node name, for each collection without tenants
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings one-node-down-cl-all, five-two-down

@@ -44,37 +44,21 @@ remedy:
   apply-fixes-of:
     - compose/weaviate/hostname-duplicate
   steps:
-    - do: Read from the data which names each service can have
-      why: with a name on the wrong volume, all nodes look healthy, but objects are missing
-      unless: [compose/weaviate/data-path-not-on-volume]
-      command: |-
-        {define:names}
-        for s in {weaviate.services}; do
-          echo $s can be: $({compose} run --rm --no-deps -T --entrypoint sh $s -c "$look" sh {weaviate.data-path} $(echo {env.RAFT_JOIN} | tr , '\n' | cut -d : -f 1) </dev/null); done
-      expect: >-
-        the service that the next step renames lists its new name, or has no data. If it lists only
-        its present name, rename the other service instead
-      otherwise: []
     - do: Use the name from RAFT_JOIN that no node has yet
       set: {}
+    - do: Check that the data of each node fits its name
+      unless: [compose/weaviate/data-path-not-on-volume]
+      why: with a name on the wrong volume, all nodes look healthy, but objects are missing
+      command: '{cluster:verify} --names'
+      otherwise: []
     - do: Start the nodes with the new settings; their volumes are kept
       command: |-
         {compose} up -d
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: '"one cluster of {weaviate.count} nodes", within a minute'
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings duplicate-hostname

@@ -51,58 +51,23 @@ remedy:
     - weaviate/api/configuration-of-other-names
     - weaviate/logs/state-of-other-name
   steps:
-    - do: Read the names that the data belongs to
-      command: |-
-        for p in {weaviate.ports}; do {weaviate.curl} -s localhost:$p/v1/cluster/statistics | grep -o '"id":"[^"]*"' | sort -u; done
-      expect: the old names
     - do: Set CLUSTER_HOSTNAME back to the old name
       set: {}
       otherwise:
         - do: Find out which name each volume belongs to, and write the names into {compose-file}
-          why: >-
-            the data contains the name of its node. With the names on the wrong volumes, all nodes
-            look healthy, but objects are missing
-          command: |-
-            {define:names}
-            for s in {weaviate.services}; do {compose} run --rm --no-deps -T --entrypoint sh $s -c "$look" sh {weaviate.data-path} {weaviate.old-names} </dev/null | sed "s/^/$s /"; done | choose > old-names.txt
-            if [ ! -s old-names.txt ]; then echo "the data tells no name"; elif [ -e {compose-file}.before ]; then echo "this was done before:" {compose-file}.before; else
-            cp {compose-file} {compose-file}.before; awk '
-              BEGIN { k = split("{weaviate.named}", a, " "); for (i = 1; i <= k; i++) { split(a[i], b, ":"); now[b[1]] = b[2] } }
-              FNR == NR { old[now[$1]] = $2; next }
-              /CLUSTER_HOSTNAME|RAFT_JOIN/ && !/CLUSTER_JOIN/ { out = ""
-                while (match($0, /[A-Za-z0-9_.-]+/)) { w = substr($0, RSTART, RLENGTH)
-                  out = out substr($0, 1, RSTART - 1) (w in old ? old[w] : w); $0 = substr($0, RSTART + RLENGTH) }
-                $0 = out $0 }
-              { print }' old-names.txt {compose-file}.before > {compose-file}; fi
-            cat old-names.txt
-          check: |-
-            {compose} config | grep CLUSTER_HOSTNAME
-          expect: >-
-            the old names. If not, they are set in another file, such as .env: old-names.txt
-            says which name each service gets
+          why: with the names on the wrong volumes, all nodes look healthy, but objects are missing
+          command: '{cluster:restore-names} --yes {weaviate.old-names}'
         - do: >-
             In the compose file, restore the old names in each CLUSTER_HOSTNAME, and in RAFT_JOIN if
-            it is set. This shows the lines
-          command: |-
-            {compose} config --no-interpolate | grep -nE 'CLUSTER_HOSTNAME|RAFT_JOIN'
+            it is set. Each node lists them under latestConfiguration in /v1/cluster/statistics
     - do: Recreate the containers, with the same volumes
       command: |-
         {compose} up -d
-      check: |-
-        for p in {weaviate.ports}; do curl -s -o /dev/null -w '%{http_code}\n' localhost:$p/v1/.well-known/ready; done
-      expect: 200 for each node, within a minute
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
-      why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-      expect: '0, after one minute. If a node is still not ready then, restart the leader'
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings node-renamed-on-old-volume

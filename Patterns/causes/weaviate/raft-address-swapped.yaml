@@ -54,20 +54,11 @@ remedy:
         only the leader also leaves the addresses swapped.
   steps:
     - do: Stop the nodes, block their old addresses with temporary containers, and start the nodes
-      why: the temporary containers exit after two minutes
-      command: |-
-        {compose} stop {weaviate.services}
-        for s in {weaviate.services}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-        {compose} start {weaviate.services}
-      check: |-
-        {compose} logs --since 5s {weaviate.services} | grep -c 'attempting to join'
-      expect: '0, after one minute'
-    - do: Wait until all nodes are ready. If one does not join, this restarts the leader
-      why: the leader may still be connected to a node's old address. Restarting the affected node does not help
-      command: |-
-        {define:ready}
-        for p in {weaviate.ports}; do ready $p ready 90 || {
-          leader=$(for q in {weaviate.ports}; do {weaviate.curl} -s localhost:$q/v1/cluster/statistics; done | sed -n 's/.*"leaderId":"\([^"]\{1,\}\)".*/\1/p' | head -n 1)
-          for n in {weaviate.named}; do [ "${n#*:}" != "$leader" ] || {compose} restart ${n%:*}; done; ready $p; }; done
-      expect: each port is ready
+      why: >-
+        if a node then stays outside, the leader is restarted: it may still be connected to an
+        old address
+      command: '{cluster:readdress} --now --yes'
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
+      otherwise: []
 source: recordings addresses-swapped, addresses-swapped-ended

@@ -127,129 +127,39 @@ remedy:
         Do not just add the settings and restart: the separate histories would be merged, and
         collections would be lost without an error. Do not upgrade first either.
     - text: >-
-        Some collections may be unreadable in the data that is moved aside: those with a replication
-        factor above 1 but below the number of nodes. The copy step reports this. Their files are
-        not lost, so keep the folder before-repair. A deleted object comes back if an old node
-        still has it.
+        Keep the folders before-repair until you are sure that nothing is missing. A deleted object
+        comes back if an old node still has it.
   apply-fixes-of:
     - compose/weaviate/raft-join-unset
     - compose/weaviate/raft-expect-low
   steps:
-    - do: Save the schema of every node, while all of them still run
-      why: this is the only record of which collections existed
-      command: |-
-        for p in {weaviate.ports}; do [ ! -s schema-$p.json ] || mv schema-$p.json schema-$p.json.$(date +%s)
-          {weaviate.curl} -s -H 'consistency: false' localhost:$p/v1/schema -o schema-$p.json; done; ls -l schema-*.json
-      expect: one non-empty file for each node
-    - do: Stop all nodes
-      command: |-
-        {compose} stop {weaviate.services}
-    - do: On the nodes that will rejoin empty, move the old data into the folder before-repair
-      for-each: weaviate.aside
-      why: it stays in the same volume; nothing is deleted
-      command: |-
-        {run:sh} -c 'cd {data-path} && mkdir before-repair && mv $(ls -A | grep -vx before-repair) before-repair/ && ls -A'
-      expect: >-
-        only before-repair, for each node. "File exists" means that an earlier repair left this
-        folder. If that repair was finished, rename the folder and repeat this step before you
-        continue
+    - do: Save the schema of every node, stop them, and move the data of {weaviate.aside.services} aside
+      why: it stays in the folder before-repair of the same volume; nothing is deleted
+      command: '{cluster:set-aside} --yes {weaviate.aside.services}'
     - do: Give all nodes the same RAFT settings
       set: {}
-    - do: Start the nodes in this order; each line waits for its nodes
+    - do: Start the nodes in order
       why: the leader must be a node that kept its data, not an emptied one
-      command: |-
-        {define:ready}
-        {compose} up -d {weaviate.first.service} && ready {weaviate.first.port} live &&
-          {compose} up -d {weaviate.majority.services} && ready {weaviate.kept.port} &&
-          {compose} up -d {weaviate.services} && for p in {weaviate.ports}; do ready $p || break; done
-    - do: Restore the shards that the emptied nodes stored for the other nodes
-      when: [weaviate/api/collection-in-several]
-      why: >-
-        a collection exists in several of the old clusters, so nodes stored objects for each other.
-        Applications must not write until this step is done.
-        Do not repeat it later, because it would replace newer data
-      command: |-
-        {compose} stop {weaviate.services}
-        for s in {weaviate.aside.services}; do {compose} run --rm --no-deps -T --entrypoint sh $s -c 'cd {weaviate.data-path}/before-repair && for d in */*/; do [ ! -d ../$d ] || case $d in raft/*) ;; *) rm -r ../$d && cp -a $d ../$d && echo $d;; esac; done'; done
-        {define:ready}
-        {compose} up -d {weaviate.services}; for p in {weaviate.ports}; do ready $p || break; done
-      expect: the restored folders, if any, then ready for each node
+      command: '{cluster:start} --first {weaviate.first.service} --kept {weaviate.kept.service} --yes {weaviate.majority.services}'
     - do: Copy the old data of the other nodes into the cluster
-      why: >-
-        each folder is opened by a temporary standalone node while the cluster keeps running.
-        Nothing newer is overwritten, and you can repeat this step
       unless: [weaviate/api/collection-in-several]
-      command: |-
-        {define:old}
-        for node in {weaviate.aside.pairs}; do old $node && logtriage cluster copy --from http://localhost:{weaviate.free-port} --to http://localhost:{weaviate.kept.port} --yes; done; docker rm -f {weaviate.old-container} >/dev/null 2>&1
-      expect: '"all there" for each node'
+      why: temporary nodes open the folders while the cluster runs. The newest version of an object wins
+      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --yes {weaviate.aside.services}'
     - do: Copy the old data of the other nodes into the cluster
-      why: >-
-        each folder is opened by a temporary standalone node while the cluster keeps running.
-        Nothing newer is overwritten, and you can repeat this step
       when: [weaviate/api/collection-in-several]
-      command: |-
-        {define:old}
-        {define:gather}
-        for node in {weaviate.aside.pairs}; do old $node; docker rm -f {weaviate.old-container} >/dev/null 2>&1; gather ${node%:*}; old $node && logtriage cluster copy --from http://localhost:{weaviate.free-port} --to http://localhost:{weaviate.kept.port} --yes; done; docker rm -f {weaviate.old-container} >/dev/null 2>&1
-      expect: '"all there" for each node'
-    - do: >-
-        If the copy says that it cannot read {weaviate.partial}, open that node's old data again and
-        work only on port {weaviate.free-port}, never on the cluster. Copy the collection's folder
-        in before-repair, save its schema, and delete the collection. Create it again with factor 1
-        and as many shards as the copy has folders, and list one object. Remove the temporary
-        container, replace each new shard folder by one from the copy, and repeat the previous step
-      why: with a factor below the number of nodes, an old node lacks some shards and refuses to list the rest
-      otherwise: []
-    - do: Enable async replication, so that Weaviate repairs replicas automatically
-      why: before 1.38 it is off by default, so a replica does not get the objects that it missed
-      versions: ">=1.26.0 <1.38.0"
-      unless: [compose/weaviate/async-replication-disabled]
-      command: |-
-        for c in {weaviate.filled}; do
-          {weaviate.curl} -s localhost:{weaviate.any.port}/v1/schema/$c | sed 's/"asyncEnabled":false/"asyncEnabled":true/' |
-            {weaviate.curl} -s -X PUT localhost:{weaviate.any.port}/v1/schema/$c -H 'content-type: application/json' -d @- -o /dev/null -w '%{http_code}\n'
-        done
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: one number under "objects", with no node name, for each collection without tenants, after seconds or minutes
-      otherwise: []
-    - do: Wait until the replicas have caught up; this version repairs them automatically
-      versions: ">=1.38.0"
-      unless: [compose/weaviate/async-replication-disabled]
-      command: |-
-        for c in {weaviate.replicated}; do for p in {weaviate.ports}; do printf "$c $p: "
-          {weaviate.curl} -s localhost:$p/v1/graphql -H 'content-type: application/json' -d '{"query":"{ Aggregate { '$c'(where:{path:[\"id\"],operator:Like,valueText:\"*\"}) { meta { count } } } }"}'
-          echo; done; done
-      expect: the same count on every port for each collection; repeat the command until they match
-      otherwise: []
-    - do: Read every object once at consistency level ALL, through each node
-      when: [compose/weaviate/async-replication-disabled]
-      why: ASYNC_REPLICATION_DISABLED is set, so nothing else fills the replicas
-      command: |-
-        for c in {weaviate.replicated}; do for p in {weaviate.ports}; do a=; while
-          r=$({weaviate.curl} -s localhost:$p/v1/graphql -H 'content-type: application/json' -d "{\"query\":\"{ Get { $c(consistencyLevel:ALL,limit:1000,after:\\\"$a\\\") { _additional { id } } } }\"}")
-          n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
-          printf '%.300s\n' "$r"; done; done
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: one number under "objects", with no node name, for each collection without tenants
-      otherwise: []
-    - do: Wait a minute after the start. If nodes are still trying to join, this command gives them new addresses
       why: >-
-        nodes that start together can get each other's old IP address; they then exit after ten
-        minutes
-      command: |-
-        if {compose} logs --since 5s {weaviate.together} | grep -q 'attempting to join'; then
-          {compose} stop {weaviate.together}
-          for s in {weaviate.together}; do {compose} run --rm -d --no-deps --entrypoint sleep $s 120; done
-          {compose} start {weaviate.together}
-        fi
-      check: |-
-        {compose} logs --since 5s {weaviate.together} | grep -c 'attempting to join'
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: >-
-        after one minute 0, then "one cluster of {weaviate.count} nodes" with all collections. If no
-        data is missing, you can delete the before-repair folders
+        nodes stored objects for each other, so these shards are put back first. Applications
+        must not write until this step is done
+      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --shared --yes {weaviate.aside.services}'
+    - do: Fill the replicas
+      why: before 1.38, a replica does not get the objects that it missed by itself
+      command: '{cluster:fill} --yes'
+      otherwise: []
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings seed-no-raft, naive-raft-fix, safe-repair; weaviate/weaviate cluster/bootstrap @v1.32.5

@@ -44,34 +44,13 @@ remedy:
         volume either: it may have the only copy of a shard. If no healthy node is left, only a
         backup has the schema.
   steps:
-    - do: Check that the other nodes have a leader
-      command: |-
-        {weaviate.curl} -s localhost:{weaviate.sound.port}/v1/cluster/statistics | grep -o '"leaderId":"[^"]*"' | sort -u
-      expect: one line with a name. If there is none, start the other nodes first
-    - do: Copy the raft folder from a healthy node; the damaged one is kept as raft.broken
+    - do: Copy the raft folder from {weaviate.sound.service}, and start the node
       for-each: weaviate.with-damaged-store
-      why: do not change the schema while this runs
-      command: |-
-        {stop}
-        {compose} exec -T {weaviate.sound.service} tar -C {weaviate.sound.data-path} -cf - raft | {run:sh} -c 'cd {data-path} && new=raft.new.$(date +%s) && mkdir $new && tar -C $new -xf - && [ -s $new/raft/raft.db ] &&
-          mv raft raft.broken && mv $new/raft raft && rmdir $new && ls raft'
-      expect: raft.db and snapshots
-    - do: Start it
-      for-each: weaviate.with-damaged-store
-      command: |-
-        {up}
-    - do: Wait until it is ready
-      command: |-
-        {define:ready}
-        ready {port} ready 40 || { {compose} restart {fetcher} && ready {port}; }
-      why: >-
-        this node does not contact the others. If it stays alone, the command restarts another node,
-        which then connects to it
+      why: the damaged one is kept as raft.broken. Do not change the schema while this runs
+      command: '{cluster:copy-raft} --from {weaviate.sound.service} --yes {service}'
       otherwise:
-        - do: Wait until it is ready
-          command: |-
-            {define:ready}
-            ready {port}
-          for-each: weaviate.with-damaged-store
-      for-each: weaviate.with-damaged-store
+        - do: Start the other nodes until they have a leader, and run logtriage again
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
+      otherwise: []
 source: recordings raft-store-corrupt

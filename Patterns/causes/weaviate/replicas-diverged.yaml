@@ -63,37 +63,20 @@ remedy:
     - compose/weaviate/async-replication-disabled
   steps:
     - do: Read every object once at consistency level ALL, through each node
-      why: >-
-        this copies missing objects to the other replicas immediately, on every version; it prints
-        one dot per 1000 objects. Each node passes on only the objects that it has
-      command: |-
-        for c in {weaviate.unequal}; do for p in {weaviate.ports}; do a=; while
-          r=$({weaviate.curl} -s localhost:$p/v1/graphql -H 'content-type: application/json' -d "{\"query\":\"{ Get { $c(consistencyLevel:ALL,limit:1000,after:\\\"$a\\\") { _additional { id } } } }\"}")
-          n=$(printf '%s' "$r" | sed -n 's/.*"id":"\([^"]*\)".*/\1/p'); [ -n "$n" ]; do a=$n; printf .; done
-          printf '%.300s\n' "$r"; done; done
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: one number under "objects", with no node name, for each collection without tenants
+      why: this copies missing objects to the other replicas at once, on every version
+      command: '{cluster:fill} --read --yes'
+      otherwise: []
     - do: Remove ASYNC_REPLICATION_DISABLED
       set: {}
       when: [compose/weaviate/async-replication-disabled]
     - do: Restart the nodes one at a time
-      command: |-
-        {define:ready}
-        {define:back}
-        for n in {weaviate.pairs}; do {compose} up -d --no-deps ${n%:*} && back ${n#*:} || break; done
-      expect: one line for each node. The command stops if a node does not come back
       when: [compose/weaviate/async-replication-disabled]
-    - do: Enable async replication, so that Weaviate repairs replicas automatically
-      why: before 1.38 it is off by default, so a replica does not get the objects that it missed
-      versions: ">=1.26.0 <1.38.0"
-      command: |-
-        for c in {weaviate.filled}; do
-          {weaviate.curl} -s localhost:{weaviate.any.port}/v1/schema/$c | sed 's/"asyncEnabled":false/"asyncEnabled":true/' |
-            {weaviate.curl} -s -X PUT localhost:{weaviate.any.port}/v1/schema/$c -H 'content-type: application/json' -d @- -o /dev/null -w '%{http_code}\n'
-        done
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: one number under "objects", with no node name, for each collection without tenants, after seconds or minutes
+      command: '{cluster:restart} --yes'
+    - do: Fill the replicas
+      why: before 1.38, a replica does not get the objects that it missed by itself
+      command: '{cluster:fill} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
       otherwise: []
 source: recordings async-disabled-cluster-wide, partition-and-heal, node-replaced-empty, safe-repair

@@ -25,21 +25,11 @@ remedy:
     - do: Stop the node
       command: |-
         {compose} stop {weaviate.services}
-    - do: Save its data before anything starts again
-      command: |-
-        for s in {weaviate.services}; do [ ! -s saved-$s.tar ] || mv saved-$s.tar saved-$s.tar.$(date +%s)
-          {compose} run --rm --no-deps -T --entrypoint tar $s -C {weaviate.data-path} -cf - . > saved-$s.tar; done; ls -l saved-*.tar
-      expect: one non-empty file for each node
+    - do: Save the data of each node before anything starts again
+      command: '{cluster:save} --yes'
     - do: >-
         Go back to the release that wrote the data. Use the data from before the upgrade (your
         backup, or the files you just saved), and check that the objects are there
-      command: 'grep -n "image:" {compose-file}'
-    - do: >-
-        Then upgrade one minor release at a time, always to its latest patch release. Count the
-        objects after each start. This shows the current release
-      command: |-
-        {compose} config --images
-      check: |-
-        logtriage cluster $(printf ' --node %s' {weaviate.addresses})
-      expect: as many objects as before
+    - do: Then upgrade one minor release at a time, always to its latest patch release. Check after each start
+      command: '{cluster:verify}'
 source: "weaviate/weaviate cluster/store.go @v1.25.0; langgenius/dify #27291"

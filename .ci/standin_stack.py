@@ -1,0 +1,300 @@
+"""A compose project of Weaviate nodes in one process, for following remedies without a server.
+
+Volumes are temporary folders, and a container's programs run in them. Each node answers on a port
+of its own that the system chooses. `Stack.changes` lists in order what the commands changed.
+"""
+import http.server, json, os, pathlib, re, shutil, socketserver, subprocess, sys, tempfile, threading, urllib.parse
+import yaml
+
+DATA = "/var/lib/weaviate"
+FILES = "raft/raft.db article/a/lsm/objects/1.db article/b/lsm/objects/2.db article/a/main.hnsw.commitlog.d/1".split()
+PROGRAMS = {
+    # The engine decides what a call does; a container's program runs here, with the caller's streams.
+    "docker": f"""#!{sys.executable} -SE
+import json, os, socket, sys
+connection = socket.socket(socket.AF_UNIX); connection.connect(os.environ["HOME"] + "/engine")
+connection.sendall(json.dumps(sys.argv[1:]).encode() + b"\\n")
+reply = json.loads(connection.makefile().readline())
+if "run" in reply: os.execvpe(reply["run"][0], reply["run"], {{**os.environ, **reply["env"]}})
+print(reply.get("out", ""), end=""); sys.exit(reply.get("status", 0))""",
+    "df": '#!/bin/sh\nprintf "Filesystem\\n%s\\n" "$DISK"',
+    "wget": '#!/bin/sh\nfor url; do :; done; docker debug "$NODE" "$url"',
+    "sudo": '#!/bin/sh\ndocker sudo "$1" "$2" "$3"',
+    # Waits of a shell pass at once.
+    "sleep": "#!/bin/sh",
+    "date": '#!/bin/sh\nn=$(($(cat "$HOME/clock" 2>/dev/null || echo 1800000000) + 10)); echo $n | tee "$HOME/clock"',
+}
+
+
+class Store:
+    """Collections and objects, each object as (title, update time)."""
+
+    def __init__(self, objects, factor):
+        self.schema, self.objects = {}, {}
+        for name, own in objects.items(): self.add(name, own, factor)
+
+    def add(self, name, objects, factor, is_async=False):
+        self.schema[name] = {"class": name, "vectorizer": "none", "properties": [{"name": "title", "dataType": ["text"]}], "replicationConfig": {"factor": factor, "asyncEnabled": is_async}}
+        self.objects[name] = {f"0000000{n}-0000-4000-8000-000000000000": value for n, value in objects.items()}
+
+    def shown(self, name, id):
+        title, time = self.objects[name][id]
+        return {"class": name, "creationTimeUnix": time, "id": id, "lastUpdateTimeUnix": time, "properties": {"title": title}, "vector": [1, 2]}
+
+
+class Stack:
+    """`state` says what is wrong; its keys are the attributes with a default below."""
+    tmpfs = full = alone = down = ()   # services
+    joining = stays_full = read_only = unreadable = split = False
+    enlarged = False            # whether a full tmpfs gets room
+    emptied = False             # whether the volumes start empty
+    room, factor, fails, content = 9000, 3, None, "objects"
+    collections = ()            # beside those of the recording
+    empty = ()                  # folders in volumes
+    counts = {}                 # by service; None where a node cannot count
+    old = {}                    # by service, the objects in before-repair
+    owner, copy = "node1", "READY"
+
+    def __init__(self, recording, program, edits=(), files=(), **state):
+        vars(self).update(state)
+        self.base = tempfile.TemporaryDirectory()
+        self.home = pathlib.Path(shutil.copytree(recording, f"{self.base.name}/stack", ignore=shutil.ignore_patterns("truth.json", "json-file", "compose-logs.txt")))
+        self.changes, self.output, self.servers, self.held, self.open = [], "", [], {}, {}
+        self.lock, self.stores, self.parsed = threading.RLock(), {}, {}
+        for names, old, new in edits: self.edit(names, old, new)
+        self.cluster = Store({}, self.factor)
+        for name in self.collections: self.cluster.add(name, {}, self.factor)
+        is_async = "weaviate:1.39" in (self.home / "docker-compose.yaml").read_text()
+        for path in self.home.glob("api/*/schema*.json"):
+            for own in json.loads(path.read_text() or "{}").get("classes") or []:
+                self.cluster.add(own["class"], {1: ("kept", 500)}, own["replicationConfig"]["factor"], is_async or own["replicationConfig"].get("asyncEnabled", False))
+        self.ports = {}
+        for service, settings in self.config().items():
+            for port in settings["ports"][:1]:
+                self.ports[service] = own = self.serve(0, service)
+                self.edit("docker-compose.yaml", rf"\b{port['published']}(?=:{port['target']}\b)", str(own))
+                self.edit("inspect.json", rf'"HostPort": *"{port["published"]}"', f'"HostPort": "{own}"')
+        self.free_port = self.serve_row()
+        self.stopped = set(self.down)
+        for name in [f"{service}/{name}" for service in self.ports for name in FILES if not self.emptied] + list(files):
+            path = self.home / "volumes" / name
+            path.parent.mkdir(parents=True, exist_ok=True); path.write_text(self.content.get(name.split("/")[0], "objects") if isinstance(self.content, dict) else self.content)
+        for name in self.empty: (self.home / "volumes" / name).mkdir(parents=True)
+        (self.home / "bin").mkdir()
+        wrapper = f'#!/bin/sh\nexec "{program}" "$@" --timeout 4'
+        for name, text in {**PROGRAMS, "logtriage": wrapper}.items(): (self.home / "bin" / name).write_text(text + "\n"); (self.home / "bin" / name).chmod(0o755)
+        self.serve_engine()
+        self.seen = self.snapshot()
+
+    def close(self):
+        for server in self.servers: server.shutdown(); server.server_close()
+        self.base.cleanup()
+
+    def edit(self, names, old, new):
+        for path in self.home.glob(names): path.write_text(re.sub(old, lambda _: new, path.read_text()))
+
+    def config(self):
+        """The services as `docker compose config` gives them."""
+        variables = dict(line.split("=", 1) for path in self.home.glob(".env") for line in path.read_text().splitlines() if "=" in line)
+        services = {}
+        for path in [self.home / "docker-compose.yaml", *self.home.glob("compose.override.yaml")]:
+            text = re.sub(r"\$\{(\w+)(?::-([^}]*))?\}", lambda m: variables.get(m[1], m[2] or ""), path.read_text())
+            if text not in self.parsed: self.parsed[text] = yaml.safe_load(text)
+            for name, own in self.parsed[text]["services"].items():
+                listed = own.get("environment") or {}
+                environment = dict(entry.split("=", 1) for entry in listed) if isinstance(listed, list) else {key: str(value) for key, value in listed.items()}
+                if name in services: services[name]["environment"].update(environment); continue
+                ports = [{"published": str(port).split(":")[-2], "target": int(str(port).split(":")[-1])} for port in own.get("ports", []) if ":" in str(port)]
+                volumes = [dict(zip(("source", "target"), volume.split(":"))) for volume in own.get("volumes", [])]
+                services[name] = {"image": own.get("image", ""), "environment": environment, "ports": ports if "weaviate" in own.get("image", "") else [], "volumes": volumes}
+        return services
+
+    def run(self, command):
+        """Runs shell text in the project's folder, and returns its exit status."""
+        command = re.sub(r"\b18080\b", str(self.free_port), command)
+        environment = {"PATH": f"{self.home}/bin:/usr/bin:/bin", "HOME": str(self.home)}
+        result = subprocess.run(["sh", "-c", command], cwd=self.home, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=180)
+        self.output += result.stdout + result.stderr
+        self.note()
+        return result.returncode
+
+    # What changed
+
+    def paths(self): return {str(path.relative_to(self.home / "volumes")) for path in self.home.glob("volumes/**/*")}
+
+    def snapshot(self):
+        files = {re.sub(r"(\.\d+)+(?=/|$)", ".N", path) for path in self.paths() if (self.home / "volumes" / path).is_file() and "/." not in path}
+        files |= {re.sub(r"saved-(.*)\.tar", r"\1-data.tar", path.name) for path in self.home.glob("[!.]*.tar") if path.stat().st_size}
+        files |= {f"schema of {service}" for service, port in self.ports.items() if (self.home / f"schema-{port}.json").exists()}
+        return files | {f"{service} {name}={value}" for service, own in self.config().items() for name, value in own["environment"].items()}
+
+    def note(self, *words):
+        """Adds what changed in files since the last change, and then this change."""
+        with self.lock:
+            now = self.snapshot()
+            gone, new, moves = sorted(self.seen - now), sorted(now - self.seen), []
+            for old in list(gone):
+                alike = [(len(os.path.commonprefix([old.split("/")[::-1], path.split("/")[::-1]])), path) for path in new if path.split("/")[0] == old.split("/")[0]]
+                depth, path = max(alike, default=(0, ""))
+                if not depth: continue
+                gone.remove(old); new.remove(path)
+                moves.append("move " + " to ".join(name.rsplit("/", depth - 1)[0] for name in (old, path)))
+            self.changes += list(dict.fromkeys(moves)) + [f"gone {name}" for name in gone] + [f"new {name}" for name in new]
+            self.seen = now
+            if words: self.changes.append(" ".join(words))
+
+    # The engine
+
+    def serve_engine(self):
+        stack = self
+
+        class Handler(socketserver.StreamRequestHandler):
+            def handle(self): self.wfile.write(json.dumps(stack.docker(json.loads(self.rfile.readline()))).encode() + b"\n")
+        self.start(socketserver.ThreadingUnixStreamServer(str(self.home / "engine"), Handler))
+
+    def start(self, server):
+        self.servers.append(server)
+        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
+
+    def inside(self, service, words):
+        if words[0] == self.fails: return {"status": 1}
+        folder, settings = self.home / "volumes" / service, self.config().get(service, {})
+        folder.mkdir(parents=True, exist_ok=True)
+        use = "10000 0 100%" if service in self.full else f"1000 {self.room} 10%"
+        environment = {**settings.get("environment", {}), "PERSISTENCE_DATA_PATH": str(folder), "NODE": service, "DISK": f"{'tmpfs' if service in self.tmpfs else '/dev/sda'} 10000 {use} /data"}
+        return {"run": [re.sub(rf"{DATA}|(?<![\w/])/(data|old)\b", str(folder), word) for word in words], "env": environment}
+
+    def docker(self, words):
+        if words[0] == "compose":
+            words = words[1:]
+            while words[0] in ("-p", "-f"): words = words[2:]
+        verb, rest, options = words[0], words[1:], {}
+        while rest and rest[0].startswith("-"):
+            takes = rest[0] in "--entrypoint --name -e --since --tail --format --filter --network -v".split()
+            options.setdefault(rest[0].split("=")[0], []).append(rest[1] if takes else rest[0]); rest = rest[1 + takes:]
+        if verb == "config": return {"out": json.dumps({"name": "shop", "services": self.config()})}
+        if verb == "logs" and "--since" in options: return {"out": "attempting to join\n" * self.joining}
+        if verb == "logs": return {"out": "".join(line for name in rest for path in self.home.glob(f"logs/{name}.log") for line in path.open() if re.search("no space|of index", line))}
+        if verb == "ps" and "--filter" in options: return {"out": "".join(name for name in [*self.open, "volume=shop_weaviate-data-1"] if options["--filter"][0].endswith(name))}
+        if verb == "ps" and "--format" in options: return {"out": "".join(f"{name} {own['image']}\n" for name, own in self.config().items())}
+        if verb == "ps": return {"out": "".join(f"{name}\n" for name in rest if "--all" in options or name not in self.stopped)}
+        if verb == "volume": return {"out": "".join(f"shop_weaviate-data-{n}\n" for n in (1, 2, 3))}
+        if verb == "inspect": return {"out": "shop\n"}
+        if verb == "container": return {"out": json.dumps([{"Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
+        if verb == "system": self.make_room()
+        if verb in ("debug", "sudo"): self.note(verb, *rest); self.counts = {}
+        if verb == "cp" and rest[-1] == "-": return {"run": ["tar", "-C", str(self.home), "-cf", "-", "ps.txt"], "env": {}}
+        if verb == "exec":
+            service = self.open[rest[0]][0] if rest[0] in self.open else rest[0]
+            return {"status": 1} if service in self.stopped else self.inside(service, rest[1:])
+        if verb == "run": return self.new_container(rest, options)
+        if verb == "rm":
+            for name in rest:
+                if name in self.open: self.note("close", self.open.pop(name)[0])
+                if name in self.held: self.note("release", self.held.pop(name))
+        if verb in ("stop", "start", "restart", "up"): self.switch(verb, rest, options)
+        return {}
+
+    def make_room(self):
+        if not self.stays_full and (self.enlarged or not self.tmpfs): self.full = ()
+
+    def new_container(self, rest, options):
+        if "-v" in options: return self.inside(options["-v"][0].split(":")[0], options["--entrypoint"] + rest[1:])
+        if "--name" in options:
+            self.note("open", rest[0], "with", *options["-e"])
+            self.open[options["--name"][0]] = rest[0], int(options["--publish"][0].split("=")[1].split(":")[-2])
+            self.stores.setdefault(rest[0], Store(self.old.get(rest[0], {"Article": {}}), self.factor))
+            return {}
+        if options["--entrypoint"] != ["sleep"] or self.fails == "sleep": return self.inside(rest[0], options["--entrypoint"] + rest[1:])
+        self.note("hold", *rest); self.held[f"id-{rest[0]}"] = rest[0]; self.joining = False
+        return {"out": f"id-{rest[0]}\n"}
+
+    def switch(self, verb, services, options):
+        self.note(verb, *[option for option in options if option != "-d"], *services)
+        for service in services or list(self.config()):
+            (self.stopped.add if verb == "stop" else self.stopped.discard)(service)
+            if verb == "restart" and service not in self.alone: self.alone = ()
+            if verb == "up" and (self.home / "volumes" / service / "before-repair").exists():
+                (self.home / "volumes" / service / "article/a").mkdir(parents=True, exist_ok=True)
+            if verb == "restart" and self.cluster.schema.get("Article", {}).get("replicationConfig", {}).get("asyncEnabled"): self.counts = {}
+            if verb == "up": self.read_only = False
+            if verb != "start" and service in self.tmpfs and service not in self.held.values() and (verb != "up" or services):
+                shutil.rmtree(self.home / "volumes" / service); (self.home / "volumes" / service).mkdir()
+
+    # The nodes
+
+    def serve(self, port, service):
+        stack = self
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def log_message(self, *_): pass
+            def do_GET(self):
+                body = self.rfile.read(int(self.headers.get("content-length", 0))).decode()
+                with stack.lock: status, reply = stack.respond(service, self.server.server_port, self.command, urllib.parse.urlsplit(self.path), body)
+                data = json.dumps(reply, separators=(",", ":")).encode() + b"\n"
+                self.send_response(status); self.send_header("Content-Length", str(len(data))); self.end_headers(); self.wfile.write(data)
+            do_POST = do_PUT = do_DELETE = do_GET
+        self.start(http.server.ThreadingHTTPServer(("127.0.0.1", port), Handler))
+        return self.servers[-1].server_port
+
+    def serve_row(self):
+        """Takes three ports in a row, for temporary nodes and services that are added."""
+        while True:
+            first = self.serve(0, None)
+            try: self.serve(first + 1, None); self.serve(first + 2, None)
+            except OSError: continue
+            return first
+
+    def respond(self, service, port, method, url, body):
+        path, query = url.path.removeprefix("/v1/"), dict(urllib.parse.parse_qsl(url.query))
+        config = {name: own for name, own in self.config().items() if own["ports"]}
+        owner = next((name for name, own in self.open.values() if own == port), None)
+        service = owner or service or next((name for name, own in config.items() if own["ports"][0]["published"] == str(port)), None)
+        if not service or service in self.stopped: return 503, {}
+        store, who = (self.stores[owner], f"old {owner}") if owner else (self.cluster, service)
+        names = ["old"] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
+        if path.startswith(".well-known"): return (503 if service in self.alone and not owner and path.endswith("ready") else 200), {}
+        if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderId": name if self.split else names[-1]} for name in names]}
+        if path.startswith("nodes"):
+            shards = [{"class": name, "name": "a", "vectorIndexingStatus": "READONLY" if self.read_only else "READY"} for name in store.schema]
+            return 200, {"nodes": [{"name": name, "shards": shards, "status": "HEALTHY"} for name in names]}
+        if path == "graphql": return self.graphql(store, service, owner, body)
+        if path == "replication/replicate/list": return 200, [{"collection": "Article", "status": {"state": self.copy}}]
+        if path == "replication/sharding-state": return (200, {"shardingState": {"shards": [{"replicas": [self.owner], "shard": "a"}]}}) if self.owner else (404, {})
+        if path == "batch/objects":
+            objects = json.loads(body)["objects"]
+            for one in objects:
+                self.note("write", one["class"], one["id"][7], one["properties"]["title"], "through", who)
+                store.objects[one["class"]][one["id"]] = one["properties"]["title"], 9000
+            return 200, [{"id": one["id"], "result": {"status": "SUCCESS"}} for one in objects]
+        if method != "GET": return self.write(store, who, method, path, json.loads(body or "{}"), config)
+        if path == "schema": return 200, {"classes": list(store.schema.values())}
+        if path.removeprefix("schema/") in store.schema: return 200, store.schema[path.removeprefix("schema/")]
+        if path == "objects":
+            name = query["class"]
+            if owner and self.unreadable and store.schema[name]["replicationConfig"]["factor"] > 1: return 500, {"error": [{"message": "resolve node name to host"}]}
+            if owner and not (self.home / "volumes" / owner / "before-repair" / name.lower()).exists():
+                for shard in range(store.schema[name].get("shardingConfig", {}).get("desiredCount", 0)): (self.home / "volumes" / owner / "before-repair" / name.lower() / f"new{shard}").mkdir(parents=True)
+            return 200, {"objects": [store.shown(name, id) for id in sorted(store.objects[name]) if id > query.get("after", "")][:int(query["limit"])]}
+        parts = path.split("/")
+        return (200, store.shown(*parts[1:])) if parts[0] == "objects" and parts[2] in store.objects.get(parts[1], {}) else (404, {})
+
+    def graphql(self, store, service, owner, body):
+        name = re.search(r"(?:Aggregate|Get) *\{ *(\w+)", body)[1]
+        if "Aggregate" in body:
+            count = len(store.objects.get(name, {})) if owner or name != "Article" else self.counts.get(service, len(store.objects.get(name, {})))
+            return 200, {"errors": [{"message": "closed"}]} if count is None else {"data": {"Aggregate": {name: [{"meta": {"count": count}}]}}}
+        first = 'after:\\"\\"' in body
+        if first and "consistencyLevel:ALL" in body: self.note("read at ALL", name, "through", service); self.counts = {}
+        return 200, {"data": {"Get": {name: [{"_additional": {"id": id}} for id in store.objects.get(name, {}) if first]}}}
+
+    def write(self, store, who, method, path, body, config):
+        told = {key: body[key] for key in ("class", "replicationConfig", "shardingConfig", "status", "shard", "sourceNode", "targetNode", "type") if key in body}
+        self.note(method, path, json.dumps(told, sort_keys=True), "through", who)
+        if "/shards/" in path: self.read_only = False
+        elif path == "replication/replicate": self.owner = body["targetNode"]
+        elif method == "DELETE": name = path.split("/")[1]; del store.schema[name]; shutil.rmtree(self.home / "volumes" / who[4:] / "before-repair" / name.lower())
+        elif "class" in body:
+            store.schema[body["class"]] = body; store.objects.setdefault(body["class"], {})
+            if method == "PUT": self.counts = {}
+        return 200, body
