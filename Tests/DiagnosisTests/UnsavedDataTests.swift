@@ -33,7 +33,8 @@ import Testing
   func dataIsCopiedOutBeforeANewContainer(command: String) {
     #expect(
       Self.saved(command).first?.command
-        == "docker compose stop db && \(Self.copy); docker compose start db")
+        == "docker compose stop db && \(Self.copy) || { docker compose start db; false; }\n"
+        + "docker compose start db")
   }
 
   @Test func dataOfAWeaviateNodeIsCopiedOutToo() {
@@ -44,7 +45,7 @@ import Testing
 
   @Test func whatWasStoppedBeforeStaysSo() {
     let steps = Self.saved("docker compose stop db", "docker compose up -d")
-    #expect(steps[1].command == Self.copy)
+    #expect(steps[1].command == Self.copy + " || false")
   }
 
   @Test(arguments: [

@@ -75,7 +75,9 @@ struct UnsavedData {
       let aside = "{ [ ! -e \(to) ] || mv \(to) \(to).$(date +%s); }"
       let copy =
         "docker cp --archive \(container):\(from) \(to).$$ && \(aside) && mv \(to).$$ \(to)"
-      commands.append(isStopped ? copy : "\(stop) && \(copy); \(start)")
+      // `set -e` ends a script only at the last command of a line, so a failure is repeated there.
+      commands.append(
+        isStopped ? "\(copy) || false" : "\(stop) && \(copy) || { \(start); false; }\n\(start)")
       checks.append(to)
     }
     guard !names.isEmpty else { return steps }

@@ -29,8 +29,10 @@ struct FixScript {
     let title = diagnosis.shown.causes.first { $0.id == remedy.cause }?.title ?? remedy.title
     var lines = Self.comment("\(title) [\(remedy.cause)]")
     if let danger = remedy.danger { lines += Self.comment("DANGER: \(danger)") }
-    // Each step on a Weaviate cluster relies on the one before it.
-    if remedy.steps.contains(where: { $0.command?.hasPrefix("logtriage cluster ") == true }) {
+    // Each step relies on the one before it: a new container must not follow a failed copy.
+    if remedy.steps.count(where: { $0.command != nil && $0.operation != .optional }) > 1
+      || remedy.steps.contains(where: { $0.command?.hasPrefix("logtriage cluster ") == true })
+    {
       lines.append("set -e   # after a failure, go on with the line that failed")
     }
     var edits = editLines(of: remedy)
