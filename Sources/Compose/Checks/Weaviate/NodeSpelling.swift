@@ -26,7 +26,8 @@ extension WeaviateNode {
   /// The unknown variables that resemble a known one which is not set.
   var misspellings: [(variable: EnvironmentVariable, intended: String)] {
     service.environment.prefix(256).compactMap { variable in
-      guard !variable.value.isEmpty, let intended = WeaviateVariables.intended(by: variable.name),
+      guard !variable.value.isEmpty,
+        let intended = WeaviateVariables.intended(by: variable.name, minor: version?.minor),
         setting(intended) == nil
       else { return nil }
       return (variable, intended)
