@@ -77,6 +77,7 @@ struct IncidentDiagnosis {
     {
       return server
     }
+    if let service = misconfigured(in: evidence, root: cause.incident) { return service }
     let services = evidence.compactMap { finding in
       let node = finding.subject?.kind == .node ? finding.subject?.name : nil
       return finding.service
@@ -85,5 +86,19 @@ struct IncidentDiagnosis {
     guard let root = cause.incident else { return services.first }
     let isRootDown = scope.base.health.services[root]?.isDown == true
     return isRootDown || services.contains(root) ? root : services.first ?? root
+  }
+
+  /// The one service whose settings support a cause, where it cannot report the fault itself.
+  ///
+  /// It has no container, or it is a node whose errors the other nodes of its cluster log.
+  private func misconfigured(in evidence: [Finding], root: String?) -> String? {
+    let settings = evidence.filter { $0.kind == .compose }
+    let names = Set(settings.filter { $0.id == settings.first?.id }.compactMap(\.service))
+    guard let root, names.count == 1, let name = names.first else { return nil }
+    let isPeerNode =
+      scope.base.clusterNodes.isSuperset(of: [root, name]) && settings[0].severity != .info
+      && scope.base.health.services[root]?.isDown == false
+    let isAbsent = scope.base.inputs.contains("inspect") && scope.base.health.services[name] == nil
+    return isPeerNode || isAbsent ? name : nil
   }
 }

@@ -6,12 +6,13 @@ import Testing
 @testable import TriageCLI
 
 @Suite struct ProjectMembersTests {
-  private static func members(_ volume: String, _ files: [String: String]) throws
+  private static func members(_ volume: String, _ files: [String: String], more: String = "") throws
     -> [Collection.Member]
   {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
-    try folder.write("compose.yaml", "services: {app: {image: app, volumes: ['\(volume)']}}\n")
+    try folder.write(
+      "compose.yaml", "services: {app: {image: app, volumes: ['\(volume)']\(more)}}\n")
     for (path, text) in files { try folder.write(path, text) }
     let url = folder.url
     var evidence = StackEvidence()
@@ -25,6 +26,11 @@ import Testing
     let large = String(repeating: "#", count: 300_000)
     let files = ["c/a.conf": "a", "c/app.py": "a", "c/large.conf": large, "d/b.conf": "a"]
     #expect(try Self.members("./c:/etc/app", files).map(\.name) == ["c/a.conf"])
+  }
+
+  @Test(arguments: [(", env_file: app.env", ["app.env"]), ("", [])])
+  func anEnvFileIsSavedIfAServiceReadsIt(setting: String, saved: [String]) throws {
+    #expect(try Self.members("data:/d", ["app.env": "A=1"], more: setting).map(\.name) == saved)
   }
 
   @Test(arguments: [("/run/secrets", true), ("/root/.kube", true), ("/etc/app", false)])

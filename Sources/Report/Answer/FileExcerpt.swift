@@ -37,7 +37,9 @@ struct FileExcerpt: Equatable {
           return (edit.file, Line(number: edit.line, text: edit.text, marked: edit.old, note: note))
         })
     }
-    for group in findings where group.kind == .compose && group.severity != .info {
+    // A setting that is right is shown only where it is the strongest evidence.
+    for group in findings
+    where group.kind == .compose && (group.severity != .info || group.id == findings.first?.id) {
       let samples = (group.findings.first?.samples ?? []).prefix(maxLines)
       let lines = samples.enumerated().compactMap { index, sample -> (String, Line)? in
         guard let number = sample.line, !sample.text.isEmpty else { return nil }

@@ -24,10 +24,11 @@ enum ClusterErrors {
 
   /// Nodes that ran an older minor version between two newer ones.
   private static func revertedDowngrades(_ engine: EngineRecords) -> [Finding] {
-    let starts = engine.events.values.filter {
-      $0.action == "start" && ImageProduct.of(image: $0.image) == "weaviate"
+    // The events may begin after the start of the first version, and then only its end names it.
+    let runs = engine.events.values.filter {
+      ["start", "die"].contains($0.action) && ImageProduct.of(image: $0.image) == "weaviate"
     }
-    return Dictionary(grouping: starts, by: \.service).compactMap { service, events in
+    return Dictionary(grouping: runs, by: \.service).compactMap { service, events in
       let minors = events.compactMap { event in
         ImageProduct.version(inImage: event.image)?.split(separator: ".").dropFirst().first
           .flatMap { Int($0) }

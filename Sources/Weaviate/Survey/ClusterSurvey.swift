@@ -155,14 +155,20 @@ package struct ClusterSurvey: Sendable {
     _ service: String, _ name: String?, _ view: NodeView?, _ cluster: ClusterView
   ) -> Node {
     let member = name.flatMap { cluster.members[$0] }
+    // What all members say alike also holds for a node whose name is not known.
+    let any = cluster.members.values.first
+    let isAgreed = cluster.members.values.allSatisfy {
+      $0.leader == any?.leader && $0.voters == any?.voters
+    }
+    let shared = name == nil && view?.ready == 200 && isAgreed ? any : member
     let listed = cluster.listing.flatMap { $0.nodes ?? [] }.filter { $0.name == name }
     let worst = listed.first { $0.status != "HEALTHY" } ?? listed.first
     let expected = cluster.expected.first { $0.service == service }
     return Node(
       service: service, name: name, isReachable: view?.isReachable,
       isReady: view?.ready.flatMap { [200: true, 503: false][$0] },
-      version: view?.version ?? worst?.version ?? expected?.version, leader: member?.leader,
-      state: member?.state, voters: member?.voters ?? [],
+      version: view?.version ?? worst?.version ?? expected?.version, leader: shared?.leader,
+      state: member?.state, voters: shared?.voters ?? [],
       nonVoters: (member?.configuration ?? []).filter { !$0.isVoter }.map(\.id).sorted(),
       appliedIndex: member?.appliedIndex,
       sees: view?.nodes.map { Set($0.map(\.name)).sorted() }, gossip: worst?.status)
