@@ -76,6 +76,24 @@ import Testing
     #expect(try stack.report().contains("docker events") == isDown)
   }
 
+  @Test(arguments: [(true, "haproxy/check-path-wrong"), (false, "app/upstream-port-wrong")])
+  func aServerThatAnswersItsChecksIsNotOnAnotherPort(answers: Bool, cause: String) throws {
+    var stack = MadeStack()
+    stack.add("lb", image: "haproxy:2.6")
+    stack.add("web")
+    stack.files["compose.yaml"] =
+      "services:\n  lb: {image: haproxy, depends_on: [web]}\n  web: {image: shop}\n"
+    stack.log(
+      "lb", at: 0, "[WARNING] (8) : Server shop/web is DOWN, reason: Layer4 connection problem")
+    stack.log("lb", at: 0, "[ALERT] (8) : backend 'shop' has no server available!")
+    for second in 1...60 {
+      stack.log("lb", at: second, #"10.0.0.3 - - [01/Jan/2026 10:00:00] "GET / HTTP/1.1" 503 -"#)
+      guard answers else { continue }
+      stack.log("web", at: second, #"10.0.0.2 - - [01/Jan/2026 10:00:00] "GET /up HTTP/1.0" 404 -"#)
+    }
+    #expect(Self.causes(try stack.json()).first?.hasPrefix(cause) == true)
+  }
+
   @Test func explainPrintsTheRowsThatDecided() throws {
     let lines = try Self.twoFaults().report("--explain", "db").split(separator: "\n")
     #expect(lines.first?.hasPrefix("db: failing [errors-go-on]") == true)

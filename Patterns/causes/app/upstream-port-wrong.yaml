@@ -34,6 +34,8 @@ refuted-by:
     because: 'the service is not running'
   - finding: container/upstream-listens-elsewhere
     because: 'the proxy is the client'
+  - finding: http/requests-refused
+    because: 'the service receives the requests, and answers them with an error'
 risk-when:
   - finding: compose/peer-port-differs
     explanation: 'a setting has a port that the service does not listen on'

@@ -7,15 +7,20 @@ class: setting-invalid
 applies-to: haproxy
 evidence:
   - finding: haproxy/check-wrong-answer
-    strength: always
+    strength: usually
     decisive: true
   - finding: haproxy/no-server
     strength: usually
     leak: uncommon
   - finding: haproxy/request-without-server
     strength: sometimes
+  - finding: http/requests-refused
+    strength: sometimes
+    leak: specific
+# HAProxy logs only the first reason for DOWN, which may be a refusal while the server was starting.
 requires:
-  - haproxy/check-wrong-answer
+  - [haproxy/check-wrong-answer, http/requests-refused]
+  - [haproxy/check-wrong-answer, haproxy/no-server]
 leads-to:
   - docker/dependency-down
 explains: [a-stopped-service]
