@@ -11,6 +11,7 @@ package final class RangeSource: ByteSource {
 
   /// How far a bound may move; beyond that the file cannot be divided there.
   private static let longestMove = 64 << 20
+  private static let longestKept = 4 << 20
   private static let step = 1 << 18
 
   /// Moves the bounds of a range of a file with a size, in bytes, to where it may be divided.
@@ -80,6 +81,11 @@ package final class RangeSource: ByteSource {
       {
         bytes.removeSubrange(...before)
         begin += before + 1
+      }
+      // An over-long line is not kept; the search goes on at its end.
+      if bytes.count > longestKept {
+        begin += bytes.count - step
+        bytes.removeFirst(bytes.count - step)
       }
     }
     throw .refused(path: path, reason: "no record begins within 64 MiB of byte \(bound)")
