@@ -37,9 +37,9 @@ struct FileExcerpt: Equatable {
           return (edit.file, Line(number: edit.line, text: edit.text, marked: edit.old, note: note))
         })
     }
-    // A setting that is right is shown only where it is the strongest evidence.
-    for group in findings
-    where group.kind == .compose && (group.severity != .info || group.id == findings.first?.id) {
+    // A setting that is right is shown only where no API has answered.
+    let isAnswered = findings.contains { $0.kind == .api }
+    for group in findings where group.kind == .compose && (group.severity != .info || !isAnswered) {
       let samples = (group.findings.first?.samples ?? []).prefix(maxLines)
       let lines = samples.enumerated().compactMap { index, sample -> (String, Line)? in
         guard let number = sample.line, !sample.text.isEmpty else { return nil }

@@ -14,6 +14,8 @@ struct FixOutline {
   private static let diffHint = ": apply the diff below"
   private static let maxSteps = 4
   private static let maxActionCharacters = 360
+  /// A repair with more commands is a script, which stops at its first failure.
+  private static let maxCommands = 2
   private static let maxCommandLines = 4
   private static let maxDiffLines = 5
 
@@ -41,6 +43,7 @@ struct FixOutline {
     }
     showsCommands =
       isShort && isDiffShort && commands.count <= Self.maxCommandLines
+      && needed.count { $0.command != nil } <= Self.maxCommands
       && commands.allSatisfy(ShellText.isPlain)
     danger = remedy.danger.flatMap { text in
       text.isEmpty ? nil : isShort ? text : Prose.sentences(text, fitting: 210)
