@@ -14,6 +14,8 @@ says:
   - 'Cannot connect to the Docker daemon at {url}. Is the docker daemon running?'
   - 'pull access denied for {image}, repository does not exist or may require ''docker login'''
   - 'manifest for {image} not found: {cause}'
+  - 'manifest for {image} not found: manifest unknown'
+  - 'No such image: {image}'
   - 'invalid reference format'
   - 'service "{name}" has neither an image nor a build context specified: invalid compose project'
   - 'service "{}" depends on undefined service "{b}": invalid compose project'
