@@ -227,11 +227,18 @@ import TestSupport
 
   @Test(arguments: ["password=", "a:b@", "-----BEGIN PRIVATE KEY", "://", "eyJ", "--token ", "@"])
   func timeGrowsWithTheLength(unit: String) {
-    var redactor = Redactor()
-    let clock = ContinuousClock()
-    let long = String(repeating: unit, count: 50_000 / unit.utf8.count)
-    let time = clock.measure { _ = redactor.redact(long) }
-    #expect(time < .seconds(5))
+    // The processor time of this thread does not depend on the tests that run beside it.
+    func seconds(bytes: Int) -> Double {
+      var redactor = Redactor()
+      let text = String(repeating: unit, count: bytes / unit.utf8.count)
+      var (start, end) = (timespec(), timespec())
+      clock_gettime(CLOCK_THREAD_CPUTIME_ID, &start)
+      _ = redactor.redact(text)
+      clock_gettime(CLOCK_THREAD_CPUTIME_ID, &end)
+      return Double(end.tv_sec - start.tv_sec) + Double(end.tv_nsec - start.tv_nsec) / 1e9
+    }
+    // Ten times the text would take a hundred times as long if the growth were quadratic.
+    #expect(seconds(bytes: 50_000) < 50 * seconds(bytes: 5_000) + 0.5)
   }
 
   @Test(arguments: [

@@ -11,6 +11,7 @@ extension SecretScanner {
   /// The secret path of the URL whose `://` is at `colon`, from its first random segment on.
   func secretPath(ofURLAt colon: Int) -> SecretSpan? {
     let start = colon + 3
+    guard bytes.at(start).isAlphanumeric else { return nil }
     var end = bytes.run(from: start, limit: 512) {
       !$0.isSpace && !$0.isQuote && !$0.isOne(of: "<>,\\")
     }
