@@ -170,7 +170,7 @@ class Stack:
             while words[0] in ("-p", "-f"): words = words[2:]
         verb, rest, options = words[0], words[1:], {}
         while rest and rest[0].startswith("-"):
-            takes = rest[0] in "--entrypoint --name -e --since --tail --format --filter --network -v".split()
+            takes = rest[0] in "--entrypoint --user --name -e --since --tail --format --filter --network -v".split()
             options.setdefault(rest[0].split("=")[0], []).append(rest[1] if takes else rest[0]); rest = rest[1 + takes:]
         if verb == "config": return {"out": json.dumps({"name": "shop", "services": self.config()})}
         if verb == "logs" and "--since" in options: return {"out": "attempting to join\n" * self.joining}
@@ -199,6 +199,9 @@ class Stack:
         if not self.stays_full and (self.enlarged or not self.tmpfs): self.full = ()
 
     def new_container(self, rest, options):
+        if options.get("--entrypoint") == ["cp"]:
+            if self.fails == "cp": return {"status": 1}
+            self.note("copy", options["-v"][0]); return {}
         if "-v" in options: return self.inside(options["-v"][0].split(":")[0], options["--entrypoint"] + rest[1:])
         if "--name" in options:
             self.note("open", rest[0], "with", *options["-e"])
