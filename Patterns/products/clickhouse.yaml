@@ -43,7 +43,7 @@ refuses:
     object: '{path}'
     means: 'The folder for core files cannot be entered: rights of the data folder.'
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 101:101 /var/lib/clickhouse`'
-    source: ClickHouse/ClickHouse#8856
+    source: ClickHouse/ClickHouse#8856; ClickHouse/docker-library server/25.8.29.51/Dockerfile.ubuntu @b3475167
   - says: 'Cannot lock file {path}/status. Another server instance in same directory is already running.'
     class: data-locked
     object: '{path}/status'

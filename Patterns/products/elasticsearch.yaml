@@ -54,7 +54,7 @@ refuses:
     object: /usr/share/elasticsearch/data
     means: The data folder belongs to somebody else, or a second node uses it; the exception below tells which (AccessDenied or lock held).
     fix: 'One node only may use the folder, and it must belong to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:0 /usr/share/elasticsearch/data`'
-    source: elastic/elasticsearch#85463
+    source: elastic/elasticsearch#85463; elastic/elasticsearch distribution/docker/src/docker/Dockerfile
   - says: 'cannot upgrade a node from version [{from}] directly to version [{to}], upgrade to version [{between}] first.'
     class: data-version
     object: '{from} to {to}'

@@ -51,7 +51,7 @@ refuses:
     object: '{version}'
     means: The PostgreSQL major version is not supported.
     fix: Use 14 or later; move the data with dump and restore, not by changing the tag.
-    source: immich-app/immich server/src/services/database.service.ts @055036cb7904
+    source: immich-app/immich server/src/services/database.service.ts @055036cb7904; PostgreSQL manual, Upgrading a PostgreSQL Cluster
   - says: 'Detected an inconsistent media location.'
     class: setting-invalid
     object: IMMICH_MEDIA_LOCATION

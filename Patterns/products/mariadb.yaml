@@ -21,13 +21,13 @@ refuses:
     object: /var/lib/mysql
     means: Files in the data folder do not belong to the user of the server.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
-    source: seen in public reports
+    source: seen in public reports; MariaDB/mariadb-docker docker-entrypoint.sh @1b6429ba
   - says: 'InnoDB: Upgrade after a crash is not supported. The redo log was created with MariaDB {version}.'
     class: data-version
     object: '{version}'
     means: The older server was killed, and its log cannot be read by the newer one.
     fix: 'Go back to the tag of the version that is named, let it start, stop it cleanly (stop_grace_period: 1m), then upgrade. Deleting ib_logfile0 can lose data.'
-    source: MariaDB/mariadb-docker#456
+    source: MariaDB/mariadb-docker#456; MariaDB/server, InnoDB's recovery of the redo log
   - says: 'InnoDB: Unable to lock ./ibdata1 error: 11'
     class: data-locked
     object: ibdata1
@@ -50,8 +50,8 @@ refuses:
     class: database-not-prepared
     object: mysql.{table}
     means: 'The system tables are missing: the first start was cut off, or a wrong or half-empty folder is mounted.'
-    fix: Look into the volume first. If it holds data of yours, restore the mysql folder from a backup; only a volume that never held any may be emptied.
-    source: AzuraCast/AzuraCast#6307
+    fix: 'Look into the volume first. If it holds data of yours, copy it and restore a backup. If the first start was cut off, mount a new volume: the image initialises only a folder that has no mysql folder in it.'
+    source: AzuraCast/AzuraCast#6307; docker-library/docs mariadb/content.md @c4a9ba41
   - says: 'skipped due to $MARIADB_AUTO_UPGRADE{cause}'
     class: database-not-prepared
     object: MARIADB_AUTO_UPGRADE

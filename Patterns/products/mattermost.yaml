@@ -24,7 +24,7 @@ refuses:
     class: protocol-mismatch
     means: The database server is too old.
     fix: Use a newer PostgreSQL (move the data with dump and restore).
-    source: mattermost/mattermost server/channels/store/sqlstore/store.go @013ae5348128
+    source: mattermost/mattermost server/channels/store/sqlstore/store.go @013ae5348128; PostgreSQL manual, Upgrading a PostgreSQL Cluster
   - says: 'Error while checking DB collation.'
     class: setting-invalid
     means: Tables have different collations (MySQL).

@@ -8,8 +8,8 @@ refuses:
     class: data-version
     object: featureCompatibilityVersion
     means: The data was last used by a version more than one step away; the line names the version that was found and those that fit.
-    fix: Go back to the image of the version that was found, then go up one major version at a time. Deleting the volume loses the data.
-    source: docker-library/mongo#557
+    fix: Copy the volume and go back to the image of the version that was found. Then go up one major version at a time, and after each step run setFeatureCompatibilityVersion with that version. Deleting the volume loses the data.
+    source: docker-library/mongo#557; MongoDB manual, Upgrade a Standalone to 6.0
   - says: 'MongoDB 5.0+ requires a CPU with AVX support, and your current system does not appear to have that!'
     class: wrong-platform
     object: AVX
@@ -65,7 +65,7 @@ refuses:
     object: '{path}'
     means: The data folder cannot be written.
     fix: 'Remove :ro from the mount, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 999:999 /data/db`'
-    source: mongodb/mongo storage_engine_lock_file_posix.cpp
+    source: mongodb/mongo storage_engine_lock_file_posix.cpp; docker-library/mongo Dockerfile-linux.template @2c69a57b
   - says: 'unexpected "js-yaml.js" output while parsing config:'
     class: setting-invalid
     means: The mounted mongod.conf is no valid YAML.

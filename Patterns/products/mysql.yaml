@@ -25,21 +25,21 @@ refuses:
     class: data-version
     object: '{from} to {to}'
     means: The volume was opened by a newer release before, often through the tag latest; data cannot go back.
-    fix: Set the image tag to the version that the line names first. To really go back, dump the data there and load it into an empty volume.
+    fix: Set the image tag to the version that the line names first. To really go back, dump the data there and load it into a new volume; MySQL supports that only as far as the previous LTS series, not to 5.7, and only if the data uses no newer feature.
     versions: ">=8.1"
-    source: docker-library/mysql#1007
+    source: docker-library/mysql#1007; MySQL 8.0 and 8.4 manuals, Downgrading MySQL
   - says: 'Failed to set datadir to'
     class: path-not-permitted
     object: /var/lib/mysql
     means: The server may not enter its data folder.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
-    source: seen in public reports
+    source: seen in public reports; docker-library/mysql docker-entrypoint.sh @7f30fdb0
   - says: 'The error means mysqld does not have the access rights to the directory'
     class: path-not-permitted
     object: /var/lib/mysql
     means: Files in the data folder do not belong to the user of the server.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
-    source: seen in public reports
+    source: seen in public reports; docker-library/mysql docker-entrypoint.sh @7f30fdb0
   - says: 'Cannot create redo log files because data files are corrupt or the database was not shut down cleanly'
     class: data-damaged
     object: ib_logfile0
@@ -65,7 +65,7 @@ refuses:
     object: innodb_fast_shutdown
     means: The old server was killed, so its log still has work that the new version cannot read.
     fix: 'Start the old version once more, stop it with docker stop and enough stop_grace_period, then upgrade. Do not delete the redo log: it loses committed data.'
-    source: docker-library/mysql#1029
+    source: docker-library/mysql#1029; MySQL 8.0 manual, Upgrading MySQL Binary or Package-based Installations
   - says: '--initialize specified but the data directory has files in it. Aborting.'
     class: data-damaged
     means: 'The folder is not empty but has no finished database: a first start that was cut off, lost+found, or a volume mounted one level too deep.'
@@ -89,7 +89,7 @@ refuses:
     means: This setting is fixed when the data folder is made and now differs, also when a folder moves between Windows or macOS and Linux.
     fix: Set it back to the stored value; changing it needs a dump and a fresh volume.
     versions: ">=8.0"
-    source: bitnami/bitnami-docker-mysql#146
+    source: bitnami/bitnami-docker-mysql#146; MySQL 8.0 manual, Identifier Case Sensitivity
   - says: "Can't start server: Bind on TCP/IP port: Address already in use"
     class: port-taken
     object: '3306'

@@ -41,7 +41,7 @@ refuses:
     object: store_lock
     means: Another container has the database open, or the folder cannot be written.
     fix: One container for each volume; correct the owner (uid 7474).
-    source: neo4j/docker-neo4j#199
+    source: neo4j/docker-neo4j#199; neo4j/docker-neo4j docker-image-src/5/coredb/Dockerfile-trixie @9df98ef9
   - says: 'Neo4j is already running (pid:{pid}).'
     class: data-locked
     object: '{pid}'

@@ -30,7 +30,7 @@ refuses:
     object: '{path}'
     means: The server may not read or write this path.
     fix: Give /usr/share/opensearch/data to the user that the container runs as.
-    source: seen in public reports
+    source: seen in public reports; opensearch-project/opensearch-build docker/release/dockerfiles/opensearch.al2023.dockerfile @4372bf71
   - says: 'memory locking requested for opensearch process but memory is not locked'
     class: kernel-setting
     object: memlock
@@ -42,7 +42,7 @@ refuses:
     object: '{path}'
     means: The data folder is not writable for uid 1000 or a second node uses it.
     fix: Let only one node use the folder, and give /usr/share/opensearch/data to the user that the container runs as.
-    source: blacktop/docker-elastic-stack#11 (same text of the common ancestor)
+    source: blacktop/docker-elastic-stack#11 (same text of the common ancestor); opensearch-project/opensearch-build docker/release/dockerfiles/opensearch.al2023.dockerfile @4372bf71
   - says: 'OpenSearch cannot run as root. Please start your container as another user.'
     class: start-command-broken
     object: 'user:'

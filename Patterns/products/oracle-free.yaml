@@ -37,7 +37,7 @@ refuses:
     object: /opt/oracle/oradata
     means: The mounted folder belongs to somebody else.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R oracle:oinstall /opt/oracle/oradata`'
-    source: coreutils/coreutils src/copy.c @aa0c0de3
+    source: gvenzl/oci-oracle-free Dockerfile.23 and README.md @04af30b6; the text is that of mkdir
 harmless:
   - says: 'ORACLE_PASSWORD has been specified but the database is already initialized. The password will be ignored.'
     why: Ordinary second start.

@@ -14,26 +14,26 @@ refuses:
     object: PG_VERSION
     means: The data folder was written by another major version than the one of this image; the DETAIL line names both.
     fix: Put the old major version back in the image tag, dump with pg_dumpall, then load the dump into the new version on a fresh volume; deleting the volume instead loses all data.
-    source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
+    source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48; PostgreSQL manual, Upgrading a PostgreSQL Cluster
   - says: 'in 18+, these Docker images are configured to store database data in a'
     class: data-version
     object: /var/lib/postgresql/data
     means: From 18 on the image keeps its data one folder below /var/lib/postgresql and stops when it sees older data or a mount on the old path.
     fix: For a new database mount the volume at /var/lib/postgresql instead of /var/lib/postgresql/data; for an old one go back to the earlier major version and move by dump or pg_upgrade.
     versions: ">=18"
-    source: docker-library/postgres 17/alpine3.22/docker-entrypoint.sh @6edb0a8c
+    source: docker-library/postgres 17/alpine3.22/docker-entrypoint.sh @6edb0a8c; PostgreSQL manual, Upgrading a PostgreSQL Cluster
   - says: 'data directory "{path}" has wrong ownership'
     class: path-not-permitted
     object: '{path}'
     means: The server does not run as the user who owns the data folder.
     fix: 'Remove a user: line that does not fit, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R postgres:postgres /var/lib/postgresql`'
-    source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
+    source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48; docker-library/postgres docker-entrypoint.sh @6edb0a8c
   - says: 'data directory "{path}" has invalid permissions'
     class: path-not-permitted
     object: '{path}'
     means: The data folder is open to group or others; only 0700 and 0750 are accepted.
     fix: Set mode 0700 on the folder, or use a named volume where the host file system (Windows, SMB, NTFS) cannot keep modes.
-    source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
+    source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48; docker-library/postgres docker-entrypoint.sh @6edb0a8c
   - says: 'initdb: error: could not change permissions of directory "{path}": Operation not permitted'
     class: path-not-permitted
     object: '{path}'

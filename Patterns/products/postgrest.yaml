@@ -23,7 +23,7 @@ refuses:
     object: PostgreSQL
     means: The database is too old for it.
     fix: Use an older PostgREST, or upgrade PostgreSQL by dump and restore.
-    source: PostgREST/postgrest src/library/PostgREST/Logger.hs @48346789
+    source: PostgREST/postgrest src/library/PostgREST/Logger.hs @48346789; PostgreSQL manual, Upgrading a PostgreSQL Cluster
   - says: 'The JWT secret must be at least 32 characters long.'
     class: setting-invalid
     object: PGRST_JWT_SECRET

@@ -15,20 +15,20 @@ refuses:
     object: /var/lib/rabbitmq/.erlang.cookie
     means: The shared secret file can be read by others, mostly after a bind mount, a copy or a changed mode.
     fix: 'Set mode 400 on the file and give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
-    source: erlang/otp lib/kernel/src/auth.erl @0252b3c7
+    source: erlang/otp lib/kernel/src/auth.erl @0252b3c7; docker-library/rabbitmq docker-entrypoint.sh @9193c1de
   - says: 'Error when reading {path}: eacces'
     class: path-not-permitted
     object: /var/lib/rabbitmq/.erlang.cookie
     means: The cookie belongs to another user than the one that runs the server.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
-    source: erlang/otp lib/kernel/src/auth.erl @0252b3c7
+    source: erlang/otp lib/kernel/src/auth.erl @0252b3c7; docker-library/rabbitmq docker-entrypoint.sh @9193c1de
   - says: 'Feature flags: `{flag}`: required feature flag not enabled! It must be enabled before upgrading RabbitMQ.'
     class: data-version
     object: '{flag}'
     means: The data is from an older series where this switch was never turned on, and the new series needs it.
     fix: Go back to the old image, run rabbitmqctl enable_feature_flag all, stop it, then start the new one. Deleting the volume loses queues and users.
     versions: ">=3.11"
-    source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_ff_registry_factory.erl @5b09e556
+    source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_ff_registry_factory.erl @5b09e556; rabbitmq/rabbitmq-website docs/feature-flags/index.md @0acf2a42
   - says: 'epmd error for host {host}:'
     class: name-not-resolved
     object: '{host}'
@@ -92,8 +92,8 @@ refuses:
     class: refused-by-policy
     object: '{vhost}'
     means: The user has no rights there.
-    fix: Give them with rabbitmqctl set_permissions.
-    source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_access_control.erl @5b09e556
+    fix: If {user} is meant to use this virtual host, give it the rights that it needs there with rabbitmqctl set_permissions -p.
+    source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_access_control.erl @5b09e556; rabbitmq/rabbitmq-website docs/access-control.md @0acf2a42
   - says: 'Free disk space is insufficient. Free bytes: {}. Limit:'
     class: disk-full
     object: disk_free_limit

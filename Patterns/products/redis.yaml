@@ -56,13 +56,13 @@ refuses:
     means: The redis user may not write in the data folder.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R redis:redis /data`'
     versions: ">=7.0"
-    source: redis/redis src/aof.c @4f8cdc2a
+    source: redis/redis src/aof.c @4f8cdc2a; redis/docker-library-redis docker-entrypoint.sh @e5650da9
   - says: 'Failed opening the temp RDB file {file} (in server root dir {path}) for saving: Permission denied'
     class: path-not-permitted
     object: '{path}'
     means: The server cannot write its snapshot into the data folder.
     fix: 'Correct the owner of the folder that is mounted at /data. If the line names another folder, somebody changed it through an open port: close the port and restart the container.'
-    source: redis/redis src/rdb.c @4f8cdc2a
+    source: redis/redis src/rdb.c @4f8cdc2a; redis/docker-library-redis docker-entrypoint.sh @e5650da9
   - says: 'MISCONF Redis is configured to save RDB snapshots'
     class: disk-full
     object: stop-writes-on-bgsave-error
@@ -134,7 +134,7 @@ refuses:
     object: appendonlydir
     means: The last write to the append-only file was cut off.
     fix: Copy the file, then repair it with redis-check-aof --fix; the last commands can be lost.
-    source: redis/redis src/aof.c
+    source: redis/redis src/aof.c; redis/redis src/redis-check-aof.c @4f8cdc2a
   - says: "Can't open the log file"
     class: path-not-permitted
     object: logfile

@@ -33,7 +33,7 @@ refuses:
     means: From 2019 on the server runs as the user mssql, who may not write the folder.
     fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
     versions: ">=2019"
-    source: microsoft/mssql-docker#739
+    source: microsoft/mssql-docker#739; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
   - says: 'Setup FAILED copying system data file ''C:\templatedata\master.mdf'' to ''{path}'':  2(The system cannot find the file specified.)'
     class: file-missing
     object: '{path}'
@@ -45,13 +45,13 @@ refuses:
     object: /.system
     means: The container runs as a user without a home.
     fix: Remove user:, or use 10001.
-    source: microsoft/mssql-docker#735
+    source: microsoft/mssql-docker#735; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
   - says: 'sqlservr: Unable to open /var/opt/mssql/.system/instance_id: File: {file} [Status: 0xC0000022 Access Denied errno = 0xD(13) Permission denied]'
     class: path-not-permitted
     object: instance_id
     means: Files of an earlier run belong to root or another user.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
-    source: dotnet-architecture/eShopOnContainers#1660
+    source: dotnet-architecture/eShopOnContainers#1660; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
   - says: "Error 5(Access is denied.) occurred while opening file '{path}' to obtain configuration information at startup."
     class: path-not-permitted
     object: master.mdf

@@ -21,7 +21,7 @@ refuses:
     object: '{version}'
     means: The PostgreSQL server is too old.
     fix: Use a newer PostgreSQL; its data needs dump and restore between major versions.
-    source: umami-software/umami scripts/check-db.js @c0ea3aefb
+    source: umami-software/umami scripts/check-db.js @c0ea3aefb; PostgreSQL manual, Upgrading a PostgreSQL Cluster
   - says: 'DATABASE_URL is not defined.'
     class: setting-missing
     object: DATABASE_URL

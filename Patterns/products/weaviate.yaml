@@ -31,8 +31,8 @@ refuses:
     class: data-damaged
     object: proplengths
     means: A file that counts the lengths of properties is damaged, mostly after the power or the disk failed.
-    fix: Move that one file away and start once with RECOUNT_PROPERTIES_AT_STARTUP=true; no objects are lost.
-    source: read in logs of Weaviate 1.19 to 1.32
+    fix: Move that one file away and start once with RECOUNT_PROPERTIES_AT_STARTUP=true, then remove the variable; no objects are lost.
+    source: read in logs of Weaviate 1.19 to 1.32; moving the file was tried on 1.32 and 1.39
   - says: "vector lengths don't match"
     class: setting-invalid
     object: embedding model

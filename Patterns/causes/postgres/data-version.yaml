@@ -44,10 +44,11 @@ remedy:
       check: '{postgres.sql} -c "select version()"'
       expect: 'the old version, with all data'
     - do: 'To upgrade later: dump everything to a file, then import it into the new version on a new volume'
+      why: 'From 13 or older, set the passwords again after the import: newer images ask for SCRAM, and the dump may hold MD5 hashes.'
       optional: true
       command: |-
         [ ! -s all.sql ] || mv all.sql all.sql.$(date +%s)
         {postgres.exec} sh -c 'pg_dumpall -U "${POSTGRES_USER:-postgres}"' > all.sql
       check: 'tail -3 all.sql'
       expect: 'PostgreSQL database cluster dump complete'
-source: 'see the sources of its signatures and checks'
+source: 'see the sources of its signatures and checks; for the remedy, PostgreSQL manual, Upgrading a PostgreSQL Cluster, and docker-library/docs postgres/content.md @c4a9ba41'

@@ -39,4 +39,4 @@ remedy:
     - do: 'Check for disk errors. If there are any, restore to a different disk'
       command: 'sudo dmesg | grep -i -E "i/o error|ext4|xfs|nvme|ata[0-9]" | tail'
     - do: 'Restore the latest backup into a new volume'
-source: 'see the sources of its signatures and checks'
+source: 'see the sources of its signatures and checks; for the remedy, postgres/postgres doc/src/sgml/ref/pg_resetwal.sgml'

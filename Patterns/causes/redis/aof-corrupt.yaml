@@ -46,4 +46,4 @@ remedy:
       command: '{redis.start}'
       check: '{redis.redis-cli} dbsize'
       expect: 'the number of keys'
-source: 'see the sources of its signatures and checks'
+source: 'see the sources of its signatures and checks; for the remedy, redis/redis src/redis-check-aof.c @4f8cdc2a'

@@ -47,4 +47,4 @@ remedy:
       command: '{redis.redis-cli} bgsave'
       check: '{redis.redis-cli} info persistence'
       expect: 'rdb_last_bgsave_status:ok'
-source: 'see the sources of its signatures and checks'
+source: 'see the sources of its signatures and checks; for the remedy, redis/docker-library-redis docker-entrypoint.sh @e5650da9'
