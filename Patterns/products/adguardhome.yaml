@@ -14,7 +14,7 @@ refuses:
     object: '53'
     means: The user may not open the port.
     fix: 'Leave user: out, or add cap_add: NET_BIND_SERVICE.'
-    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
+    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027; AdguardTeam/AdGuardHome docker/build.Dockerfile @75e43ab5
   - says: 'parsing config file for upgrade: {cause}'
     class: setting-invalid
     object: AdGuardHome.yaml

@@ -38,7 +38,7 @@ refuses:
     class: path-not-permitted
     object: /var/lib/alloy/data
     means: The storage path cannot be written.
-    fix: Mount a volume at /var/lib/alloy/data that the user (473 if not root) may write.
-    source: grafana/alloy internal/component/database_observability/postgres/collector/explain_plans.go @66ebea85
+    fix: Keep --storage.path=/var/lib/alloy/data in the command, and mount a volume there that the user (473 if not root) may write.
+    source: grafana/alloy Dockerfile; the text is that of Go
 data:
   - {path: /var/lib/alloy/data, note: root by default}

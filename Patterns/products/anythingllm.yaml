@@ -14,6 +14,6 @@ refuses:
     object: /app/server/storage
     means: The database file cannot be opened.
     fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /app/server/storage`'
-    source: seen in public reports
+    source: seen in public reports; Mintplex-Labs/anything-llm docker/Dockerfile and server/prisma/schema.prisma @72aabbd1
 data:
   - {path: /app/server/storage, uid: 1000}

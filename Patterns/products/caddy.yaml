@@ -36,7 +36,7 @@ refuses:
     class: path-not-permitted
     means: The user may not open a port below 1024.
     fix: 'Run as root as the image does, or add cap_add: NET_BIND_SERVICE.'
-    source: caddyserver/caddy modules/caddyhttp/fileserver/staticfiles.go @0cf03d32
+    source: caddyserver/caddy-docker Dockerfile.tmpl @62d13264; the text is that of Go
   - says: 'ambiguous site definition: {site}'
     class: setting-invalid
     object: '{site}'

@@ -15,8 +15,8 @@ refuses:
     class: path-not-permitted
     object: /books/metadata.db
     means: The library's metadata.db belongs to another user or is mounted read-only.
-    fix: 'Give the folder of the books to PUID:PGID and mount it without ro.'
-    source: seen in public reports
+    fix: Mount the folder of the books without ro, and check that PUID may write metadata.db and its folder.
+    source: seen in public reports; linuxserver/docker-calibre-web README.md @b0e7f96e
   - says: 'Cannot import {name} module, it is needed to run calibre-web'
     class: module-missing
     object: '{name}'

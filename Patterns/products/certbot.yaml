@@ -36,7 +36,7 @@ refuses:
     object: /etc/letsencrypt
     means: The folders cannot be written.
     fix: Run as root with a mount that can be written.
-    source: certbot/certbot certbot/src/certbot/util.py @f769e35e
+    source: certbot/certbot certbot/src/certbot/util.py @f769e35e; tools/docker/Dockerfile
   - says: 'The requested {name} plugin does not appear to be installed'
     class: module-missing
     means: The DNS plugin is not in this image.

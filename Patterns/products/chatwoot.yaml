@@ -8,7 +8,7 @@ refuses:
     object: 'db:chatwoot_prepare'
     means: The tables were never made.
     fix: 'Check that it points to the right database. Only on an empty one, load the schema once: `docker compose -f {compose-file} run --rm {service} bundle exec rails db:chatwoot_prepare`'
-    source: chatwoot/chatwoot#11039
+    source: chatwoot/chatwoot#11039; chatwoot/chatwoot lib/tasks/db_enhancements.rake
   - says: "Failed to enable 'vector' extension."
     class: module-missing
     object: vector
@@ -26,7 +26,7 @@ refuses:
     object: 'db:chatwoot_prepare'
     means: The database was not migrated after an upgrade.
     fix: 'Back it up, then run once: `docker compose -f {compose-file} run --rm {service} bundle exec rails db:chatwoot_prepare`'
-    source: chatwoot/chatwoot#10858
+    source: chatwoot/chatwoot#10858; chatwoot/chatwoot lib/tasks/db_enhancements.rake
 harmless:
   - says: 'Waiting for postgres to become ready....'
     why: It prints this on each start and goes on when the database answers.

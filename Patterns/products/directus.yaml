@@ -7,8 +7,8 @@ refuses:
     class: database-not-prepared
     object: directus bootstrap
     means: The tables were not made.
-    fix: Run directus bootstrap before start, as the image's own command does.
-    source: seen in public reports
+    fix: Check that it points to the right database. For a new one, run directus bootstrap before start.
+    source: seen in public reports; directus/directus api/src/cli/commands/bootstrap/index.ts
   - says: "Can't connect to the database."
     class: connection-refused
     object: DB_HOST

@@ -14,7 +14,7 @@ refuses:
     object: privileged
     means: Docker inside a container needs all rights.
     fix: 'Set privileged: true for the service. This gives the container control of the host.'
-    source: seen in public reports
+    source: seen in public reports; docker-library/docs docker/content.md @c4a9ba41
   - says: 'failed to start daemon, ensure docker is not running or delete /var/run/docker.pid'
     class: data-locked
     object: /var/run/docker.pid

@@ -20,13 +20,13 @@ refuses:
     object: '{path}'
     means: The folder cannot be written.
     fix: Mount /config writable.
-    source: esphome/esphome esphome/helpers.py @33fdbbe30c
+    source: esphome/esphome esphome/helpers.py @33fdbbe30c; docker/Dockerfile
   - says: 'Error creating directories {path}: {cause}'
     class: path-not-permitted
     object: '{path}'
     means: The cache or build folder cannot be made.
     fix: Give the mounted folder to the container's user.
-    source: esphome/esphome esphome/helpers.py @33fdbbe30c
+    source: esphome/esphome esphome/helpers.py @33fdbbe30c; docker/Dockerfile
   - says: 'Error resolving IP address: {cause}'
     class: name-not-resolved
     means: The device's .local name is not found from a bridge network.

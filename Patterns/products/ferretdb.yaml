@@ -26,7 +26,7 @@ refuses:
     object: /state
     means: The folder for its own state cannot be written.
     fix: Mount a volume at /state that the user of the image may write.
-    source: FerretDB/FerretDB cmd/ferretdb/main.go @97706605
+    source: FerretDB/FerretDB cmd/ferretdb/main.go @97706605; build/ferretdb/production.Dockerfile
   - says: 'Unexpected DocumentDB version'
     class: data-version
     object: documentdb

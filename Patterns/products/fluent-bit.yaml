@@ -24,7 +24,7 @@ refuses:
     object: '{file}'
     means: The file for reading positions cannot be made.
     fix: Mount a folder that can be written.
-    source: fluent/fluent-bit src/flb_sqldb.c @d55459d4
+    source: fluent/fluent-bit src/flb_sqldb.c @d55459d4; fluent/fluent-bit-docs pipeline/inputs/tail.md @f92ae080
   - says: 'could not bind address {address}:{port}'
     class: port-taken
     object: '{port}'

@@ -8,13 +8,13 @@ refuses:
     object: '{name}'
     means: 'The index {name} is missing or of an older version.'
     fix: 'Back up the volumes, then make it anew once: `docker compose -f {compose-file} run --rm {service} init`'
-    source: GerritCodeReview/gerrit lucene VersionManager.java
+    source: GerritCodeReview/gerrit lucene VersionManager.java; GerritCodeReview/docker-gerrit ubuntu/24/entrypoint.sh @e367f4f9
   - says: 'expected schema version {needed}.{}Run init to upgrade'
     class: data-version
     object: '{needed}'
     means: The data were written by an older Gerrit.
     fix: 'Back up the volumes, then upgrade them once: `docker compose -f {compose-file} run --rm {service} init`'
-    source: GerritCodeReview/gerrit NoteDbSchemaVersionCheck.java
+    source: GerritCodeReview/gerrit NoteDbSchemaVersionCheck.java; GerritCodeReview/docker-gerrit ubuntu/24/entrypoint.sh @e367f4f9
   - says: 'expected schema version {needed}. Downgrade is not supported'
     class: data-version
     object: '{needed}'

@@ -8,6 +8,6 @@ refuses:
     object: '{file}'
     means: The runner was not registered yet.
     fix: 'Register it once: `docker compose -f {compose-file} run --rm {service} register`'
-    source: seen in public reports
+    source: seen in public reports; gitlabhq/gitlab-runner docs/register/index.md
 data:
   - {path: /etc/gitlab-runner}

@@ -8,7 +8,7 @@ refuses:
     object: /var/lib/grafana
     means: The user of the image, 472, may not write the mounted folder.
     fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
-    source: grafana/grafana-docker run.sh @984f4e02
+    source: grafana/grafana-docker run.sh @984f4e02; grafana/grafana Dockerfile and packaging/docker/run.sh
   - says: "mkdir: can't create directory '{path}': Permission denied"
     class: path-not-permitted
     object: /var/lib/grafana/plugins
@@ -20,7 +20,7 @@ refuses:
     object: /var/lib/grafana/grafana.db
     means: The database file does not belong to the user of Grafana.
     fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
-    source: seen in public reports
+    source: seen in public reports; grafana/grafana Dockerfile and packaging/docker/run.sh
   - says: "GF_PATHS_CONFIG='{file}' is not readable."
     class: path-not-permitted
     object: '{file}'

@@ -14,13 +14,13 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The server may not write in the upload folder.
-    fix: Correct the owner or the read-only mount of UPLOAD_LOCATION.
+    fix: Check that the disk of UPLOAD_LOCATION has room, that it is not mounted read-only, and that the user of the container may write there.
     source: immich-app/immich server/src/services/storage.service.ts @075726c89866
   - says: 'Failed to write "{path} -'
     class: path-not-permitted
     object: '{path}'
     means: One folder of the upload location cannot be written.
-    fix: Correct owner, mode or mount of that folder.
+    fix: Check that the disk of that folder has room, that it is not mounted read-only, and that the user of the container may write there.
     source: immich-app/immich server/src/services/storage.service.ts @075726c89866
   - says: 'The {name} extension is not available in this Postgres instance.'
     class: module-missing

@@ -15,13 +15,13 @@ refuses:
     object: database.sqlite
     means: The database cannot be opened.
     fix: 'Give the mounted config folder to the user of user:, with all files in it.'
-    source: xerial/sqlite-jdbc SQLiteErrorCode.java
+    source: xerial/sqlite-jdbc SQLiteErrorCode.java; gotson/komga komga/docker/Dockerfile.tpl and application.yml @cba53ed3
   - says: '[SQLITE_READONLY'
     class: path-not-permitted
     object: database.sqlite
     means: The database cannot be written.
     fix: 'Give the mounted config folder to the user of user:, with all files in it.'
-    source: xerial/sqlite-jdbc SQLiteErrorCode.java
+    source: xerial/sqlite-jdbc SQLiteErrorCode.java; gotson/komga komga/docker/Dockerfile.tpl and application.yml @cba53ed3
   - says: '[SQLITE_BUSY]'
     class: data-locked
     object: database.sqlite

@@ -51,7 +51,7 @@ refuses:
     object: storage
     means: The web user may not write below storage.
     fix: Give storage and bootstrap/cache to www-data (33, or 82 on Alpine).
-    source: Seldaek/monolog src/Monolog/Handler/StreamHandler.php @57eb1028
+    source: Seldaek/monolog src/Monolog/Handler/StreamHandler.php @57eb1028; laravel/docs deployment.md @86077535
   - says: "unable to bind listening socket for address '{address}'"
     class: port-taken
     object: '{address}'

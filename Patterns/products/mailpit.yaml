@@ -7,7 +7,7 @@ refuses:
     class: path-not-permitted
     object: '{file}'
     means: The file of the messages cannot be made.
-    fix: Mount a folder there that the user of the container may write, or remove MP_DATABASE.
+    fix: Mount a folder there that the user of the container may write. Without MP_DATABASE it starts too, but deletes its messages at each stop.
     source: axllent/mailpit internal/storage/database.go @408b30d5
   - says: '[ui] HTTP password file not found or readable: {file}'
     class: file-missing

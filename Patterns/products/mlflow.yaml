@@ -9,7 +9,7 @@ refuses:
     object: mlflow db upgrade
     means: The database was made by another version of MLflow than the one of this image.
     fix: Back up the database, stop the server, run mlflow db upgrade with the same database address in the new image, then start it; if the found version is the newer one, go back to the newer image.
-    source: mlflow/mlflow#6703
+    source: mlflow/mlflow#6703; mlflow/mlflow, _verify_schema of the database store
   - says: "No module named 'psycopg2'"
     class: module-missing
     object: psycopg2

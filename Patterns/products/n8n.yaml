@@ -33,7 +33,7 @@ refuses:
     object: /home/node/.n8n
     means: The mounted folder does not belong to uid 1000.
     fix: Give /home/node/.n8n to the user that the container runs as.
-    source: libuv/libuv include/uv.h @6179e7af8
+    source: libuv/libuv include/uv.h @6179e7af8; n8n-io/n8n docker/images/n8n/Dockerfile
   - says: 'Failed to start worker because of missing encryption key.'
     class: setting-missing
     object: N8N_ENCRYPTION_KEY

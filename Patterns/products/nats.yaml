@@ -19,7 +19,7 @@ refuses:
   - says: "Can't start JetStream: {cause}"
     class: path-not-permitted
     means: The store folder cannot be made or written, or its limits are larger than the disk.
-    fix: Mount a volume at store_dir (by default /tmp/nats/jetstream) that the user may write.
+    fix: Correct what the rest of the line names. If the storage directory cannot be made or written, mount a volume at store_dir (by default /tmp/nats/jetstream) that the user may write.
     source: nats-io/nats-server server/jetstream.go @1787eee0
   - says: "Can't start monitoring: {cause}"
     class: port-taken

@@ -22,7 +22,7 @@ refuses:
     object: /var/www/html
     means: 'The new version cannot be copied: files in the volume belong to another user, or lie on a network disk.'
     fix: 'Give them back: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:www-data /var/www/html` and keep the program on a local disk.'
-    source: nextcloud/docker#2207
+    source: nextcloud/docker#2207; nextcloud/docker docker-entrypoint.sh @4de1eed6
   - says: 'Another process is initializing Nextcloud. Waiting...'
     class: data-locked
     object: /var/www/html/nextcloud-init-sync.lock
@@ -77,9 +77,9 @@ refuses:
   - says: 'is in maintenance mode, no apps are loaded'
     class: data-locked
     object: maintenance
-    means: An upgrade was not finished, so the site stays closed.
-    fix: 'Finish it: `docker compose -f {compose-file} exec -u www-data {service} php occ upgrade` and then `docker compose -f {compose-file} exec -u www-data {service} php occ maintenance:mode --off`'
-    source: seen in public reports
+    means: Maintenance mode is on, for a backup or since an upgrade that did not finish, so the site stays closed.
+    fix: If a backup or an upgrade is running, wait for it. If an upgrade broke off, back up the database, run `docker compose -f {compose-file} exec -u www-data {service} php occ upgrade` and then `docker compose -f {compose-file} exec -u www-data {service} php occ maintenance:mode --off`
+    source: nextcloud/server, writeMaintenanceModeInfo of the console; nextcloud/documentation admin_manual/maintenance/manual_upgrade.rst
   - says: 'Console has to be executed with the user that owns the file'
     class: path-not-permitted
     object: config/config.php

@@ -8,7 +8,7 @@ refuses:
     object: /nexus-data
     means: Uid 200 may not write to the mounted folder.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
-    source: flytreeleft/nexus3-keycloak-plugin#46
+    source: flytreeleft/nexus3-keycloak-plugin#46; sonatype/docker-nexus3 Dockerfile and README.md @7b38e1c8
   - says: 'java.nio.file.AccessDeniedException: {path}'
     class: path-not-permitted
     object: '{path}'
@@ -27,7 +27,7 @@ refuses:
     object: nexus.mv.db
     means: The H2 file was copied in with a wrong owner.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
-    source: sonatype/nexus-public#545
+    source: sonatype/nexus-public#545; sonatype/docker-nexus3 Dockerfile and README.md @7b38e1c8
   - says: 'Unable to initialize blob store directory structure: {name}'
     class: path-not-permitted
     object: '{name}'

@@ -32,7 +32,7 @@ refuses:
     object: /data
     means: The mounted folder does not belong to uid 1000.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /data`'
-    source: libuv/libuv include/uv.h @6179e7af8
+    source: libuv/libuv include/uv.h @6179e7af8; node-red/node-red-docker README.md @100a7256
 harmless:
   - says: 'Palette editor disabled : npm command not found'
     why: The editor runs without installing nodes.

@@ -8,13 +8,13 @@ refuses:
     object: '{folder}'
     means: The folder of auth-file is not mounted or may not be entered.
     fix: 'Mount a volume at {folder} and give it to the user of the container.'
-    source: binwiederhier/ntfy#1625
+    source: binwiederhier/ntfy#1625; binwiederhier/ntfy docs/install.md @81a486ad
   - says: 'attempt to write a readonly database'
     class: path-not-permitted
     object: cache-file
     means: The database files belong to another user than the one of the container.
     fix: 'Give the mounted folders to the user in user:, with all files in them.'
-    source: binwiederhier/ntfy#1774
+    source: binwiederhier/ntfy#1774; binwiederhier/ntfy docs/install.md @81a486ad
   - says: 'unexpected schema version: version {found} is higher than current version {known}'
     class: data-version
     object: cache-file, auth-file

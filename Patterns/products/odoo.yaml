@@ -27,7 +27,7 @@ refuses:
     object: /var/lib/odoo/{path}
     means: The folder of the files and sessions belongs to another user.
     fix: 'Give it back: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R odoo:odoo /var/lib/odoo`'
-    source: seen in public reports
+    source: seen in public reports; odoo/docker 18.0/Dockerfile @f7f67653
 data:
   - {path: /var/lib/odoo, uid: odoo, note: uid 100 in newer tags; files and sessions}
   - {path: /etc/odoo}

@@ -40,8 +40,8 @@ refuses:
   - says: 'could not create directory {cause}'
     class: path-not-permitted
     object: /root/.ollama
-    means: The data folder cannot be written.
-    fix: Mount it writable for the container's user.
+    means: The folder .ollama does not exist in the home folder and cannot be made there.
+    fix: 'With user: set, point HOME to a folder that this user may write, and mount the volume at .ollama below it. With read_only: true, mount a volume at /root/.ollama.'
     source: ollama/ollama cmd/cmd.go @v0.33.0-rc2
 harmless:
   - says: "Couldn't find '{}'. Generating new private key."

@@ -9,6 +9,6 @@ refuses:
     object: /app/config/{path}
     means: The folder of the settings belongs to another user.
     fix: 'Give /app/config to the user in user: or PUID.'
-    source: nodejs/node
+    source: nodejs/node; sct/overseerr Dockerfile and docs/getting-started/installation.md @46a9b244
 data:
   - {path: /app/config}

@@ -34,6 +34,6 @@ refuses:
     object: '{path}'
     means: The folder belongs to another user.
     fix: Set PUID and PGID to the owner of the folder on the host.
-    source: dotnet/runtime
+    source: dotnet/runtime; linuxserver/docker-documentation docs/general/understanding-puid-and-pgid.md @002af3ee
 data:
   - {path: /config, note: 'uid: PUID'}

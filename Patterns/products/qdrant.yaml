@@ -7,8 +7,8 @@ refuses:
   - says: 'Permission denied (os error 13)'
     class: path-not-permitted
     means: The storage folder cannot be written; a panic with this reason ends the start.
-    fix: chown the mount to the container's user, or use a named volume; the unprivileged tag runs as 1000.
-    source: qdrant/qdrant src/tonic/api/storage_read_api/helpers.rs @74f3e85b
+    fix: Give the folder that is mounted at /qdrant/storage to the user of the container; the unprivileged tags run as 1000.
+    source: qdrant/qdrant Dockerfile and .github/workflows/docker-image.yml @74f3e85b; the text is that of the system
   - says: 'Resource temporarily unavailable'
     class: data-locked
     means: Two containers use the same storage.

@@ -15,8 +15,8 @@ refuses:
     class: database-not-prepared
     object: create_db
     means: The tables were not made.
-    fix: 'Make them once: `docker compose -f {compose-file} run --rm {service} create_db`'
-    source: getredash/redash#5591
+    fix: 'Check that it points to the right database. For a new one, make the tables once; this does nothing if it has any table: `docker compose -f {compose-file} run --rm {service} create_db`'
+    source: getredash/redash#5591; getredash/redash redash/cli/database.py @ca79fe98
   - says:
       - 'raised unexpected: InvalidToken()'
       - 'cryptography.fernet.InvalidToken'

@@ -64,7 +64,7 @@ refuses:
     object: '{path}'
     means: The folder belongs to another user.
     fix: Set PUID and PGID to the owner of the folder on the host.
-    source: dotnet/runtime
+    source: dotnet/runtime; linuxserver/docker-documentation docs/general/understanding-puid-and-pgid.md @002af3ee
 harmless:
   - says: 'Non-recoverable failure, waiting for user intervention...'
     why: Not the cause; it follows the fatal line and keeps the container alive.

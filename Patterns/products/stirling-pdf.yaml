@@ -6,7 +6,7 @@ refuses:
     object: '/configs'
     means: The mounted folder cannot be written by the user of the container.
     fix: 'Give the mounted folders to the user in user: or PUID, and create them on the host before the first start.'
-    source: Stirling-Tools/Stirling-PDF#6060
+    source: Stirling-Tools/Stirling-PDF#6060; Stirling-Tools/Stirling-PDF scripts/init-without-ocr.sh
 harmless:
   - says: 'Standard Commons Logging discovery in action with spring-jcl'
     why: A hint for its programmers.

@@ -32,6 +32,6 @@ refuses:
     object: /data/{file}
     means: The data folder belongs to another user.
     fix: 'Give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 991:991 /data`'
-    source: seen in public reports
+    source: seen in public reports; element-hq/synapse docker/start.py @a58ad44e
 data:
   - {path: /data, uid: 991, note: UID and GID change it}

@@ -6,7 +6,7 @@ refuses:
     object: '{path}'
     means: The mounted folder does not belong to the user of the image, 1000.
     fix: Give {path} to the container's user (uid 1000 in the image).
-    source: JetBrains/teamcity-docker-images#13
+    source: JetBrains/teamcity-docker-images#13; JetBrains/teamcity-docker-images context/check-server-volumes.sh @1f03ce8d
   - says: 'TeamCity URL is not provided, but is required.'
     class: setting-missing
     object: SERVER_URL

@@ -13,7 +13,7 @@ refuses:
     class: path-not-permitted
     object: '{path}'
     means: The data folder belongs to another user.
-    fix: Give the folder on the host to uid 10001, or use a named volume.
-    source: golang/go
+    fix: Mount the data at /var/tempo and keep the storage paths below it. Give a folder of the host, or a volume that an older image wrote as root, to uid 10001.
+    source: golang/go; grafana/tempo cmd/tempo/Dockerfile
 data:
   - {path: /var/tempo}

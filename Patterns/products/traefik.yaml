@@ -26,7 +26,7 @@ refuses:
     object: /var/run/docker.sock
     means: Traefik cannot ask Docker for the containers.
     fix: Mount /var/run/docker.sock, or use a socket proxy. The socket gives control of the host, also with :ro.
-    source: seen in public reports
+    source: seen in public reports; traefik/traefik docs/content/reference/install-configuration/providers/docker.md @fd5a576d
   - says: 'Failed to retrieve information of the docker client and server host'
     class: connection-refused
     object: /var/run/docker.sock

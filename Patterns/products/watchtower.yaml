@@ -20,6 +20,6 @@ refuses:
     object: /var/run/docker.sock
     means: It cannot speak with Docker.
     fix: Mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
-    source: moby/moby
+    source: moby/moby; containrrr/watchtower docs/usage-overview.md @ca0e86e8
 data:
   - {path: /var/run/docker.sock}

@@ -7,8 +7,8 @@ refuses:
     class: kernel-setting
     object: wireguard
     means: The kernel of the host has no WireGuard, or the container may not make the interface.
-    fix: 'Add cap_add: NET_ADMIN and SYS_MODULE and the mount /lib/modules:/lib/modules:ro; else run modprobe wireguard on the host.'
-    source: wg-easy/wg-easy#364
+    fix: 'Run modprobe wireguard on the host, and add wireguard to /etc/modules so that it stays after a restart. The service needs cap_add: NET_ADMIN.'
+    source: wg-easy/wg-easy#364; wg-easy/wg-easy docs/content/faq.md and docker-compose.yml @bc05e0ea
   - says: "can't initialize iptables table `{table}': Table does not exist (do you need to insmod?)"
     class: kernel-setting
     object: iptable_nat

@@ -7,8 +7,8 @@ refuses:
     class: device-missing
     object: wireguard kernel module
     means: The kernel of the host has no WireGuard loaded.
-    fix: 'Run modprobe wireguard on the host, or mount /lib/modules and add cap_add: SYS_MODULE.'
-    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/init-wireguard-module/run @684a0dd1
+    fix: 'Run modprobe wireguard on the host. Mounting /lib/modules with cap_add: SYS_MODULE works too, but lets the container load any code into the kernel.'
+    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/init-wireguard-module/run @684a0dd1; linuxserver/docker-documentation docs/images/docker-wireguard.md @002af3ee
   - says: '**** Tunnel {file} failed, will stop all others! ****'
     class: setting-invalid
     object: '/config/wg_confs'

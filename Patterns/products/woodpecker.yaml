@@ -45,7 +45,7 @@ refuses:
     object: /var/lib/woodpecker
     means: The SQLite file cannot be reached.
     fix: Give the mounted folder to uid 1000.
-    source: woodpecker-ci/woodpecker cmd/server/setup.go @a4cb541b8
+    source: woodpecker-ci/woodpecker cmd/server/setup.go @a4cb541b8; docker/Dockerfile.server.multiarch.rootless
   - says: "database driver '{driver}' not supported"
     class: setting-invalid
     object: WOODPECKER_DATABASE_DRIVER
