@@ -8,7 +8,7 @@ refuses:
     class: database-not-prepared
     object: airflow-init
     means: The tables are missing.
-    fix: Run the init service first; depends_on with service_completed_successfully.
+    fix: Check that it points to the right database. If the stack has an init service, read its log, and wait for it with depends_on and service_completed_successfully.
     source: seen in public reports
   - says: 'ERROR! Maximum number of retries ({}) reached.'
     class: connection-refused

@@ -37,7 +37,7 @@ refuses:
     class: data-version
     object: '{migration}'
     means: The database could not be brought to this version; the rest of the line says why.
-    fix: Go back to the earlier version with a backup of the database, or fix what the line names.
+    fix: Copy the database before you change anything, then correct what the line names.
     source: seen in public reports
   - says: 'Datasource provisioning error: datasource.yaml config is invalid. Only one datasource per organization can be marked as default'
     class: setting-invalid

@@ -32,7 +32,7 @@ refuses:
     class: data-damaged
     object: database.sqlite
     means: The database is malformed.
-    fix: Stop the container, keep a copy, and put back the last good backup of the config folder.
+    fix: Stop the container and copy the config folder before you try any repair.
     source: xerial/sqlite-jdbc SQLiteErrorCode.java
 data:
   - {path: /config}

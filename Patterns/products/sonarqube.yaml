@@ -30,7 +30,7 @@ refuses:
   - says: 'Database was upgraded to a more recent version of SonarQube'
     class: data-version
     means: The image is older than the database.
-    fix: Use the newer image again, or restore the database.
+    fix: Use the newer image again.
     source: seen in public reports
   - says: 'Current version is too old. Please upgrade to'
     class: data-version
