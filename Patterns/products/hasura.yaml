@@ -6,7 +6,7 @@ refuses:
   - says: 'cannot continue due to inconsistent metadata'
     class: data-version
     means: The stored metadata names tables or remote schemas that are not there; old versions end with that.
-    fix: Start the remote schema first, restore the tables, or upgrade, as newer versions go on.
+    fix: Start the remote schema first, and check that the database has the tables that the metadata names.
     versions: "<2"
     source: hasura/graphql-engine#2132
   - says: 'database default is not connected to hasura'

@@ -88,7 +88,7 @@ refuses:
     class: data-damaged
     object: ib_logfile0
     means: The log of the last changes is damaged, mostly after a hard stop or a copy of a running database.
-    fix: Restore a backup. Copy the volume before you try anything else.
+    fix: Stop the server and copy the volume before you try any repair. Do not delete ib_logfile0.
     source: seen in public reports
   - says: 'Cannot allocate memory for the buffer pool'
     class: out-of-memory

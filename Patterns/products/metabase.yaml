@@ -26,7 +26,7 @@ refuses:
     object: databasechangeloglock
     means: A former start was killed during its migration.
     fix: 'If no other instance runs: migrate release-locks.'
-    source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly
+    source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly; Metabase's troubleshooting guide for the application database
   - says: 'Database may be already in use: "Locked by another process"'
     class: data-locked
     object: metabase.db.mv.db

@@ -88,7 +88,7 @@ refuses:
     object: /data/db
     means: 'The store met an error from which it cannot go on; the lines before say which: a full disk, a damaged file or too many open files.'
     fix: Read the lines before, and check disk space and owner. Copy the volume before you try any repair, or restore a backup.
-    source: seen in public reports
+    source: seen in public reports; MongoDB manual, Recover a Standalone after an Unexpected Shutdown
   - says: 'Our replica set config is invalid or we are not a member of it'
     class: cluster-membership
     object: rs.initiate

@@ -45,7 +45,7 @@ refuses:
     object: ib_logfile0
     means: The first start was cut off, or the log files were deleted after a crash.
     fix: Copy the data folder, then restore a backup.
-    source: seen in public reports
+    source: seen in public reports; MySQL 9.5 manual, InnoDB Recovery
   - says: 'Cannot boot server version {to} on data directory built by version {from}. Downgrade is not supported'
     class: data-version
     object: '{from} to {to}'

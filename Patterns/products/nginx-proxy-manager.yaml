@@ -30,7 +30,7 @@ refuses:
     object: '{file}'
     means: A host uses a certificate whose files are gone.
     fix: Move that .conf out of /data/nginx/proxy_host, start, and choose another certificate on the page.
-    source: nginx/nginx src/event/ngx_event_openssl.c @3f6f7824
+    source: nginx/nginx src/event/ngx_event_openssl.c @3f6f7824; NginxProxyManager/nginx-proxy-manager backend/internal/nginx.js
   - says: 'Startup Error: {cause}'
     class: connection-refused
     object: DB_MYSQL_HOST
