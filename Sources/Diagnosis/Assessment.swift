@@ -11,7 +11,7 @@ package struct Assessment: Equatable, Sendable {
   /// One or two sentences that a person would say.
   package var summary: String
   /// Present causes, the most probable first.
-  package var causes: [CauseJudgement]
+  package var causes: [CauseScore]
   package var ruledOut: [RuledOutCause]
   package var risks: [Risk]
   package var recovered: [RecoveredEpisode]
@@ -33,10 +33,10 @@ package struct Assessment: Equatable, Sendable {
   /// Causes that rest only on a similarity to known messages.
   ///
   /// They are never the answer.
-  package var guesses: [CauseJudgement] = []
+  package var guesses: [CauseScore] = []
 
   package init(
-    verdict: Verdict, summary: String, causes: [CauseJudgement] = [],
+    verdict: Verdict, summary: String, causes: [CauseScore] = [],
     ruledOut: [RuledOutCause] = [], risks: [Risk] = [], recovered: [RecoveredEpisode] = [],
     remedies: [Remedy] = [], nextCheck: NextCheck? = nil, effects: [Effect] = [],
     timeline: [TimelineEntry] = [], onset: Onset? = nil, isFaultSeen: Bool = true
@@ -74,7 +74,7 @@ package enum Confidence: String, CaseIterable, Comparable, Sendable {
 }
 
 /// One explanation that the evidence supports.
-package struct CauseJudgement: Equatable, Sendable {
+package struct CauseScore: Equatable, Sendable {
   /// A rival explanation and what would tell the two apart.
   package struct Rival: Equatable, Sendable {
     package var id: String

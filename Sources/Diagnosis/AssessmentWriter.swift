@@ -51,7 +51,7 @@ struct AssessmentWriter {
   /// Adds the causes in the order of their incidents, the accepted ones first, with their remedies.
   private func addCauses(to result: inout Assessment) {
     var health = base.health
-    var found: [(cause: CauseJudgement, remedy: Remedy?)] = []
+    var found: [(cause: CauseScore, remedy: Remedy?)] = []
     for diagnosis in diagnoses {
       for var cause in diagnosis.causes {
         let plan = cause.confidence > .possible ? library.cause(cause.id)?.remedy : nil
@@ -73,7 +73,7 @@ struct AssessmentWriter {
     }
     result.incidents = health.incidents.filter { !isDoubt($0) } + health.incidents.filter(isDoubt)
     result.services = health.statuses
-    func rank(_ cause: CauseJudgement) -> (Int, Int) {
+    func rank(_ cause: CauseScore) -> (Int, Int) {
       let index = result.incidents.firstIndex { $0.root == cause.incident }
       return (cause.confidence > .possible ? 0 : 1, index ?? result.incidents.count)
     }
@@ -88,7 +88,7 @@ struct AssessmentWriter {
     }
   }
 
-  private func episode(_ cause: CauseJudgement) -> RecoveredEpisode {
+  private func episode(_ cause: CauseScore) -> RecoveredEpisode {
     RecoveredEpisode(
       id: cause.id, explanation: cause.title, first: cause.first, last: cause.last,
       evidence: cause.supporting)
@@ -103,13 +103,13 @@ struct AssessmentWriter {
       explanation: "\(service.name) \(trouble.text)", first: trouble.first, last: trouble.last)
   }
 
-  private func risk(after episode: CauseJudgement) -> Risk? {
+  private func risk(after episode: CauseScore) -> Risk? {
     let words = text.joined(library.cause(episode.id)?.details.afterwards ?? [])
     return words.isEmpty
       ? nil : Risk(id: episode.id, explanation: words, evidence: episode.supporting)
   }
 
-  private func risks(beside accepted: [CauseJudgement]) -> [Risk] {
+  private func risks(beside accepted: [CauseScore]) -> [Risk] {
     library.causes.compactMap { cause in
       guard !accepted.contains(where: { $0.id == cause.id }) else { return nil }
       if let product = cause.appliesTo, !base.products.isEmpty, base.products[product] == nil {
@@ -124,7 +124,7 @@ struct AssessmentWriter {
     }
   }
 
-  private func ruledOut(in diagnosis: IncidentDiagnosis, beside causes: [CauseJudgement])
+  private func ruledOut(in diagnosis: IncidentDiagnosis, beside causes: [CauseScore])
     -> [RuledOutCause]
   {
     let accepted = diagnosis.causes.filter { $0.confidence > .possible }

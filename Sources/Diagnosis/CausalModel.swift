@@ -26,7 +26,7 @@ struct CausalModel {
   var leaks: [(id: String, probability: Double)] { score.leaks }
 
   /// The most candidates that are weighed against each other.
-  private static let mostCandidates = 20
+  private static let maxCandidates = 20
 
   init(
     causes: [Cause], observations: Observations, base: EvidenceBase, library: CauseLibrary
@@ -60,7 +60,7 @@ struct CausalModel {
       left.value == right.value
         ? left.candidate.cause.id < right.candidate.cause.id : left.value > right.value
     }
-    candidates = ranked.prefix(Self.mostCandidates).map(\.candidate)
+    candidates = ranked.prefix(Self.maxCandidates).map(\.candidate)
   }
 
   /// P(cause | evidence) for each candidate, in their order.

@@ -142,7 +142,7 @@ package struct Cause: Sendable {
   package var riskWhen: [RiskLink]
   package var leadsTo: [String]
   /// Read of its file when it is asked for, where only weighing was wanted.
-  var deferredDetails: Deferred<Details>
+  var deferredDetails: Lazy<Details>
 }
 
 extension Cause {

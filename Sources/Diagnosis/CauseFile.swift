@@ -31,7 +31,7 @@ package struct CauseFile {
     let file = CauseFile(path: path)
     let root = try file.root(of: bytes)
     try file.allow(root, keys)
-    return try file.cause(root, id: id, Deferred(made: try file.details(root)))
+    return try file.cause(root, id: id, Lazy(made: try file.details(root)))
   }
 
   /// As `read`, but of a sound file the details are read when they are first asked for.
@@ -49,7 +49,7 @@ package struct CauseFile {
     _ bytes: [UInt8], id: String, path: String
   ) throws(CauseFileError) -> Cause {
     let file = CauseFile(path: path)
-    let details = Deferred {
+    let details = Lazy {
       let root = try? file.root(of: bytes)
       return root.flatMap { try? file.details($0) } ?? Cause.Details(title: id)
     }
@@ -68,7 +68,7 @@ package struct CauseFile {
     _ document: PackedYAML, id: String, path: String
   ) throws(CauseFileError) -> Cause {
     let file = CauseFile(path: path)
-    let details = Deferred { (try? file.details(document.node())) ?? Cause.Details(title: id) }
+    let details = Lazy { (try? file.details(document.node())) ?? Cause.Details(title: id) }
     return try file.cause(document.node(leavingOut: packedDetails), id: id, details)
   }
 
@@ -114,7 +114,7 @@ package struct CauseFile {
   ]
 
   private func cause(
-    _ root: YAMLNode, id: String, _ details: Deferred<Cause.Details>
+    _ root: YAMLNode, id: String, _ details: Lazy<Cause.Details>
   ) throws(CauseFileError) -> Cause {
     Cause(
       id: id, prior: try word(root["prior"], default: .normal),
@@ -142,7 +142,7 @@ package struct CauseFile {
     Cause.Details(
       title: try required(root, "title"), explanation: try passages(root["explanation"]),
       afterwards: try passages(root["afterwards"]),
-      explains: StoppedService.spelledOut(strings(root["explains"])),
+      explains: OutageSymptoms.spelledOut(strings(root["explains"])),
       confusedWith: try list(root["confused-with"]).mapped(confusion),
       missing: try list(root["missing"]).mapped(gap),
       nextCheck: try root["next-check"].map(check), remedy: try root["remedy"].map(remedy))

@@ -46,7 +46,7 @@ package struct CauseReference: Equatable, Sendable {
     }
     if findingKeys.contains(key) { return [reference(.finding, text)] }
     if key == "explains" || key == "leads-to" {
-      return text == StoppedService.name ? [] : [reference(.consequence, text)]
+      return text == OutageSymptoms.name ? [] : [reference(.consequence, text)]
     }
     return (key == "for-each" ? [text] : StepText(text).names).map { name in
       // `{finding/id:value}`; the program of `{run:/bin/sh}` may have slashes, too.

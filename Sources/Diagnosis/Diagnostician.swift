@@ -11,7 +11,7 @@ package struct Diagnostician {
 
   /// Weighs all known causes against the evidence of a run.
   package func assess(_ base: EvidenceBase) -> Assessment {
-    let judge = CauseJudge(library: library)
+    let judge = CauseScorer(library: library)
     let diagnoses = IncidentScope.all(in: base).map { IncidentDiagnosis($0, judge) }
     return AssessmentWriter(library: library, base: base, diagnoses: diagnoses).assessment
   }

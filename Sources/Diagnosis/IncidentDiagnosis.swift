@@ -7,21 +7,21 @@ struct IncidentDiagnosis {
   let observations: Observations
   let sorting: CandidateSorting
   /// The accepted causes, then the likeliest of the possible ones.
-  private(set) var causes: [CauseJudgement] = []
+  private(set) var causes: [CauseScore] = []
   /// Causes that rest on nothing but a similarity to known messages.
-  private(set) var guesses: [CauseJudgement] = []
-  private(set) var past: [CauseJudgement] = []
+  private(set) var guesses: [CauseScore] = []
+  private(set) var past: [CauseScore] = []
 
   private static let maxPossible = 3
 
-  init(_ scope: IncidentScope, _ judge: CauseJudge) {
+  init(_ scope: IncidentScope, _ judge: CauseScorer) {
     self.scope = scope
     observations = Observations(scope.base)
     sorting = CandidateSorting(
       library: judge.library, base: scope.base, observations: observations)
     let judged = judge.judge(sorting.present, observations, scope.base)
-    var own: [CauseJudgement] = []
-    var hidden: [CauseJudgement] = []
+    var own: [CauseScore] = []
+    var hidden: [CauseScore] = []
     for cause in judged {
       let evidence = evidence(of: cause)
       if scope.isExplained(by: evidence) {
@@ -43,30 +43,30 @@ struct IncidentDiagnosis {
       .filter { $0.confidence > .possible }
   }
 
-  func evidence(of cause: CauseJudgement) -> [Finding] {
+  func evidence(of cause: CauseScore) -> [Finding] {
     cause.supporting.flatMap { observations.current[$0] ?? [] }
   }
 
-  private func isGuess(_ cause: CauseJudgement) -> Bool {
+  private func isGuess(_ cause: CauseScore) -> Bool {
     evidence(of: cause).allSatisfy { $0.values["guess"] != nil }
   }
 
   /// A cause that has not shown itself since a restart is only possible, unless the setting that
   /// brings it about is still there.
-  private func inIncident(_ cause: CauseJudgement) -> CauseJudgement {
+  private func inIncident(_ cause: CauseScore) -> CauseScore {
     var cause = cause
     cause.incident = scope.incident?.root
     let state = cause.incident.flatMap { scope.base.health.services[$0] }?.status.state
     let isSet = evidence(of: cause).contains { $0.kind == .compose && $0.severity == .error }
     if state == .recovering, !isSet {
       cause.confidence = .possible
-      cause.probability = min(cause.probability, Likelihood.mostAfterRestart)
+      cause.probability = min(cause.probability, Likelihood.maxAfterRestart)
     }
     return cause
   }
 
   /// The service where the change is to be made.
-  func service(of cause: CauseJudgement, changes: [SettingChange]) -> String? {
+  func service(of cause: CauseScore, changes: [SettingChange]) -> String? {
     let changed = changes.map(\.service)
     if let root = cause.incident, changed.contains(root) { return root }
     if let service = changed.first(where: { !$0.isEmpty }) { return service }

@@ -69,7 +69,7 @@ struct IncidentScope {
   ///
   /// It takes a state: what an API or the engine says, or a line about data or a cluster. A wrong
   /// setting, or an error that came once, is not enough.
-  func provesHiddenFault(_ cause: CauseJudgement, _ evidence: [Finding]) -> Bool {
+  func provesHiddenFault(_ cause: CauseScore, _ evidence: [Finding]) -> Bool {
     guard isMain, !evidence.contains(where: { $0.service.map(members.contains) ?? false }) else {
       return false
     }

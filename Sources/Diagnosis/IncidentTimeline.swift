@@ -42,13 +42,13 @@ package struct TimelineEntry: Equatable, Sendable {
 /// How the incident began: its first loud line, and what that is to the cause.
 package struct Onset: Equatable, Sendable {
   /// Id of the first error's finding (of the first warning, where there is no error).
-  package var firstLoud: String
+  package var firstError: String
   package var role: TimelineEntry.Role
   /// One or two sentences.
   package var text: String
 
-  package init(firstLoud: String, role: TimelineEntry.Role, text: String) {
-    self.firstLoud = firstLoud
+  package init(firstError: String, role: TimelineEntry.Role, text: String) {
+    self.firstError = firstError
     self.role = role
     self.text = text
   }
@@ -62,14 +62,14 @@ struct IncidentTimeline {
 
   /// The most entries that are kept, the loudest of those that the diagnosis does not cite first
   /// left out.
-  private static let mostEntries = 100
+  private static let maxEntries = 100
 
   /// Seconds by which a consequence may be logged before the cause: another program's line, another
   /// clock.
-  private static let longestLead = 5.0
+  private static let maxLead = 5.0
 
   /// The dated findings of causes, of what they bring about, of ended faults, and other errors.
-  func entries(causes: [CauseJudgement], recovered: [RecoveredEpisode]) -> [TimelineEntry] {
+  func entries(causes: [CauseScore], recovered: [RecoveredEpisode]) -> [TimelineEntry] {
     let own = Set(causes.flatMap(\.supporting))
     let brought = causes.flatMap { patterns(below: $0) }.map(Pattern.init)
     let past = Set(recovered.flatMap(\.evidence))
@@ -101,10 +101,10 @@ struct IncidentTimeline {
         count: finding.count, role: role)
     }
     let ordered = (all + novelEntries).sorted(by: Self.isEarlier)
-    guard ordered.count > Self.mostEntries else { return ordered }
+    guard ordered.count > Self.maxEntries else { return ordered }
     let cited = ordered.filter { $0.role == .cause || $0.role == .episode }
     let others = ordered.filter { $0.role == .consequence || $0.role == .other }
-    return (cited + others).prefix(Self.mostEntries).sorted(by: Self.isEarlier)
+    return (cited + others).prefix(Self.maxEntries).sorted(by: Self.isEarlier)
   }
 
   /// What an error is to the decisive lines of its service: one of them, or the end that follows.
@@ -142,7 +142,7 @@ struct IncidentTimeline {
     // What is loud long before the cause shows itself, such as the elections of a first start, is no
     // consequence of it.
     let since = entries.filter { entry in
-      entry.role != .episode && entry.first.seconds(since: sign.first) >= -Self.longestLead
+      entry.role != .episode && entry.first.seconds(since: sign.first) >= -Self.maxLead
     }
     guard
       let loud = since.first(where: { $0.severity == .error })
@@ -157,7 +157,7 @@ struct IncidentTimeline {
     default: text = "No cause above explains the first error or warning: \(what)."
     }
     if loud.role != .cause { text += " " + Self.order(sign, loud) }
-    return Onset(firstLoud: loud.finding, role: loud.role, text: text)
+    return Onset(firstError: loud.finding, role: loud.role, text: text)
   }
 
   /// When the cause showed itself, seen from the loud line.
@@ -179,7 +179,7 @@ struct IncidentTimeline {
   }
 
   /// What a cause brings about: what it explains, and the evidence of the causes below it.
-  private func patterns(below judgement: CauseJudgement) -> [String] {
+  private func patterns(below judgement: CauseScore) -> [String] {
     guard let cause = library.cause(judgement.id) else { return [] }
     let below = library.downstream(of: cause.id).flatMap { $0.cause.evidence.map(\.finding) }
     return cause.explains + cause.leadsTo + below

@@ -39,9 +39,9 @@ enum Likelihood {
   static let decisiveFloor = 0.75
 
   /// The most that evidence of one kind (logs alone, say) can make of a cause.
-  static let mostOfOneKind = 0.89
+  static let maxOfOneKind = 0.89
   /// Of a cause whose lines are older than a restart, which may have applied its repair.
-  static let mostAfterRestart = 0.5
+  static let maxAfterRestart = 0.5
 
   static let confirmed = 0.9
   static let likely = 0.6

@@ -18,10 +18,10 @@ struct NextCheckChoice {
     var id: String
     var weight: Double
     /// The judgement, of those that are shown.
-    var judgement: CauseJudgement?
+    var judgement: CauseScore?
   }
 
-  func best(_ causes: [CauseJudgement], accepted: [CauseJudgement]) -> NextCheck? {
+  func best(_ causes: [CauseScore], accepted: [CauseScore]) -> NextCheck? {
     let isOpen = causes.contains { $0.confidence != .confirmed }
     let hypotheses = weighed(isOpen ? causes : Array(accepted.prefix(1)))
     var best: (check: NextCheck, gain: Double)?
@@ -36,7 +36,7 @@ struct NextCheckChoice {
 
   // MARK: Hypotheses
 
-  private func weighed(_ causes: [CauseJudgement]) -> [Hypothesis] {
+  private func weighed(_ causes: [CauseScore]) -> [Hypothesis] {
     var result = causes.map {
       Hypothesis(id: $0.id, weight: max($0.probability, 0.001), judgement: $0)
     }

@@ -8,7 +8,7 @@ struct UnseenEvidence {
   let text: PassageText
 
   /// The most signs that are named of one piece.
-  private static let mostSigns = 3
+  private static let maxSigns = 3
 
   /// One sentence per missing piece, those that the cause's file words itself first.
   func pieces(for cause: Cause) -> [String] {
@@ -57,8 +57,8 @@ struct UnseenEvidence {
       let sign = "\"" + Self.words(link.finding) + "\""
       if !signs.contains(sign) { signs.append(sign) }
     }
-    let shown = signs.prefix(Self.mostSigns).joined(separator: ", ")
-    let more = signs.count > Self.mostSigns ? " and \(signs.count - Self.mostSigns) more" : ""
+    let shown = signs.prefix(Self.maxSigns).joined(separator: ", ")
+    let more = signs.count > Self.maxSigns ? " and \(signs.count - Self.maxSigns) more" : ""
     let opposite =
       ranked.contains { $0.strength == .always }
       ? ". If that is missing, this cause is unlikely" : ""

@@ -32,9 +32,9 @@ package struct ContainerEvent: Equatable, Sendable {
   package init() {}
 
   /// The most events that one input gives; the engine itself keeps only the last 256.
-  package static let mostEvents = 100_000
+  package static let maxEvents = 100_000
   /// A longer line is no event.
-  package static let longestLine = 256 << 10
+  package static let maxLineLength = 256 << 10
 
   /// Reads all events, oldest first; lines that are no event are counted.
   ///
@@ -52,7 +52,7 @@ package struct ContainerEvent: Equatable, Sendable {
     }
     for (index, line) in text.split(separator: 10, omittingEmptySubsequences: false).enumerated() {
       if line.allSatisfy({ $0 == 32 || $0 == 13 || $0 == 9 }) { continue }
-      guard events.count < mostEvents, line.count <= longestLine, var event = read(line) else {
+      guard events.count < maxEvents, line.count <= maxLineLength, var event = read(line) else {
         unread += 1
         continue
       }

@@ -3,15 +3,15 @@ import Findings
 
 extension ContainerInspection {
   /// The most bytes of one `docker inspect` answer that are read.
-  package static let mostBytes = 32 << 20
+  package static let maxBytes = 32 << 20
   /// The most containers of one answer.
-  package static let mostContainers = 2000
+  package static let maxContainers = 2000
 
   /// Reads the answer of `docker inspect` (a list, or one object; engine 1.13 to now).
   ///
   /// Images, networks and volumes in the list are left out.
   package static func list(json: [UInt8]) throws(EngineInputError) -> [ContainerInspection] {
-    guard json.count <= mostBytes else { throw .tooLarge(limit: mostBytes) }
+    guard json.count <= maxBytes else { throw .tooLarge(limit: maxBytes) }
     guard let document = JSONValue(json) else { throw .notJSON }
     let objects: [JSONValue]
     switch document {
@@ -19,7 +19,7 @@ extension ContainerInspection {
     case .object: objects = [document]
     default: throw .unexpectedShape
     }
-    return objects.prefix(mostContainers).compactMap(ContainerInspection.init(json:))
+    return objects.prefix(maxContainers).compactMap(ContainerInspection.init(json:))
   }
 
   /// Reads one object; nil when it describes no container.

@@ -15,11 +15,11 @@ package struct EngineMessage: Equatable, Sendable {
   package var line: Int
 
   /// The most bytes that are read of one such output.
-  package static let mostBytes = 4 << 20
+  package static let maxBytes = 4 << 20
 
   /// Reads the messages of an output; progress and build lines say nothing here.
   package static func list(output bytes: [UInt8]) -> [EngineMessage] {
-    let lines = bytes.prefix(mostBytes).split(separator: 10, omittingEmptySubsequences: false)
+    let lines = bytes.prefix(maxBytes).split(separator: 10, omittingEmptySubsequences: false)
     return lines.enumerated().compactMap { index, line in
       let text = withoutColours(String(decoding: line.prefix(8192), as: UTF8.self)).trimmingBlanks
       return read(text, line: index + 1)

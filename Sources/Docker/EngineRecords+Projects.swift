@@ -3,7 +3,7 @@ extension EngineRecords {
   ///
   /// Without it a service takes over the states, ends and events of its namesake. The services of
   /// the home project, the one that the compose file describes, keep their plain names.
-  package func toldApart(home: String?) -> EngineRecords {
+  package func separatingProjects(home: String?) -> EngineRecords {
     let shared = Self.sharedServices(inspections.values, events.values)
     guard !shared.isEmpty else { return self }
     func name(_ service: String, _ project: String?) -> String {

@@ -25,7 +25,7 @@ package struct ListedContainer: Equatable, Sendable {
   package var line = 0
 
   /// The most bytes that are read of one listing.
-  package static let mostBytes = 4 << 20
+  package static let maxBytes = 4 << 20
 
   package init() {}
 
@@ -34,7 +34,7 @@ package struct ListedContainer: Equatable, Sendable {
   /// JSON is one list, as Podman prints it, one object, or an object a line.
   package static func list(_ bytes: [UInt8]) -> [ListedContainer] {
     let mark = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
-    let text = bytes.dropFirst(mark).prefix(mostBytes)
+    let text = bytes.dropFirst(mark).prefix(maxBytes)
     let first = text.first { $0 > 32 }
     if first == UInt8(ascii: "[") || first == UInt8(ascii: "{"), let whole = JSONValue(text) {
       let objects = whole.members.isEmpty ? whole.elements : [whole]

@@ -102,7 +102,7 @@ package struct EvidenceEntry: Sendable, Equatable {
 }
 
 /// Something in the evidence that is not read, and why.
-package struct EvidenceRefusal: Sendable, Equatable {
+package struct EvidenceError: Sendable, Equatable {
   package var path: String
   package var reason: String
   /// Where a link leads to, as it says itself.

@@ -29,7 +29,7 @@ package struct EvidenceTree: Sendable {
 
   /// Sorted by path.
   package private(set) var entries: [EvidenceEntry] = []
-  package private(set) var refusals: [EvidenceRefusal] = []
+  package private(set) var refusals: [EvidenceError] = []
   private let limits: Limits
 
   /// Lists what is at `path`; `-` is standard input, which can be opened once.
@@ -78,7 +78,7 @@ package struct EvidenceTree: Sendable {
   }
 
   private mutating func refuse(_ path: String, _ reason: String) {
-    refusals.append(EvidenceRefusal(path: path, reason: reason))
+    refusals.append(EvidenceError(path: path, reason: reason))
   }
 
   private static var systemReason: String { String(cString: strerror(errno)) }
@@ -123,11 +123,11 @@ package struct EvidenceTree: Sendable {
       entries.append(EvidenceEntry(path: relative, size: 0, location: .pipe(pipe)))
     } else if kind == S_IFLNK {
       refusals.append(
-        EvidenceRefusal(
+        EvidenceError(
           path: relative, reason: "symbolic link, not followed", target: Self.target(of: path)))
     } else {
       refusals.append(
-        EvidenceRefusal(path: relative, reason: "neither a file nor a folder", isLost: false))
+        EvidenceError(path: relative, reason: "neither a file nor a folder", isLost: false))
     }
   }
 

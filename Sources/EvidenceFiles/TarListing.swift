@@ -18,7 +18,7 @@ struct TarListing {
   static let allKeptBytes = 16 << 20
 
   private(set) var members: [Member] = []
-  private(set) var refusals: [EvidenceRefusal] = []
+  private(set) var refusals: [EvidenceError] = []
   /// Why the listing ends before the archive does.
   private(set) var damage: String?
 
@@ -120,7 +120,7 @@ struct TarListing {
       // A hard link's target counts from the archive's root.
       let isHardLink = entry.kind == UInt8(ascii: "1")
       refusals.append(
-        EvidenceRefusal(
+        EvidenceError(
           path: name, reason: reason, target: entry.link.map { isHardLink ? "/" + $0 : $0 },
           isLost: isFile))
     }

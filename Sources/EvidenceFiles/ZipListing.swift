@@ -14,7 +14,7 @@ struct ZipListing {
   }
 
   private(set) var members: [Member] = []
-  private(set) var refusals: [EvidenceRefusal] = []
+  private(set) var refusals: [EvidenceError] = []
   private(set) var damage: String?
 
   private static let directoryLimit = 64 << 20
@@ -64,15 +64,15 @@ struct ZipListing {
     let overlapping = Self.overlapping(places, starts)
     for (at, ((member, header), start)) in zip(places, starts).enumerated() {
       if overlapping.contains(at) {
-        refusals.append(EvidenceRefusal(path: member.path, reason: "lies over another member"))
+        refusals.append(EvidenceError(path: member.path, reason: "lies over another member"))
         continue
       }
       guard header >= 0, header < size else {
-        refusals.append(EvidenceRefusal(path: member.path, reason: "outside the archive"))
+        refusals.append(EvidenceError(path: member.path, reason: "outside the archive"))
         continue
       }
       guard let start, start <= size, member.packedSize <= size - start else {
-        refusals.append(EvidenceRefusal(path: member.path, reason: "cut off"))
+        refusals.append(EvidenceError(path: member.path, reason: "cut off"))
         continue
       }
       var member = member
@@ -100,7 +100,7 @@ struct ZipListing {
     let (path, reason) = EvidencePath.normalise(entry.name)
     if entry.name.hasSuffix("/"), reason == nil { return nil }
     guard let path else {
-      refusals.append(EvidenceRefusal(path: entry.name, reason: reason ?? "bad name"))
+      refusals.append(EvidenceError(path: entry.name, reason: reason ?? "bad name"))
       return nil
     }
     let refusal: String? =
@@ -114,7 +114,7 @@ struct ZipListing {
         nil
       }
     if let refusal {
-      refusals.append(EvidenceRefusal(path: path, reason: refusal))
+      refusals.append(EvidenceError(path: path, reason: refusal))
       return nil
     }
     return Member(

@@ -8,13 +8,13 @@ package struct Evidence: Hashable, Sendable, Codable {
   package var column: Int?
   /// When it was written, as far as the source says.
   package var time: Timestamp?
-  /// What stands there: one line, cut to `longestText` characters, not yet redacted.
+  /// What stands there: one line, cut to `maxTextLength` characters, not yet redacted.
   package var text: String
   /// What stands above and below it, where that was asked for.
   package var around: LinesAround?
 
   /// The most characters of text that a sample keeps.
-  package static let longestText = 400
+  package static let maxTextLength = 400
 
   package init(
     source: String, line: Int? = nil, column: Int? = nil, time: Timestamp? = nil,
@@ -25,8 +25,8 @@ package struct Evidence: Hashable, Sendable, Codable {
     self.column = column
     self.time = time
     // A character has one byte or more, which is known without reading the text.
-    let isLong = text.utf8.count > Self.longestText && text.count > Self.longestText
-    self.text = isLong ? SecretCut.text(text.prefix(Self.longestText - 1)) + "…" : text
+    let isLong = text.utf8.count > Self.maxTextLength && text.count > Self.maxTextLength
+    self.text = isLong ? SecretCut.text(text.prefix(Self.maxTextLength - 1)) + "…" : text
   }
 
   /// `source:line` with the column where it is known, or the source alone.

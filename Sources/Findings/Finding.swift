@@ -23,7 +23,7 @@ package struct Finding: Equatable, Sendable {
   package var count: Int
   package var first: Timestamp?
   package var last: Timestamp?
-  /// The earliest places that show it, at most `mostSamples`.
+  /// The earliest places that show it, at most `maxSamples`.
   package var samples: [Evidence]
   /// Captured values by placeholder name, each list sorted, distinct and bounded.
   package var values: [String: [String]]
@@ -35,13 +35,13 @@ package struct Finding: Equatable, Sendable {
   /// The samples that are kept: of a compose file the place that is at fault comes first, of
   /// everything else the earliest.
   private static func kept(_ samples: [Evidence], _ kind: Kind) -> [Evidence] {
-    Array((kind == .compose ? samples : samples.sorted()).prefix(mostSamples))
+    Array((kind == .compose ? samples : samples.sorted()).prefix(maxSamples))
   }
 
   /// The most samples that a finding keeps.
-  package static let mostSamples = 3
+  package static let maxSamples = 3
   /// The most distinct values that a finding keeps per placeholder.
-  package static let mostValues = 16
+  package static let maxValues = 16
 
   package init(
     id: String, kind: Kind, severity: Severity, title: String, proves: String = "",
@@ -75,6 +75,6 @@ package struct Finding: Equatable, Sendable {
   }
 
   private static func bounded(_ list: [String]) -> [String] {
-    Array(Set(list).sorted().prefix(mostValues))
+    Array(Set(list).sorted().prefix(maxValues))
   }
 }

@@ -14,7 +14,7 @@ package struct SoftwareVersion: Hashable, Sendable {
     // By bytes: telling characters apart is slow.
     if rest.utf8.first.map({ $0 | 0x20 }) == UInt8(ascii: "v") { rest = rest.dropFirst() }
     var numbers: [Int] = []
-    while numbers.count < Self.mostNumbers {
+    while numbers.count < Self.maxNumbers {
       let digits = rest.utf8.prefix { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
       guard !digits.isEmpty, let number = Int(Substring(digits)) else { break }
       numbers.append(number)
@@ -32,7 +32,7 @@ package struct SoftwareVersion: Hashable, Sendable {
       ? String(rest.dropFirst().prefix { !$0.isWhitespace }) : ""
   }
 
-  private static let mostNumbers = 8
+  private static let maxNumbers = 8
 }
 
 extension SoftwareVersion: Comparable {

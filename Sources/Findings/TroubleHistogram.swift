@@ -1,6 +1,6 @@
 /// How many warnings and errors a log has over time, in bars of equal length.
 ///
-/// The bars are as short as at most `mostBars` with something in them can be. This does not depend on the
+/// The bars are as short as at most `maxBars` with something in them can be. This does not depend on the
 /// order of what is added, so the parts of a log give what the whole log does.
 package struct TroubleHistogram: Equatable, Sendable {
   /// What stands in one stretch of time.
@@ -28,7 +28,7 @@ package struct TroubleHistogram: Equatable, Sendable {
   package static let lengths: [Int64] =
     [1, 5, 15, 60, 300, 900, 3600, 21_600, 86_400]
     + [8, 64, 512, 4096, 32_768].map { $0 * 86_400 }
-  static let mostBars = 128
+  static let maxBars = 128
 
   package init() {}
 
@@ -87,7 +87,7 @@ package struct TroubleHistogram: Equatable, Sendable {
   }
 
   private mutating func bound() {
-    while bars.count > Self.mostBars, step + 1 < Self.lengths.count { lengthen(to: step + 1) }
+    while bars.count > Self.maxBars, step + 1 < Self.lengths.count { lengthen(to: step + 1) }
   }
 
   private mutating func lengthen(to wanted: Int) {
@@ -121,7 +121,7 @@ extension TroubleHistogram: Codable {
     let numbers = try values.decode([Int64].self, forKey: .bars)
     // A file may come from anywhere: what is added up later must not overflow.
     guard let step = Self.lengths.firstIndex(of: length), numbers.count % 3 == 0,
-      numbers.count <= 3 * Self.mostBars, numbers.allSatisfy({ $0.magnitude < 1 << 40 })
+      numbers.count <= 3 * Self.maxBars, numbers.allSatisfy({ $0.magnitude < 1 << 40 })
     else {
       throw DecodingError.dataCorruptedError(
         forKey: .bars, in: values, debugDescription: "no bars of a histogram")

@@ -7,7 +7,7 @@ struct JSONReader {
   private struct Refusal: Error {}
 
   /// Deeper nesting is refused, before the stack is full.
-  private static let deepest = 512
+  private static let maxDepth = 512
 
   private let bytes: UnsafeBufferPointer<UInt8>
   private var place = 0
@@ -85,7 +85,7 @@ struct JSONReader {
   // MARK: Objects and arrays
 
   private mutating func object(_ depth: Int) throws(Refusal) -> JSONValue {
-    guard depth <= Self.deepest else { throw Refusal() }
+    guard depth <= Self.maxDepth else { throw Refusal() }
     place += 1
     let first = members.count
     if !take(UInt8(ascii: "}")) {
@@ -113,7 +113,7 @@ struct JSONReader {
   }
 
   private mutating func array(_ depth: Int) throws(Refusal) -> JSONValue {
-    guard depth <= Self.deepest else { throw Refusal() }
+    guard depth <= Self.maxDepth else { throw Refusal() }
     place += 1
     let first = elements.count
     if !take(UInt8(ascii: "]")) {

@@ -16,10 +16,10 @@ package enum JSONValue: Equatable, Sendable {
   case object([String: JSONValue])
 
   /// The most bytes of one answer that are read.
-  package static let longestText = 64 << 20
+  package static let maxTextLength = 64 << 20
 
   /// Reads a JSON text, with a byte order mark or without; nil for anything that is none, or is
-  /// longer than `longestText`.
+  /// longer than `maxTextLength`.
   ///
   /// Members of some names can be left out, wherever they stand: most of a large answer is of no use,
   /// and takes most of the time and memory.
@@ -37,7 +37,7 @@ package enum JSONValue: Equatable, Sendable {
   private static func read(
     _ bytes: some Collection<UInt8>, _ body: (UnsafeBufferPointer<UInt8>) -> JSONValue?
   ) -> JSONValue? {
-    guard bytes.count <= longestText else { return nil }
+    guard bytes.count <= maxTextLength else { return nil }
     let text = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? bytes.dropFirst(3) : bytes[...]
     let value =
       text.withContiguousStorageIfAvailable(body) ?? Array(text).withUnsafeBufferPointer(body)

@@ -24,7 +24,7 @@ final class ContainerFollower {
   private(set) var lines = 0
 
   /// A line longer than this is handed out in parts.
-  private static let longestLine = 1 << 20
+  private static let maxLineLength = 1 << 20
 
   /// - Parameters:
   ///   - id: The container.
@@ -140,7 +140,7 @@ final class ContainerFollower {
     _ rest: Slice<UnsafeRawBufferPointer>, _ body: (UnsafeRawBufferPointer) -> Void
   ) {
     partial += rest
-    guard partial.count > Self.longestLine else { return }
+    guard partial.count > Self.maxLineLength else { return }
     let cut = partial + [0x0a]
     partial = []
     cut.withUnsafeBytes { handOut($0, body) }

@@ -36,7 +36,7 @@ package struct DockerProgram: Sendable {
   }
 
   /// Starts a question whose answer goes on; nil where it cannot be started.
-  func start(_ question: DockerQuestion) -> ChildStream? {
+  func start(_ question: DockerInvocation) -> ChildStream? {
     question.arguments.flatMap {
       ChildStream([name] + $0, environment: environment, joinsErrors: question.answersOnBothOutputs)
     }
@@ -51,7 +51,7 @@ package struct DockerProgram: Sendable {
   /// - Returns: What it printed on standard output.
   /// - Throws: Why there is no answer, in its own words where it has any.
   package func ask(
-    _ question: DockerQuestion, seconds: Double = 20, limit: Int = 64 << 20
+    _ question: DockerInvocation, seconds: Double = 20, limit: Int = 64 << 20
   ) throws(Failure) -> [UInt8] {
     guard let arguments = question.arguments else {
       throw Failure(reason: "this is no name of a container or project")

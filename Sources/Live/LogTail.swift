@@ -91,7 +91,7 @@ package enum LogTail {
     var end = End.timeout
 
     init(
-      _ question: DockerQuestion, _ program: DockerProgram, limit: Int,
+      _ question: DockerInvocation, _ program: DockerProgram, limit: Int,
       until deadline: ContinuousClock.Instant
     ) {
       guard let child = program.start(question) else {

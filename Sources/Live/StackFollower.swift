@@ -10,7 +10,7 @@ import Darwin
 #endif
 
 /// What happens in a followed stack.
-package enum StackNews {
+package enum StackEvent {
   /// Whole lines of a container, as `docker logs --timestamps` prints them.
   case lines(container: String, UnsafeRawBufferPointer)
   /// A container's log has ended for now.
@@ -45,7 +45,7 @@ package final class StackFollower {
   private var retryAt: ContinuousClock.Instant?
   private let chunk = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 17, alignment: 16)
 
-  private static let longestDelay = 10.0
+  private static let maxDelay = 10.0
 
   /// - Parameters:
   ///   - program: Speaks to the engine.
@@ -98,7 +98,7 @@ package final class StackFollower {
   package func history() -> [ContainerEvent] {
     // Docker counts back from now. Podman counts on, and gives nothing for no time at all.
     for until in ["0s", "1s"] {
-      let question = DockerQuestion.events(choice, since: "60m", until: until)
+      let question = DockerInvocation.events(choice, since: "60m", until: until)
       guard let lines = try? program.ask(question, seconds: 3) else { return [] }
       let events = ContainerEvent.list(lines: lines).events
       guard events.isEmpty else {
@@ -149,7 +149,7 @@ package final class StackFollower {
   ///   - body: Is given what happened.
   /// - Returns: Which of the others are ready.
   package func turn(
-    _ milliseconds: Int32, others: [Int32] = [], _ body: (StackNews) -> Void
+    _ milliseconds: Int32, others: [Int32] = [], _ body: (StackEvent) -> Void
   ) -> [Int32] {
     if let retryAt, ContinuousClock.now >= retryAt { retry(body) }
     // While the engine is away, its return restarts every log.
@@ -171,7 +171,7 @@ package final class StackFollower {
     return polled[(open.count + 1)...].filter { $0.revents != 0 }.map(\.fd)
   }
 
-  private func read(_ follower: ContainerFollower, _ body: (StackNews) -> Void) {
+  private func read(_ follower: ContainerFollower, _ body: (StackEvent) -> Void) {
     let outcome = follower.read(chunk) { body(.lines(container: follower.id, $0)) }
     switch outcome {
     case .more, .idle: return
@@ -191,7 +191,7 @@ package final class StackFollower {
 
   // MARK: Events
 
-  private func readEvents(_ body: (StackNews) -> Void) {
+  private func readEvents(_ body: (StackEvent) -> Void) {
     guard let events else { return }
     switch events.read(into: chunk) {
     case .nothing: return
@@ -202,7 +202,7 @@ package final class StackFollower {
         partialEvent.removeFirst(end + 1)
         take(line, body)
       }
-      if partialEvent.count > ContainerEvent.longestLine { partialEvent = [] }
+      if partialEvent.count > ContainerEvent.maxLineLength { partialEvent = [] }
     case .end:
       events.wait()
       self.events = nil
@@ -210,7 +210,7 @@ package final class StackFollower {
     }
   }
 
-  private func take(_ line: [UInt8], _ body: (StackNews) -> Void) {
+  private func take(_ line: [UInt8], _ body: (StackEvent) -> Void) {
     for event in ContainerEvent.list(lines: line).events {
       let words = [event.name, event.service, event.container]
       guard isWanted(words) else { continue }
@@ -229,13 +229,13 @@ package final class StackFollower {
 
   // MARK: The engine
 
-  private func lose(_ why: String, _ body: (StackNews) -> Void) {
+  private func lose(_ why: String, _ body: (StackEvent) -> Void) {
     retryAt = .now + .seconds(delay)
     body(.engineLost(retryIn: delay, why: why))
-    delay = min(Self.longestDelay, delay * 2)
+    delay = min(Self.maxDelay, delay * 2)
   }
 
-  private func retry(_ body: (StackNews) -> Void) {
+  private func retry(_ body: (StackEvent) -> Void) {
     retryAt = nil
     do {
       events = program.start(.events(choice, since: nil, until: nil))

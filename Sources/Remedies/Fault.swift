@@ -4,7 +4,7 @@ import Findings
 
 /// One accepted cause with everything that an editor may consult.
 struct Fault {
-  let cause: CauseJudgement
+  let cause: CauseScore
   let plan: Cause.RemedyPlan?
   let text: ProjectText
   let evidence: RemedyEvidence

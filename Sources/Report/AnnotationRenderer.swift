@@ -28,13 +28,13 @@ package struct AnnotationRenderer: Sendable {
 
   /// Text after the second `::`: no line break may end the command early.
   private static func data(_ text: String) -> String {
-    let lines = InertText.block(text).map {
+    let lines = SanitizedText.block(text).map {
       $0.replacing("%", with: "%25").replacing("\t", with: " ")
     }
     return lines.joined(separator: "%0A")
   }
 
   private static func property(_ text: String) -> String {
-    data(InertText.line(text)).replacing(":", with: "%3A").replacing(",", with: "%2C")
+    data(SanitizedText.line(text)).replacing(":", with: "%3A").replacing(",", with: "%2C")
   }
 }

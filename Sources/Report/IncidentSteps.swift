@@ -50,7 +50,7 @@ struct IncidentSteps {
   }
 }
 
-extension CauseJudgement {
+extension CauseScore {
   /// The ids of what should have been seen and is not there, of what speaks against it.
   var absentSigns: [String] {
     opposing.compactMap { id in

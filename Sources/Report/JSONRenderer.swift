@@ -79,7 +79,7 @@ extension JSONRenderer {
     ])
   }
 
-  private func cause(_ cause: CauseJudgement, isGuess: Bool) -> JSONOutput {
+  private func cause(_ cause: CauseScore, isGuess: Bool) -> JSONOutput {
     .members([
       "id": .string(cause.id),
       "confidence": .string(cause.confidence.rawValue),
@@ -191,7 +191,7 @@ extension JSONRenderer {
 
   private func onset(_ onset: Onset) -> JSONOutput {
     .members([
-      "firstLoud": .string(onset.firstLoud), "role": .string(onset.role.rawValue),
+      "firstLoud": .string(onset.firstError), "role": .string(onset.role.rawValue),
       "text": .string(onset.text),
     ])
   }

@@ -9,7 +9,7 @@ enum QuotedLines {
     let width = String((around.after.last?.number ?? line)).count
     func row(_ mark: String, _ number: Int, _ text: String) -> String {
       let number = String(number)
-      return mark + blanks(width - number.count) + number + "  " + InertText.line(text)
+      return mark + blanks(width - number.count) + number + "  " + SanitizedText.line(text)
     }
     return around.before.map { row("  ", $0.number, LogExcerpt.of($0.text)) }
       + [row("> ", line, text)]

@@ -7,7 +7,7 @@ import Findings
 /// file lies in the repository; log lines follow as related places. GitHub reads at most 25,000
 /// results, far above what a report has.
 package struct SARIFRenderer: Sendable {
-  private static let mostPlaces = 100
+  private static let maxPlaces = 100
 
   package init() {}
 
@@ -56,7 +56,7 @@ package struct SARIFRenderer: Sendable {
     var seen: Set<String> = []
     let related = places.map(\.evidence).filter { evidence in
       evidence != primary && seen.insert("\(evidence.location)\n\(evidence.text)").inserted
-    }.prefix(Self.mostPlaces)
+    }.prefix(Self.maxPlaces)
     let index = results.rules.firstIndex { $0.id == problem.id } ?? 0
     return .members([
       "ruleId": .string(problem.id),

@@ -6,7 +6,7 @@ extension TriageReport {
   /// Names the lost or damaged inputs in a note, and takes back that the stack is well.
   ///
   /// - Parameter problems: One message for each, as `path: reason`; advice behind `; ` is left out.
-  package mutating func concern(incomplete problems: [String]) {
+  package mutating func markIncomplete(by problems: [String]) {
     guard !problems.isEmpty else { return }
     let named = problems.prefix(Self.maxNamedProblems).map { problem in
       String(problem[..<(problem.firstRange(of: "; ")?.lowerBound ?? problem.endIndex)])

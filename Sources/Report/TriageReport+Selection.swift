@@ -60,7 +60,7 @@ extension TriageReport {
 
 extension TriageReport {
   /// Takes back what cannot be said of a stack of which only some log lines were looked at.
-  package mutating func concern(only selection: Selection) {
+  package mutating func restrict(to selection: Selection) {
     self.selection = selection
     guard [.healthy, .recovered, .unknown].contains(assessment.verdict), !assessment.isFaultSeen
     else { return }

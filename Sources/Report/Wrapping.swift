@@ -12,7 +12,7 @@ package enum Wrapping {
     var room = max(0, first ?? width)
     var lines: [String] = []
     var line = ""
-    for word in InertText.line(text).split(separator: " ") {
+    for word in SanitizedText.line(text).split(separator: " ") {
       var word = Substring(word)
       let needed = DisplayWidth.of(word) + (line.isEmpty ? 0 : 1)
       let used = DisplayWidth.of(line)
@@ -43,7 +43,7 @@ package enum Wrapping {
 
   /// Returns the text, or its beginning and `…` where it is wider than `width` cells.
   static func cut(_ text: String, width: Int) -> String {
-    let text = InertText.line(text)
+    let text = SanitizedText.line(text)
     guard DisplayWidth.of(text) > width else { return text }
     return prefix(of: text[...], width: max(1, width - 1)) + "…"
   }

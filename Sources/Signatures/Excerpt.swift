@@ -3,7 +3,7 @@ import LogStream
 
 /// What a sample shows of a record: one line, whatever the record's length.
 enum Excerpt {
-  private static let longest = 4 * Evidence.longestText  // bytes
+  private static let longest = 4 * Evidence.maxTextLength  // bytes
   private static let gap = " … "
 
   /// The place and the text of a record that a signature matches.
@@ -31,13 +31,13 @@ enum Excerpt {
       lines.append(text[shown].string(limit: longest))
       break
     }
-    return SecretCut.text(first.prefix(Evidence.longestText / 4))
+    return SecretCut.text(first.prefix(Evidence.maxTextLength / 4))
       + lines.map { gap + $0.drop(while: \.isWhitespace) }.joined()
   }
 
   /// The record as it is; of a long one what it says, without the rest of its fields.
   private static func structured(_ record: Record) -> String {
-    if record.text.count <= Evidence.longestText { return oneLine([record.text]) }
+    if record.text.count <= Evidence.maxTextLength { return oneLine([record.text]) }
     return oneLine(SearchedTexts(record).all.filter { !$0.isEmpty })
   }
 

@@ -6,7 +6,8 @@ import Failures
 /// Lines of a long log without any of them, and without the literal of a signature or wording, are counted
 /// and never read. So a level that is missing here hides a failure.
 enum FailureWords {
-  static let all = (levels + SpeechMarks.failure + SpeechMarks.ready + SpeechMarks.start).map {
+  static let all = (levels + KeywordFilter.failure + KeywordFilter.ready + KeywordFilter.start).map
+  {
     Array($0.utf8)
   }
 

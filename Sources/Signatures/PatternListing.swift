@@ -21,8 +21,8 @@ struct PatternListing: Sendable {
   /// Folders that cannot be read or are not looked into, and files with names that nothing reads.
   private(set) var problems: [PatternProblem] = []
 
-  private static let deepest = 8
-  private static let mostFiles = 20_000
+  private static let maxDepth = 8
+  private static let maxFiles = 20_000
   fileprivate static let suffix = ".yaml"
 
   /// A folder that is still to be looked into.
@@ -37,7 +37,7 @@ struct PatternListing: Sendable {
     var level = [Folder(path: path.hasSuffix("/") ? String(path.dropLast()) : path, prefix: "")]
     for depth in 0... {
       guard !level.isEmpty else { return }
-      guard depth < Self.deepest, max(members.count, level.count) < Self.mostFiles else {
+      guard depth < Self.maxDepth, max(members.count, level.count) < Self.maxFiles else {
         problems += level.map { Self.problem($0.path, "not read: too deep, or too many files") }
         return
       }

@@ -8,7 +8,7 @@ import Findings
 /// parts are merged.
 struct RateRun: Codable {
   private struct Mark: Codable {
-    var sighting: Sighting
+    var sighting: MatchSample
     /// Whether it was told as one that counts.
     var isShown = false
 
@@ -22,14 +22,14 @@ struct RateRun: Codable {
   private var total = 0
 
   /// Adds a match; those that count by it, each told once.
-  mutating func add(_ sighting: Sighting, rate: Signature.Rate) -> [Sighting] {
+  mutating func add(_ sighting: MatchSample, rate: Signature.Rate) -> [MatchSample] {
     guard sighting.nanoseconds != nil else { return [] }
     let kept = rate.count - 1
     if tail.count > 64, tail.count > 2 * kept { tail.removeFirst(tail.count - kept) }
     tail.append(Mark(sighting: sighting))
     total += 1
     if head.count < kept { head.append(Mark(sighting: sighting)) }
-    var shown: [Sighting] = []
+    var shown: [MatchSample] = []
     let start = tail.count - rate.count
     guard start >= 0, tail[tail.count - 1].time - tail[start].time <= rate.within else { return [] }
     // Before one that is shown all of the run are.
@@ -44,13 +44,13 @@ struct RateRun: Codable {
   }
 
   /// Appends the run of the part that follows; the matches that count only by both together.
-  mutating func append(_ next: RateRun, rate: Signature.Rate) -> [Sighting] {
+  mutating func append(_ next: RateRun, rate: Signature.Rate) -> [MatchSample] {
     let kept = rate.count - 1
     var next = next
     if tail.count > kept { tail.removeFirst(tail.count - kept) }
     let mine = tail.count
     var joined = tail + next.head
-    var shown: [Sighting] = []
+    var shown: [MatchSample] = []
     for end in mine..<max(mine, joined.count) where end >= kept {
       guard joined[end].time - joined[end - kept].time <= rate.within else { continue }
       for place in (end - kept)...end where !joined[place].isShown {

@@ -5,16 +5,16 @@ import Findings
 /// Records without a time cannot be judged and never fire.
 struct SequenceRun: Codable {
   /// Matches that are not decided yet, oldest first.
-  private var pending: [Sighting] = []
+  private var pending: [MatchSample] = []
   /// When the awaited line came first, for matches of an earlier part.
   private var firstSequel: Int64?
 
   /// The most undecided matches; later ones are left out.
-  private static let mostPending = 256
+  private static let maxPending = 256
 
   /// Adds a match whose sequel is awaited.
-  mutating func await(_ sighting: Sighting) {
-    guard sighting.nanoseconds != nil, pending.count < Self.mostPending else { return }
+  mutating func await(_ sighting: MatchSample) {
+    guard sighting.nanoseconds != nil, pending.count < Self.maxPending else { return }
     pending.append(sighting)
   }
 
@@ -22,7 +22,7 @@ struct SequenceRun: Codable {
   ///
   /// - Returns: The sightings that are now shown to hold: where the line is wanted those that it
   ///   follows in time, else those that it follows too late.
-  mutating func sequel(at time: Int64, _ sequence: Signature.Sequence) -> [Sighting] {
+  mutating func sequel(at time: Int64, _ sequence: Signature.Sequence) -> [MatchSample] {
     if firstSequel == nil { firstSequel = time }
     let late = overdue(at: time, sequence)
     let inTime = pending
@@ -33,7 +33,7 @@ struct SequenceRun: Codable {
   /// Takes out what has waited longer than it may at a time.
   ///
   /// - Returns: The sightings that are now shown to hold: none where the line is wanted.
-  mutating func overdue(at time: Int64, _ sequence: Signature.Sequence) -> [Sighting] {
+  mutating func overdue(at time: Int64, _ sequence: Signature.Sequence) -> [MatchSample] {
     let late = pending.filter { time - ($0.nanoseconds ?? time) > sequence.within }
     guard !late.isEmpty else { return [] }
     pending.removeAll { time - ($0.nanoseconds ?? time) > sequence.within }
@@ -41,9 +41,9 @@ struct SequenceRun: Codable {
   }
 
   /// Appends the run of the part that follows; the sightings that its first awaited line decides.
-  mutating func append(_ next: SequenceRun, _ sequence: Signature.Sequence) -> [Sighting] {
+  mutating func append(_ next: SequenceRun, _ sequence: Signature.Sequence) -> [MatchSample] {
     let shown = next.firstSequel.map { sequel(at: $0, sequence) } ?? []
-    pending += next.pending.prefix(max(0, Self.mostPending - pending.count))
+    pending += next.pending.prefix(max(0, Self.maxPending - pending.count))
     return shown
   }
 

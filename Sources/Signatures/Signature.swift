@@ -83,14 +83,14 @@ package struct Signature: Sendable {
   package var rate: Rate?
   package var sequence: Sequence?
   /// Read of its file when it is asked for, where only matching was wanted.
-  var deferredProse: Deferred<Prose>
+  var deferredProse: Lazy<Prose>
   /// The path of its file, for messages.
   package var file = ""
   /// The 1-based line of the file on which each template of `match` stands.
   package var matchLines: [Int] = []
 
   init(
-    id: String, severity: Severity, product: String, match: [Template], prose: Deferred<Prose>
+    id: String, severity: Severity, product: String, match: [Template], prose: Lazy<Prose>
   ) {
     self.id = id
     deferredProse = prose
@@ -102,7 +102,7 @@ package struct Signature: Sendable {
   /// Stands for one that could not be read.
   init(unread id: String) {
     self.init(
-      id: id, severity: .info, product: "", match: [], prose: Deferred { Prose(title: id) })
+      id: id, severity: .info, product: "", match: [], prose: Lazy { Prose(title: id) })
   }
 
   /// What people and the check of the files read.

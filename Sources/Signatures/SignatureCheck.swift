@@ -18,7 +18,7 @@ package struct SignatureCheck: Sendable {
   /// Checks a library; takes well under a second for a thousand files.
   package init(_ library: SignatureLibrary) {
     var problems = library.problems
-    if library.signatures.isEmpty, library.speechFiles.isEmpty {
+    if library.signatures.isEmpty, library.knowledgeFiles.isEmpty {
       problems.append(PatternProblem(path: "Patterns", line: 1, message: "holds no signature"))
     }
     problems += Self.duplicateTitles(library)

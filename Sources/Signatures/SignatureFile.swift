@@ -43,7 +43,7 @@ package struct SignatureFile: Sendable {
   }
 
   /// Larger files are refused: a signature is a page of text.
-  static let mostBytes = 256 << 10
+  static let maxBytes = 256 << 10
 
   /// What the file says; all that is wrong with it is in `problems`.
   ///
@@ -74,15 +74,15 @@ package struct SignatureFile: Sendable {
   func readForMatching(problems: inout [PatternProblem]) -> Signature? {
     if let document {
       var reader = SignatureReader(file: self, root: document.node(leavingOut: Self.packedProse))
-      return reader.read(proseLater: Deferred { prose })
+      return reader.read(proseLater: Lazy { prose })
     }
     let bytes = bytes
-    guard bytes.count <= Self.mostBytes,
+    guard bytes.count <= Self.maxBytes,
       let excerpt = YAMLExcerpt(bytes, leavingOut: Self.proseKeys),
       let root = try? root(of: excerpt.text)
     else { return read(problems: &problems) }
     var reader = SignatureReader(file: self, root: root)
-    let signature = reader.read(proseLater: Deferred { prose })
+    let signature = reader.read(proseLater: Lazy { prose })
     return reader.problems.isEmpty ? signature : read(problems: &problems)
   }
 
@@ -124,7 +124,7 @@ package struct SignatureFile: Sendable {
 
   private static var limits: YAMLStream.Limits {
     var limits = YAMLStream.Limits()
-    limits.bytes = mostBytes
+    limits.bytes = maxBytes
     limits.depth = 16
     limits.nodes = 10_000
     return limits

@@ -20,21 +20,21 @@ package final class SignatureIndex: Sendable {
   /// Finds the lines that may matter in blocks of lines.
   package let prefilter: SignaturePrefilter
   /// The wordings of products, for which lines are kept too.
-  package let phrases: Deferred<KnownPhrases>
+  package let phrases: Lazy<KnownPhrases>
 
   /// Compiles signatures.
   package convenience init(_ signatures: [Signature]) {
-    self.init(signatures.map(ListedSignature.init), Deferred { .none })
+    self.init(signatures.map(ListedSignature.init), Lazy { .none })
   }
 
   /// Compiles a library's signatures, each when a line first needs it.
   package convenience init(
-    of library: SignatureLibrary, phrases: Deferred<KnownPhrases> = Deferred { .none }
+    of library: SignatureLibrary, phrases: Lazy<KnownPhrases> = Lazy { .none }
   ) {
     self.init(library.listed, phrases)
   }
 
-  private init(_ listed: [ListedSignature], _ phrases: Deferred<KnownPhrases>) {
+  private init(_ listed: [ListedSignature], _ phrases: Lazy<KnownPhrases>) {
     self.phrases = phrases
     self.listed = listed
     messages = TemplateIndex(listed, .message)

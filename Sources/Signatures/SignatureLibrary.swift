@@ -7,14 +7,14 @@ package struct SignatureLibrary: Sendable {
   /// The files of the causes, which the Diagnosis module reads, sorted by id.
   package let causeFiles: [SignatureFile]
   /// How products and all programs word their failures, sorted by id.
-  package let speechFiles: [SignatureFile]
+  package let knowledgeFiles: [SignatureFile]
   /// All that is wrong with the files; a signature with a problem may still be in `signatures`.
   package let problems: [PatternProblem]
   /// What a later folder replaced, as `later path replaces earlier path`.
   package let replacements: [String]
   /// 16 hexadecimal digits that change when any file's id or content does.
   package var digest: String { deferredDigest.value }
-  private let deferredDigest: Deferred<String>
+  private let deferredDigest: Lazy<String>
 
   /// How much of the files is read at once.
   package enum Extent: Sendable {
@@ -36,7 +36,7 @@ package struct SignatureLibrary: Sendable {
     var replacements: [String] = []
     let files = Self.join(folders.map(\.signatures), &replacements)
     let causes = Self.join(folders.map(\.causes), &replacements)
-    speechFiles = Self.join(folders.map(\.speech), &replacements)
+    knowledgeFiles = Self.join(folders.map(\.speech), &replacements)
     let read = Parallel.map(files, inOneRun: files.last?.document != nil) { file in
       var problems: [PatternProblem] = []
       if extent == .matching, let document = file.document {
@@ -49,13 +49,13 @@ package struct SignatureLibrary: Sendable {
     causeFiles = causes
     self.problems = problems.sorted()
     self.replacements = replacements
-    deferredDigest = Deferred { [speechFiles] in
-      ContentHash((files + causes + speechFiles).map { ContentHash($0) }).digits
+    deferredDigest = Lazy { [knowledgeFiles] in
+      ContentHash((files + causes + knowledgeFiles).map { ContentHash($0) }).digits
     }
   }
 
-  /// The `speechFiles` of some folders, without reading their signatures.
-  package static func speechFiles(in folders: [PatternFolder]) -> [SignatureFile] {
+  /// The `knowledgeFiles` of some folders, without reading their signatures.
+  package static func knowledgeFiles(in folders: [PatternFolder]) -> [SignatureFile] {
     var replacements: [String] = []
     return join(folders.map(\.speech), &replacements)
   }

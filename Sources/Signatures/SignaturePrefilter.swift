@@ -9,17 +9,17 @@ package import YAML
 /// of those for lines of `debug` and below only, which would have most of a healthy log read.
 package struct SignaturePrefilter: Prefilter {
   /// Found out when the first block comes: a short log needs none of it.
-  private let all: Deferred<[[UInt8]]>
-  private let phrases: Deferred<KnownPhrases>
+  private let all: Lazy<[[UInt8]]>
+  private let phrases: Lazy<KnownPhrases>
   /// Made for one log.
   private var scanner: LiteralScanner?
 
   package init(
     _ signatures: @autoclosure @escaping @Sendable () -> [Signature],
-    phrases: Deferred<KnownPhrases> = Deferred { .none }
+    phrases: Lazy<KnownPhrases> = Lazy { .none }
   ) {
     self.phrases = phrases
-    all = Deferred {
+    all = Lazy {
       let found = signatures().filter(Self.isLookedFor).flatMap { signature in
         (signature.match + (signature.sequence?.templates ?? []))
           .flatMap { TemplateSpellings.of($0) ?? [] }
@@ -32,7 +32,7 @@ package struct SignaturePrefilter: Prefilter {
   package var literals: [[UInt8]] { all.value }
 
   package mutating func mark(_ block: ByteText, in places: inout MarkedPlaces) {
-    block.withBytes(SpeechMarks.fold).withUnsafeBytes { bytes in
+    block.withBytes(KeywordFilter.fold).withUnsafeBytes { bytes in
       // A literal is looked for by a part of it that is rare in this log.
       let scanner = self.scanner ?? LiteralScanner(folded, frequency: GramFrequency(of: bytes))
       self.scanner = scanner
@@ -41,7 +41,7 @@ package struct SignaturePrefilter: Prefilter {
   }
 
   private var folded: [[UInt8]] {
-    (literals + FailureWords.all).map { $0.withUnsafeBytes(SpeechMarks.fold) }
+    (literals + FailureWords.all).map { $0.withUnsafeBytes(KeywordFilter.fold) }
       + phrases.value.literals
   }
 

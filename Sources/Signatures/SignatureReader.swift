@@ -14,9 +14,9 @@ struct SignatureReader {
     "examples", "about",
   ]
   /// A shorter literal is found in too many lines.
-  private static let shortestLiteral = 4
-  private static let longestTitle = 120
-  private static let mostRate = 10_000
+  private static let minLiteralLength = 4
+  private static let maxTitleLength = 120
+  private static let maxRate = 10_000
 
   init(file: SignatureFile, root: YAMLNode) {
     self.file = file
@@ -24,7 +24,7 @@ struct SignatureReader {
   }
 
   /// Reads the signature; its prose too, unless that is read later.
-  mutating func read(proseLater later: Deferred<Signature.Prose>? = nil) -> Signature? {
+  mutating func read(proseLater later: Lazy<Signature.Prose>? = nil) -> Signature? {
     guard case .mapping = root.content else {
       report(root.line, "a signature is a mapping with title, severity, match and examples")
       return nil
@@ -38,7 +38,7 @@ struct SignatureReader {
     let folder = String(Substring(file.id.utf8.prefix { $0 != UInt8(ascii: "/") }))
     var signature = Signature(
       id: file.id, severity: severity, product: text("product") ?? folder,
-      match: match.map { $0.template }, prose: later ?? Deferred(made: readProse(title: title)))
+      match: match.map { $0.template }, prose: later ?? Lazy(made: readProse(title: title)))
     signature.file = file.path
     signature.matchLines = match.map { $0.line }
     readScope(into: &signature)
@@ -62,8 +62,8 @@ struct SignatureReader {
       report(line("title"), "title: one line")
     }
     if title.hasSuffix(".") { report(line("title"), "title: no full stop at the end") }
-    if title.utf8.count > Self.longestTitle, title.count > Self.longestTitle {
-      report(line("title"), "title: more than \(Self.longestTitle) characters")
+    if title.utf8.count > Self.maxTitleLength, title.count > Self.maxTitleLength {
+      report(line("title"), "title: more than \(Self.maxTitleLength) characters")
     }
     return title
   }
@@ -159,9 +159,9 @@ struct SignatureReader {
     guard let node = root["rate"] else { return }
     checkKeys(node, ["count", "within"], of: "rate")
     guard let count = node["count"]?.text.flatMap({ Int($0) }),
-      (2...Self.mostRate).contains(count)
+      (2...Self.maxRate).contains(count)
     else {
-      report(node.line, "rate: count is a number from 2 to \(Self.mostRate)")
+      report(node.line, "rate: count is a number from 2 to \(Self.maxRate)")
       return
     }
     guard let within = window(node) else { return }
@@ -216,8 +216,8 @@ struct SignatureReader {
     for (text, line) in strings(value, key) {
       do {
         let template = try Template(text)
-        if needLiteral, template.longestLiteral.count < Self.shortestLiteral {
-          report(line, "\(key): needs literal text of at least \(Self.shortestLiteral) bytes")
+        if needLiteral, template.longestLiteral.count < Self.minLiteralLength {
+          report(line, "\(key): needs literal text of at least \(Self.minLiteralLength) bytes")
         } else {
           result.append((template, line))
         }

@@ -28,7 +28,7 @@ package final class Template: Hashable, Sendable {
   let keepsNothing: Bool
 
   /// The most placeholders of one template.
-  package static let mostPlaceholders = 24
+  package static let maxPlaceholders = 24
 
   /// Reads a template; see `Patterns/README.md` for the syntax.
   package init(_ text: String) throws(TemplateError) {

@@ -27,7 +27,7 @@ extension TemplateError: CustomStringConvertible {
     case .repeatedName(let name): "the placeholder \"\(name)\" stands twice"
     case .adjacentPlaceholders: "two placeholders need text between them"
     case .restNotLast: "a {name:rest} must be the end of the template"
-    case .tooManyPlaceholders: "more than \(Template.mostPlaceholders) placeholders"
+    case .tooManyPlaceholders: "more than \(Template.maxPlaceholders) placeholders"
     case .severalLines: "a template is one line"
     case .noContent: "a template needs literal text or a placeholder of a kind"
     }

@@ -13,14 +13,14 @@ final class TemplateIndex: Sendable {
   }
 
   private let literals: SmallBlockSearch.Literals
-  private let scanner: Deferred<LiteralScanner>
+  private let scanner: Lazy<LiteralScanner>
   /// How many texts were searched without a scanner.
   private let searched = Atomic(0)
   /// The template of each literal.
   private let uses: [Use]
 
   /// How many texts are searched before the scanner is made; a guess, not measured.
-  private static let mostSearched = 256
+  private static let maxSearched = 256
 
   /// Takes the signatures that search one kind of text.
   init(_ signatures: [ListedSignature], _ scope: Signature.Scope) {
@@ -37,7 +37,7 @@ final class TemplateIndex: Sendable {
       enter(signatures[number].sequenceLiterals, isSequence: true)
     }
     literals = SmallBlockSearch.Literals(all)
-    scanner = Deferred { [all] in LiteralScanner(all) }
+    scanner = Lazy { [all] in LiteralScanner(all) }
     self.uses = uses
   }
 
@@ -65,6 +65,6 @@ final class TemplateIndex: Sendable {
 
   /// Whether enough texts were searched without a scanner, this one counted.
   private var isWorthScanner: Bool {
-    searched.add(1, ordering: .relaxed).newValue > Self.mostSearched
+    searched.add(1, ordering: .relaxed).newValue > Self.maxSearched
   }
 }

@@ -77,7 +77,7 @@ struct TemplateReader {
   }
 
   private func check() throws(TemplateError) {
-    guard placeholders.count <= Template.mostPlaceholders else { throw .tooManyPlaceholders }
+    guard placeholders.count <= Template.maxPlaceholders else { throw .tooManyPlaceholders }
     let isEmpty = literals.allSatisfy(\.isEmpty) && placeholders.allSatisfy { $0.kind == .any }
     guard !isEmpty || isAnchoredAtStart && isAnchoredAtEnd else { throw .noContent }
     for (index, placeholder) in placeholders.enumerated() where placeholder.kind == .rest {

@@ -63,9 +63,9 @@ package enum CommandLineProgram {
     if ["help", "--help", "-h"].contains(first) { return (HelpPage.overview(), "", 0) }
     if ["--version", "version"].contains(first) { return ("logtriage \(version)\n", "", 0) }
     if let (command, rest) = CommandRegistry.find(words) {
-      let surroundings = Surroundings(
+      let commandContext = CommandContext(
         terminal: terminal, readFile: readFile, put: put, isInterrupted: { Interruption.isAsked })
-      return command.run(arguments: rest, surroundings)
+      return command.run(arguments: rest, commandContext)
     }
     guard CommandRegistry.group(first).isEmpty, isInput(first, terminal) else {
       return group(first, Array(words.dropFirst()))
@@ -80,7 +80,7 @@ package enum CommandLineProgram {
     _ put: (@Sendable ([UInt8]) -> String?)?
   ) -> Outcome {
     AnalyzeCommand.run(
-      arguments: words, Surroundings(terminal: terminal, readFile: readFile, put: put))
+      arguments: words, CommandContext(terminal: terminal, readFile: readFile, put: put))
   }
 
   /// Whether a first word that is no command is something to analyse, or an option of `analyze`.
@@ -135,12 +135,12 @@ package enum CommandLineProgram {
   }
 
   /// Writes to standard error at once, for what must be seen before the command ends.
-  static func tell(_ text: String) {
+  static func writeError(_ text: String) {
     write(WorkflowCommands.defused(text), to: STDERR_FILENO)
   }
 
   /// Writes to standard output at once.
-  static func show(_ text: String) {
+  static func writeOutput(_ text: String) {
     write(WorkflowCommands.defused(text), to: STDOUT_FILENO)
   }
 

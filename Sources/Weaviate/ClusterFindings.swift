@@ -38,7 +38,7 @@ package enum ClusterFindings {
     return ReachabilityChecks.findings(cluster) + LeadershipChecks.findings(cluster)
       + MembershipChecks.findings(cluster) + SchemaChecks.findings(cluster)
       + PlacementChecks.findings(cluster, placement) + CountChecks.findings(cluster, placement)
-      + WholenessCheck.findings(cluster) + AddressCheck.findings(cluster)
+      + ClusterIntactCheck.findings(cluster) + AddressCheck.findings(cluster)
   }
 
   /// Makes a finding of kind `api` about a service, a node or a collection.

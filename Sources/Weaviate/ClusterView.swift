@@ -23,7 +23,7 @@ package struct ClusterView: Sendable {
   /// Each member as it describes itself, whichever node passed that on.
   package let members: [String: RaftStatistics]
 
-  package init(expected: [ExpectedNode], answers: [SavedAnswer]) {
+  package init(expected: [ExpectedNode], answers: [SavedResponse]) {
     var byService: [String: NodeView] = [:]
     let names = Dictionary(expected.map { ($0.service, $0.node) }) { first, _ in first }
     for answer in answers {

@@ -95,7 +95,7 @@ enum CountChecks {
   }
 }
 
-extension SavedAnswer.Question {
+extension SavedResponse.APIRequest {
   /// The collection whose objects it counts; nil for other questions.
   var countedCollection: String? {
     switch self {

@@ -9,7 +9,7 @@ package enum LogChecks {
   package static func findings(
     in set: FindingSet, logs: [ServiceLog], leavingOut others: Set<String> = []
   ) -> [Finding] {
-    let book = LogBook(set, logs, leavingOut: others)
+    let book = NodeLogs(set, logs, leavingOut: others)
     guard !book.services.isEmpty else { return [] }
     return separateClusters(book) + configurations(book) + names(book) + gossip(book)
       + bootstrap(book) + leadership(book) + versions(book) + RejoinChecks.findings(book)
@@ -29,7 +29,7 @@ package enum LogChecks {
 
   // MARK: Separate clusters
 
-  private static func separateClusters(_ book: LogBook) -> [Finding] {
+  private static func separateClusters(_ book: NodeLogs) -> [Finding] {
     var result: [Finding] = []
     let alone = book.all("raft/bootstrapped-alone")
     if alone.count > 1, !book.triesGossipMembers {
@@ -90,7 +90,7 @@ package enum LogChecks {
 
   // MARK: Configuration
 
-  private static func configurations(_ book: LogBook) -> [Finding] {
+  private static func configurations(_ book: NodeLogs) -> [Finding] {
     var result: [Finding] = []
     let alone = book.all("raft/configured-alone")
     let all = book.all("raft/configured-servers") + alone
@@ -130,7 +130,7 @@ package enum LogChecks {
 
   // MARK: Names
 
-  private static func names(_ book: LogBook) -> [Finding] {
+  private static func names(_ book: NodeLogs) -> [Finding] {
     var result: [Finding] = []
     let named = book.all("raft/node-name")
     let byName = Dictionary(grouping: named) { $0.values["node"]?.last ?? "" }
@@ -174,7 +174,7 @@ package enum LogChecks {
 
   // MARK: Gossip
 
-  private static func gossip(_ book: LogBook) -> [Finding] {
+  private static func gossip(_ book: NodeLogs) -> [Finding] {
     var result: [Finding] = []
     for failure in book.all("gossip/join-failed")
     where failure.count >= 3 && !book.served(after: failure) {
@@ -228,7 +228,7 @@ package enum LogChecks {
     "raft/leader-not-found",
   ]
 
-  private static func bootstrap(_ book: LogBook) -> [Finding] {
+  private static func bootstrap(_ book: NodeLogs) -> [Finding] {
     var result: [Finding] = []
     let nonvoters = book.all("raft/join-failed-nonvoter")
     let hasNotified = !book.all("raft/notified-peers").isEmpty
@@ -259,7 +259,7 @@ package enum LogChecks {
     return result
   }
 
-  private static func leadership(_ book: LogBook) -> [Finding] {
+  private static func leadership(_ book: NodeLogs) -> [Finding] {
     let losses = lost.flatMap(book.all)
     let found = formed.flatMap(book.all)
     // One node that still has a leader at the end means that a majority is there.
@@ -278,7 +278,7 @@ package enum LogChecks {
     ]
   }
 
-  private static func versions(_ book: LogBook) -> [Finding] {
+  private static func versions(_ book: NodeLogs) -> [Finding] {
     let latest = book.logs.compactMap { log in log.versions.last.map { (log, $0) } }
     guard Set(latest.map(\.1)).count > 1 else { return [] }
     return [

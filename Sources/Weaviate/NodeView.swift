@@ -40,9 +40,9 @@ package struct NodeView: Sendable {
   package var modules: Set<String>?
   /// Modules whose meta call failed, with the error.
   package var moduleFailures: [String: String] = [:]
-  package var failures: [SavedAnswer.Question: Failure] = [:]
+  package var failures: [SavedResponse.APIRequest: Failure] = [:]
   /// Where each answer lies.
-  package var sources: [SavedAnswer.Question: String] = [:]
+  package var sources: [SavedResponse.APIRequest: String] = [:]
 
   package init(service: String, node: String? = nil) {
     self.service = service
@@ -66,7 +66,7 @@ package struct NodeView: Sendable {
   }
 
   /// The path of an answer, for evidence.
-  package func source(_ question: SavedAnswer.Question) -> String {
+  package func source(_ question: SavedResponse.APIRequest) -> String {
     sources[question] ?? failures[question]?.source ?? "api/\(service)"
   }
 }
@@ -78,7 +78,7 @@ extension NodeView {
   ]
 
   /// Takes in one more answer.
-  package mutating func add(_ answer: SavedAnswer) {
+  package mutating func add(_ answer: SavedResponse) {
     sources[answer.question] = answer.source
     if answer.question == .ready {
       ready = answer.status
@@ -108,7 +108,7 @@ extension NodeView {
     take(value, for: answer)
   }
 
-  private mutating func take(_ value: JSONValue, for answer: SavedAnswer) {
+  private mutating func take(_ value: JSONValue, for answer: SavedResponse) {
     switch answer.question {
     case .ready, .live:
       break
@@ -187,7 +187,7 @@ extension NodeView {
   }
 
   private mutating func takeCount(
-    _ value: JSONValue, of collection: String, for answer: SavedAnswer
+    _ value: JSONValue, of collection: String, for answer: SavedResponse
   ) {
     let row = value["data"]?["Aggregate"]?[collection]?.elements.first
     if let count = row?["meta"]?["count"]?.integer {

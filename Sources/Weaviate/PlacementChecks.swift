@@ -9,7 +9,7 @@ import Findings
 enum PlacementChecks {
   static func findings(_ cluster: ClusterView, _ placement: Placement) -> [Finding] {
     // A cluster that was shrunk to one node keeps its factors, and works.
-    let isOneNode = cluster.views.count == 1 && !WholenessCheck.findings(cluster).isEmpty
+    let isOneNode = cluster.views.count == 1 && !ClusterIntactCheck.findings(cluster).isEmpty
     return (isOneNode ? [] : underPlaced(placement)) + readOnly(cluster) + notLoaded(cluster)
       + unanswered(cluster)
   }

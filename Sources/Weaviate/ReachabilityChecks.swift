@@ -54,7 +54,7 @@ enum ReachabilityChecks {
   private static func failedLists(_ view: NodeView) -> [Finding] {
     var result: [Finding] = []
     for (question, name) in [
-      (SavedAnswer.Question.nodesVerbose, "nodes-failed"), (.statistics, "statistics-failed"),
+      (SavedResponse.APIRequest.nodesVerbose, "nodes-failed"), (.statistics, "statistics-failed"),
     ] {
       guard let failure = view.failures[question], failure.status >= 500 else { continue }
       result.append(

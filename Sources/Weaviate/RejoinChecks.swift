@@ -7,11 +7,11 @@ import Findings
 /// The state of the API does not end this, so the findings lie outside `weaviate/logs/`.
 enum RejoinChecks {
   /// Seconds after which a start that still asks is no slow one.
-  private static let longestStart = 40.0
+  private static let maxStartSeconds = 40.0
   /// Attempts come every second; a log that ends later than this after one has no more of them.
-  private static let longestPause = 5.0
+  private static let maxPauseSeconds = 5.0
 
-  static func findings(_ book: LogBook) -> [Finding] {
+  static func findings(_ book: NodeLogs) -> [Finding] {
     let asking = book.all("raft/join-attempt").filter { isStillAsking($0, book) }
     guard let first = asking.first else { return [] }
     let isMutual = asking.count > 1
@@ -31,13 +31,14 @@ enum RejoinChecks {
     ]
   }
 
-  private static func isStillAsking(_ attempt: Finding, _ book: LogBook) -> Bool {
+  private static func isStillAsking(_ attempt: Finding, _ book: NodeLogs) -> Bool {
     guard let last = attempt.last, let end = book.log(attempt.subject)?.last,
       let start = book.finding("raft/starting", attempt.subject)?.last,
       let found = ["raft/leader-found", "raft/follows-leader"]
         .compactMap({ book.finding($0, attempt.subject)?.last }).max()
     else { return false }
-    return end.seconds(since: last) <= longestPause && last.seconds(since: start) >= longestStart
+    return end.seconds(since: last) <= maxPauseSeconds
+      && last.seconds(since: start) >= maxStartSeconds
       && found >= start
   }
 }

@@ -59,7 +59,7 @@ import Testing
     let scope = VariableScope(shell: ["BIG": String(repeating: "x", count: 1 << 16)])
     var text = Interpolation(scope: scope, origin: SettingOrigin(file: "f", line: 1))
     let all = text.expanded(String(repeating: "$BIG", count: 1000))
-    #expect(all.utf8.count <= Interpolation.longestText)
+    #expect(all.utf8.count <= Interpolation.maxTextLength)
     #expect(text.problems.count == 1)
   }
 }

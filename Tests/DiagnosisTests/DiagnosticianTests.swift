@@ -25,7 +25,7 @@ import Testing
     health: StackHealth = StackHealth()
   ) -> Assessment {
     var base = EvidenceBase(findings: FindingSet(findings), products: products, inputs: inputs)
-    base.ended = FindingSet(findings.filter(Endings(findings, rules: endings).isOver))
+    base.ended = FindingSet(findings.filter(ResolutionRules(findings, rules: endings).isOver))
     base.health = health
     return Diagnostician(CauseLibrary(causes)).assess(base)
   }

@@ -10,7 +10,7 @@ import Testing
     base.stack.services[0].container = "db"
     base.stack.composeFile = file
     let plan = Cause.RemedyPlan(title: "Repair it", danger: [], fixesOf: [], steps: steps)
-    let judgement = CauseJudgement(
+    let judgement = CauseScore(
       id: "db/broken", confidence: .likely, probability: 1, title: "It is broken", explanation: "",
       subjects: [.service("db")])
     return RemedyWriter(text: PassageText(base: base, observations: Observations(base)))

@@ -15,7 +15,7 @@ import Testing
     let text = "[" + list.joined(separator: ",") + "]"
     let records = EngineRecords(
       inspections: .init(try ContainerInspection.list(json: Array(text.utf8))))
-    return records.toldApart(home: home).inspections.values.map(\.service)
+    return records.separatingProjects(home: home).inspections.values.map(\.service)
   }
 
   @Test func namesakesGetTheProjectIntoTheirNames() throws {

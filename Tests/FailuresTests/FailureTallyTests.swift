@@ -34,10 +34,10 @@ import Testing
   }
 
   @Test func eachMarkIsFoundInAnyCaseAndWithAnyJoint() {
-    func found(_ text: String) -> SpeechMarks.Mark? {
-      Array(text.utf8).withUnsafeBytes(SpeechMarks.found)
+    func found(_ text: String) -> KeywordFilter.Mark? {
+      Array(text.utf8).withUnsafeBytes(KeywordFilter.found)
     }
-    for word in SpeechMarks.failure {
+    for word in KeywordFilter.failure {
       #expect(found("ready: \(word)") == .failure)
       #expect(found(word.uppercased().replacing(" ", with: "_")) == .failure)
     }

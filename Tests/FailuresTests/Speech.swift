@@ -37,14 +37,14 @@ enum Speech {
   }
 
   /// What a container kept of these lines.
-  static func tally(_ lines: [String], _ loudness: Loudness = .unknown) -> FailureTally {
+  static func tally(_ lines: [String], _ loudness: LineLevel = .unknown) -> FailureTally {
     var tally = FailureTally()
     for (number, line) in lines.enumerated() { add(line, number + 1, loudness, to: &tally) }
     return tally
   }
 
   static func add(
-    _ line: String, _ number: Int, _ loudness: Loudness = .unknown, to tally: inout FailureTally
+    _ line: String, _ number: Int, _ loudness: LineLevel = .unknown, to tally: inout FailureTally
   ) {
     Array(line.utf8).withUnsafeBytes { text in
       tally.take(

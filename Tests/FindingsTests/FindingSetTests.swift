@@ -45,13 +45,13 @@ import Testing
   @Test func valuesAreBounded() {
     let set = FindingSet(Self.parts.joined())
     let values = set.finding("a", about: .service("db"))?.values["value"] ?? []
-    #expect(values.count == Finding.mostValues)
+    #expect(values.count == Finding.maxValues)
     #expect(values == values.sorted())
   }
 
   @Test func longTextIsCutInSamples() {
     let evidence = Evidence(source: "x", text: String(repeating: "é", count: 1000))
-    #expect(evidence.text.count == Evidence.longestText)
+    #expect(evidence.text.count == Evidence.maxTextLength)
     #expect(evidence.text.hasSuffix("…"))
   }
 }

@@ -14,7 +14,7 @@ import Testing
       environment: ["LOGTRIAGE_DOCKER": "/no/such/docker"], outputIsTerminal: false)
     return FixCommand.run(
       arguments: [folder.path + "/stack"],
-      Surroundings(terminal: terminal, readFile: CommandLineProgram.readFile)
+      CommandContext(terminal: terminal, readFile: CommandLineProgram.readFile)
     ).output
   }
 

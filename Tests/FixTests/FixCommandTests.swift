@@ -11,7 +11,8 @@ import Testing
   private static func fix(_ arguments: [String]) -> CommandLineProgram.Outcome {
     let terminal = Terminal(environment: [:], outputIsTerminal: false)
     return FixCommand.run(
-      arguments: arguments, Surroundings(terminal: terminal, readFile: CommandLineProgram.readFile))
+      arguments: arguments,
+      CommandContext(terminal: terminal, readFile: CommandLineProgram.readFile))
   }
 
   private static func sample(_ name: String) -> String {

@@ -64,7 +64,7 @@ import Testing
     -> RepairProgress.Outcome?
   {
     var progress = RepairProgress(since: Timestamp(nanoseconds: 1), timeout: 60)
-    let cause = CauseJudgement(
+    let cause = CauseScore(
       id: "a/b", confidence: .likely, probability: 1, title: "", explanation: "",
       last: Timestamp(nanoseconds: lastError))
     for index in 0...20 {

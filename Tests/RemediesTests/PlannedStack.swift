@@ -42,7 +42,7 @@ struct PlannedStack {
       })
     stack.composeFile = "compose.yaml"
     stack.project = "shop"
-    let cause = CauseJudgement(
+    let cause = CauseScore(
       id: id, confidence: .likely, probability: 0.9, title: "", explanation: "",
       subjects: [.service(service)], supporting: findings.map(\.id), failureClass: failureClass)
     var assessment = Assessment(

@@ -36,7 +36,7 @@ import Testing
       _ = PatchContext(text, holdsSecret: redactor.holdsSecret).patch
       let excerpt = LogExcerpt.of(text)
       #expect(!excerpt.isEmpty || text.isEmpty || text.first == "{")
-      #expect(!InertText.line(text).contains("\u{1b}"))
+      #expect(!SanitizedText.line(text).contains("\u{1b}"))
       #expect(Wrapping.lines(text, width: 20).allSatisfy { DisplayWidth.of($0) <= 20 })
       let markdown = "start " + MarkdownText.inline(text) + "\n\n" + MarkdownText.fence(text)
       #expect(MarkdownRendererTests.problems(markdown) == [], "\(text.debugDescription)")

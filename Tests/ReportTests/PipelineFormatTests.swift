@@ -51,7 +51,7 @@ import FoundationXML
       assessment: Assessment(
         verdict: .faulty, summary: "",
         causes: [
-          CauseJudgement(
+          CauseScore(
             id: "c", confidence: .likely, probability: 0.8, title: "c", explanation: "",
             supporting: findings.map(\.id))
         ]), findings: findings)

@@ -25,11 +25,11 @@ import Testing
       assessment: Assessment(
         verdict: .faulty, summary: text,
         causes: [
-          CauseJudgement(
+          CauseScore(
             id: "app/x", confidence: .likely, probability: 0.5, title: text, explanation: text,
             subjects: [.service("api")], supporting: ["app/f"], opposing: ["app/f"],
             missing: [text],
-            rivals: [CauseJudgement.Rival(id: "app/y", separatedBy: text)])
+            rivals: [CauseScore.Rival(id: "app/y", separatedBy: text)])
         ],
         ruledOut: [RuledOutCause(id: "app/z", title: text, because: text)],
         risks: [Risk(id: "app/r", explanation: text)],
@@ -45,7 +45,7 @@ import Testing
           TimelineEntry(
             first: Timestamp(nanoseconds: 0), last: Timestamp(nanoseconds: 0), finding: "app/f",
             title: text, subject: .service("api"), severity: .error, count: 1, role: .cause)
-        ], onset: Onset(firstLoud: "app/f", role: .cause, text: text)),
+        ], onset: Onset(firstError: "app/f", role: .cause, text: text)),
       findings: [
         Finding(
           id: "app/f", kind: .log, severity: .error, title: text, proves: text,

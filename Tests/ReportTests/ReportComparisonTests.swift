@@ -6,8 +6,8 @@ import Testing
 
 /// Whether the fix helped.
 @Suite struct ReportComparisonTests {
-  private static func cause(_ id: String, _ confidence: Confidence = .likely) -> CauseJudgement {
-    CauseJudgement(
+  private static func cause(_ id: String, _ confidence: Confidence = .likely) -> CauseScore {
+    CauseScore(
       id: id, confidence: confidence, probability: confidence == .confirmed ? 0.97 : 0.7,
       title: "Cause \(id)", explanation: "")
   }

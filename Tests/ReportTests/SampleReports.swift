@@ -43,7 +43,7 @@ extension TriageReport {
             ]))
       ], timeline: timeline,
       onset: Onset(
-        firstLoud: "weaviate/raft/wait-for-version", role: .consequence,
+        firstError: "weaviate/raft/wait-for-version", role: .consequence,
         text: "The first error or warning is a consequence, not the cause: a node waits (node2).")),
     findings: splitFindings,
     unexplained: [
@@ -121,11 +121,11 @@ extension TriageReport {
       assessment: Assessment(
         verdict: .unknown, summary: "Cannot say: " + text,
         causes: [
-          CauseJudgement(
+          CauseScore(
             id: "app/" + name, confidence: .possible, probability: .nan, title: text,
             explanation: text + "\n\n" + text, subjects: [.service(name)],
             supporting: ["app/hostile"],
-            missing: [text], rivals: [CauseJudgement.Rival(id: name, separatedBy: text)])
+            missing: [text], rivals: [CauseScore.Rival(id: name, separatedBy: text)])
         ],
         ruledOut: [RuledOutCause(id: name, title: name, because: text)],
         remedies: [
@@ -144,7 +144,7 @@ extension TriageReport {
             first: Timestamp(nanoseconds: 0), last: Timestamp(nanoseconds: .max),
             finding: place == 0 ? "app/hostile" : name, title: text, subject: .service(name),
             severity: .error, count: .max, role: .other)
-        }, onset: Onset(firstLoud: name, role: .other, text: text)),
+        }, onset: Onset(firstError: name, role: .other, text: text)),
       findings: [
         Finding(
           id: "app/hostile", kind: .log, severity: .error, title: text, proves: text,
@@ -197,8 +197,8 @@ extension TriageReport {
     ]
 }
 
-extension CauseJudgement {
-  fileprivate static let raftNotJoined = CauseJudgement(
+extension CauseScore {
+  fileprivate static let raftNotJoined = CauseScore(
     id: "weaviate/raft-not-joined", confidence: .confirmed, probability: 0.98,
     title: "The nodes never joined one RAFT cluster",
     explanation: """

@@ -30,7 +30,7 @@ import Testing
 
   @Test func aDiagnosisTellsVerdictAndCauses() throws {
     var redactor: Redactor?
-    let cause = CauseJudgement(
+    let cause = CauseScore(
       id: "x/y", confidence: .likely, probability: 0.9, title: "It is so", explanation: "")
     let assessment = Assessment(verdict: .faulty, summary: "It is so.", causes: [cause])
     let diagnosis = WatchDiagnosis(

@@ -6,12 +6,12 @@ import Testing
 
 /// The screen of a watch, as lines.
 @Suite struct WatchScreenTests {
-  private static func scene(_ count: Int = 4) -> WatchScene {
-    var scene = WatchScene()
+  private static func scene(_ count: Int = 4) -> WatchSnapshot {
+    var scene = WatchSnapshot()
     scene.title = "shop: \(count) of \(count) services"
     scene.clock = "10:27:03 UTC"
     scene.services = (0..<count).map { number in
-      WatchScene.Service(
+      WatchSnapshot.Service(
         name: "service-\(number)", state: number == 1 ? "ends with 3" : "runs 5m",
         mood: number == 1 ? .bad : .well, restarts: number == 1 ? 7 : 0,
         errors: number == 1 ? [0, 2, 8] : [0, 0, 0], processor: "0.1%", memory: "1MiB / 64MiB")

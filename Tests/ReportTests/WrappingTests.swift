@@ -17,12 +17,12 @@ import Testing
     ("\u{2028}\u{feff}", "\\u{2028}\\u{feff}"),
   ])
   func controlsAreShown(text: String, shown: String) {
-    #expect(InertText.line(text) == shown)
+    #expect(SanitizedText.line(text) == shown)
   }
 
   @Test func aPileOfMarksIsCut() {
     let piled = "a" + String(repeating: "\u{301}", count: 1000)
-    #expect(InertText.line(piled).unicodeScalars.count == 5)
+    #expect(SanitizedText.line(piled).unicodeScalars.count == 5)
   }
 
   @Test(arguments: [

@@ -64,7 +64,7 @@ import Testing
   }
 
   @Test func aFieldThatVariesInGoodRunsIsNot() {
-    let good = (0...ContentNovelty.mostForms).map { count in
+    let good = (0...ContentNovelty.maxForms).map { count in
       #"{"msg":"batch","ids":["# + Array(repeating: "1", count: count).joined(separator: ",") + "]}"
     }
     let line = #"{"msg":"batch","ids":[1,2,3,4,5,6,7,8]}"#

@@ -48,6 +48,6 @@ import Testing
     let brackets = try #require(Self.form("a", String(repeating: "[{", count: 3000)))
     let sentence = try #require(Self.form("err", String(repeating: "no way ", count: 900)))
     #expect(brackets.utf8.count <= 40)
-    #expect(sentence.utf8.count <= FieldForm.mostBytes + 4)
+    #expect(sentence.utf8.count <= FieldForm.maxBytes + 4)
   }
 }

@@ -87,7 +87,7 @@ struct MessageShapeTests {
   @Test(arguments: [" ", "(", "a.b..", ":", "<*>", "1", "/a=", "Jan "])
   func aShapeIsBounded(_ part: String) {
     let shape = shapeText(of: String(repeating: part, count: 5000))
-    #expect(shape.utf8.count <= ShapeWriter.mostBytes + 4)
+    #expect(shape.utf8.count <= ShapeWriter.maxBytes + 4)
   }
 
   private func shapeText(of message: [UInt8]) -> [UInt8] {

@@ -61,7 +61,7 @@ struct MinerOrderTests {
     var numbers = SeededGenerator(seed: 2)
     var miner = TemplateMiner()
     for event in Self.flood(9000, &numbers) { miner.add(event.message) }
-    #expect(miner.shapeCount <= ShapeSketch.mostPlaces)
+    #expect(miner.shapeCount <= ShapeSketch.maxPlaces)
   }
 
   @Test func aFloodOfNamesDoesNotDriveOutAnotherTemplate() {

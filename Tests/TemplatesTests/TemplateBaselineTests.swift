@@ -99,7 +99,7 @@ struct TemplateBaselineTests {
   }
 
   @Test func moreShapesThanTheBoundAreRefused() {
-    let lines = (0...ShapeSketch.mostPlaces).map { "1 - - \($0)\n" }.sorted().joined()
+    let lines = (0...ShapeSketch.maxPlaces).map { "1 - - \($0)\n" }.sorted().joined()
     let text = Self.title + "messages 20000 level 16384\n" + lines + Self.contents
     #expect(throws: TemplateBaselineError(line: 16_387, reason: .tooManyShapes)) {
       try TemplateBaseline(parsing: Array(text.utf8))

@@ -7,6 +7,6 @@ extension Command {
     terminal: Terminal = Terminal(environment: [:], outputIsTerminal: false),
     readFile: @escaping @Sendable (String) throws -> [UInt8] = CommandLineProgram.readFile
   ) -> CommandLineProgram.Outcome {
-    run(arguments: arguments, Surroundings(terminal: terminal, readFile: readFile))
+    run(arguments: arguments, CommandContext(terminal: terminal, readFile: readFile))
   }
 }

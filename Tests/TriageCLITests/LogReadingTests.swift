@@ -46,8 +46,8 @@ import Testing
     var reading = LogReading(index: FilteringTests.index)
     let whole = reading.parts(of: sets)
     reading.threads = 2 + seed
-    reading.shortestPiece = text.utf8.count / (3 + seed)
-    reading.leastShared = text.utf8.count / 20
+    reading.minPieceBytes = text.utf8.count / (3 + seed)
+    reading.minShared = text.utf8.count / 20
     let parts = reading.parts(of: sets)
     #expect(whole.count == 1 && parts.count > 1)
     let (one, other) = (LogPass(whole, FilteringTests.index), LogPass(parts, FilteringTests.index))
@@ -69,7 +69,7 @@ import Testing
     try Data(text.utf8).write(to: folder.appending(path: "compose.log"))
     let sets = LogSet.all(of: EvidenceIntake(paths: [folder.path()]).files).sets
     var reading = LogReading(index: FilteringTests.index, threads: 2)
-    reading.shortestPiece = 2000
+    reading.minPieceBytes = 2000
     let parts = reading.parts(of: sets)
     let records = parts.reduce(0) { $0 + $1.files.reduce(0) { $0 + $1.statistics.records } }
     #expect(records == 421)

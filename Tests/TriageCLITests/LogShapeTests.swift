@@ -26,7 +26,7 @@ import YAML
   private static func counts(_ folder: URL) -> [String: Int] {
     let run = TriageRun(
       intake: EvidenceIntake(paths: [folder.path()]), library: library, index: index,
-      causes: Deferred(made: CauseLibrary([])))
+      causes: Lazy(made: CauseLibrary([])))
     // What rests on the last words of a log depends on the moment at which it was taken.
     let findings = run.run().report.findings.filter {
       $0.kind == .log && !$0.id.hasPrefix("container/") && !$0.id.hasPrefix("failure/")

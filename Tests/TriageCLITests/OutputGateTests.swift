@@ -18,7 +18,7 @@ import Testing
     CommandLineProgram.dispatch(
       words, terminal: Terminal(environment: [:], outputIsTerminal: false),
       readFile: { path in
-        guard let text = files[path] else { throw CommandLineRefusal("no file") }
+        guard let text = files[path] else { throw UsageError("no file") }
         return Array(text.utf8)
       })
   }

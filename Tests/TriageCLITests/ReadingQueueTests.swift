@@ -32,7 +32,7 @@ import Testing
     try Self.withFile { path, bytes in
       let file = Queue.DividedFile(path: path, size: bytes.count, division: division)
       let whole = Queue.Piece(place: 0, range: SharedRange(0..<bytes.count), file: file)
-      let queue = Queue([whole], leastShared: 4000)
+      let queue = Queue([whole], minShared: 4000)
       var readers: [(piece: Queue.Piece, source: RangeSource, bytes: [UInt8])] = []
       var isOver = false
       while !isOver {
@@ -65,10 +65,10 @@ import Testing
     try Self.withFile { path, bytes in
       let file = Queue.DividedFile(path: path, size: bytes.count, division: division)
       let range = SharedRange(0..<bytes.count)
-      let short = Queue([.init(place: 0, range: range, file: file)], leastShared: bytes.count + 1)
+      let short = Queue([.init(place: 0, range: range, file: file)], minShared: bytes.count + 1)
       #expect(short.next() != nil)
       #expect(short.next() == nil)
-      let undivided = Queue([.init(place: 0, range: range)], leastShared: 1)
+      let undivided = Queue([.init(place: 0, range: range)], minShared: 1)
       #expect(undivided.next() != nil)
       #expect(undivided.next() == nil)
       #expect(range.range == 0..<bytes.count)
@@ -81,7 +81,7 @@ import Testing
     try Self.withFile { path, bytes in
       let file = Queue.DividedFile(path: path, size: bytes.count, division: division)
       let range = SharedRange(0..<bytes.count)
-      let queue = Queue([.init(place: 0, range: range, file: file)], leastShared: 1)
+      let queue = Queue([.init(place: 0, range: range, file: file)], minShared: 1)
       queue.finish(try #require(queue.next()), [])
       #expect(queue.next() == nil)
     }
@@ -89,7 +89,7 @@ import Testing
 
   @Test("keep the order of the logs")
   func order() {
-    let queue = Queue([], leastShared: 1)
+    let queue = Queue([], minShared: 1)
     queue.finish(.init(place: 1), [4])
     queue.finish(.init(place: 0, range: SharedRange(7..<9)), [2])
     queue.finish(.init(place: 2), [5])

@@ -45,9 +45,9 @@ import Weaviate
     assessment.remedies = ["weaviate/raft-not-joined", "weaviate/node-down"].map {
       Remedy(cause: $0, title: "", steps: [Remedy.Step("Stop"), Remedy.Step("Move")])
     }
-    let answer = SavedAnswer(
+    let answer = SavedResponse(
       service: "a", question: .schema, status: status, body: Array("{}".utf8), source: "")
-    ClusterRefusal(ClusterView(expected: [], answers: [answer]))?.apply(to: &assessment)
+    DeniedAPIAccess(ClusterView(expected: [], answers: [answer]))?.apply(to: &assessment)
     return assessment
   }
 

@@ -147,7 +147,7 @@ struct ClusterSurveyTests {
     let body =
       #"{"nodes":[{"name":"node1","status":"HEALTHY"},{"name":"node2","status":"HEALTHY"}]}"#
     let answers = services.map {
-      SavedAnswer(
+      SavedResponse(
         service: $0, question: .nodes, status: 200, body: Array(body.utf8), source: "api/\($0)")
     }
     let named = NodeNaming.named(
@@ -158,14 +158,14 @@ struct ClusterSurveyTests {
   /// A node that keeps restarting is in one of two answers that come a moment apart.
   @Test(arguments: [[0, 1], [1, 0]])
   func `A member that only one of two lists has is still seen`(order: [Int]) {
-    let lists: [(SavedAnswer.Question, String)] = [
+    let lists: [(SavedResponse.APIRequest, String)] = [
       (
         .nodes,
         #"{"nodes":[{"name":"a","status":"HEALTHY"},{"name":"b","status":"UNHEALTHY"}]}"#
       ), (.nodesVerbose, #"{"nodes":[{"name":"a","status":"HEALTHY","shards":[]}]}"#),
     ]
     let answers = order.map { place in
-      SavedAnswer(
+      SavedResponse(
         service: "s", question: lists[place].0, status: 200, body: Array(lists[place].1.utf8),
         source: "x")
     }

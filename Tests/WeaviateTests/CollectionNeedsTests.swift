@@ -4,8 +4,8 @@ import Weaviate
 
 /// What schema and statistics add to errors.
 @Suite struct CollectionNeedsTests {
-  private static func view(_ question: SavedAnswer.Question, _ body: String) -> ClusterView {
-    let answer = SavedAnswer(
+  private static func view(_ question: SavedResponse.APIRequest, _ body: String) -> ClusterView {
+    let answer = SavedResponse(
       service: "w", question: question, status: 200, body: Array(body.utf8), source: "api")
     return ClusterView(expected: [], answers: [answer])
   }

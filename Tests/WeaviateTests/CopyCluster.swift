@@ -43,7 +43,7 @@ final class CopyCluster: Sendable {
       transport: WebTransport(environment: [:], perHost: 16),
       rest: { [weak self] seconds in self?.rested.withLock { $0 += seconds } },
       isInterrupted: { [weak self] in self?.isInterrupted.withLock { $0 } ?? false })
-    copy.answerTime = 20
+    copy.responseTimeout = 20
     return copy
   }
 

@@ -43,9 +43,10 @@ struct FakeNode {
 struct FakeCluster {
   var nodes: [FakeNode]
   /// Answers that replace what a node would say, by service and question.
-  var overrides: [(service: String, question: SavedAnswer.Question, status: Int, body: String)] = []
+  var overrides:
+    [(service: String, question: SavedResponse.APIRequest, status: Int, body: String)] = []
   /// Answers beside what the nodes say.
-  var extra: [(service: String, question: SavedAnswer.Question, body: String)] = []
+  var extra: [(service: String, question: SavedResponse.APIRequest, body: String)] = []
   /// Services that are expected and have no answers.
   var silent: [ExpectedNode] = []
 
@@ -65,13 +66,13 @@ struct FakeCluster {
     Set(ClusterFindings.all(of: view).map { String($0.id.dropFirst("weaviate/api/".count)) })
   }
 
-  var answers: [SavedAnswer] {
-    var result: [SavedAnswer] = []
+  var answers: [SavedResponse] {
+    var result: [SavedResponse] = []
     for node in nodes {
-      func add(_ question: SavedAnswer.Question, _ body: Any, status: Int = 200) {
+      func add(_ question: SavedResponse.APIRequest, _ body: Any, status: Int = 200) {
         let data = (try? JSONSerialization.data(withJSONObject: body)) ?? Data()
         result.append(
-          SavedAnswer(
+          SavedResponse(
             service: node.service, question: question, status: status, body: Array(data),
             source: "api/\(node.service)/\(question.name).json"))
       }
@@ -94,14 +95,14 @@ struct FakeCluster {
     }
     for more in extra {
       result.append(
-        SavedAnswer(
+        SavedResponse(
           service: more.service, question: more.question, status: 200, body: Array(more.body.utf8),
           source: "api/\(more.service)/\(more.question.name).json"))
     }
     for other in overrides {
       result.removeAll { $0.service == other.service && $0.question == other.question }
       result.append(
-        SavedAnswer(
+        SavedResponse(
           service: other.service, question: other.question, status: other.status,
           body: Array(other.body.utf8), source: "api/\(other.service)/\(other.question.name).json"))
     }

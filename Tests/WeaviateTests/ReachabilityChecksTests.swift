@@ -5,7 +5,7 @@ import Weaviate
 /// Which nodes answer, and what an answer other than 200 means.
 struct ReachabilityChecksTests {
   private func cluster(
-    _ question: SavedAnswer.Question, _ status: Int, _ body: String
+    _ question: SavedResponse.APIRequest, _ status: Int, _ body: String
   ) -> FakeCluster {
     var cluster = FakeCluster()
     cluster.overrides = [("weaviate-2", question, status, body)]
@@ -22,7 +22,7 @@ struct ReachabilityChecksTests {
     var dead = FakeCluster(2)
     dead.nodes[1].sees = []
     dead.overrides = [
-      SavedAnswer.Question.ready, .meta, .nodesVerbose, .statistics, .schemaLocal,
+      SavedResponse.APIRequest.ready, .meta, .nodesVerbose, .statistics, .schemaLocal,
       .shards("Article"),
     ].map { ("weaviate-2", $0, 0, "") }
     #expect(dead.ids.contains("unreachable"))

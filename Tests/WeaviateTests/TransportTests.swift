@@ -115,7 +115,7 @@ struct TransportTests {
   @Test(arguments: Carrier.allCases)
   func `An answer without end is cut off`(carrier: Carrier) throws {
     let server = try ReplayServer { _ in .init(200, Array(repeating: 0x20, count: 3 << 20)) }
-    let request = HTTPRequest(.get, server.base, longestAnswer: 1 << 20)
+    let request = HTTPRequest(.get, server.base, maxResponseBytes: 1 << 20)
     let reply = try #require(carrier.transport.send([request]).first)
     #expect(reply.status == 0)
     #expect(reply.problem == "the answer is too long")

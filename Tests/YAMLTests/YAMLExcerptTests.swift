@@ -70,7 +70,7 @@ struct YAMLExcerptTests {
 
   @Test func aDeferredValueIsMadeOnce() {
     let counter = Counter()
-    let deferred = Deferred { counter.next() }
+    let deferred = Lazy { counter.next() }
     #expect([deferred.value, deferred.value] == [1, 1])
   }
 }

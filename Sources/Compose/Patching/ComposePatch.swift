@@ -20,7 +20,7 @@ package struct ComposePatch: Sendable {
   }
 
   /// The most changes that one patch takes; each is tried at several places.
-  package static let mostChanges = 256
+  package static let maxChanges = 256
 
   /// Makes the smallest edit of the project's files that gives the wanted settings and nothing else.
   ///
@@ -74,10 +74,10 @@ package struct ComposePatch: Sendable {
         $0.service == setting.service && $0.target == setting.target && $0.value != setting.value
       }
       guard !rival else { throw .contradiction(service: change.service, path: change.path) }
-      guard wanted.count < mostChanges else {
+      guard wanted.count < maxChanges else {
         throw .unplaceable(
           service: change.service, path: change.path,
-          reason: "more than \(mostChanges) changes in one patch")
+          reason: "more than \(maxChanges) changes in one patch")
       }
       wanted.append(setting)
     }

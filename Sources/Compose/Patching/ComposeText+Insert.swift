@@ -7,8 +7,8 @@ extension ComposeText {
   /// that the value stays a text even when it looks like a number.
   func inserting(
     _ key: String, _ value: NewSetting, below trail: [Slot], copied: ComposeNode?, isText: Bool
-  ) throws(EditRefusal) -> [TextEdit] {
-    guard let slot = trail.last else { throw EditRefusal("no place in \(path)") }
+  ) throws(EditError) -> [TextEdit] {
+    guard let slot = trail.last else { throw EditError("no place in \(path)") }
     let node = slot.value
     let style = style(node, isFlow: slot.container.isFlow || node.isFlow, isText: isText)
     if node.alias != nil { return try extendingAlias(key, value, at: slot, copied: copied, style) }
@@ -17,12 +17,12 @@ extension ComposeText {
     case .mapping where node.isFlow: return [insertingFlow(key, value, into: node, style)]
     case .mapping: return [insertingLine(key, value, into: node, style)]
     case .sequence: return [try insertingItem(Self.assignment(key, value), into: node)]
-    case .scalar: throw EditRefusal("a text stands where a map should be")
+    case .scalar: throw EditError("a text stands where a map should be")
     }
   }
 
   /// Adds an item to the list of the entry at the end of a trail.
-  func insertingItem(_ item: NewSetting, into list: YAMLNode) throws(EditRefusal) -> TextEdit {
+  func insertingItem(_ item: NewSetting, into list: YAMLNode) throws(EditError) -> TextEdit {
     let style = style(list.items, isFlow: list.isFlow, keepsType: false)
     guard let last = list.items.last else {
       return TextEdit(list.range, "[" + item.text(style) + "]")
@@ -30,7 +30,7 @@ extension ComposeText {
     let slot = Slot(container: list, index: list.items.count - 1)
     if list.isFlow { return TextEdit(slot.end..<slot.end, ", " + item.text(style)) }
     guard let dash = dash(of: last), isFirstOnLine(dash) else {
-      throw EditRefusal("the list is written in a form that cannot be extended")
+      throw EditError("the list is written in a form that cannot be extended")
     }
     let gap = max(1, slot.start - dash - 1)
     let isSameLine = !bytes[dash..<slot.start].contains(UInt8(ascii: "\n"))
@@ -47,13 +47,13 @@ extension ComposeText {
       keepsType: keepsType)
   }
 
-  private static func assignment(_ key: String, _ value: NewSetting) throws(EditRefusal)
+  private static func assignment(_ key: String, _ value: NewSetting) throws(EditError)
     -> NewSetting
   {
     switch value {
     case .scalar(let text), .quoted(let text): .scalar("\(key)=\(text)")
     case .null: .scalar(key)
-    case .verbatim, .map, .list: throw EditRefusal("a map cannot stand in a list of NAME=VALUE")
+    case .verbatim, .map, .list: throw EditError("a map cannot stand in a list of NAME=VALUE")
     }
   }
 
@@ -102,8 +102,8 @@ extension ComposeText {
   /// `key:` without a value gets its first entry.
   private func filling(
     _ slot: Slot, _ key: String, _ value: NewSetting, _ style: ScalarText
-  ) throws(EditRefusal) -> [TextEdit] {
-    guard let head = slot.key else { throw EditRefusal("an empty item cannot be filled") }
+  ) throws(EditError) -> [TextEdit] {
+    guard let head = slot.key else { throw EditError("an empty item cannot be filled") }
     if slot.container.isFlow {
       let text = NewSetting.map([NewSetting.Entry(key: key, value: value)]).text(style)
       let colon = slot.end > head.range.upperBound ? "" : ":"
@@ -118,9 +118,9 @@ extension ComposeText {
   /// `key: *alias` becomes a map that merges the alias, or a copy where that cannot be.
   private func extendingAlias(
     _ key: String, _ value: NewSetting, at slot: Slot, copied: ComposeNode?, _ style: ScalarText
-  ) throws(EditRefusal) -> [TextEdit] {
+  ) throws(EditError) -> [TextEdit] {
     guard let head = slot.key, let name = slot.value.alias else {
-      throw EditRefusal("an alias in a list cannot be extended")
+      throw EditError("an alias in a list cannot be extended")
     }
     let new: NewSetting
     if case .mapping = slot.value.content {
@@ -131,7 +131,7 @@ extension ComposeText {
     } else if let copied {
       new = NewSetting(copying: copied).setting([key], value)
     } else {
-      throw EditRefusal("the alias *\(name) stands for no map")
+      throw EditError("the alias *\(name) stands for no map")
     }
     if slot.container.isFlow { return [TextEdit(slot.value.range, new.text(style))] }
     let lines = new.lines(

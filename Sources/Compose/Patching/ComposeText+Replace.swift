@@ -6,8 +6,8 @@ extension ComposeText {
   /// `name` is, for a list item, the text before `=` that stays.
   func replacing(
     _ trail: [Slot], with value: NewSetting, name: String? = nil, isText: Bool
-  ) throws(EditRefusal) -> [TextEdit] {
-    guard let slot = trail.last else { throw EditRefusal("no place in \(path)") }
+  ) throws(EditError) -> [TextEdit] {
+    guard let slot = trail.last else { throw EditError("no place in \(path)") }
     let siblings =
       slot.container.items + slot.container.entries.filter { $0.key.text != "<<" }.map(\.value)
     let style = style(
@@ -45,10 +45,10 @@ extension ComposeText {
   }
 
   private func replacingWithBlock(_ slot: Slot, _ value: NewSetting, style: ScalarText)
-    throws(EditRefusal) -> [TextEdit]
+    throws(EditError) -> [TextEdit]
   {
     guard let key = slot.key?.text else {
-      throw EditRefusal("a list item cannot become a map")
+      throw EditError("a list item cannot become a map")
     }
     let lines = value.lines(key: key, indent: column(slot.start), layout: layout, style: style)
     let below = Array(lines.dropFirst())
@@ -86,12 +86,12 @@ extension ComposeText {
   /// `setting` is what an item without settings stands for; nil for nothing.
   func turningIntoMap(
     _ slot: Slot, entry wanted: NewSetting.Entry, setting: NewSetting.Entry?
-  ) throws(EditRefusal) -> [TextEdit] {
+  ) throws(EditError) -> [TextEdit] {
     let list = slot.value
     let style = ScalarText(place: .block, neighbours: .init([]), keepsType: true)
     let names = list.items.compactMap(\.text)
     guard let key = slot.key, names.count == list.items.count else {
-      throw EditRefusal("the list holds more than names")
+      throw EditError("the list holds more than names")
     }
     func value(_ name: String) -> NewSetting {
       if name == wanted.key { return wanted.value }
@@ -109,7 +109,7 @@ extension ComposeText {
     var edits: [TextEdit] = []
     for (item, name) in zip(list.items, names) {
       guard let dash = dash(of: item), isFirstOnLine(dash), item.alias == nil else {
-        throw EditRefusal("the list is written in a form that cannot become a map")
+        throw EditError("the list is written in a form that cannot become a map")
       }
       let lines = value(name).lines(key: name, indent: indent, layout: layout, style: style)
       edits.append(TextEdit(lineStart(dash)..<item.range.upperBound, lines[0]))

@@ -8,20 +8,20 @@ struct ComposeText {
   /// Whole-line comments, by the byte of their `#`.
   private let comments: [Int: YAMLComment]
 
-  init(path: String, bytes: [UInt8]) throws(EditRefusal) {
+  init(path: String, bytes: [UInt8]) throws(EditError) {
     do {
       let stream = try YAMLStream(bytes, dialect: .lenient)
-      guard let root = stream.documents.first else { throw EditRefusal("\(path) is empty") }
+      guard let root = stream.documents.first else { throw EditError("\(path) is empty") }
       self.path = path
       self.bytes = bytes
       self.root = root
       comments = Dictionary(
         stream.comments.filter(\.isWholeLine).map { ($0.range.lowerBound, $0) },
         uniquingKeysWith: { first, _ in first })
-    } catch let refusal as EditRefusal {
+    } catch let refusal as EditError {
       throw refusal
     } catch {
-      throw EditRefusal("\(path): \(error)")
+      throw EditError("\(path): \(error)")
     }
   }
 }

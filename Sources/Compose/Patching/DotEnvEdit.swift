@@ -2,7 +2,7 @@
 enum DotEnvEdit {
   /// Sets a variable where its last assignment stands, or behind the last line.
   static func setting(_ name: String, _ value: String, in bytes: [UInt8], file: String)
-    throws(EditRefusal) -> [TextEdit]
+    throws(EditError) -> [TextEdit]
   {
     let read = DotEnvFile(bytes, file: file, scope: VariableScope(shell: [:]))
     guard let variable = read.variables.last(where: { $0.name == name }) else {
@@ -24,12 +24,12 @@ enum DotEnvEdit {
   }
 
   /// Takes out every line that sets a variable.
-  static func removing(_ name: String, in bytes: [UInt8], file: String) throws(EditRefusal)
+  static func removing(_ name: String, in bytes: [UInt8], file: String) throws(EditError)
     -> [TextEdit]
   {
     let read = DotEnvFile(bytes, file: file, scope: VariableScope(shell: [:]))
     let found = read.variables.filter { $0.name == name }
-    guard !found.isEmpty else { throw EditRefusal("\(file) does not set \(name)") }
+    guard !found.isEmpty else { throw EditError("\(file) does not set \(name)") }
     return found.map { variable in
       let range = variable.origin.range
       let start = (bytes[..<range.lowerBound].lastIndex(of: UInt8(ascii: "\n")) ?? -1) + 1
@@ -38,9 +38,9 @@ enum DotEnvEdit {
     }
   }
 
-  private static func written(_ value: String, quote: UInt8?) throws(EditRefusal) -> String {
+  private static func written(_ value: String, quote: UInt8?) throws(EditError) -> String {
     guard !value.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F }) else {
-      throw EditRefusal("a control character cannot stand in a .env file")
+      throw EditError("a control character cannot stand in a .env file")
     }
     let isLiteral = !value.utf8.contains { "'\\$\"`".utf8.contains($0) }
     let isPlain = isLiteral && !value.contains("#") && value.first != " " && value.last != " "
@@ -49,7 +49,7 @@ enum DotEnvEdit {
     case UInt8(ascii: "\"") where isLiteral: return "\"\(value)\""
     default:
       guard !value.contains("'") else {
-        throw EditRefusal("the value needs quotes of both kinds in a .env file")
+        throw EditError("the value needs quotes of both kinds in a .env file")
       }
       return "'\(value)'"
     }

@@ -35,8 +35,8 @@ struct EditedFiles {
       files: files, environment: environment, profiles: ["*"], readFile: { bytes($0) })
   }
 
-  func text(_ path: String) throws(EditRefusal) -> ComposeText {
-    guard let bytes = bytes(path) else { throw EditRefusal("\(path) cannot be read") }
+  func text(_ path: String) throws(EditError) -> ComposeText {
+    guard let bytes = bytes(path) else { throw EditError("\(path) cannot be read") }
     return try ComposeText(path: path, bytes: bytes)
   }
 

@@ -12,7 +12,7 @@ struct PatchCandidates {
   private(set) var refusals: [String] = []
 
   mutating func attempt(
-    _ note: String? = nil, _ edits: () throws(EditRefusal) -> [String: [TextEdit]]
+    _ note: String? = nil, _ edits: () throws(EditError) -> [String: [TextEdit]]
   ) {
     do {
       candidates.append(Candidate(edits: try edits(), note: note))

@@ -1,7 +1,7 @@
 /// Tries edits one after another and keeps those that change nothing but what is wanted.
 struct PatchTrial {
   /// Places that one removal may need, as a weaker place shows when a stronger one is gone.
-  private static let mostRemovals = 16
+  private static let maxRemovals = 16
 
   private let wanted: [WantedSetting]
   private let agreement: PatchAgreement
@@ -57,7 +57,7 @@ struct PatchTrial {
     var after = next.project
     var round = 0
     // What is removed may show a weaker value: in an override's base, a merged map, an env_file.
-    while setting.value == nil, !setting.isSatisfied(in: after), round < Self.mostRemovals {
+    while setting.value == nil, !setting.isSatisfied(in: after), round < Self.maxRemovals {
       let list = SettingPlacer(files: next, project: after, agreement: agreement).candidates(
         for: setting)
       guard let first = list.candidates.first, let further = next.applying(first.edits),

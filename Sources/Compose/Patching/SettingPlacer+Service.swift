@@ -3,10 +3,10 @@ import YAML
 extension SettingPlacer {
   func insertingInService(
     _ wanted: WantedSetting, _ value: NewSetting, _ service: ComposeService, file: String
-  ) throws(EditRefusal) -> [String: [TextEdit]] {
+  ) throws(EditError) -> [String: [TextEdit]] {
     let text = try files.text(file)
     guard let trail = text.trail(service: wanted.service) else {
-      throw EditRefusal("\(file) does not define \(wanted.service)")
+      throw EditError("\(file) does not define \(wanted.service)")
     }
     if case .item(let list, _) = wanted.target {
       return [file: try insertingItem(wanted, value, list, service, text, trail)]
@@ -20,9 +20,9 @@ extension SettingPlacer {
   private func inserting(
     _ keys: ArraySlice<String>, _ value: NewSetting, below trail: [ComposeText.Slot],
     _ effective: ComposeNode?, _ text: ComposeText, _ wanted: WantedSetting
-  ) throws(EditRefusal) -> [TextEdit] {
+  ) throws(EditError) -> [TextEdit] {
     guard let key = keys.first, let container = trail.last?.value else {
-      throw EditRefusal("no place in \(text.path)")
+      throw EditError("no place in \(text.path)")
     }
     let rest = keys.dropFirst()
     let inherited = effective?[key]
@@ -77,8 +77,8 @@ extension SettingPlacer {
   private func insertingItem(
     _ wanted: WantedSetting, _ value: NewSetting, _ list: String, _ service: ComposeService,
     _ text: ComposeText, _ trail: [ComposeText.Slot]
-  ) throws(EditRefusal) -> [TextEdit] {
-    guard let container = trail.last?.value else { throw EditRefusal("no place") }
+  ) throws(EditError) -> [TextEdit] {
+    guard let container = trail.last?.value else { throw EditError("no place") }
     let declared = declaringVolume(wanted, text)
     if container.alias == nil, let own = container.slot(list), own.value.alias == nil {
       if case .sequence = own.value.content {
@@ -91,7 +91,7 @@ extension SettingPlacer {
         return try text.replacing(
           trail + [own], with: .list([.scalar(old), value]), isText: true)
       }
-      throw EditRefusal("\(list) is no list")
+      throw EditError("\(list) is no list")
     }
     let inherited = service.node[list]?.items ?? []
     let isMerged =

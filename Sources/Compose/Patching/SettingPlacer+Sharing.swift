@@ -14,13 +14,13 @@ extension SettingPlacer {
     let names = users.map(\.name).joined(separator: ", ")
     list.attempt(
       "\(name): \(names) share what \(service.name) writes, so they keep it by themselves"
-    ) { () throws(EditRefusal) in
+    ) { () throws(EditError) in
       var edits: [String: [TextEdit]] = [:]
       let node = wanted.written(in: service)
       if let node {
         let text = try files.text(node.origin.file)
         guard let trail = text.trail(to: node.origin.range.lowerBound) else {
-          throw EditRefusal("\(node.origin): the place is not found again")
+          throw EditError("\(node.origin): the place is not found again")
         }
         edits[text.path] =
           if let value {

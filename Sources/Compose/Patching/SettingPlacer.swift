@@ -31,13 +31,13 @@ extension SettingPlacer {
       wanted.isNameOnly ? .null : wanted.flow == nil ? .scalar(written) : .verbatim(written)
     if let node = wanted.written(in: service) {
       placeInVariable(node, wanted, value, &list)
-      list.attempt { () throws(EditRefusal) in
+      list.attempt { () throws(EditError) in
         guard agreement.isWanted(wanted) else {
-          throw EditRefusal("\(node.origin): other services that share it want another value")
+          throw EditError("\(node.origin): other services that share it want another value")
         }
         let text = try files.text(node.origin.file)
         guard let trail = text.trail(to: node.origin.range.lowerBound) else {
-          throw EditRefusal("\(node.origin): the place is not found again")
+          throw EditError("\(node.origin): the place is not found again")
         }
         let edits = try text.replacing(
           trail, with: new, name: wanted.assignmentName, isText: wanted.isText)
@@ -47,22 +47,22 @@ extension SettingPlacer {
       let variable = service[environment: name], variable.origin.kind == .environmentFile
     {
       let file = variable.origin.file
-      list.attempt("\(name) is set in \(file)") { () throws(EditRefusal) in
-        guard let bytes = files.bytes(file) else { throw EditRefusal("\(file) cannot be read") }
+      list.attempt("\(name) is set in \(file)") { () throws(EditError) in
+        guard let bytes = files.bytes(file) else { throw EditError("\(file) cannot be read") }
         return [file: try DotEnvEdit.setting(name, value, in: bytes, file: file)]
       }
     }
     for file in project.files {
-      list.attempt { () throws(EditRefusal) in
+      list.attempt { () throws(EditError) in
         try insertingInService(wanted, new, service, file: file)
       }
     }
     for (source, rest) in sharedPlaces(wanted, in: service) {
       let anchor = source.anchor.map { "written at &\($0), which several services share" }
-      list.attempt(anchor) { () throws(EditRefusal) in
+      list.attempt(anchor) { () throws(EditError) in
         let text = try files.text(source.file)
         guard let trail = text.trail(to: source), let key = rest.first else {
-          throw EditRefusal("the shared map is not found again")
+          throw EditError("the shared map is not found again")
         }
         let value = NewSetting.nested(rest.dropFirst(), new)
         return [
@@ -86,21 +86,21 @@ extension SettingPlacer {
     let note = "\(node.origin) takes the value from ${\(use.name)}"
     switch use.outcome {
     case .set(let origin) where origin.kind == .environmentFile:
-      list.attempt(note) { () throws(EditRefusal) in
+      list.attempt(note) { () throws(EditError) in
         try settingVariable(use.name, wanted, value, in: origin.file)
       }
     case .unset, .required:
       let folder = ProjectPath.folder(of: project.files.first ?? "")
-      list.attempt(note) { () throws(EditRefusal) in
+      list.attempt(note) { () throws(EditError) in
         try settingVariable(
           use.name, wanted, value, in: ProjectPath.joined(folder, ".env") ?? ".env")
       }
     case .defaulted where !value.contains { "${}".contains($0) }:
-      list.attempt(note) { () throws(EditRefusal) in
-        guard let dash = written.firstIndex(of: "-") else { throw EditRefusal("no default") }
+      list.attempt(note) { () throws(EditError) in
+        guard let dash = written.firstIndex(of: "-") else { throw EditError("no default") }
         let text = try files.text(node.origin.file)
         guard let trail = text.trail(to: node.origin.range.lowerBound) else {
-          throw EditRefusal("\(node.origin): the place is not found again")
+          throw EditError("\(node.origin): the place is not found again")
         }
         let name = trail.last?.key == nil ? trail.last?.value.text?.prefix { $0 != "=" } : nil
         return [
@@ -115,11 +115,11 @@ extension SettingPlacer {
 
   private func settingVariable(
     _ name: String, _ wanted: WantedSetting, _ value: String, in file: String
-  ) throws(EditRefusal) -> [String: [TextEdit]] {
+  ) throws(EditError) -> [String: [TextEdit]] {
     guard agreement.isWanted(variable: name, value) else {
-      throw EditRefusal("${\(name)} is used where it should stay as it is")
+      throw EditError("${\(name)} is used where it should stay as it is")
     }
-    guard let bytes = files.bytes(file) else { throw EditRefusal("\(file) is not there") }
+    guard let bytes = files.bytes(file) else { throw EditError("\(file) is not there") }
     return [file: try DotEnvEdit.setting(name, value, in: bytes, file: file)]
   }
 

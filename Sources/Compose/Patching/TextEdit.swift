@@ -27,7 +27,7 @@ struct TextEdit {
 }
 
 /// Why an edit cannot be made at a place.
-struct EditRefusal: Error {
+struct EditError: Error {
   var reason: String
 
   init(_ reason: String) {

@@ -3,7 +3,7 @@ import YAML
 /// Turns the YAML documents of one file into trees with merge keys and variables resolved.
 struct ComposeFileReader {
   /// Nodes that the files of one project may have after the expansion of aliases.
-  static let mostNodes = 300_000
+  static let maxNodes = 300_000
 
   let file: String
   let scope: VariableScope
@@ -47,7 +47,7 @@ struct ComposeFileReader {
   {
     budget -= 1
     guard budget >= 0 else {
-      if budget == -1 { warn(origin, "more than \(Self.mostNodes) nodes; the rest is not read") }
+      if budget == -1 { warn(origin, "more than \(Self.maxNodes) nodes; the rest is not read") }
       return ComposeNode(.null, origin: origin)
     }
     let via = yaml.alias ?? anchor

@@ -48,7 +48,7 @@ extension ComposeLoader {
       }
       pool = others[path]?["services"]
     }
-    guard !visited.contains(id), visited.count < Self.deepestChain else {
+    guard !visited.contains(id), visited.count < Self.maxChainDepth else {
       warn(extends.origin, "\(entry.key) extends itself", .reference)
       return own
     }

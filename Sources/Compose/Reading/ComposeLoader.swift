@@ -4,16 +4,16 @@
 /// include, extends, merge into what came before.
 struct ComposeLoader {
   /// Files that one project may pull in.
-  static let mostFiles = 128
+  static let maxFiles = 128
   /// Includes inside includes, and services that extend others, one inside another.
-  static let deepestChain = 16
+  static let maxChainDepth = 16
 
   let readFile: ComposeProject.FileReader
   private(set) var warnings: [ComposeWarning] = []
   private(set) var files: [String] = []
   /// The folder that relative paths of a file are seen from.
   private(set) var folders: [String: String] = [:]
-  private var budget = ComposeFileReader.mostNodes
+  private var budget = ComposeFileReader.maxNodes
 
   init(readFile: @escaping ComposeProject.FileReader) {
     self.readFile = readFile
@@ -59,7 +59,7 @@ struct ComposeLoader {
         place, "\(path) includes itself: \((chain + [path]).joined(separator: " > "))", .reference)
       return nil
     }
-    guard chain.count < Self.deepestChain, files.count < Self.mostFiles else {
+    guard chain.count < Self.maxChainDepth, files.count < Self.maxFiles else {
       warn(place, "\(path) is not read: too many files")
       return nil
     }

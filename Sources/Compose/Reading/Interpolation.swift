@@ -3,9 +3,9 @@
 /// `$$` is a dollar sign. A malformed expression stays as it is and is reported.
 struct Interpolation {
   /// Bytes that one expanded text may have; what is longer is cut off with a problem.
-  static let longestText = 1 << 20
+  static let maxTextLength = 1 << 20
   /// Expressions inside the default of an expression.
-  static let deepestNesting = 32
+  static let maxNesting = 32
 
   let scope: VariableScope
   let origin: SettingOrigin
@@ -25,8 +25,8 @@ struct Interpolation {
   }
 
   private mutating func expanded(_ text: ArraySlice<UInt8>, depth: Int) -> [UInt8] {
-    guard depth <= Self.deepestNesting else {
-      problems.append("expressions are nested deeper than \(Self.deepestNesting)")
+    guard depth <= Self.maxNesting else {
+      problems.append("expressions are nested deeper than \(Self.maxNesting)")
       return []
     }
     var output: [UInt8] = []
@@ -35,9 +35,9 @@ struct Interpolation {
       output += rest[..<dollar]
       rest = rest[(dollar + 1)...]
       output += replacement(&rest, depth: depth)
-      guard output.count <= Self.longestText else {
-        problems.append("the value is longer than \(Self.longestText) bytes after interpolation")
-        return Array(output.prefix(Self.longestText))
+      guard output.count <= Self.maxTextLength else {
+        problems.append("the value is longer than \(Self.maxTextLength) bytes after interpolation")
+        return Array(output.prefix(Self.maxTextLength))
       }
     }
     return output + rest

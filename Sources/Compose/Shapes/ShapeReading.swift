@@ -1,7 +1,7 @@
 /// Finds what compose refuses for its form: keys that it does not know, values of another type.
 struct ShapeReading {
   /// More than this many say nothing new about a file.
-  private static let mostWarnings = 200
+  private static let maxWarnings = 200
 
   private(set) var warnings: [ComposeWarning] = []
   private var service: String?
@@ -15,7 +15,7 @@ struct ShapeReading {
   }
 
   private mutating func read(_ node: ComposeNode, as shape: ValueShape, at path: [String]) {
-    guard warnings.count < Self.mostWarnings, node.tag != "!reset" else { return }
+    guard warnings.count < Self.maxWarnings, node.tag != "!reset" else { return }
     if path.first == "services" { service = path.dropFirst().first }
     defer { if path.count == 2 { service = nil } }
 

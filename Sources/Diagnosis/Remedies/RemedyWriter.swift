@@ -4,7 +4,7 @@ import Findings
 struct RemedyWriter {
   let text: PassageText
 
-  func remedy(_ plan: Cause.RemedyPlan, for judgement: CauseJudgement) -> Remedy {
+  func remedy(_ plan: Cause.RemedyPlan, for judgement: CauseScore) -> Remedy {
     let scope = StepScope(
       judgement.supporting, subjects: judgement.subjects, faulty: judgement.service, text)
     var writer = StepWriter(scope, changes: fixes(plan), applies: text.holds)

@@ -13,7 +13,7 @@ package struct StepWriter {
   package private(set) var missing: [String] = []
 
   /// The most things that one step is repeated for.
-  private static let mostRows = 40
+  private static let maxRows = 40
 
   package init(
     _ scope: StepScope, changes: [SettingChange] = [],
@@ -49,7 +49,7 @@ package struct StepWriter {
 
   private mutating func written(_ template: StepTemplate) -> Result<[Remedy.Step], UnknownName> {
     guard let list = template.list else { return step(template, scope).map { [$0] } }
-    let rows = scope.rows(list).prefix(Self.mostRows)
+    let rows = scope.rows(list).prefix(Self.maxRows)
     guard !rows.isEmpty else { return .failure(UnknownName(name: list)) }
     var steps: [Remedy.Step] = []
     for row in rows {

@@ -34,16 +34,16 @@ enum EndStatus {
   }
 
   /// The line that told how a container ended last; nil where nothing did.
-  static func line(of tally: FailureTally) -> JudgedLine? {
+  static func line(of tally: FailureTally) -> ClassifiedLine? {
     guard let end = tally.ends.last(where: { $0.status != 0 }) ?? tally.ends.last,
       !end.text.isEmpty
     else { return nil }
     let meaning = meaning(of: end.status)
-    let spoken = SpokenLine(
+    let spoken = CandidateLine(
       source: end.source, line: end.line, lastLine: end.line, time: end.time, loudness: .unknown,
       written: end.text, said: end.text, count: tally.ends.count, first: end.record,
       last: end.record, lastTime: end.time)
-    var line = JudgedLine(
+    var line = ClassifiedLine(
       evidence: Evidence(source: end.source, line: end.line, time: end.time, text: end.text),
       said: end.text, spoken: spoken, offset: 0,
       score: meaning == nil ? Score.other : end.status > 128 ? Score.killed : Score.notBegun,
@@ -51,7 +51,7 @@ enum EndStatus {
       objects: [], isHarmless: false, count: tally.ends.count, first: end.record, last: end.record,
       loudness: .unknown, lastTime: end.time, lastLine: end.line)
     if let meaning { (line.ground, line.isClear) = (.wording, meaning.isSure) }
-    line.tellsOfFailure = meaning != nil
+    line.reportsFailure = meaning != nil
     return line
   }
 }

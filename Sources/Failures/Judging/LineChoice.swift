@@ -2,7 +2,7 @@ import Findings
 
 /// Chooses the line that says best what went wrong, of all that one service said.
 ///
-/// A line's score adds up what its words show (`LineSigns`) and where it stands.
+/// A line's score adds up what its words show (`LineFeatures`) and where it stands.
 struct LineChoice {
   /// The number of the service's last record, and of the last one that shows it to serve.
   let records: Int
@@ -27,14 +27,14 @@ struct LineChoice {
 
   /// So much less a line may score, and so many are shown.
   private static let nearness = 2.0
-  private static let mostNear = 2
+  private static let maxNear = 2
 
   /// Of ranked lines those that may be the reason as well as the first one.
-  static func near(_ ranked: [JudgedLine], first: JudgedLine? = nil) -> [JudgedLine] {
+  static func near(_ ranked: [ClassifiedLine], first: ClassifiedLine? = nil) -> [ClassifiedLine] {
     guard let best = ranked.first else { return [] }
     var shown = [best] + [first].compactMap { $0 }
     for line in ranked.dropFirst() {
-      guard line.score > best.score - nearness, shown.count <= mostNear
+      guard line.score > best.score - nearness, shown.count <= maxNear
       else { break }
       if !line.isPlain, !shown.contains(where: { says($0, theSameAs: line) }) { shown.append(line) }
     }
@@ -42,7 +42,7 @@ struct LineChoice {
   }
 
   /// The failure just before a line that names what both are about, such as a host or a path.
-  static func naming(before line: JudgedLine, in ranked: [JudgedLine]) -> JudgedLine? {
+  static func naming(before line: ClassifiedLine, in ranked: [ClassifiedLine]) -> ClassifiedLine? {
     ranked.first { other in
       (1...row).contains(line.first - other.first) && !other.isPlain && other.loudness != .quiet
         && !other.objects.isEmpty
@@ -50,23 +50,23 @@ struct LineChoice {
   }
 
   /// Whether two lines begin with the same words, whatever numbers stand between them.
-  private static func says(_ one: JudgedLine, theSameAs other: JudgedLine) -> Bool {
-    func words(_ line: JudgedLine) -> String { String(line.said.filter(\.isLetter).prefix(30)) }
+  private static func says(_ one: ClassifiedLine, theSameAs other: ClassifiedLine) -> Bool {
+    func words(_ line: ClassifiedLine) -> String { String(line.said.filter(\.isLetter).prefix(30)) }
     return words(one) == words(other)
   }
 
   /// The lines with their whole scores, the best first; of equals the first.
-  func ranked(_ lines: [JudgedLine]) -> [JudgedLine] {
+  func ranked(_ lines: [ClassifiedLine]) -> [ClassifiedLine] {
     let lines = withLastNoise(lines)
     let loud = Set(
-      lines.filter { $0.isLoud && $0.offset == 0 && !$0.isHarmless && !$0.isAside }.map(\.first))
+      lines.filter { $0.isError && $0.offset == 0 && !$0.isHarmless && !$0.isAside }.map(\.first))
     var leading: [Int: [Int]] = [:]
     for line in lines where line.leadsOn { leading[line.first, default: []].append(line.offset) }
     // Places in the code tell nothing where anything else is said.
     let isTelling = lines.contains { !$0.isHarmless && !$0.isFrame }
     return lines.filter { !$0.isHarmless && !($0.isFrame && isTelling) }.map { line in
       var line = line
-      if line.isLoud, !(line.first - Self.row..<line.first).contains(where: loud.contains) {
+      if line.isError, !(line.first - Self.row..<line.first).contains(where: loud.contains) {
         line.score += Weight.firstOfRow
       }
       let isLed =
@@ -87,7 +87,7 @@ struct LineChoice {
 
   /// An error that well programs write too counts where it is the last word of one that never served,
   /// and nothing else speaks of a failure.
-  private func withLastNoise(_ lines: [JudgedLine]) -> [JudgedLine] {
+  private func withLastNoise(_ lines: [ClassifiedLine]) -> [ClassifiedLine] {
     guard ready == 0, lines.allSatisfy({ $0.isHarmless || $0.isPlain }) else { return lines }
     return lines.map { line in
       var line = line
@@ -105,7 +105,7 @@ struct LineChoice {
 /// What the words of one line show, each with its weight.
 ///
 /// The weights were fitted to public reports of broken containers; the module's page says how.
-struct LineSigns {
+struct LineFeatures {
   var level: Double
   /// Whether any word may speak of a failure.
   var hasMark: Bool

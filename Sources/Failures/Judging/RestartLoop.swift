@@ -9,7 +9,7 @@ enum RestartLoop {
   /// The line with which each start begins; nil where the log shows no loop that still goes on.
   ///
   /// The engine knows better whether a container restarts, but not what a supervisor in it does.
-  static func line(of tally: FailureTally, isEngineKnown: Bool) -> SpokenLine? {
+  static func line(of tally: FailureTally, isEngineKnown: Bool) -> CandidateLine? {
     (tally.readyLines + tally.suspects).first { line in
       if isOfSupervisor(line), tally.records - line.last <= HealthPolicy.recordsAfterExit {
         return true
@@ -26,7 +26,7 @@ enum RestartLoop {
   }
 
   /// What supervisord says of a program that it starts again and again.
-  private static func isOfSupervisor(_ line: SpokenLine) -> Bool {
+  private static func isOfSupervisor(_ line: CandidateLine) -> Bool {
     line.count >= HealthPolicy.minLoopStarts && line.said.contains("exited: ")
       && line.said.contains("not expected")
   }

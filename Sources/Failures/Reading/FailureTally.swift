@@ -9,7 +9,7 @@ package struct FailureTally: Codable, Sendable {
     package var text: UnsafeRawBufferPointer
     /// What follows time and level; of a structured record its message.
     package var message: UnsafeRawBufferPointer
-    package var loudness: Loudness
+    package var loudness: LineLevel
     /// Whether the line is known to be no trouble, however loud it is.
     package var isHarmless: Bool
     package var source: String
@@ -20,7 +20,7 @@ package struct FailureTally: Codable, Sendable {
 
     package init(
       text: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer,
-      loudness: Loudness, isHarmless: Bool = false, source: String, line: Int,
+      loudness: LineLevel, isHarmless: Bool = false, source: String, line: Int,
       lineOffsets: [Int]? = nil, time: Timestamp? = nil
     ) {
       self.lineOffsets = lineOffsets ?? Array(0...text.count { $0 == 0x0A })
@@ -61,10 +61,10 @@ package struct FailureTally: Codable, Sendable {
   package private(set) var records = 0
   private var failures = KeptLines()
   private var latest = LatestFailures()
-  private var ready = LastWords()
+  private var ready = LastLines()
   /// Apart from `ready`, from which they would soon push the line of the start.
-  private var activity = LastWords()
-  private var tail = LastWords()
+  private var activity = LastLines()
+  private var tail = LastLines()
   package private(set) var ends: [End] = []
   private(set) var requests = RequestTally()
   /// The last suspicious records of any kind: they tell how each kind has repeated lately.
@@ -73,18 +73,18 @@ package struct FailureTally: Codable, Sendable {
   private var isOneOfMany = false
 
   /// How many kinds of lines are kept.
-  private static let mostLines = 32
-  private static let mostReady = 16
-  private static let mostLast = 4
-  private static let mostEnds = 32
+  private static let maxLines = 32
+  private static let maxReady = 16
+  private static let maxLast = 4
+  private static let maxEnds = 32
 
   package init(isOneOfMany: Bool = false) { self.isOneOfMany = isOneOfMany }
 
-  private var most: Int { isOneOfMany ? 4 : Self.mostLines }
-  private var mostLast: Int { isOneOfMany ? 1 : Self.mostLast }
+  private var most: Int { isOneOfMany ? 4 : Self.maxLines }
+  private var maxLast: Int { isOneOfMany ? 1 : Self.maxLast }
 
   /// The kinds of lines that may say what went wrong, in the order of the log.
-  package var suspects: [SpokenLine] {
+  package var suspects: [CandidateLine] {
     let recent = Dictionary(grouping: occurrences.items, by: \.shape)
     let lines = failures.lines.merging(latest.lines(most: most)) { first, _ in first }.map {
       shape, line in
@@ -96,15 +96,15 @@ package struct FailureTally: Codable, Sendable {
       }
       return line
     }
-    let others = tail.lines(most: mostLast).filter { line in
+    let others = tail.lines(most: maxLast).filter { line in
       !lines.contains { $0.line == line.line && $0.source == line.source }
     }
     return (lines + others).sorted { ($0.first, $0.line) < ($1.first, $1.line) }
   }
 
   /// The kinds of lines that may say that the program serves.
-  package var readyLines: [SpokenLine] {
-    (ready.lines(most: Self.mostReady) + activity.lines(most: Self.mostReady))
+  package var readyLines: [CandidateLine] {
+    (ready.lines(most: Self.maxReady) + activity.lines(most: Self.maxReady))
       .sorted { $0.first < $1.first }
   }
 
@@ -121,7 +121,7 @@ package struct FailureTally: Codable, Sendable {
     var end = end
     end.record = records
     ends.append(end)
-    if ends.count > Self.mostEnds { ends.removeFirst() }
+    if ends.count > Self.maxEnds { ends.removeFirst() }
   }
 
   /// Takes a record; `reasons` are what the error fields of a structured one say.
@@ -143,24 +143,24 @@ package struct FailureTally: Codable, Sendable {
     let words = loudness == .quiet && !record.message.isEmpty ? record.message : record.text
     let mark = loudness >= .warning ? .failure : known.mark(in: words)
     guard mark != .failure else { return keepFailure(record, reasons, frame, signatures) }
-    func keep(in lines: inout LastWords) {
+    func keep(in lines: inout LastLines) {
       lines.hear(
         record.text.firstLine, record.message, frame, kind: Self.shape(of: record.message),
-        most: Self.mostReady)
+        most: Self.maxReady)
     }
     if mark == .ready { keep(in: &ready) }
     if mark == .activity { keep(in: &activity) }
     if !record.message.isEmpty {
-      tail.hear(record.text.firstLine, record.message, frame, most: mostLast)
+      tail.hear(record.text.firstLine, record.message, frame, most: maxLast)
     }
   }
 
   private mutating func keepFailure(
-    _ record: Spoken, _ reasons: [String], _ frame: SpokenLine, _ signatures: () -> [String]
+    _ record: Spoken, _ reasons: [String], _ frame: CandidateLine, _ signatures: () -> [String]
   ) {
     let kind = Self.kind(ofFailure: record.message)
     if isOneOfMany {
-      tail.hear(record.text.firstLine, record.message, frame, most: mostLast)
+      tail.hear(record.text.firstLine, record.message, frame, most: maxLast)
     } else {
       latest.hear(kind, record, reasons: reasons, frame, signatures: signatures, most: most)
       occurrences.append(Occurrence(shape: kind, record: records, time: record.time))
@@ -170,14 +170,14 @@ package struct FailureTally: Codable, Sendable {
     else { return }
     var line = frame.worded(
       record.text, message: record.message, reasons: reasons, lineOffsets: record.lineOffsets,
-      longest: isOneOfMany ? LastWords.longest : SpokenLine.longestSaid)
+      longest: isOneOfMany ? LastLines.longest : CandidateLine.maxMessageLength)
     line.signatures = signatures()
     failures.keep(kind, line, most: most)
   }
 
   /// The line without its words.
-  private func frame(_ record: Spoken, _ loudness: Loudness) -> SpokenLine {
-    SpokenLine(
+  private func frame(_ record: Spoken, _ loudness: LineLevel) -> CandidateLine {
+    CandidateLine(
       source: record.source, line: record.line, lastLine: record.line, time: record.time,
       loudness: loudness,
       isHarmless: record.isHarmless, written: "", said: "", first: records, last: records,
@@ -224,29 +224,29 @@ package struct FailureTally: Codable, Sendable {
 
   /// Appends what the later part of the same log, or another log of the service, says.
   package mutating func append(_ next: FailureTally, lines: Int = 0) {
-    func moved(_ line: SpokenLine) -> SpokenLine {
+    func moved(_ line: CandidateLine) -> CandidateLine {
       var line = line
       line.shift(lines: lines, records: records)
       return line
     }
     for (kind, line) in next.failures.lines { failures.merge(kind, moved(line), most: most) }
     latest.append(next.latest.lines(most: most).mapValues(moved), most: most)
-    func joined(_ earlier: LastWords, _ later: LastWords) -> LastWords {
-      LastWords.joined(
-        earlier.lines(most: Self.mostReady), later.lines(most: Self.mostReady).map(moved),
-        kind: { Array($0.said.utf8).withUnsafeBytes(Self.shape) }, most: Self.mostReady)
+    func joined(_ earlier: LastLines, _ later: LastLines) -> LastLines {
+      LastLines.joined(
+        earlier.lines(most: Self.maxReady), later.lines(most: Self.maxReady).map(moved),
+        kind: { Array($0.said.utf8).withUnsafeBytes(Self.shape) }, most: Self.maxReady)
     }
     ready = joined(ready, next.ready)
     activity = joined(activity, next.activity)
-    tail = LastWords.joined(
-      tail.lines(most: mostLast), next.tail.lines(most: mostLast).map(moved), most: mostLast)
+    tail = LastLines.joined(
+      tail.lines(most: maxLast), next.tail.lines(most: maxLast).map(moved), most: maxLast)
     ends += next.ends.map { end in
       var end = end
       end.record += records
       end.line += lines
       return end
     }
-    ends = Array(ends.suffix(Self.mostEnds))
+    ends = Array(ends.suffix(Self.maxEnds))
     requests.append(next.requests, records: records, lines: lines)
     for var occurrence in next.occurrences.items {
       occurrence.record += records
@@ -264,12 +264,12 @@ extension FailureTally {
 
   private struct KindOfLine: Codable {
     var shape: UInt64
-    var line: SpokenLine
+    var line: CandidateLine
   }
 
   package init(from decoder: any Decoder) throws {
     let values = try decoder.container(keyedBy: CodingKeys.self)
-    func kinds(_ key: CodingKeys) throws -> [UInt64: SpokenLine] {
+    func kinds(_ key: CodingKeys) throws -> [UInt64: CandidateLine] {
       let kinds = try values.decode([KindOfLine].self, forKey: key).map { ($0.shape, $0.line) }
       return Dictionary(kinds) { first, _ in first }
     }
@@ -278,9 +278,9 @@ extension FailureTally {
     records = try values.decode(Int.self, forKey: .records)
     failures = KeptLines(try kinds(.failures))
     if values.contains(.latest) { latest = LatestFailures(try kinds(.latest)) }
-    ready = LastWords(try values.decode([SpokenLine].self, forKey: .ready))
-    activity = LastWords(try values.decodeIfPresent([SpokenLine].self, forKey: .activity) ?? [])
-    tail = LastWords(try values.decode([SpokenLine].self, forKey: .tail))
+    ready = LastLines(try values.decode([CandidateLine].self, forKey: .ready))
+    activity = LastLines(try values.decodeIfPresent([CandidateLine].self, forKey: .activity) ?? [])
+    tail = LastLines(try values.decode([CandidateLine].self, forKey: .tail))
     ends = try values.decode([End].self, forKey: .ends)
     requests = try values.decodeIfPresent(RequestTally.self, forKey: .requests) ?? RequestTally()
     occurrences =
@@ -290,16 +290,16 @@ extension FailureTally {
 
   package func encode(to encoder: any Encoder) throws {
     var values = encoder.container(keyedBy: CodingKeys.self)
-    func kinds(_ lines: [UInt64: SpokenLine]) -> [KindOfLine] {
+    func kinds(_ lines: [UInt64: CandidateLine]) -> [KindOfLine] {
       lines.sorted { $0.key < $1.key }.map(KindOfLine.init)
     }
     try values.encode(isOneOfMany, forKey: .isOneOfMany)
     try values.encode(records, forKey: .records)
     try values.encode(kinds(failures.lines), forKey: .failures)
     try values.encode(kinds(latest.lines(most: most)), forKey: .latest)
-    try values.encode(ready.lines(most: Self.mostReady), forKey: .ready)
-    try values.encode(activity.lines(most: Self.mostReady), forKey: .activity)
-    try values.encode(tail.lines(most: mostLast), forKey: .tail)
+    try values.encode(ready.lines(most: Self.maxReady), forKey: .ready)
+    try values.encode(activity.lines(most: Self.maxReady), forKey: .activity)
+    try values.encode(tail.lines(most: maxLast), forKey: .tail)
     try values.encode(ends, forKey: .ends)
     if requests != RequestTally() { try values.encode(requests, forKey: .requests) }
     if !occurrences.items.isEmpty { try values.encode(occurrences, forKey: .occurrences) }

@@ -2,11 +2,11 @@ import Findings
 
 /// Kinds of lines of a log, each with how often it came: the first of the loudest, so many at most.
 struct KeptLines: Equatable, Sendable {
-  private(set) var lines: [UInt64: SpokenLine] = [:]
+  private(set) var lines: [UInt64: CandidateLine] = [:]
   /// How loud the quietest is, once no more are taken.
-  private var floor: Loudness?
+  private var floor: LineLevel?
 
-  init(_ lines: [UInt64: SpokenLine] = [:]) { self.lines = lines }
+  init(_ lines: [UInt64: CandidateLine] = [:]) { self.lines = lines }
 
   /// Counts a kind that is kept; false for any other.
   mutating func repeats(_ kind: UInt64, at time: Timestamp?, record: Int, line: Int) -> Bool {
@@ -16,17 +16,17 @@ struct KeptLines: Equatable, Sendable {
   }
 
   /// Whether a new kind would be kept: what comes later mostly follows from what came first.
-  func takes(_ loudness: Loudness) -> Bool { floor.map { $0 < loudness } ?? true }
+  func takes(_ loudness: LineLevel) -> Bool { floor.map { $0 < loudness } ?? true }
 
   /// Keeps a new kind, in place of the quietest where there are many.
-  mutating func keep(_ kind: UInt64, _ line: SpokenLine, most: Int) {
+  mutating func keep(_ kind: UInt64, _ line: CandidateLine, most: Int) {
     lines[kind] = line
     if lines.count > most, let least = quietest { lines[least] = nil }
     floor = lines.count < most ? nil : quietest.flatMap { lines[$0]?.loudness }
   }
 
   /// Adds a kind from a later part of the log.
-  mutating func merge(_ kind: UInt64, _ line: SpokenLine, most: Int) {
+  mutating func merge(_ kind: UInt64, _ line: CandidateLine, most: Int) {
     if let place = lines.index(forKey: kind) {
       lines.values[place].merge(line)
     } else if takes(line.loudness) {
@@ -39,7 +39,7 @@ struct KeptLines: Equatable, Sendable {
     guard let place = lines.values.firstIndex(where: { $0.last == record }) else { return false }
     lines.values[place].last += 1
     if lines.values[place].count == 1,
-      lines.values[place].said.utf8.count < SpokenLine.longestSaid
+      lines.values[place].said.utf8.count < CandidateLine.maxMessageLength
     {
       lines.values[place].said += "\n" + details()
     }

@@ -1,6 +1,6 @@
 import Findings
 
-/// Finds the known wordings that `SpeechMarks` would miss, such as `database is locked`.
+/// Finds the known wordings that `KeywordFilter` would miss, such as `database is locked`.
 ///
 /// Each wording is represented by one literal part. The whole of it is compared later, for kept lines.
 package final class KnownPhrases: Sendable {
@@ -34,7 +34,7 @@ package final class KnownPhrases: Sendable {
         var part = UnsafeRawBufferPointer(start: nil, count: 0)
         let isMarked = Self.hasPart(UnsafeRawBufferPointer(wording)) { next in
           if next.count > part.count { part = next }
-          return SpeechMarks.found(in: next) == wanted
+          return KeywordFilter.found(in: next) == wanted
         }
         guard !isMarked, part.count >= Self.shortest else { return }
         let (slot, bit) = Self.slot(part, at: 0)
@@ -51,27 +51,27 @@ package final class KnownPhrases: Sendable {
   package var literals: [[UInt8]] { phrases.map(\.folded) }
 
   /// What a text may tell, by the known wordings and the general marks together.
-  func mark(in text: UnsafeRawBufferPointer) -> SpeechMarks.Mark? {
+  func mark(in text: UnsafeRawBufferPointer) -> KeywordFilter.Mark? {
     // Only the start of a text is searched, but a long stack trace names its failure at the end.
-    if text.count > SpeechMarks.mostBytes, text.firstLine.count < text.count,
-      mark(in: UnsafeRawBufferPointer(rebasing: text.suffix(SpeechMarks.mostBytes))) == .failure
+    if text.count > KeywordFilter.maxBytes, text.firstLine.count < text.count,
+      mark(in: UnsafeRawBufferPointer(rebasing: text.suffix(KeywordFilter.maxBytes))) == .failure
     {
       return .failure
     }
-    let general = SpeechMarks.found(in: text)
+    let general = KeywordFilter.found(in: text)
     guard let (isFailure, range) = phrase(in: text) else { return general }
     if isFailure { return .failure }
     guard general == .failure else { return general ?? .activity }
     // `Waiting for connections` is a ready line, unless the rest of it speaks of a failure.
     let failsElsewhere = [text[..<range.lowerBound], text[range.upperBound...]].contains {
-      SpeechMarks.found(in: UnsafeRawBufferPointer(rebasing: $0)) == .failure
+      KeywordFilter.found(in: UnsafeRawBufferPointer(rebasing: $0)) == .failure
     }
     return failsElsewhere ? .failure : .activity
   }
 
   /// The first phrase of a failure, else the longest other one.
   private func phrase(in text: UnsafeRawBufferPointer) -> (isFailure: Bool, range: Range<Int>)? {
-    let end = min(text.count, SpeechMarks.mostBytes)
+    let end = min(text.count, KeywordFilter.maxBytes)
     guard end >= Self.shortest else { return nil }
     var longest = 0..<0
     for at in 0...(end - Self.shortest) {
@@ -120,7 +120,7 @@ package final class KnownPhrases: Sendable {
 
 extension FailureKnowledge {
   /// The mark that a line with such a wording needs; nil if the wording is no reason to keep a line.
-  func mark(for meaning: Meaning) -> SpeechMarks.Mark? {
+  func mark(for meaning: Meaning) -> KeywordFilter.Mark? {
     let failureClass: FailureClass
     switch meaning {
     case .ready: return .ready

@@ -10,20 +10,20 @@ struct LatestFailures: Sendable {
     var message: [UInt8] = []
     var reasons: [String] = []
     var lineOffsets: [Int] = []
-    var frame: SpokenLine
+    var frame: CandidateLine
   }
 
   /// Those of earlier parts of the log.
-  private var told: [UInt64: SpokenLine]
+  private var told: [UInt64: CandidateLine]
   private var heard: [Heard] = []
   /// The kind of each in `heard`, and the number of its record.
   private var slots: [(kind: UInt64, record: Int)] = []
 
-  init(_ told: [UInt64: SpokenLine] = [:]) { self.told = told }
+  init(_ told: [UInt64: CandidateLine] = [:]) { self.told = told }
 
   /// Notes a record in place of the last one of its kind, else of the oldest.
   mutating func hear(
-    _ kind: UInt64, _ record: FailureTally.Spoken, reasons: [String], _ frame: SpokenLine,
+    _ kind: UInt64, _ record: FailureTally.Spoken, reasons: [String], _ frame: CandidateLine,
     signatures: () -> [String], most: Int
   ) {
     var place = slots.firstIndex { $0.kind == kind } ?? slots.count
@@ -44,7 +44,7 @@ struct LatestFailures: Sendable {
 
   /// Copies a little more of the front and the end than a line keeps.
   private static func copyEnds(of text: UnsafeRawBufferPointer, to bytes: inout [UInt8]) {
-    let half = SpokenLine.longestSaid / 2 + SecretCut.reach
+    let half = CandidateLine.maxMessageLength / 2 + SecretCut.reach
     bytes.removeAll(keepingCapacity: true)
     guard text.count > 2 * half else { return bytes.append(contentsOf: text) }
     bytes.append(contentsOf: text.prefix(half))
@@ -52,7 +52,7 @@ struct LatestFailures: Sendable {
   }
 
   /// The last ones by their kinds.
-  func lines(most: Int) -> [UInt64: SpokenLine] {
+  func lines(most: Int) -> [UInt64: CandidateLine] {
     var lines = told
     for (slot, one) in zip(slots, heard) {
       lines[slot.kind] = one.text.withUnsafeBytes { text in
@@ -65,11 +65,12 @@ struct LatestFailures: Sendable {
   }
 
   /// Adds those of a later part of the log.
-  mutating func append(_ later: [UInt64: SpokenLine], most: Int) {
+  mutating func append(_ later: [UInt64: CandidateLine], most: Int) {
     self = LatestFailures(Self.last(lines(most: most).merging(later) { $1 }, most))
   }
 
-  private static func last(_ lines: [UInt64: SpokenLine], _ most: Int) -> [UInt64: SpokenLine] {
+  private static func last(_ lines: [UInt64: CandidateLine], _ most: Int) -> [UInt64: CandidateLine]
+  {
     guard let first = lines.values.map(\.last).sorted().suffix(most).first else { return [:] }
     return lines.filter { $0.value.last >= first }
   }

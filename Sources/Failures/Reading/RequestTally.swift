@@ -31,7 +31,7 @@ struct RequestTally: Equatable, Sendable {
       kind: logged.kind, status: logged.status, record: number, time: record.time)
     requests.append(request)
     guard !request.isSuccess else { return }
-    let text = record.text.firstLine.bounded(SpokenLine.longestWritten, joint: " … ")
+    let text = record.text.firstLine.bounded(CandidateLine.maxWrittenLength, joint: " … ")
     let line = Evidence(source: record.source, line: record.line, time: record.time, text: text)
     if request.isServerError { lastFailure = line } else { lastRefusal = line }
   }

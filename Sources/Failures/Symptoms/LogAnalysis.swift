@@ -26,7 +26,7 @@ package struct LogAnalysis: Sendable {
   struct Entry: Sendable {
     var symptom: Symptom
     /// The lines of its record, the most telling first; empty for requests.
-    var lines: [JudgedLine] = []
+    var lines: [ClassifiedLine] = []
     /// The last line of a symptom of requests.
     var request: Evidence?
     /// The signatures that match it.
@@ -34,17 +34,17 @@ package struct LogAnalysis: Sendable {
   }
 
   let service: Service
-  let judge: LineJudge
+  let judge: LineClassifier
   /// The most telling first.
   private(set) var entries: [Entry] = []
   /// The first line of each start, if the log shows that the program starts again and again.
-  let loop: SpokenLine?
+  let loop: CandidateLine?
   /// Without the times of its start and end, which the caller knows.
   package private(set) var log: ServiceTimeline.Log
   /// Whether the log has a ready line, or any line that is no known noise of its product.
   let saysMoreThanNoise: Bool
 
-  init(_ service: Service, _ tally: FailureTally, _ judge: LineJudge) {
+  init(_ service: Service, _ tally: FailureTally, _ judge: LineClassifier) {
     (self.service, self.judge) = (service, judge)
     let (suspects, ready) = (tally.suspects, judge.lastReady(of: tally))
     let requests = RequestSymptoms(tally.requests)
@@ -101,10 +101,10 @@ package struct LogAnalysis: Sendable {
     service.hasFailed || service.isRunning == nil && log.exitCode != nil || loop != nil
   }
 
-  private func symptom(of line: JudgedLine) -> Symptom {
+  private func symptom(of line: ClassifiedLine) -> Symptom {
     var symptom = Symptom(
       level(of: line),
-      SecretCut.text(line.said.drop(while: \.isWhitespace).prefix(Evidence.longestText)),
+      SecretCut.text(line.said.drop(while: \.isWhitespace).prefix(Evidence.maxTextLength)),
       count: line.count,
       first: Moment(record: line.first, time: line.spoken.firstTime ?? line.spoken.time),
       last: Moment(record: line.last, time: line.lastTime), recent: line.spoken.recent)
@@ -116,14 +116,14 @@ package struct LogAnalysis: Sendable {
     return symptom
   }
 
-  private func level(of line: JudgedLine) -> Symptom.Level {
+  private func level(of line: ClassifiedLine) -> Symptom.Level {
     // A start script that cannot go on without such a command exits.
     if line.isPlain || service.isRunning == true && Self.isOfStartScript(line) { return .note }
     let isKnown = line.ground >= .wording || LineForm(line.said[...]).isReason
     // PostgreSQL calls each refused login fatal.
     let isOfOneClient = line.spoken.isHarmless || line.failureClass?.isAboutClient == true
     if line.isFatal { return isOfOneClient && log.ready != nil ? .error : .fatal }
-    if line.isLoud { return .error }
+    if line.isError { return .error }
     // A line without a level is an error by its words, or as the last of a program that never served.
     let isLast = log.ready == nil && line.last == log.end.record && line.score >= LineChoice.least
     if line.loudness == .unknown, line.level == 0, isKnown || isLast { return .error }
@@ -132,7 +132,7 @@ package struct LogAnalysis: Sendable {
   }
 
   /// `chown: changing ownership of '/data': Operation not permitted`.
-  private static func isOfStartScript(_ line: JudgedLine) -> Bool {
+  private static func isOfStartScript(_ line: ClassifiedLine) -> Bool {
     line.said.firstRange(of: ": ").map { commands.contains(line.said[..<$0.lowerBound]) } ?? false
   }
 

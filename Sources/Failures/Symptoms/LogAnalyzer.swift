@@ -4,18 +4,18 @@ import YAML
 /// Analyses the logs of a stack with one body of knowledge.
 package struct LogAnalyzer: Sendable {
   private let knowledge: FailureKnowledge
-  private let likeness: Deferred<Likeness>
+  private let likeness: Lazy<SimilarityClassifier>
 
   package init(_ knowledge: FailureKnowledge) {
     self.knowledge = knowledge
-    likeness = Deferred { knowledge.likeness }
+    likeness = Lazy { knowledge.likeness }
   }
 
   package func analysis(of service: LogAnalysis.Service, _ tally: FailureTally) -> LogAnalysis {
     let products = service.images.reduce(knowledge.products(image: nil, service: service.name)) {
       $0.union(knowledge.products(image: $1, service: service.name))
     }
-    let judge = LineJudge(
+    let judge = LineClassifier(
       knowledge: knowledge, likeness: likeness, products: products, images: service.images)
     return LogAnalysis(service, tally, judge)
   }
@@ -23,7 +23,7 @@ package struct LogAnalyzer: Sendable {
 
 extension FailureKnowledge {
   /// All known messages, for lines that are none of them.
-  fileprivate var likeness: Likeness {
+  fileprivate var likeness: SimilarityClassifier {
     var texts: [(String, FailureClass)] = []
     for (number, meaning) in meanings.enumerated() {
       switch meaning {
@@ -33,6 +33,6 @@ extension FailureKnowledge {
       default: break
       }
     }
-    return Likeness(texts)
+    return SimilarityClassifier(texts)
   }
 }

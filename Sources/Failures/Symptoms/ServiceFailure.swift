@@ -9,9 +9,9 @@ package struct ServiceFailure: Sendable {
   package static let hintPrefix = "failure/perhaps/"
 
   private let analysis: LogAnalysis
-  private let line: JudgedLine
+  private let line: ClassifiedLine
   /// The lines that come near it.
-  private let others: [JudgedLine]
+  private let others: [ClassifiedLine]
   private let status: SymptomStatus
 
   /// Chooses among the lines that the health table lets count; nil where there is none.
@@ -21,11 +21,13 @@ package struct ServiceFailure: Sendable {
   ///   - statuses: The status of each of its symptoms.
   package init?(_ analysis: LogAnalysis, statuses: [SymptomStatus]) {
     let entries = Array(zip(analysis.entries, statuses))
-    func lines(_ isWanted: (SymptomStatus) -> Bool) -> [(line: JudgedLine, status: SymptomStatus)] {
+    func lines(_ isWanted: (SymptomStatus) -> Bool) -> [(
+      line: ClassifiedLine, status: SymptomStatus
+    )] {
       entries.filter { isWanted($1) }.flatMap { entry, status in entry.lines.map { ($0, status) } }
         .sorted { ($1.0.score, $0.0.first, $0.0.offset) < ($0.0.score, $1.0.first, $1.0.offset) }
     }
-    let isWorthy = { (line: JudgedLine) in
+    let isWorthy = { (line: ClassifiedLine) in
       analysis.hasEnded
         || !line.isPlain && (analysis.log.ready == nil || line.score >= LineChoice.least)
     }

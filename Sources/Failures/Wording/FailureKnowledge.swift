@@ -24,14 +24,14 @@ package struct FailureKnowledge: Sendable {
 
   package private(set) var products: [ProductKnowledge] = []
   /// The refusals of each product with their advice.
-  private(set) var refusals: [Deferred<[ProductKnowledge.Refusal]>] = []
+  private(set) var refusals: [Lazy<[ProductKnowledge.Refusal]>] = []
   /// The places in `products` by name.
   private var placesOfName: [String: [Int]] = [:]
   private(set) var titles: [FailureClass: String] = [:]
   private(set) var wordings: [String] = []
   private(set) var meanings: [Meaning] = []
   /// Made when the first line is judged.
-  private(set) var index = Deferred { WordingIndex([]) }
+  private(set) var index = Lazy { WordingIndex([]) }
   package private(set) var problems: [KnowledgeFile.Problem] = []
 
   /// Reads the files of both folders; one that is wrong is left out, and `problems` says why.
@@ -40,7 +40,7 @@ package struct FailureKnowledge: Sendable {
       do throws(KnowledgeFile.Problem) {
         let brief = try file.briefProduct()
         products.append(brief)
-        refusals.append(Deferred { ((try? file.product()) ?? brief).refusals })
+        refusals.append(Lazy { ((try? file.product()) ?? brief).refusals })
       } catch {
         problems.append(error)
       }
@@ -60,7 +60,7 @@ package struct FailureKnowledge: Sendable {
       add(product.harmless, .harmless(product: place))
       add(product.ready, .ready(product: place))
     }
-    index = Deferred { [wordings] in WordingIndex(wordings) }
+    index = Lazy { [wordings] in WordingIndex(wordings) }
   }
 
   private mutating func add(_ templates: [String], _ meaning: Meaning) {

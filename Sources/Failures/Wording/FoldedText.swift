@@ -5,16 +5,16 @@ struct FoldedText {
   let folded: [UInt8]
 
   /// Only so many bytes of a line are looked at.
-  static let mostBytes = 4096
+  static let maxBytes = 4096
 
   init(_ text: String) {
     // A message within another one has its quotes escaped.
     let plain = text.utf8.contains(UInt8(ascii: "\\")) ? text.replacing("\\\"", with: "\"") : text
-    original = Array(plain.utf8.prefix(Self.mostBytes))
+    original = Array(plain.utf8.prefix(Self.maxBytes))
     folded = original.map { $0.folded }
   }
 
-  private static let longestLead = 24
+  private static let maxLead = 24
 
   /// The text of a range, as it was written.
   func text(_ range: Range<Int>) -> String {
@@ -67,7 +67,7 @@ struct FoldedText {
   func hasReason(behind place: Int) -> Bool {
     let rest = folded[min(place, folded.count)...]
     let lead = rest.prefix { $0.isBlank || $0.isLetter }
-    guard lead.count <= Self.longestLead, rest[lead.endIndex...].first == UInt8(ascii: ":") else {
+    guard lead.count <= Self.maxLead, rest[lead.endIndex...].first == UInt8(ascii: ":") else {
       return false
     }
     let words = rest[lead.endIndex...].dropFirst().split { $0.isBlank }

@@ -24,7 +24,7 @@ struct Wording {
   var leavesReason: Bool { places.contains("cause") }
 
   /// The longest text that one place takes.
-  private static let longestValue = 400
+  private static let maxValueLength = 400
 
   private static let open = UInt8(ascii: "{")
   private static let close = UInt8(ascii: "}")
@@ -85,7 +85,7 @@ struct Wording {
       let isFullStop = part == [Self.dot] && number == parts.count - 1 && places[parts.count] == nil
       let found = isFullStop ? text.fullStop(from: at) : text.firstIndex(of: part, from: at)
       guard let place = found else { return nil }
-      if start != nil, place - at > Self.longestValue { return nil }
+      if start != nil, place - at > Self.maxValueLength { return nil }
       if let name = places[number], !name.isEmpty {
         let range = number == 0 ? text.word(before: place) : at..<place
         values.append((name, text.text(range)))

@@ -59,7 +59,7 @@ extension SecretScanner {
     let first = schemeless(start..<bytes.count).lowerBound
     var end = wordEnd(from: first)
     while assignment.hint.kind == .cookie, bytes.has("; ", at: end), opensSetting(at: end + 2),
-      end - first < Self.longestValue
+      end - first < Self.maxValueLength
     {
       end = wordEnd(from: end + 2)
     }
@@ -122,7 +122,7 @@ extension SecretScanner {
   /// is a command, as in `PGPASSWORD=x psql -h db`.
   private func restOfLine(from start: Int, of assignment: Assignment) -> Range<Int>? {
     var end = start
-    let bound = bytes.run(from: start, limit: Self.longestValue) { $0 != 0x0a }
+    let bound = bytes.run(from: start, limit: Self.maxValueLength) { $0 != 0x0a }
     while end < bound {
       if bytes[end] == 0x20 {
         if bytes.has("#", at: end + 1) { break }
@@ -173,7 +173,7 @@ extension SecretScanner {
       let lineStart = bytes.run(from: end, limit: 8, while: \.isLineEnd)
       let first = bytes.run(from: lineStart, limit: 256, while: \.isBlank)
       guard lineStart > end, first - lineStart > column else { break }
-      end = bytes.run(from: first, limit: Self.longestValue) { !$0.isLineEnd }
+      end = bytes.run(from: first, limit: Self.maxValueLength) { !$0.isLineEnd }
       lines.append(first..<end)
     }
     return lines

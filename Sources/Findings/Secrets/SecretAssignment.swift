@@ -1,6 +1,6 @@
 /// `NAME=value`, `name: value`, `"name": "value"`, `[name] => value` in any quoting.
 extension SecretScanner {
-  static let longestName = 64  // bytes
+  static let maxNameLength = 64  // bytes
 
   /// A name that suggests a secret, with the `=` or `:` after it.
   struct Assignment {
@@ -78,7 +78,7 @@ extension SecretScanner {
       quote = bytes[end - 1]
       end = bytes.run(before: end - 1, limit: 8, while: \.isBackslash)
     }
-    var start = bytes.run(before: end, limit: Self.longestName, while: \.isNameByte)
+    var start = bytes.run(before: end, limit: Self.maxNameLength, while: \.isNameByte)
     while start < end, !bytes[start].isAlphanumeric { start += 1 }
     guard start < end else { return nil }
     // `API Key: …`, as people write it.
@@ -157,7 +157,7 @@ extension SecretScanner {
         continue
       }
       let first = bytes.run(from: index + 1, limit: 6) { !$0.isAlphanumeric }
-      let last = bytes.run(from: first, limit: Self.longestName) {
+      let last = bytes.run(from: first, limit: Self.maxNameLength) {
         $0.isTokenByte || $0 == UInt8(ascii: ".")
       }
       return SecretNames.hint(of: bytes[first..<last])

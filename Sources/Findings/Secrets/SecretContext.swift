@@ -100,7 +100,7 @@ extension SecretScanner {
   /// The kind of secret that `secret key` or `authToken` names, a blank before an index.
   private func kind(namedRightBefore start: Int) -> SecretKind? {
     guard bytes.has(" ", at: start - 1) else { return nil }
-    var first = bytes.run(before: start - 1, limit: Self.longestName, while: \.isTokenByte)
+    var first = bytes.run(before: start - 1, limit: Self.maxNameLength, while: \.isTokenByte)
     if bytes.has(" key ", at: first - 1) {
       first = bytes.run(before: first - 1, limit: 16, while: \.isLetter)
     }

@@ -1,6 +1,6 @@
 /// Secrets in what programs say: `Password for user admin: …`, `<password>…</password>`.
 extension SecretScanner {
-  private static let longestSentence = 160  // bytes
+  private static let maxSentenceLength = 160  // bytes
 
   /// The secret that a sentence about a password or a token names, or announces for the next line.
   ///
@@ -12,7 +12,7 @@ extension SecretScanner {
     let end = start + word.utf8CodeUnitCount
     guard bytes.at(end).isOne(of: " :") else { return nil }
     if let next = self.word(after: end), isStrong(next) { return shaped(next, kind) }
-    let line = bytes.run(from: end, limit: Self.longestSentence) { $0 != 0x0a }
+    let line = bytes.run(from: end, limit: Self.maxSentenceLength) { $0 != 0x0a }
     for first in end..<line where bytes.at(first - 1) == 0x20 {
       guard bytes.has(oneOf: [": ", " to ", " is ", "= ", " / "], before: first),
         !bytes.has(oneOf: Self.identifiers, before: first), !opensSetting(at: first)
@@ -102,7 +102,7 @@ extension SecretScanner {
     let end = bytes.run(before: open, limit: 64, while: \.isSpace)
     guard bytes.has(oneOf: ["</name>", "</key>"], before: end) else { return [] }
     let close = bytes.run(before: end, limit: 8) { $0 != UInt8(ascii: "<") } - 1
-    return bytes[bytes.run(before: close, limit: Self.longestName, while: \.isNameByte)..<close]
+    return bytes[bytes.run(before: close, limit: Self.maxNameLength, while: \.isNameByte)..<close]
   }
 
   /// The token of a Telegram bot: its number, a colon and 35 characters.

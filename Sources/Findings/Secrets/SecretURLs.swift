@@ -22,7 +22,7 @@ extension SecretScanner {
     end = bytes[start..<end].firstIndex { $0.isOne(of: "?#)") } ?? end
     let segments = bytes[start..<end].split(separator: UInt8(ascii: "/")).dropFirst()
     guard let key = segments.first(where: Self.isKeySegment) else { return nil }
-    let lead = bytes.run(before: colon, limit: Self.longestName) {
+    let lead = bytes.run(before: colon, limit: Self.maxNameLength) {
       $0.isNameByte || $0.isOne(of: "=: \"'")
     }
     let isHook = (lead..<key.startIndex).contains { index in

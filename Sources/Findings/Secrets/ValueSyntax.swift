@@ -1,6 +1,6 @@
 /// Strings and bare words, in the notations of shells, data formats and programming languages.
 extension SecretScanner {
-  static let longestValue = 8192  // bytes
+  static let maxValueLength = 8192  // bytes
 
   /// A quoted text.
   struct QuotedString {
@@ -28,7 +28,7 @@ extension SecretScanner {
   /// quote of SQL and YAML.
   func string(from start: Int, closedBy quote: UInt8, escapes: Int) -> QuotedString {
     var (index, slashes) = (start, 0)
-    let bound = min(bytes.count, start + Self.longestValue)
+    let bound = min(bytes.count, start + Self.maxValueLength)
     while index < bound {
       if bytes[index] == quote, escapes == 0 ? slashes % 2 == 0 : slashes <= escapes {
         let next = bytes.at(index + 2)
@@ -44,7 +44,7 @@ extension SecretScanner {
       slashes = bytes[index].isBackslash ? slashes + 1 : 0
       index += 1
     }
-    var end = bytes.run(from: start, limit: Self.longestValue) { $0 != 0x0a }
+    var end = bytes.run(from: start, limit: Self.maxValueLength) { $0 != 0x0a }
     // The line may be a string of JSON, whose own quote has to stay.
     end =
       (start..<end).first {
@@ -81,7 +81,7 @@ extension SecretScanner {
   /// around it: before a blank, a quote, a closing bracket or the next setting.
   func wordEnd(from start: Int) -> Int {
     var (index, depth) = (start, 0)
-    let bound = min(bytes.count, start + Self.longestValue)
+    let bound = min(bytes.count, start + Self.maxValueLength)
     scan: while index < bound {
       let next = bytes.at(index + 1)
       switch bytes[index] {
@@ -106,7 +106,7 @@ extension SecretScanner {
   /// Whether `name=` or `name:` begins at an index; after a `;` the name may be `Two Words`.
   func opensSetting(at start: Int, separators: StaticString = "=:") -> Bool {
     guard bytes.at(start).isLetter else { return false }
-    var end = bytes.run(from: start, limit: Self.longestName, while: \.isNameByte)
+    var end = bytes.run(from: start, limit: Self.maxNameLength, while: \.isNameByte)
     while bytes.has(";", at: start - 1), end - start < 40, bytes[start].isUpper,
       bytes.at(start + 1).isLower, bytes.at(end) == 0x20, bytes.at(end + 1).isUpper
     {

@@ -8,7 +8,7 @@ import Darwin
 
 /// A command of which only the first bytes are wanted.
 struct BatchRequest {
-  var question: DockerQuestion
+  var question: DockerInvocation
   var maxBytes: Int
 
   var readsSockets: Bool {
@@ -39,10 +39,10 @@ extension DockerProgram {
   /// Those not finished at the deadline are killed and left out.
   func ask(
     _ requests: [BatchRequest], until deadline: ContinuousClock.Instant
-  ) -> [DockerQuestion: BatchResponse] {
+  ) -> [DockerInvocation: BatchResponse] {
     var waiting = requests[...]
     var running: [(request: BatchRequest, child: ChildStream, output: [UInt8])] = []
-    var responses: [DockerQuestion: BatchResponse] = [:]
+    var responses: [DockerInvocation: BatchResponse] = [:]
     var chunk = [UInt8](repeating: 0, count: 1 << 16)
     while ContinuousClock.now < deadline, !(waiting.isEmpty && running.isEmpty) {
       while running.count < Self.maxRunning, let request = waiting.popFirst() {

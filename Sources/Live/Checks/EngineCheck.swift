@@ -20,8 +20,8 @@ struct EngineCheck {
       + texts.map { BatchRequest(question: $0, maxBytes: Self.textBytes) }
   }
 
-  private func archive(_ path: String) -> DockerQuestion { .archive(container.id, path: path) }
-  private func exec(_ probe: ExecProbe) -> DockerQuestion { .exec(container.id, probe) }
+  private func archive(_ path: String) -> DockerInvocation { .archive(container.id, path: path) }
+  private func exec(_ probe: ExecProbe) -> DockerInvocation { .exec(container.id, probe) }
 
   private var entrypoint: String? { container.hasFailed ? container.entrypointPath : nil }
 
@@ -52,7 +52,7 @@ struct EngineCheck {
   }
 
   /// Adds the engine's responses to what is known.
-  func completed(with responses: [DockerQuestion: BatchResponse]) -> ContainerCheck {
+  func completed(with responses: [DockerInvocation: BatchResponse]) -> ContainerCheck {
     func text(_ probe: ExecProbe) -> String {
       guard let response = responses[exec(probe)], response.isComplete else { return "" }
       return String(decoding: response.output, as: UTF8.self)

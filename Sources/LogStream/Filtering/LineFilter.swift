@@ -18,9 +18,9 @@ final class LineFilter {
   private var touched: [ContainerLines] = []
 
   /// Lines without a header or an indent behind one that was marked, which may go on there.
-  private static let mostFollowing = 16
+  private static let maxFollowing = 16
   /// Lines of a container that are kept until it is known whether they matter.
-  private static let mostKept = 96
+  private static let maxKept = 96
   /// The last lines of each block are read: they show the successes, which no prefilter looks for.
   ///
   /// Its containers share them, and each gets the minimum.
@@ -52,7 +52,7 @@ final class LineFilter {
     if isReadWhole(container) || isMarked(line) || source.isTorn(line) {
       if isIndented { readKept(container, from: container.filtering.recordStart, quiet, read) }
       tell(container, quiet)
-      container.filtering.following = Self.mostFollowing
+      container.filtering.following = Self.maxFollowing
       read(line)
       return
     }
@@ -67,7 +67,7 @@ final class LineFilter {
       }
       intake.settle(container, body)
     }
-    if container.filtering.kept.count == Self.mostKept { count(Self.mostKept / 2, container) }
+    if container.filtering.kept.count == Self.maxKept { count(Self.maxKept / 2, container) }
     if !isIndented { container.filtering.recordStart = container.filtering.kept.count }
     container.filtering.kept.append(line)
     guard !container.filtering.isTouched else { return }

@@ -8,7 +8,7 @@ struct LokiLine {
   /// Where the text starts.
   var text: Int
 
-  private static let longestLabels = 4096
+  private static let maxLabelsLength = 4096
 
   /// Reads the start of a line; nil for every other line.
   static func parse(_ line: ByteText) -> LokiLine? {
@@ -22,7 +22,7 @@ struct LokiLine {
       var isEscaped = false
       guard name > at, line.hasPrefix("=\"", at: name),
         let end = JSONObjectScanner.stringEnd(line, name + 2, &isEscaped),
-        end - start <= longestLabels
+        end - start <= maxLabelsLength
       else { return nil }
       at = end + 1
       if line.hasPrefix(", ", at: at) {

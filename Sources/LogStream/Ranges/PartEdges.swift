@@ -33,8 +33,8 @@ package struct PartEdges: Sendable {
   var blank: [String] = []
 
   /// Longer lines are not kept, and no more starts than this.
-  static let longestLine = 4096
-  static let mostStarts = 4096
+  static let maxLineLength = 4096
+  static let maxStarts = 4096
 
   /// The edges of nothing.
   package init() {}
@@ -48,7 +48,7 @@ package struct PartEdges: Sendable {
   /// - Returns: Whether all records of that part begin in it; where not, the two have to be read as one.
   package mutating func append(_ next: PartEdges) -> Bool {
     let isSound =
-      next.starts.count < Self.mostStarts && !next.starts.contains { mayContinue($0) }
+      next.starts.count < Self.maxStarts && !next.starts.contains { mayContinue($0) }
       && !next.open.keys.contains { (open[$0] ?? nil)?.isTorn == true }
     for container in next.blank {
       guard let before = open[container] ?? nil else { continue }
@@ -84,7 +84,7 @@ extension PartEdges.OpenRecord {
   init?(_ container: ContainerLines) {
     guard container.origin != nil || container.hasPieces else { return nil }
     let context = container.context
-    let isShort = context.firstLine.count <= PartEdges.longestLine
+    let isShort = context.firstLine.count <= PartEdges.maxLineLength
     self.init(
       state: context.state, indent: context.indent, hasHeader: context.hasHeader,
       level: context.level, lineCount: context.lineCount, heldLines: context.heldLines,

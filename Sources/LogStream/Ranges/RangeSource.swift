@@ -10,8 +10,8 @@ package final class RangeSource: ByteSource {
   package var range: Range<Int> { shared.range }
 
   /// How far a bound may move; beyond that the file cannot be divided there.
-  private static let longestMove = 64 << 20
-  private static let longestKept = 4 << 20
+  private static let maxMoveBytes = 64 << 20
+  private static let maxKeptBytes = 4 << 20
   private static let step = 1 << 18
 
   /// Moves the bounds of a range of a file with a size, in bytes, to where it may be divided.
@@ -69,7 +69,7 @@ package final class RangeSource: ByteSource {
     var begin = max(0, bound - (1 << 15))
     try source.seek(to: begin)
     var bytes: [UInt8] = []
-    while begin + bytes.count - bound < longestMove {
+    while begin + bytes.count - bound < maxMoveBytes {
       let more = try source.bytes(limit: step)
       bytes += more
       if let place = edge(bytes, from: bound - begin, division) { return begin + place }
@@ -83,7 +83,7 @@ package final class RangeSource: ByteSource {
         begin += before + 1
       }
       // An over-long line is not kept; the search goes on at its end.
-      if bytes.count > longestKept {
+      if bytes.count > maxKeptBytes {
         begin += bytes.count - step
         bytes.removeFirst(bytes.count - step)
       }

@@ -17,7 +17,7 @@ package struct ClockOffset: Sendable, Equatable {
   /// How much of a source is looked at.
   package static let window = 1 << 18
   /// Fewer lines say nothing of a clock.
-  private static let fewestLines = 3
+  private static let minLines = 3
 
   /// Looks at the first part of a source; nil where too few lines carry both times.
   ///
@@ -35,7 +35,7 @@ package struct ClockOffset: Sendable, Equatable {
       let (offset, overflow) = engine.subtractingReportingOverflow(application)
       if !overflow { offsets.append(offset) }
     }
-    guard offsets.count >= fewestLines else { return nil }
+    guard offsets.count >= minLines else { return nil }
     return ClockOffset(nanoseconds: median(offsets), lines: offsets.count)
   }
 

@@ -86,11 +86,11 @@ final class RecordAssembler {
   }
 
   private func keepStart(_ text: ByteText, of container: ContainerLines) {
-    guard unsureStarts.count < PartEdges.mostStarts else { return }
+    guard unsureStarts.count < PartEdges.maxStarts else { return }
     unsureStarts.append(
       PartEdges.Start(
         container: container.name ?? "",
-        line: text.count <= PartEdges.longestLine ? text.withBytes { Array($0) } : nil,
+        line: text.count <= PartEdges.maxLineLength ? text.withBytes { Array($0) } : nil,
         isBehindBlank: container.beginsBehindBlank))
   }
 

@@ -95,7 +95,7 @@ enum TraceRules {
     }
     if isTraceback(line) {
       let isGroup = isGroupBar(line, indent) && record.state == .none
-      return isGroup && !isLoud(record) ? .starts : .continues(.python)
+      return isGroup && !isError(record) ? .starts : .continues(.python)
     }
     switch record.state {
     case .exception: return .continues(isFrame ? .frames : .exception)
@@ -115,7 +115,7 @@ enum TraceRules {
     guard record.hasHeader, record.lineCount == 1 else { return .starts }
     if line.hasPrefix("goroutine "), record.firstLine.contains("panic") { return .continues(.go) }
     // A logger writes the exception under its own line; a crash after a mere note is its own event.
-    guard isLoud(record) else { return .starts }
+    guard isError(record) else { return .starts }
     switch opening(line) {
     case .python: return .continues(.python)
     case .exception: return .continues(.exception)
@@ -124,7 +124,7 @@ enum TraceRules {
   }
 
   /// A logger's line that may have an exception to show.
-  private static func isLoud(_ record: TraceContext) -> Bool {
+  private static func isError(_ record: TraceContext) -> Bool {
     record.hasHeader && (record.level.map { $0 >= .warning } ?? true)
   }
 

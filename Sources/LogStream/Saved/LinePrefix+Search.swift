@@ -53,14 +53,14 @@ extension LinePrefix {
     return most.map { .same($0.key) }
   }
 
-  private static let longestLead = 48
+  private static let maxLead = 48
 
   /// Where something begins behind marks and blanks, or behind one word.
   private static func leadEnd(_ line: ByteText) -> Int? {
     // A list of JSON is no line.
     if line.byte(0) == UInt8(ascii: "["), line.byte(1) == UInt8(ascii: "{") { return nil }
     var words = 0
-    for at in 0..<min(longestLead, line.count) {
+    for at in 0..<min(maxLead, line.count) {
       let isWord = isWordByte(line.byte(at))
       if at > 0, !isWordByte(line.byte(at - 1)) || line.byte(at) == UInt8(ascii: "{") {
         // Behind a word, a level may be the program's own: `initdb: error: …`.

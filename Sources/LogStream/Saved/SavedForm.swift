@@ -22,11 +22,11 @@ package struct SavedForm: Sendable, Equatable {
 
   let changes: [Change]
 
-  private static let mostChanges = 6
+  private static let maxChanges = 6
   /// So many lines show what was done to all.
-  private static let mostLines = 200
+  private static let maxLines = 200
   /// Words of a longer log are left as they are: whole logs are not copied through word processors.
-  private static let longestCopy = 4 << 20
+  private static let maxCopyBytes = 4 << 20
 
   /// Nil for a log that stands there as it was written, which most do.
   ///
@@ -39,7 +39,7 @@ package struct SavedForm: Sendable, Equatable {
     guard format.binary == nil, format.refusal == nil else { return nil }
     var head = head
     var changes: [Change] = []
-    while format.wrapper == nil, changes.count < Self.mostChanges,
+    while format.wrapper == nil, changes.count < Self.maxChanges,
       let change = Self.lastChange(head, format, changes)
     {
       changes.append(change)
@@ -51,7 +51,7 @@ package struct SavedForm: Sendable, Equatable {
     while changes.last == .colours { changes.removeLast() }
     if head.withUnsafeBytes({ TranslatedLines.isNeeded(for: ByteText($0)) }) {
       changes.append(.language)
-    } else if size > Self.longestCopy {
+    } else if size > Self.maxCopyBytes {
       changes.removeAll {
         if case .characters(let changed) = $0 { changed.isSlight } else { false }
       }
@@ -136,7 +136,7 @@ package struct SavedForm: Sendable, Equatable {
   private static func lines(_ text: ByteText) -> [ByteText] {
     var lines: [ByteText] = []
     var at = text.hasPrefix("\u{FEFF}") ? 3 : 0
-    while at < text.count, lines.count < mostLines {
+    while at < text.count, lines.count < maxLines {
       let newline = text.firstIndex(of: UInt8(ascii: "\n"), from: at)
       // What the window cuts off is no line.
       if newline == nil, text.count >= FormatSniffer.window, !lines.isEmpty { break }

@@ -33,7 +33,7 @@ enum DecidingWords {
   ///   - width: The most cells, the `…` at either end included.
   /// - Returns: Inert text with single blanks.
   static func of(_ line: String, keywords: [String], objects: [String] = [], width: Int) -> String {
-    let all = InertText.line(LogExcerpt.of(line)).split(separator: " ")
+    let all = SanitizedText.line(LogExcerpt.of(line)).split(separator: " ")
     let message = all.drop(while: isTime)
     let words = message.isEmpty ? all[...] : message
     let whole = words.joined(separator: " ")

@@ -22,7 +22,7 @@ struct Fault {
   /// The services that the block speaks of.
   var services: [String]
   /// The cause, if one is at least likely.
-  var cause: CauseJudgement?
+  var cause: CauseScore?
   var quotes: [Quote] = []
   /// The lines of the compose or configuration file that are at fault.
   var excerpts: [FileExcerpt] = []

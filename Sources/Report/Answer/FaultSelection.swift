@@ -47,7 +47,7 @@ struct FaultSelection {
     return Self.withoutRepeats(faults)
   }
 
-  private static func explains(_ cause: CauseJudgement, _ incident: Incident) -> Bool {
+  private static func explains(_ cause: CauseScore, _ incident: Incident) -> Bool {
     cause.incident.map { $0 == incident.root }
       ?? cause.subjects.contains { $0.name == incident.root }
   }
@@ -82,7 +82,7 @@ struct FaultSelection {
 
   // MARK: With a cause
 
-  private func fault(of cause: CauseJudgement, in incident: Incident?) -> Fault {
+  private func fault(of cause: CauseScore, in incident: Incident?) -> Fault {
     let supporting = cause.supporting.compactMap { groups[$0] }
     let subjects = cause.subjects.filter { $0.kind == .service || $0.kind == .container }
       .map(\.name)
@@ -113,7 +113,7 @@ struct FaultSelection {
 
   /// The service that the headline names.
   private func name(
-    of cause: CauseJudgement, in incident: Incident?, _ subjects: [String],
+    of cause: CauseScore, in incident: Incident?, _ subjects: [String],
     _ supporting: [FindingGroup]
   ) -> String? {
     if let known = cause.service ?? incident?.root { return known }
@@ -123,7 +123,7 @@ struct FaultSelection {
     return report.decisive.map(\.service).first(where: subjects.contains) ?? subjects.first
   }
 
-  private func headline(of cause: CauseJudgement, name: String?) -> String {
+  private func headline(of cause: CauseScore, name: String?) -> String {
     let isSure = cause.confidence == .confirmed
     guard let name else {
       return isSure ? cause.title : "Probably \(Prose.continuing(cause.title))"
@@ -134,7 +134,7 @@ struct FaultSelection {
 
   /// One or two log lines, and the engine's message where that is the strongest evidence.
   private func quotes(
-    for cause: CauseJudgement, _ services: [String], _ supporting: [FindingGroup]
+    for cause: CauseScore, _ services: [String], _ supporting: [FindingGroup]
   ) -> [Fault.Quote] {
     let logs = supporting.filter { $0.kind == .log }
     let keywords = Prose.words([cause.title] + logs.prefix(1).map(\.title))
@@ -243,7 +243,7 @@ struct FaultSelection {
   /// The likeliest possible cause.
   ///
   /// Mere resemblances are not among the causes.
-  private func guess(among causes: [CauseJudgement]) -> [String] {
+  private func guess(among causes: [CauseScore]) -> [String] {
     causes.filter { $0.confidence == .possible }.prefix(1).map { cause in
       assessment.incidents.isEmpty && assessment.summary.contains(cause.title)
         ? "More about it: logtriage explain \(cause.id)"

@@ -113,7 +113,7 @@ struct FileExcerpt: Equatable {
       let row = (gutter: blanks(digits - number.count) + number + " |", text: text, isMark: false)
       guard line.marked != nil else { return [row] }
       let carets = blanks(column) + String(repeating: "^", count: max(1, length))
-      let note = InertText.line(line.note)
+      let note = SanitizedText.line(line.note)
       let marks =
         note.isEmpty
         ? [carets]
@@ -127,8 +127,8 @@ struct FileExcerpt: Equatable {
   private static func fit(
     _ line: Line, indent: Int, room: Int
   ) -> (text: String, column: Int, length: Int) {
-    let text = InertText.line(String(line.text.dropFirst(indent)))
-    let marked = InertText.line(line.marked ?? "")
+    let text = SanitizedText.line(String(line.text.dropFirst(indent)))
+    let marked = SanitizedText.line(line.marked ?? "")
     guard !marked.isEmpty, let range = text.ranges(of: marked).last else {
       return (Wrapping.cut(text, width: room), 0, 1)
     }

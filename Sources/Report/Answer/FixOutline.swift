@@ -24,7 +24,7 @@ struct FixOutline {
     let isShort =
       needed.count <= Self.maxSteps
       && needed.map(\.action.count).reduce(0, +) <= Self.maxActionCharacters
-    let commands = needed.compactMap(\.command).flatMap(InertText.block)
+    let commands = needed.compactMap(\.command).flatMap(SanitizedText.block)
     let isMarked = FileExcerpt.showsAllEdits(of: remedy)
     let changes = isMarked ? [] : Self.changes(in: remedy.patch ?? "")
     let isDiffShort = changes.count <= Self.maxDiffLines
@@ -72,7 +72,7 @@ struct FixOutline {
     var file = ""
     var number = 0
     var isHeaded = false
-    for line in InertText.block(patch) {
+    for line in SanitizedText.block(patch) {
       if line.hasPrefix("+++ ") {
         file = String(line.dropFirst(line.hasPrefix("+++ b/") ? 6 : 4))
       } else if line.hasPrefix("@@ -") {

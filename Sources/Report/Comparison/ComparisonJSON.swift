@@ -40,7 +40,7 @@ package struct ComparisonJSON: Sendable {
     ])
   }
 
-  private func standing(_ cause: CauseJudgement?) -> JSONOutput {
+  private func standing(_ cause: CauseScore?) -> JSONOutput {
     guard let cause else { return .null }
     return .members([
       "confidence": .string(cause.confidence.rawValue), "probability": .number(cause.probability),

@@ -73,7 +73,7 @@ struct ComparisonLines {
     }
   }
 
-  private static func standing(_ cause: CauseJudgement) -> String {
+  private static func standing(_ cause: CauseScore) -> String {
     "\(cause.confidence.rawValue), \(Phrase.percent(cause.probability))"
   }
 

@@ -62,7 +62,7 @@ package struct ComparisonPage: Sendable {
     page.blank()
   }
 
-  private static func tone(_ outcome: ReportComparison.Outcome) -> TerminalTone {
+  private static func tone(_ outcome: ReportComparison.Outcome) -> TerminalStyle {
     switch outcome {
     case .fixed, .clean: .good
     case .better, .notShown: .caution

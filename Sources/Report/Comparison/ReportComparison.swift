@@ -30,8 +30,8 @@ package struct ReportComparison: Sendable {
   package struct Cause: Sendable {
     package var id: String
     package var title: String
-    package var before: CauseJudgement?
-    package var after: CauseJudgement?
+    package var before: CauseScore?
+    package var after: CauseScore?
   }
 
   /// An observation that is not the same in both.
@@ -81,7 +81,7 @@ package struct ReportComparison: Sendable {
       before.report.assessment, after.report.assessment, causes, lostEvidence: lost)
   }
 
-  private static func causes(_ old: [CauseJudgement], _ new: [CauseJudgement]) -> [Cause] {
+  private static func causes(_ old: [CauseScore], _ new: [CauseScore]) -> [Cause] {
     let kept = old.map { cause in
       Cause(
         id: cause.id, title: cause.title, before: cause, after: new.first { $0.id == cause.id })

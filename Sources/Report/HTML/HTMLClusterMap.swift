@@ -2,8 +2,8 @@
 struct HTMLClusterMap {
   private let map: ClusterMap
 
-  private static let mostNodes = 24
-  private static let mostShards = 200
+  private static let maxNodes = 24
+  private static let maxShards = 200
   private static let boxWidth = 150
   private static let boxHeight = 64
   private static let gap = 26
@@ -22,7 +22,7 @@ struct HTMLClusterMap {
         let one = (order[left.element.name] ?? .max, isLeader(left.element) ? 0 : 1, left.offset)
         let two = (order[right.element.name] ?? .max, isLeader(right.element) ? 0 : 1, right.offset)
         return one < two
-      }.map(\.element).prefix(Self.mostNodes))
+      }.map(\.element).prefix(Self.maxNodes))
   }
 
   private func isLeader(_ node: ClusterMap.Node) -> Bool {
@@ -54,8 +54,8 @@ struct HTMLClusterMap {
     guard !map.nodes.isEmpty else { return "" }
     let text = sentences.joined(separator: " ")
     let more =
-      map.nodes.count > Self.mostNodes
-      ? "<p class=\"muted\">and \(map.nodes.count - Self.mostNodes) more nodes</p>" : ""
+      map.nodes.count > Self.maxNodes
+      ? "<p class=\"muted\">and \(map.nodes.count - Self.maxNodes) more nodes</p>" : ""
     return drawing(text) + "<p>\(HTMLText.escaped(text))</p>\n" + more + table
   }
 
@@ -134,14 +134,14 @@ struct HTMLClusterMap {
     let names = nodes.map(\.name)
     let head = (["collection", "shard", "factor"] + names)
       .map { "<th scope=\"col\">\(HTMLText.escaped($0))</th>" }.joined()
-    let rows = map.shards.prefix(Self.mostShards).map { shard in
+    let rows = map.shards.prefix(Self.maxShards).map { shard in
       let cells = names.map { name in cell(shard, name) }
       let first = [shard.collection, shard.name, String(shard.factor)].map {
         "<td>\(HTMLText.escaped(Wrapping.cut($0, width: 60)))</td>"
       }
       return "<tr>\((first + cells).joined())</tr>\n"
     }
-    let left = map.shards.count - Self.mostShards
+    let left = map.shards.count - Self.maxShards
     let more = left > 0 ? "<p class=\"muted\">and \(left) more shards</p>" : ""
     return "<div class=\"scroll\"><table><caption>Which shard is on which node</caption>"
       + "<thead><tr>\(head)</tr></thead><tbody>\(rows.joined())</tbody></table></div>\(more)\n"

@@ -5,7 +5,7 @@ extension HTMLPage {
   var novelty: String {
     guard let novelty = report.novelty else { return "" }
     let words = NoveltyWords(novelty)
-    let rows = novelty.new.prefix(Self.mostRows).map { line in
+    let rows = novelty.new.prefix(Self.maxRows).map { line in
       [
         line.severity.rawValue, Phrase.number(line.count),
         "<code>\(HTMLText.escaped(words.text(line, width: 400)))</code>",
@@ -24,7 +24,7 @@ extension HTMLPage {
     guard !items.isEmpty else { return "" }
     return table(
       ["severity", "times", "message", "where"],
-      items.prefix(Self.mostRows).map { item in
+      items.prefix(Self.maxRows).map { item in
         [
           item.severity.rawValue, Phrase.number(item.count),
           item.sample.around == nil
@@ -44,8 +44,8 @@ extension HTMLPage {
 
       """
     var written = 0
-    for group in groups.prefix(Self.mostFindings) {
-      let text = finding(group, isFull: html.utf8.count < HTMLRenderer.longestFindings)
+    for group in groups.prefix(Self.maxFindings) {
+      let text = finding(group, isFull: html.utf8.count < HTMLRenderer.maxFindingsBytes)
       html += text
       written += 1
     }
@@ -83,7 +83,7 @@ extension HTMLPage {
         })
     }
     let anchor = anchors[group.id] ?? ""
-    for (place, sample) in group.samples.prefix(Self.mostSamples).enumerated() {
+    for (place, sample) in group.samples.prefix(Self.maxSamples).enumerated() {
       html += "<div class=\"sample\" id=\"\(anchor)-\(place)\">"
       html += "<p><code>\(HTMLText.escaped(sample.location))</code></p>"
       if !sample.text.isEmpty {

@@ -6,7 +6,7 @@ extension HTMLPage {
     assessment.causes.prefix(50).map(card).joined(separator: "\n")
   }
 
-  private func card(_ cause: CauseJudgement) -> String {
+  private func card(_ cause: CauseScore) -> String {
     let tone =
       switch cause.confidence {
       case .confirmed: "bad"
@@ -27,7 +27,7 @@ extension HTMLPage {
     return html + "</article>"
   }
 
-  private func reservations(_ cause: CauseJudgement) -> [String] {
+  private func reservations(_ cause: CauseScore) -> [String] {
     var items = groups(cause.opposing).map { "<strong>Against it:</strong> " + observation($0) }
     items += cause.absentSigns.map {
       "<strong>Expected but not found:</strong> "

@@ -7,7 +7,7 @@ import Findings
 /// says how many are left out. A policy in the page forbids every request.
 package struct HTMLRenderer: Sendable {
   /// The bytes after which no further finding is written in full.
-  static let longestFindings = 1_200_000
+  static let maxFindingsBytes = 1_200_000
 
   package init() {}
 
@@ -70,10 +70,10 @@ struct HTMLPage {
   let byID: [String: FindingGroup]
   /// The anchors of findings by id; findings beyond the most that are listed have none.
   let anchors: [String: String]
-  static let mostFindings = 600
-  static let mostRows = 400
+  static let maxFindings = 600
+  static let maxRows = 400
   /// The most places of one finding that are written out.
-  static let mostSamples = 9
+  static let maxSamples = 9
 
   init(report: TriageReport) {
     self.report = report
@@ -89,7 +89,7 @@ struct HTMLPage {
     byID = Dictionary(groups.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
     var anchors: [String: String] = [:]
     var taken: Set<String> = []
-    for (index, group) in groups.prefix(Self.mostFindings).enumerated() {
+    for (index, group) in groups.prefix(Self.maxFindings).enumerated() {
       let plain = "finding-" + HTMLText.anchor(group.id)
       let anchor = taken.insert(plain).inserted ? plain : "\(plain)-\(index)"
       anchors[group.id] = anchor
@@ -146,7 +146,7 @@ struct HTMLPage {
     EvidencePlaces.words(group.samples).enumerated().map { index, word in
       let code = "<code>\(HTMLText.escaped(word))</code>"
       guard let anchor = anchors[group.id],
-        let place = EvidencePlaces.sample(ofWord: index, group.samples), place < Self.mostSamples
+        let place = EvidencePlaces.sample(ofWord: index, group.samples), place < Self.maxSamples
       else { return code }
       return "<a href=\"#\(anchor)-\(place)\">\(code)</a>"
     }.joined(separator: " ")
@@ -160,13 +160,13 @@ struct HTMLPage {
   func table(_ columns: [String], _ rows: [[String]]) -> String {
     guard !columns.isEmpty else { return "" }
     let head = columns.map { "<th scope=\"col\">\($0)</th>" }.joined()
-    let body = rows.prefix(Self.mostRows).map { row in
+    let body = rows.prefix(Self.maxRows).map { row in
       let padded = (row + Array(repeating: "", count: max(0, columns.count - row.count)))
       return "<tr>" + padded.prefix(columns.count).map { "<td>\($0)</td>" }.joined() + "</tr>"
     }
     let more =
-      rows.count > Self.mostRows
-      ? "<p class=\"muted\">and \(rows.count - Self.mostRows) more</p>" : ""
+      rows.count > Self.maxRows
+      ? "<p class=\"muted\">and \(rows.count - Self.maxRows) more</p>" : ""
     return "<div class=\"scroll\"><table><thead><tr>\(head)</tr></thead><tbody>"
       + body.joined(separator: "\n") + "</tbody></table></div>\(more)"
   }

@@ -2,12 +2,12 @@
 enum HTMLText {
   /// Text in which nothing is markup; control and format characters are shown.
   static func escaped(_ text: String) -> String {
-    marked(InertText.line(text))
+    marked(SanitizedText.line(text))
   }
 
   /// The lines of a block for `<pre>`, escaped.
   static func block(_ text: String) -> [String] {
-    InertText.block(text).map(marked)
+    SanitizedText.block(text).map(marked)
   }
 
   /// An element around content that is markup already.
@@ -21,7 +21,7 @@ enum HTMLText {
   /// Prose whose spans between backticks are code.
   static func prose(_ text: String) -> String {
     var result = ""
-    var rest = Substring(InertText.line(text))
+    var rest = Substring(SanitizedText.line(text))
     while let open = rest.firstIndex(of: "`"),
       let close = rest[rest.index(after: open)...].firstIndex(of: "`")
     {

@@ -12,8 +12,8 @@ extension HTMLPage {
     var count: Int
   }
 
-  private static let mostLanes = 24
-  private static let mostEvents = 60
+  private static let maxLanes = 24
+  private static let maxEvents = 60
 
   /// When what was seen, per service: a drawing and a table that says the same.
   var timeline: String {
@@ -29,8 +29,8 @@ extension HTMLPage {
       }
     }
     guard !events.isEmpty else { return "" }
-    let left = max(0, events.count - Self.mostEvents)
-    events = Array(events.sorted { $0.severity > $1.severity }.prefix(Self.mostEvents))
+    let left = max(0, events.count - Self.maxEvents)
+    events = Array(events.sorted { $0.severity > $1.severity }.prefix(Self.maxEvents))
       .sorted { ($0.first, $0.lane) < ($1.first, $1.lane) }
     let rows = events.map { event in
       [
@@ -47,7 +47,7 @@ extension HTMLPage {
   private func drawing(_ events: [Event]) -> String {
     var lanes: [String] = []
     for event in events where !lanes.contains(event.lane) { lanes.append(event.lane) }
-    lanes = Array(lanes.prefix(Self.mostLanes))
+    lanes = Array(lanes.prefix(Self.maxLanes))
     guard let start = events.map(\.first).min(), let end = events.map(\.last).max() else {
       return ""
     }

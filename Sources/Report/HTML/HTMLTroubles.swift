@@ -2,16 +2,16 @@ import Diagnosis
 import Findings
 
 extension HTMLPage {
-  private static let mostLanes = 24
-  private static let mostBars = 120
+  private static let maxLanes = 24
+  private static let maxBars = 120
   /// The height of the highest bar in the drawing's own measure.
   private static let height = 40
 
   /// Warnings and errors of each service over time: bars in the colour of the worst thing in them, and
   /// the numbers beside them.
   var troubles: String {
-    guard let chart = TroubleChart(report.troubles, columns: Self.mostBars) else { return "" }
-    let lanes = chart.lanes.prefix(Self.mostLanes)
+    guard let chart = TroubleChart(report.troubles, columns: Self.maxBars) else { return "" }
+    let lanes = chart.lanes.prefix(Self.maxLanes)
     let rows = lanes.map { lane in
       "<div class=\"lane\"><span>\(HTMLText.escaped(Wrapping.cut(lane.service, width: 60)))</span>"
         + "<span class=\"muted\">\(HTMLText.escaped(lane.counts))</span>\(drawing(lane, chart))</div>\n"

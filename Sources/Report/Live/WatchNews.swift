@@ -82,7 +82,7 @@ package struct WatchDiagnosis: Equatable, Sendable {
   /// The verdict in one word.
   package var word: String { isTakenDown ? "STOPPED" : verdict.rawValue.uppercased() }
 
-  var tone: TerminalTone {
+  var tone: TerminalStyle {
     switch verdict {
     case .faulty: .bad
     case .healthy: .good

@@ -27,7 +27,7 @@ package struct WatchPage: Sendable {
     var page = TerminalPage(columns: columns, usesColor: usesColor)
     page.labelled(
       "\(Self.clock(finding.first))  \(finding.severity.rawValue)", finding.severity.tone,
-      "\(InertText.line(finding.about)): \(InertText.line(finding.title))", hang: 10)
+      "\(SanitizedText.line(finding.about)): \(SanitizedText.line(finding.title))", hang: 10)
     if !finding.text.isEmpty, finding.kind == .log {
       page.prose(LogExcerpt.of(finding.text), indent: 10, hang: 12, tone: .faint)
     }
@@ -82,7 +82,7 @@ extension WatchDiagnosis.Cause {
 }
 
 extension Severity {
-  var tone: TerminalTone {
+  var tone: TerminalStyle {
     switch self {
     case .error: .bad
     case .warning: .caution

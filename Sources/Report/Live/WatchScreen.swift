@@ -5,7 +5,7 @@ import Findings
 /// Values go in, lines come out; the terminal itself is somebody else's.
 package struct WatchScreen: Sendable {
   /// What a key asks of the watch.
-  package enum Wish: Equatable, Sendable { case report, quit }
+  package enum Request: Equatable, Sendable { case report, quit }
 
   let usesColor: Bool
   /// The service that is picked, by name: its place changes.
@@ -28,7 +28,7 @@ package struct WatchScreen: Sendable {
 
   // MARK: Keys
 
-  package mutating func press(_ key: WatchKey, _ scene: WatchScene) -> Wish? {
+  package mutating func press(_ key: WatchKey, _ scene: WatchSnapshot) -> Request? {
     let names = scene.services.map(\.name)
     let place = picked.flatMap(names.firstIndex) ?? 0
     if showsHelp, key != .quit {
@@ -63,14 +63,14 @@ package struct WatchScreen: Sendable {
   }
 
   /// The findings about a service, the newest first.
-  package func findings(of service: String?, _ scene: WatchScene) -> [WatchFinding] {
+  package func findings(of service: String?, _ scene: WatchSnapshot) -> [WatchFinding] {
     scene.findings.filter { $0.subject?.name == service }
   }
 
   // MARK: Layout
 
   /// The lines of a frame, exactly as many as there are rows, none wider than the columns.
-  package mutating func frame(_ scene: WatchScene, columns: Int, rows: Int) -> [String] {
+  package mutating func frame(_ scene: WatchSnapshot, columns: Int, rows: Int) -> [String] {
     let columns = max(20, columns)
     var lines = [header(scene, columns)]
     if showsHelp {
@@ -99,7 +99,7 @@ package struct WatchScreen: Sendable {
     "q                     quit",
   ]
 
-  private func header(_ scene: WatchScene, _ columns: Int) -> String {
+  private func header(_ scene: WatchSnapshot, _ columns: Int) -> String {
     let right = scene.clock
     let room = columns - DisplayWidth.of(right) - 1
     let left = Wrapping.cut(scene.title, width: max(1, room))
@@ -117,7 +117,7 @@ package struct WatchScreen: Sendable {
     return paint(Wrapping.cut(keys, width: columns), .faint)
   }
 
-  private mutating func overview(_ scene: WatchScene, _ columns: Int, _ rows: Int) -> [String] {
+  private mutating func overview(_ scene: WatchSnapshot, _ columns: Int, _ rows: Int) -> [String] {
     let table = WatchTable(services: scene.services, columns: columns, usesColor: usesColor)
     let diagnosis = diagnosis(scene, columns, most: max(3, rows / 3))
     // The table gets what the diagnosis and three findings leave, and at most half of a large screen.
@@ -144,7 +144,7 @@ package struct WatchScreen: Sendable {
     scroll = max(0, min(scroll, count - room))
   }
 
-  private func diagnosis(_ scene: WatchScene, _ columns: Int, most: Int) -> [String] {
+  private func diagnosis(_ scene: WatchSnapshot, _ columns: Int, most: Int) -> [String] {
     guard let now = scene.diagnosis else { return [paint("looking …", .faint)] }
     let since = now.since.map { " since \(WatchPage.clock($0))" } ?? ""
     let label = now.word + (columns < 40 ? "" : since)
@@ -153,7 +153,7 @@ package struct WatchScreen: Sendable {
     let wrapped = Wrapping.lines(now.summary, width: columns - indent, first: first)
     var lines = [paint(label, now.tone) + "  " + paint(wrapped.first ?? "", .strong)]
     lines += wrapped.dropFirst().map { blanks(indent) + paint($0, .strong) }
-    func add(_ text: String, _ tone: TerminalTone = .plain) {
+    func add(_ text: String, _ tone: TerminalStyle = .plain) {
       let more = Wrapping.lines(text, width: columns - indent - 2, first: columns - indent)
       for (place, line) in more.prefix(2).enumerated() {
         lines.append(blanks(place == 0 ? indent : indent + 2) + paint(line, tone))
@@ -173,14 +173,14 @@ package struct WatchScreen: Sendable {
     let time = WatchPage.clock(finding.first)
     let severity = finding.severity.rawValue
     let used = 8 + 1 + 7 + 1
-    let text = "\(InertText.line(finding.about)): \(finding.title)"
+    let text = "\(SanitizedText.line(finding.about)): \(finding.title)"
     return paint(time, .faint) + " " + paint(severity, finding.severity.tone)
       + blanks(8 - severity.count) + Wrapping.cut(text, width: max(1, columns - used))
   }
 
   // MARK: One service
 
-  private mutating func opened(_ scene: WatchScene, _ columns: Int, _ rows: Int) -> [String] {
+  private mutating func opened(_ scene: WatchSnapshot, _ columns: Int, _ rows: Int) -> [String] {
     let table = WatchTable(
       services: scene.services.filter { $0.name == picked }, columns: columns, usesColor: usesColor)
     var lines = table.lines(picked: nil, most: 2) + [""]
@@ -220,7 +220,7 @@ package struct WatchScreen: Sendable {
     return lines.lastIndex { $0.contains(start) }
   }
 
-  func paint(_ text: String, _ tone: TerminalTone) -> String {
+  func paint(_ text: String, _ tone: TerminalStyle) -> String {
     tone.paint(text, usesColor: usesColor)
   }
 }

@@ -1,6 +1,6 @@
 /// The services of a watch, one line each, within the columns that there are.
 struct WatchTable {
-  let services: [WatchScene.Service]
+  let services: [WatchSnapshot.Service]
   let columns: Int
   let usesColor: Bool
 
@@ -15,7 +15,7 @@ struct WatchTable {
     let title = widths.row(
       name: "SERVICE", state: "STATE", restarts: "RESTARTS", errors: "ERRORS/MIN", cpu: "CPU",
       memory: "MEMORY")
-    var lines = [TerminalTone.faint.paint("  " + title, usesColor: usesColor)]
+    var lines = [TerminalStyle.faint.paint("  " + title, usesColor: usesColor)]
     guard !services.isEmpty else { return lines + ["  no containers yet"] }
     let room = max(1, most - 1)
     let place = services.firstIndex { $0.name == picked } ?? 0
@@ -28,22 +28,22 @@ struct WatchTable {
     }
     if isCut {
       let rest = services.count - min(shown, services.count)
-      lines.append(TerminalTone.faint.paint("  and \(rest) more", usesColor: usesColor))
+      lines.append(TerminalStyle.faint.paint("  and \(rest) more", usesColor: usesColor))
     }
     return lines
   }
 
   private func line(
-    _ service: WatchScene.Service, _ widths: Widths, _ highest: Int, isPicked: Bool
+    _ service: WatchSnapshot.Service, _ widths: Widths, _ highest: Int, isPicked: Bool
   ) -> String {
     let now = service.errors.last ?? 0
     let hasErrors = service.errors.contains { $0 > 0 }
     let bar = String(service.errors.suffix(Self.minutes).map { Self.bar($0, of: highest) })
     let errors = hasErrors ? blanks(Self.minutes - bar.count) + bar + " \(Phrase.number(now))" : ""
     let text = widths.row(
-      name: InertText.line(service.name), state: InertText.line(service.state),
+      name: SanitizedText.line(service.name), state: SanitizedText.line(service.state),
       restarts: service.restarts > 0 ? Phrase.number(service.restarts) : "", errors: errors,
-      cpu: InertText.line(service.processor), memory: InertText.line(service.memory))
+      cpu: SanitizedText.line(service.processor), memory: SanitizedText.line(service.memory))
     let mark = isPicked ? "> " : "  "
     return mark + service.mood.tone.paint(text, usesColor: usesColor)
   }
@@ -62,7 +62,7 @@ struct WatchTable {
     private var memory = 0
     private let room: Int
 
-    init(_ services: [WatchScene.Service], _ columns: Int) {
+    init(_ services: [WatchSnapshot.Service], _ columns: Int) {
       func widest(_ texts: [String], _ least: Int) -> Int {
         max(least, texts.map { DisplayWidth.of($0) }.max() ?? 0)
       }
@@ -106,8 +106,8 @@ struct WatchTable {
   }
 }
 
-extension WatchScene.Service.Mood {
-  var tone: TerminalTone {
+extension WatchSnapshot.Service.Status {
+  var tone: TerminalStyle {
     switch self {
     case .well: .plain
     case .odd: .caution

@@ -49,7 +49,7 @@ struct MarkdownDocument {
     }
   }
 
-  private func standing(_ cause: CauseJudgement) -> String {
+  private func standing(_ cause: CauseScore) -> String {
     let parts = [
       MarkdownText.code(cause.id), cause.confidence.rawValue,
       Phrase.agreement(of: groups(cause.supporting)),
@@ -118,7 +118,7 @@ struct MarkdownDocument {
 
   /// The diff's first hunks, as many as `bytes` hold; a hunk is never cut inside.
   private func cut(_ patch: String, to bytes: Int) -> String {
-    let lines = InertText.block(patch)
+    let lines = SanitizedText.block(patch)
     var (end, size) = (0, 0)
     for (index, line) in lines.enumerated() {
       if line.hasPrefix("@@") || line.hasPrefix("--- ") { end = index }

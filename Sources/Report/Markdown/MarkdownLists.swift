@@ -40,7 +40,7 @@ extension MarkdownDocument {
     return MarkdownSection(.evidence, titled(full), titled(short), titled(least), "")
   }
 
-  private func evidence(_ cause: CauseJudgement, most: Int, quotes: Bool) -> String {
+  private func evidence(_ cause: CauseScore, most: Int, quotes: Bool) -> String {
     let supporting = groups(cause.supporting)
     var text = supporting.isEmpty ? "" : "For \(MarkdownText.code(cause.id)):\n\n"
     for group in supporting.prefix(most) {

@@ -15,7 +15,7 @@ package struct MarkdownRenderer: Sendable {
   /// Below GitHub's 65,536 characters with room for what people write around it.
   package static let defaultBudget = 58_000
   /// Too little for a verdict, a cause and a small diff.
-  static let leastBudget = 2_000
+  static let minBudget = 2_000
 
   package init(budget: Int = defaultBudget, folds: Bool = true) {
     self.budget = budget
@@ -24,7 +24,7 @@ package struct MarkdownRenderer: Sendable {
 
   /// Returns the document, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    let budget = max(Self.leastBudget, budget)
+    let budget = max(Self.minBudget, budget)
     let document = MarkdownDocument(report: report, budget: budget, folds: folds)
     return MarkdownBudget(bytes: budget).fit(document.sections)
   }

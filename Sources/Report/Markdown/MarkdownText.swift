@@ -15,7 +15,7 @@ enum MarkdownText {
   /// Prose inside a line that has begun already.
   static func inline(_ text: String) -> String {
     var result = ""
-    var rest = Substring(InertText.line(text)).unicodeScalars
+    var rest = Substring(SanitizedText.line(text)).unicodeScalars
     while let open = rest.firstIndex(of: "`"),
       let close = rest[rest.index(after: open)...].firstIndex(of: "`"),
       rest.index(after: open) < close
@@ -28,7 +28,7 @@ enum MarkdownText {
 
   /// One code span, whatever backticks stand in the text.
   static func code(_ text: String) -> String {
-    let text = InertText.line(text)
+    let text = SanitizedText.line(text)
     guard text.utf8.contains(where: { $0 != 0x20 }) else { return "" }
     let ticks = String(repeating: "`", count: longestTicks(in: text) + 1)
     let tick = UInt8(ascii: "`")
@@ -38,7 +38,7 @@ enum MarkdownText {
 
   /// A fenced block that no line of the text can close.
   static func fence(_ text: String, language: String = "", indent: Int = 0) -> String {
-    let lines = InertText.block(text)
+    let lines = SanitizedText.block(text)
     let longest = lines.map(longestTicks).max() ?? 0
     let fence = String(repeating: "`", count: max(3, longest + 1))
     return ([fence + language] + lines + [fence])
@@ -52,7 +52,7 @@ enum MarkdownText {
 
   /// Text inside an HTML tag such as `<summary>`, where Markdown is not read.
   static func html(_ text: String) -> String {
-    mapped(InertText.line(text)) { scalar in
+    mapped(SanitizedText.line(text)) { scalar in
       switch scalar {
       case "&": "&amp;"
       case "<": "&lt;"

@@ -2,7 +2,7 @@ import Diagnosis
 import Findings
 
 extension MarkdownDocument {
-  private static let mostSteps = 40
+  private static let maxSteps = 40
 
   /// How the incident went, as a list by the clock.
   var timeline: MarkdownSection {
@@ -21,7 +21,7 @@ extension MarkdownDocument {
       return lines.joined() + (left > 0 ? "- _… \(left) more_\n" : "")
     }
     return MarkdownSection(
-      .timeline, folded("Timeline (UTC)", body(Self.mostSteps)),
+      .timeline, folded("Timeline (UTC)", body(Self.maxSteps)),
       folded("Timeline (UTC)", body(6)), "")
   }
 }

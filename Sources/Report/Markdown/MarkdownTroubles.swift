@@ -2,7 +2,7 @@ import Diagnosis
 import Findings
 
 extension MarkdownDocument {
-  private static let mostLanes = 24
+  private static let maxLanes = 24
 
   /// When which service wrote warnings and errors, as bars of letters.
   var troubles: MarkdownSection {
@@ -24,7 +24,7 @@ extension MarkdownDocument {
         + (left > 0 ? "\n_… \(left) more services_\n" : "")
     }
     return MarkdownSection(
-      .timeline, folded("Errors over time", body(Self.mostLanes)),
+      .timeline, folded("Errors over time", body(Self.maxLanes)),
       folded("Errors over time", body(4)), "")
   }
 }

@@ -9,7 +9,7 @@ struct KnownSecrets: Sendable {
   }
 
   private static let keyLength = 4  // bytes; every form is longer
-  private static let longestCut = 128  // bytes of a secret that are looked for beside a cut
+  private static let maxCutLength = 128  // bytes of a secret that are looked for beside a cut
   private static let most = 4096  // forms; an input full of secrets must not grow without bound
   private var forms: [UInt32: [Form]] = [:]
   /// The same forms by their last bytes.
@@ -63,7 +63,7 @@ struct KnownSecrets: Sendable {
     for mark in bytes.indices where bytes[mark] == 0xE2 && bytes[mark...].starts(with: "…".utf8) {
       let end = mark > 0 && bytes[mark - 1] == 0x20 ? mark - 1 : mark
       let start = min(bytes.count, bytes.has(" ", at: mark + 3) ? mark + 4 : mark + 3)
-      for length in (Self.keyLength...Self.longestCut).reversed() {
+      for length in (Self.keyLength...Self.maxCutLength).reversed() {
         if length <= end, case let part = bytes[(end - length)..<end],
           let form = forms[Self.key(bytes, part.startIndex)]?.first(where: {
             $0.bytes.starts(with: part)

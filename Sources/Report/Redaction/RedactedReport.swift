@@ -216,7 +216,7 @@ private struct ReportRedaction {
     }
   }
 
-  private mutating func redact(_ cause: inout CauseJudgement) {
+  private mutating func redact(_ cause: inout CauseScore) {
     hide(&cause.title)
     hide(&cause.explanation)
     hide(&cause.missing)

@@ -20,9 +20,9 @@ package struct Redactor: Sendable {
   private var fragments = SecretFragments()
   /// The secrets of texts that were read: a report is read twice, and says much more than once.
   private var spans: [String: [SecretSpan]] = [:]
-  private static let mostSpans = 1 << 14
+  private static let maxSpans = 1 << 14
   /// Longer texts are pieces of a file, which come once.
-  private static let longestSpanned = 4096  // bytes
+  private static let maxSpanLength = 4096  // bytes
 
   /// - Parameters:
   ///   - names: Names that carry meaning; a password that equals one of them is only hidden
@@ -172,10 +172,10 @@ package struct Redactor: Sendable {
 
   /// The same of a text that may come again.
   private mutating func spans(in bytes: [UInt8], of text: String) -> [SecretSpan] {
-    guard bytes.count <= Self.longestSpanned else { return spans(in: bytes) }
+    guard bytes.count <= Self.maxSpanLength else { return spans(in: bytes) }
     if let known = spans[text] { return known }
     let found = spans(in: bytes)
-    if spans.count == Self.mostSpans { spans.removeAll() }
+    if spans.count == Self.maxSpans { spans.removeAll() }
     spans[text] = found
     return found
   }

@@ -72,7 +72,7 @@ struct TerminalAnswer {
     if let danger = outline.danger { page.remark("danger", .bad, danger) }
     if let fixCommand, canApply, remedy.isAutomatic {
       page.remark("fix", .good, remedy.title)
-      page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, tone: TerminalTone.ofDiff)
+      page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, tone: TerminalStyle.ofDiff)
       return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
     }
     // The title is often the first step.
@@ -88,7 +88,7 @@ struct TerminalAnswer {
     guard !outline.showsCommands else { return }
     let what = outline.steps.isEmpty ? "The steps" : "The commands"
     if let fixCommand {
-      page.line([("\(what):  ", .plain), (InertText.line(fixCommand), .note)], indent: 2)
+      page.line([("\(what):  ", .plain), (SanitizedText.line(fixCommand), .note)], indent: 2)
     } else {
       page.prose("\(what): run again with --verbose")
     }
@@ -113,7 +113,7 @@ struct TerminalAnswer {
 
   private func details(of step: Remedy.Step, _ outline: FixOutline, on page: inout TerminalPage) {
     page.verbatim(
-      outline.diff(below: step).joined(separator: "\n"), indent: 2, tone: TerminalTone.ofDiff)
+      outline.diff(below: step).joined(separator: "\n"), indent: 2, tone: TerminalStyle.ofDiff)
     if outline.showsCommands, let command = step.command {
       page.verbatim(command, indent: 7) { _ in .note }
     }
@@ -122,7 +122,7 @@ struct TerminalAnswer {
 
 extension TerminalPage {
   /// Writes `label: text`, the following lines aligned with the text.
-  mutating func remark(_ label: String, _ tone: TerminalTone, _ text: String) {
+  mutating func remark(_ label: String, _ tone: TerminalStyle, _ text: String) {
     labelled(label + ":", tone, text, hang: label.count + 2, gap: 1)
   }
 

@@ -52,9 +52,9 @@ struct TerminalBrief {
     // The danger stands in front, so that a narrow terminal cannot cut it off.
     let isDangerous = remedy.danger?.isEmpty == false
     let text = (isDangerous ? "(danger: read the full report) " : "") + remedy.title
-    let id = " [\(InertText.line(cause.id))]"
+    let id = " [\(SanitizedText.line(cause.id))]"
     let room = page.columns - 5 - DisplayWidth.of(id)
-    let parts: [(text: String, tone: TerminalTone)] =
+    let parts: [(text: String, tone: TerminalStyle)] =
       room > 32
       ? [(Wrapping.cut(text, width: room), .plain), (id, .faint)]
       : [(Wrapping.cut(text, width: page.columns - 5), .plain)]

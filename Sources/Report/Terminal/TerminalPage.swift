@@ -28,10 +28,10 @@ struct TerminalPage {
 
   /// Writes a label and prose beside it; the following lines start at `hang`.
   mutating func labelled(
-    _ label: String, _ tone: TerminalTone, _ text: String, indent: Int = 0, hang: Int = 2,
-    textTone: TerminalTone = .plain, gap: Int = 2
+    _ label: String, _ tone: TerminalStyle, _ text: String, indent: Int = 0, hang: Int = 2,
+    textTone: TerminalStyle = .plain, gap: Int = 2
   ) {
-    let label = InertText.line(label)
+    let label = SanitizedText.line(label)
     let used = indent + DisplayWidth.of(label) + gap
     let wrapped = Wrapping.lines(text, width: columns - hang, first: columns - used)
     let start = blanks(indent) + paint(label, tone)
@@ -43,7 +43,7 @@ struct TerminalPage {
 
   /// Writes a tag at the right edge, after ``labelled``: on its last line, or below if that is full.
   mutating func tag(_ text: String) {
-    let text = InertText.line(text)
+    let text = SanitizedText.line(text)
     // In a very wide window the edge is too far from the text.
     let edge = min(columns, max(80, labelledEnd + 2 + DisplayWidth.of(text)))
     let gap = edge - labelledEnd - DisplayWidth.of(text)
@@ -60,7 +60,7 @@ struct TerminalPage {
     for part in Wrapping.lines(text, width: columns - 2) {
       let painted = paint(part, .note)
       let linked = link.map {
-        "\u{1b}]8;;\(InertText.line($0))\u{1b}\\\(painted)\u{1b}]8;;\u{1b}\\"
+        "\u{1b}]8;;\(SanitizedText.line($0))\u{1b}\\\(painted)\u{1b}]8;;\u{1b}\\"
       }
       lines.append("  " + (usesColor ? linked ?? painted : painted))
     }
@@ -68,7 +68,7 @@ struct TerminalPage {
 
   /// Writes prose, one paragraph per block of text between empty lines.
   mutating func prose(
-    _ text: String, indent: Int = 2, hang: Int? = nil, tone: TerminalTone = .plain
+    _ text: String, indent: Int = 2, hang: Int? = nil, tone: TerminalStyle = .plain
   ) {
     for paragraph in Self.paragraphs(text) {
       let hang = hang ?? indent
@@ -89,7 +89,7 @@ struct TerminalPage {
       lines.append((index == 0 ? start : blanks(inner)) + line)
     }
     let lead = wrapped.isEmpty ? start : blanks(inner)
-    let place = InertText.line(places.joined(separator: "  "))
+    let place = SanitizedText.line(places.joined(separator: "  "))
     let used = inner + DisplayWidth.of(last)
     let gap = columns - used - DisplayWidth.of(place)
     guard gap < 2 || place.isEmpty else {
@@ -102,20 +102,20 @@ struct TerminalPage {
 
   /// Writes text that must stay as it is (a command, a diff), however wide.
   mutating func verbatim(
-    _ text: String, indent: Int, tone: (String) -> TerminalTone = { _ in .plain }
+    _ text: String, indent: Int, tone: (String) -> TerminalStyle = { _ in .plain }
   ) {
-    for line in InertText.block(text) {
+    for line in SanitizedText.block(text) {
       lines.append(line.isEmpty ? "" : blanks(indent) + paint(line, tone(line)))
     }
   }
 
   /// Writes one line that is already laid out and known to fit.
-  mutating func line(_ text: String, _ tone: TerminalTone = .plain, indent: Int = 0) {
+  mutating func line(_ text: String, _ tone: TerminalStyle = .plain, indent: Int = 0) {
     lines.append(blanks(indent) + paint(Wrapping.cut(text, width: columns - indent), tone))
   }
 
   /// Writes one line of parts in tones of their own, which is known to fit.
-  mutating func line(_ parts: [(text: String, tone: TerminalTone)], indent: Int) {
+  mutating func line(_ parts: [(text: String, tone: TerminalStyle)], indent: Int) {
     lines.append(blanks(indent) + parts.map { paint($0.text, $0.tone) }.joined())
   }
 
@@ -126,7 +126,7 @@ struct TerminalPage {
         blanks(max(0, columns - DisplayWidth.of($0))) + paint($0, .faint)
       }
     }
-    for place in places.map(InertText.line) {
+    for place in places.map(SanitizedText.line) {
       let joined = line.isEmpty ? place : line + "  " + place
       if line.isEmpty || DisplayWidth.of(joined) <= columns - indent {
         line = joined
@@ -142,7 +142,7 @@ struct TerminalPage {
     }
   }
 
-  private func paint(_ text: String, _ tone: TerminalTone) -> String {
+  private func paint(_ text: String, _ tone: TerminalStyle) -> String {
     tone.paint(text, usesColor: usesColor)
   }
 
@@ -150,7 +150,7 @@ struct TerminalPage {
   static func paragraphs(_ text: String) -> [String] {
     var paragraphs = [""]
     for line in text.split(
-      omittingEmptySubsequences: false, whereSeparator: InertText.isLineEnd)
+      omittingEmptySubsequences: false, whereSeparator: SanitizedText.isLineEnd)
     {
       if line.allSatisfy(\.isWhitespace) {
         if paragraphs.last?.isEmpty == false { paragraphs.append("") }

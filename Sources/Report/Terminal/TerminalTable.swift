@@ -25,17 +25,17 @@ package struct TerminalTable {
   /// Widths that fit, the widest columns giving way first; nil where not even narrow ones fit.
   private func columnWidths() -> [Int]? {
     let count = table.columns.count
-    var widths = table.columns.map { DisplayWidth.of(InertText.line($0)) }
+    var widths = table.columns.map { DisplayWidth.of(SanitizedText.line($0)) }
     for row in table.rows {
       for (index, cell) in padded(row, to: count).enumerated() {
-        widths[index] = max(widths[index], DisplayWidth.of(InertText.line(cell)))
+        widths[index] = max(widths[index], DisplayWidth.of(SanitizedText.line(cell)))
       }
     }
     let room = width - Self.gap * (count - 1)
     guard room >= count * 6 else { return nil }
     let words = (0..<count).map { index in
       ([table.columns] + table.rows).flatMap { padded($0, to: count)[index].split(separator: " ") }
-        .map { DisplayWidth.of(InertText.line(String($0))) }.max() ?? 1
+        .map { DisplayWidth.of(SanitizedText.line(String($0))) }.max() ?? 1
     }
     widths = widths.map { min($0, room) }
     for _ in 0..<max(0, widths.reduce(0, +) - room) {

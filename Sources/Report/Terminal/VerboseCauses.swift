@@ -19,7 +19,7 @@ extension VerboseReport {
   }
 
   /// `98 %; log and API agree; node1, node2; 2026-11-23 01:00:32 UTC; [id]`.
-  private func standing(_ cause: CauseJudgement, _ supporting: [FindingGroup]) -> String {
+  private func standing(_ cause: CauseScore, _ supporting: [FindingGroup]) -> String {
     let parts = [
       Phrase.percent(cause.probability), Phrase.agreement(of: supporting),
       Phrase.names(cause.subjects), Phrase.period(cause.first, cause.last) ?? "",
@@ -42,7 +42,7 @@ extension VerboseReport {
   }
 
   /// What speaks against a cause, what is missing, what else it could be and what follows from it.
-  private func reservations(_ cause: CauseJudgement, on page: inout TerminalPage) {
+  private func reservations(_ cause: CauseScore, on page: inout TerminalPage) {
     for group in groups(cause.opposing) {
       page.entry(
         "Against it: " + group.title + Phrase.bracket(group),
@@ -85,7 +85,7 @@ extension VerboseReport {
     page.blank()
   }
 
-  private func tone(_ confidence: Confidence) -> TerminalTone {
+  private func tone(_ confidence: Confidence) -> TerminalStyle {
     switch confidence {
     case .confirmed: .bad
     case .likely: .caution

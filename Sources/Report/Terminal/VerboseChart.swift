@@ -14,7 +14,7 @@ extension VerboseReport {
     page.labelled("ERRORS OVER TIME", .strong, chart.scale)
     for lane in chart.lanes {
       // Long names differ at their ends.
-      let backwards = String(InertText.line(lane.service).reversed())
+      let backwards = String(SanitizedText.line(lane.service).reversed())
       let service = String(Wrapping.cut(backwards, width: width).reversed())
       page.line(
         [(service + blanks(width - DisplayWidth.of(service) + 1), .plain)] + bars(lane, chart)
@@ -26,10 +26,10 @@ extension VerboseReport {
   /// The bars in the colour of the worst thing in each.
   private func bars(
     _ lane: TroubleChart.Lane, _ chart: TroubleChart
-  ) -> [(text: String, tone: TerminalTone)] {
-    var parts: [(text: String, tone: TerminalTone)] = []
+  ) -> [(text: String, tone: TerminalStyle)] {
+    var parts: [(text: String, tone: TerminalStyle)] = []
     for bar in lane.bars {
-      let tone: TerminalTone =
+      let tone: TerminalStyle =
         bar.map { $0.worst == .error ? .bad : .caution } ?? parts.last?.tone ?? .plain
       let text = String(WatchTable.bar(bar?.count ?? 0, of: chart.highest))
       if parts.last?.tone == tone {

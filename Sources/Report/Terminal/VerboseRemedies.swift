@@ -46,7 +46,7 @@ extension VerboseReport {
   private func diff(_ patch: String?, on page: inout TerminalPage) {
     guard let patch, !patch.isEmpty else { return }
     page.blank()
-    page.verbatim(patch, indent: 2, tone: TerminalTone.ofDiff)
+    page.verbatim(patch, indent: 2, tone: TerminalStyle.ofDiff)
   }
 
   /// The one command that tells most about what is still open.

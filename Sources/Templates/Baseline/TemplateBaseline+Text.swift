@@ -40,7 +40,7 @@ extension TemplateBaseline {
   /// - Throws: What is wrong with the first line that is not as it should be.
   package init(parsing text: [UInt8]) throws(TemplateBaselineError) {
     var lines = text.split(
-      separator: UInt8(ascii: "\n"), maxSplits: 2 * ShapeSketch.mostPlaces + 4,
+      separator: UInt8(ascii: "\n"), maxSplits: 2 * ShapeSketch.maxPlaces + 4,
       omittingEmptySubsequences: false)[...]
     guard let title = lines.popFirst(), title.elementsEqual(Self.title.utf8) else {
       throw TemplateBaselineError(line: 1, reason: .noTitle)
@@ -53,7 +53,7 @@ extension TemplateBaseline {
     }
     let count = lines.count
     guard end.isEmpty else {
-      let isTooLong = count > 2 * ShapeSketch.mostPlaces
+      let isTooLong = count > 2 * ShapeSketch.maxPlaces
       throw TemplateBaselineError(
         line: count + 3, reason: isTooLong ? .tooManyShapes : .noLineEnd)
     }
@@ -78,7 +78,7 @@ extension TemplateBaseline {
       let fields = text.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false)
       guard fields.count == 4, fields[0].elementsEqual(part.utf8),
         fields[2].elementsEqual("level".utf8), let messages = number(fields[1]), messages >= 0,
-        let level = number(fields[3]), (1...Int64(ShapeSketch.mostPlaces)).contains(level)
+        let level = number(fields[3]), (1...Int64(ShapeSketch.maxPlaces)).contains(level)
       else { return nil }
       self.line = line
       self.messages = Int(messages)
@@ -89,9 +89,9 @@ extension TemplateBaseline {
   private static func sketch(
     _ lines: ArraySlice<ArraySlice<UInt8>>, _ totals: Totals
   ) throws(TemplateBaselineError) -> ShapeSketch {
-    guard lines.count <= ShapeSketch.mostPlaces else {
+    guard lines.count <= ShapeSketch.maxPlaces else {
       throw TemplateBaselineError(
-        line: totals.line + 1 + ShapeSketch.mostPlaces, reason: .tooManyShapes)
+        line: totals.line + 1 + ShapeSketch.maxPlaces, reason: .tooManyShapes)
     }
     var sketch = ShapeSketch()
     sketch.lower(to: totals.level)
@@ -126,7 +126,7 @@ extension TemplateBaseline {
       (first.time == nil) == (last.time == nil), !MessageShape.isEarlier(last.time, first.time)
     else { throw failure(.badTimes) }
     guard let text = ShapeText.unescaped(fields[3]) else { throw failure(.badEscape) }
-    guard text.count <= ContentRow.mostBytes else { throw failure(.tooLong) }
+    guard text.count <= ContentRow.maxBytes else { throw failure(.tooLong) }
     return MessageShape(
       text: text, count: Int(count), first: first.time, last: last.time, sample: [])
   }

@@ -27,9 +27,9 @@ package struct TemplateNovelty: Equatable, Sendable {
   }
 
   /// How many times higher or lower a rate has to be.
-  package static let leastFactor = 2.0
+  package static let minFactor = 2.0
   /// How many standard deviations of chance two rates have to be apart.
-  package static let leastDeviations = 4.0
+  package static let minDeviations = 4.0
 
   /// Templates of the run that the baseline has not, in order of first sight.
   package let new: [Change]
@@ -37,7 +37,7 @@ package struct TemplateNovelty: Equatable, Sendable {
   ///
   /// A short run lacks rare templates by chance: `rateBefore` times its messages per 1000 are expected.
   package let gone: [Change]
-  /// Templates of both whose rates differ by `leastFactor` and by more than chance, in order of first
+  /// Templates of both whose rates differ by `minFactor` and by more than chance, in order of first
   /// sight in the run.
   package let changed: [Change]
 
@@ -93,11 +93,11 @@ extension TemplateNovelty.Change {
   fileprivate func isBeyondChance(_ messagesBefore: Int, _ messagesNow: Int) -> Bool {
     let low = min(rateBefore, rateNow)
     let high = max(rateBefore, rateNow)
-    if high < low * TemplateNovelty.leastFactor { return false }
+    if high < low * TemplateNovelty.minFactor { return false }
     let before = Double(max(1, messagesBefore))
     let now = Double(max(1, messagesNow))
     let share = (Double(countBefore) + Double(countNow)) / (before + now)
     let deviation = (share * (1 - share) * (1 / before + 1 / now)).squareRoot()
-    return (high - low) / 1000 >= TemplateNovelty.leastDeviations * deviation
+    return (high - low) / 1000 >= TemplateNovelty.minDeviations * deviation
   }
 }

@@ -1,7 +1,7 @@
 /// Places where a name or a value is expected, by what stands before them or by the form of the words.
 extension ShapeClustering {
   /// Different words that make an announced place a variable.
-  static let leastAnnouncedWords = 4
+  static let minAnnouncedWords = 4
 
   /// Unites patterns that agree but for expected names, where the words there are many, or vary in
   /// other messages after the same two words, or one of them is a variable already.
@@ -74,10 +74,10 @@ extension ShapeClustering {
     if values.contains(table.variable) { return true }
     let variesElsewhere = members.allSatisfy { member in
       guard let context = Context(place, in: patterns[member].tokens) else { return false }
-      return vocabulary[context, default: []].count >= Self.leastAnnouncedWords
+      return vocabulary[context, default: []].count >= Self.minAnnouncedWords
     }
     if variesElsewhere { return true }
-    var least = Self.leastAnnouncedWords + 1
+    var least = Self.minAnnouncedWords + 1
     if values.allSatisfy({ classes($0).contains(.identifier) }) { least -= 1 }
     if isAnnounced(place, in: patterns[members[0]].tokens) { least -= 1 }
     return values.count >= least

@@ -1,9 +1,9 @@
 /// Patterns whose words are the same and whose variables and marks differ in number.
 extension ShapeClustering {
   /// Words from which on equal words make one template.
-  private static let leastWords = 2
+  private static let minWords = 2
   /// Bytes of all words together from which on equal words make one template.
-  private static let leastBytes = 4
+  private static let minBytes = 4
 
   /// Unites patterns with the same words in the same order, such as a list of one and of many numbers
   /// or a duration with and without its unit; the pattern with the most variables gives the text.
@@ -12,7 +12,7 @@ extension ShapeClustering {
     for (place, pattern) in patterns.enumerated() {
       let words = words(of: pattern.tokens)
       let bytes = words.reduce(0) { $0 + table.bytes(of: $1).count }
-      guard words.count >= Self.leastWords, bytes >= Self.leastBytes else { continue }
+      guard words.count >= Self.minWords, bytes >= Self.minBytes else { continue }
       groups[words, default: []].append(place)
     }
     var united = Set<Int>()

@@ -1,6 +1,6 @@
 /// Unites shapes that one statement wrote: a pure function of their texts.
 ///
-/// Three steps take turns until nothing changes, at most `mostRounds` times: shapes that agree but for
+/// Three steps take turns until nothing changes, at most `maxRounds` times: shapes that agree but for
 /// places where names stand (`uniteNamedValues`), shapes that agree but for one place
 /// (`uniteSinglePlaces`), shapes with the same words in the same order (`uniteSameWords`). Every step
 /// works on patterns sorted by their tokens, so the order of the shapes does not matter.
@@ -14,7 +14,7 @@ struct ShapeClustering {
     var face: Int
   }
 
-  private static let mostRounds = 8
+  private static let maxRounds = 8
 
   let table: TokenTable
   var patterns: [Pattern]
@@ -34,7 +34,7 @@ struct ShapeClustering {
 
   private mutating func run() {
     tidy()
-    for _ in 0..<Self.mostRounds {
+    for _ in 0..<Self.maxRounds {
       let before = patterns.count
       uniteNamedValues()
       uniteSinglePlaces()

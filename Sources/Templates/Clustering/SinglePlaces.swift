@@ -1,9 +1,9 @@
 /// Patterns that agree in all places but one.
 extension ShapeClustering {
   /// Different words that make any place after the first word a variable.
-  private static let leastWords = 6
+  private static let minWords = 6
   /// Different first words that make their place a variable.
-  private static let leastFirstWords = 30
+  private static let minFirstWords = 30
 
   /// Patterns that agree in all tokens but the one at a place.
   private struct Gap {
@@ -67,8 +67,8 @@ extension ShapeClustering {
     if words < 1 || values.allSatisfy({ $0.contains(.state) }) { return false }
     if words > 1, values.contains(where: { $0.contains(.variable) }) { return true }
     let isFirst = place <= firstWord(of: tokens)
-    var least = isFirst ? Self.leastFirstWords : Self.leastWords
-    if isAnnounced(place, in: tokens) { least = Self.leastAnnouncedWords }
+    var least = isFirst ? Self.minFirstWords : Self.minWords
+    if isAnnounced(place, in: tokens) { least = Self.minAnnouncedWords }
     if !isFirst, values.allSatisfy({ $0.contains(.identifier) }) { least = max(2, least / 2) }
     if values.allSatisfy({ $0.contains(.capitals) }) { least *= 2 }
     return members.count >= least

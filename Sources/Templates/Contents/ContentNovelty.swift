@@ -31,7 +31,7 @@ package struct ContentNovelty: Equatable, Sendable {
   }
 
   /// A field with more forms in the baseline varies by itself.
-  package static let mostForms = 4
+  package static let maxForms = 4
 
   /// In order of their messages.
   package let all: [Change]
@@ -48,7 +48,7 @@ package struct ContentNovelty: Equatable, Sendable {
     var found: [String: [FoundForm]] = [:]
     for shape in run.contents.miner.sketch.shapes where both.united([shape.id]) != nil {
       guard let row = ContentRow(shape.text), let forms = known[row.key],
-        forms.count <= Self.mostForms, !forms.contains(row.form)
+        forms.count <= Self.maxForms, !forms.contains(row.form)
       else { continue }
       found[row.message, default: []].append(
         FoundForm(row: row, before: forms, count: shape.count, id: shape.id))

@@ -4,9 +4,9 @@ import LogStream
 /// line, the name of the field and its form, parted by tabs.
 struct ContentRow {
   /// The most bytes of a field's name.
-  static let mostNameBytes = 64
+  static let maxNameBytes = 64
   /// The most bytes of a row.
-  static let mostBytes = ShapeWriter.mostBytes + 4 + mostNameBytes + FieldForm.mostBytes + 2
+  static let maxBytes = ShapeWriter.maxBytes + 4 + maxNameBytes + FieldForm.maxBytes + 2
   /// Parts a row; it stands in no shape and in no form.
   static let divider = UInt8(ascii: "\t")
 
@@ -28,7 +28,7 @@ struct ContentRow {
 
   /// Whether a field can be in a row.
   static func isName(_ name: ByteText) -> Bool {
-    (1...mostNameBytes).contains(name.count)
+    (1...maxNameBytes).contains(name.count)
       && name.withBytes { $0.allSatisfy { $0 > 0x20 && $0 != 0x7F } }
   }
 }

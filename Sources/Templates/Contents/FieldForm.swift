@@ -9,11 +9,11 @@ import LogStream
 /// vary from stack to stack.
 struct FieldForm {
   /// The most bytes of a form.
-  static let mostBytes = 160
+  static let maxBytes = 160
   /// The most bytes of brackets and numbers.
-  private static let mostBrackets = 32
+  private static let maxBrackets = 32
   /// Deeper brackets are not told apart.
-  private static let mostDepth = 16
+  private static let maxDepth = 16
 
   private var writer = ShapeWriter()
   /// The form that was written last.
@@ -29,7 +29,7 @@ struct FieldForm {
     }
     let list = value.hasPrefix("map[") ? value.dropping(3) : value
     if [UInt8(ascii: "["), UInt8(ascii: "{")].contains(list.byte(0)) {
-      writeBrackets(list[0..<ShapeWriter.mostMessageBytes])
+      writeBrackets(list[0..<ShapeWriter.maxMessageBytes])
       return true
     }
     guard Self.isOfAnError(field.name), value.firstIndex(of: UInt8(ascii: " ")) != nil else {
@@ -44,7 +44,7 @@ struct FieldForm {
   private mutating func writeSentence(_ shape: [UInt8]) {
     /// What ends the part that is left out.
     var closing: UInt8?
-    for byte in shape where bytes.count < Self.mostBytes {
+    for byte in shape where bytes.count < Self.maxBytes {
       if let end = closing {
         guard byte == end else { continue }
         bytes.append(contentsOf: "<*>".utf8)
@@ -79,12 +79,12 @@ struct FieldForm {
     var levels: [Level] = []
     var isInWord = false
     var at = 0
-    while at < text.count, bytes.count < Self.mostBrackets {
+    while at < text.count, bytes.count < Self.maxBrackets {
       let byte = text.byte(at)
       switch byte {
       case UInt8(ascii: "["), UInt8(ascii: "{"):
         if let last = levels.indices.last { levels[last].hasBrackets = true }
-        guard levels.count < Self.mostDepth else { return }
+        guard levels.count < Self.maxDepth else { return }
         levels.append(Level())
         bytes.append(byte)
         isInWord = false

@@ -27,7 +27,7 @@ package struct MinedLines: Sendable {
   private var signatures: [ShapeID: Set<Int>] = [:]
   private var form = FieldForm()
 
-  private static let mostFields = 24
+  private static let maxFields = 24
 
   package init() {}
 
@@ -49,7 +49,7 @@ package struct MinedLines: Sendable {
     var row = messages.miner.lastShape
     row.append(ContentRow.divider)
     let start = row.count
-    for field in record.fields.all.prefix(Self.mostFields) {
+    for field in record.fields.all.prefix(Self.maxFields) {
       guard ContentRow.isName(field.name), form.write(field) else { continue }
       row.removeLast(row.count - start)
       field.name.withBytes { row.append(contentsOf: $0) }

@@ -5,7 +5,7 @@
 /// hexadecimal digits. Cost: linear in the word.
 enum VariableWord {
   /// Hexadecimal digits from which on a word without a decimal digit counts as an id.
-  static let leastHexDigits = 8
+  static let minHexDigits = 8
 
   /// Whether the word at a range varies, given the union of its classes.
   static func isVariable(_ text: [UInt8], _ word: Range<Int>, _ classes: TokenBytes) -> Bool {
@@ -16,7 +16,7 @@ enum VariableWord {
 
   /// Whether a word of some length has no other bytes than hexadecimal digits, and many.
   static func isLongHex(_ length: Int, _ classes: TokenBytes) -> Bool {
-    length >= leastHexDigits && classes.isSubset(of: [.digit, .letter, .upper])
+    length >= minHexDigits && classes.isSubset(of: [.digit, .letter, .upper])
   }
 
   /// Whether a word with colons is one thing: a URL, or an address of hexadecimal groups.

@@ -3,15 +3,15 @@ import LogStream
 /// Writes the shape of a message: its text with `<*>` for what varies, in a buffer that is used again.
 ///
 /// Variables that stand side by side, or joined by `,`, `:` or `-`, are one; a day or month name before
-/// a variable belongs to it; blanks are one blank. At most `mostBytes` of text and `mostTokens` tokens;
+/// a variable belongs to it; blanks are one blank. At most `maxBytes` of text and `maxTokens` tokens;
 /// what comes after is one variable.
 struct ShapeWriter: MessageTokenReceiver {
   /// The most bytes of a shape, a last `<*>` aside.
-  static let mostBytes = 640
+  static let maxBytes = 640
   /// The most tokens of a shape, a last `<*>` aside.
-  static let mostTokens = 160
+  static let maxTokens = 160
   /// The bytes of a message that are read.
-  static let mostMessageBytes = 4096
+  static let maxMessageBytes = 4096
 
   /// Where the text written last could be joined with a variable that follows.
   private enum Ending {
@@ -23,7 +23,7 @@ struct ShapeWriter: MessageTokenReceiver {
 
   /// The text so far.
   private(set) var bytes: [UInt8] = []
-  /// The first `mostMessageBytes` of the message, copied so that every access is checked and inlined.
+  /// The first `maxMessageBytes` of the message, copied so that every access is checked and inlined.
   private(set) var source: [UInt8] = []
   private var tokens = 0
   private var ending = Ending.none
@@ -31,8 +31,8 @@ struct ShapeWriter: MessageTokenReceiver {
   private var date: (start: Int, ending: Ending)?
 
   init() {
-    bytes.reserveCapacity(Self.mostBytes + 8)
-    source.reserveCapacity(Self.mostMessageBytes)
+    bytes.reserveCapacity(Self.maxBytes + 8)
+    source.reserveCapacity(Self.maxMessageBytes)
   }
 
   /// Writes the shape of a message over the last one; no allocation.
@@ -42,7 +42,7 @@ struct ShapeWriter: MessageTokenReceiver {
     ending = .none
     date = nil
     source.removeAll(keepingCapacity: true)
-    message[0..<Self.mostMessageBytes].withBytes { source.append(contentsOf: $0) }
+    message[0..<Self.maxMessageBytes].withBytes { source.append(contentsOf: $0) }
     let text = source
     MessageLexer.read(text, into: &self)
     if message.count > text.count { writeVariable(isSpaced: false) }
@@ -50,8 +50,8 @@ struct ShapeWriter: MessageTokenReceiver {
 
   mutating func take(_ token: MessageToken, of text: [UInt8]) -> Bool {
     tokens += 1
-    let isTooLong = bytes.count + token.range.count + 1 > Self.mostBytes
-    guard tokens <= Self.mostTokens, !isTooLong || token.kind == .variable else {
+    let isTooLong = bytes.count + token.range.count + 1 > Self.maxBytes
+    guard tokens <= Self.maxTokens, !isTooLong || token.kind == .variable else {
       writeVariable(isSpaced: token.isSpaced)
       return false
     }

@@ -32,7 +32,7 @@ extension UnmatchedLines: Codable {
     let container = try decoder.container(keyedBy: CodingKeys.self)
     let rows = try container.decode([Row].self, forKey: .shapes)
     let messages = try container.decode(Int.self, forKey: .messages)
-    guard rows.count <= ShapeSketch.mostPlaces, messages >= 0,
+    guard rows.count <= ShapeSketch.maxPlaces, messages >= 0,
       rows.allSatisfy({ $0.count > 0 && $0.text.count <= 4096 && $0.sample.count <= 4096 })
     else {
       throw DecodingError.dataCorruptedError(

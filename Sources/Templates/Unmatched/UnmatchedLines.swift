@@ -25,7 +25,7 @@ package struct UnmatchedLines: Sendable {
   private(set) var notes: [ShapeID: Note] = [:]
 
   /// So many notes are kept before those of forgotten shapes are dropped.
-  private static let mostNotes = 2 * ShapeSketch.mostPlaces
+  private static let maxNotes = 2 * ShapeSketch.maxPlaces
 
   /// Those of no record yet; `keepsMessages` tells whether the miner has samples, too.
   package init(keepsMessages: Bool = true) {
@@ -78,7 +78,7 @@ package struct UnmatchedLines: Sendable {
   ) -> Evidence {
     Evidence(
       source: source, line: line, time: time,
-      text: text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.longestText) })
+      text: text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.maxTextLength) })
   }
 
   /// The order of `Evidence`, without making one.
@@ -92,7 +92,7 @@ package struct UnmatchedLines: Sendable {
 
   /// Drops the notes of shapes that the miner no longer keeps, and never will again.
   private mutating func prune() {
-    guard notes.count > Self.mostNotes else { return }
+    guard notes.count > Self.maxNotes else { return }
     let kept = Set(miner.sketch.shapes.map(\.id))
     notes = notes.filter { kept.contains($0.key) }
   }

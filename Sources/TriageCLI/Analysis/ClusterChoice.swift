@@ -9,7 +9,7 @@ struct ClusterChoice {
   /// The nodes of the other clusters, which are never compared with the chosen one.
   let others: [[WeaviateMember]]
 
-  init(_ project: ComposeProject?, answers: [SavedAnswer] = []) {
+  init(_ project: ComposeProject?, answers: [SavedResponse] = []) {
     var clusters = project?.weaviateClusters ?? []
     let ready = Set(answers.filter { $0.question == .ready && $0.status == 200 }.map(\.service))
     func rank(_ index: Int) -> (Int, Int) {
@@ -22,7 +22,7 @@ struct ClusterChoice {
   var otherServices: [String] { others.joined().map(\.service) }
 
   /// The first API error of each other cluster, under an id that no cause takes for evidence.
-  func errorsOfOthers(_ answers: [SavedAnswer]) -> [Finding] {
+  func errorsOfOthers(_ answers: [SavedResponse]) -> [Finding] {
     others.compactMap { nodes in
       let expected = nodes.map { ExpectedNode(service: $0.service, node: $0.node) }
       let own = answers.filter { answer in nodes.contains { $0.service == answer.service } }

@@ -14,12 +14,12 @@ struct ClusterKeyOptions {
     noContainerKey,
   ]
 
-  init(_ words: CommandWords, _ surroundings: Surroundings) throws(CommandLineRefusal) {
-    let environment = surroundings.terminal.environment
+  init(_ words: CommandWords, _ commandContext: CommandContext) throws(UsageError) {
+    let environment = commandContext.terminal.environment
     var text = environment["WEAVIATE_API_KEY"] ?? environment["WEAVIATE_TOKEN"] ?? ""
     if let path = words["--key-file"] {
-      guard let bytes = try? surroundings.readFile(path) else {
-        throw CommandLineRefusal("--key-file \(path) cannot be read")
+      guard let bytes = try? commandContext.readFile(path) else {
+        throw UsageError("--key-file \(path) cannot be read")
       }
       text = String(decoding: bytes.prefix(64 << 10), as: UTF8.self)
     }

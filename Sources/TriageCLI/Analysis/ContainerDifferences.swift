@@ -31,7 +31,7 @@ enum ContainerDifferences {
         proves: "The file was changed and the container was not created again, or it was started "
           + "in another way: \(differences.map(\.path).joined(separator: ", ")).",
         subject: .service(service), count: differences.count,
-        samples: differences.prefix(Finding.mostSamples).map(sample),
+        samples: differences.prefix(Finding.maxSamples).map(sample),
         values: ["setting": differences.map(\.path)])
     }
   }

@@ -43,8 +43,8 @@ struct EvidenceIntake {
     }
     // Two folders may hold files of the same name; evidence must tell them apart.
     let names =
-      root.map { root in found.map { DistinctNames.below(root, $0.root, $0.entry.path) } }
-      ?? DistinctNames.of(found.map { ($0.root, $0.entry.path) })
+      root.map { root in found.map { UniqueFileNames.below(root, $0.root, $0.entry.path) } }
+      ?? UniqueFileNames.of(found.map { ($0.root, $0.entry.path) })
     // A single log of a bundle, read apart, is known by its place below the bundle's root.
     let layout = root.map { _ in BundleLayout(paths: names) }
     for (file, name) in zip(found, names) {

@@ -12,7 +12,7 @@ enum EvidenceKind: Equatable {
   case events
   case containerList
   case composeOutput
-  case apiAnswer
+  case apiResponse
   /// The results of the checks of a running stack, as `collect` saves them.
   case checks
   /// Not evidence by itself; compose checks may still look into it.
@@ -30,7 +30,7 @@ enum EvidenceKind: Equatable {
     case .events: "docker-events"
     case .containerList: "docker-ps"
     case .composeOutput: "compose-output"
-    case .apiAnswer: "weaviate-api"
+    case .apiResponse: "weaviate-api"
     case .checks: "checks"
     case .other: "other"
     case .empty: "empty"
@@ -53,8 +53,8 @@ enum EvidenceKind: Equatable {
     }
     let name = path.split(separator: "/").last.map(String.init) ?? path
     let folders = path.split(separator: "/").dropLast().map(String.init)
-    if Self.isAnswer(name, folders) {
-      self = .apiAnswer
+    if Self.isResponse(name, folders) {
+      self = .apiResponse
     } else if name == ".env" {
       self = .environmentFile
     } else if head.isEmpty {
@@ -67,7 +67,7 @@ enum EvidenceKind: Equatable {
       let hasMark = head.starts(with: [0xEF, 0xBB, 0xBF])
       let text = String(decoding: head.dropFirst(hasMark ? 3 : 0), as: UTF8.self)
       self =
-        Self.ownOutput(text) ?? Self.engineAnswer(text)
+        Self.ownOutput(text) ?? Self.engineResponse(text)
         ?? Self.byName(name, folders, text, isNamed: isNamed)
     }
   }
@@ -80,8 +80,8 @@ enum EvidenceKind: Equatable {
     case _ where head.isEmpty: .empty
     case .log: .log
     case .events: .events
-    case .engineAnswer:
-      engineAnswer(String(decoding: head, as: UTF8.self))
+    case .engineResponse:
+      engineResponse(String(decoding: head, as: UTF8.self))
         ?? .other(why: "the output of a command that is no known answer of the engine")
     }
   }
@@ -97,7 +97,7 @@ enum EvidenceKind: Equatable {
   /// The kind of a response of the engine; nil for any other text.
   init?(engineResponse bytes: [UInt8]) {
     let text = String(decoding: bytes.prefix(Self.headBytes), as: UTF8.self)
-    guard let kind = Self.engineAnswer(text) else { return nil }
+    guard let kind = Self.engineResponse(text) else { return nil }
     self = kind
   }
 
@@ -117,17 +117,17 @@ enum EvidenceKind: Equatable {
   private static let unknownJSON = "JSON of no known kind"
   private static let unknown = "not a log, a compose file or an answer of the engine or the API"
 
-  private static let answerNames: Set<String> = [
+  private static let responseNames: Set<String> = [
     "ready", "live", "meta", "nodes", "nodes-verbose", "cluster-statistics", "statistics",
     "schema", "schema-local", "sharding-state",
   ]
 
-  private static func isAnswer(_ name: String, _ folders: [String]) -> Bool {
+  private static func isResponse(_ name: String, _ folders: [String]) -> Bool {
     guard !folders.isEmpty, let dot = name.lastIndex(of: "."),
       ["json", "txt", "status"].contains(name[name.index(after: dot)...])
     else { return false }
     let stem = String(name[..<dot])
-    return answerNames.contains(stem)
+    return responseNames.contains(stem)
       || ["shards-", "count-", "sharding-state-"].contains { stem.hasPrefix($0) }
       || (folders.count >= 2 && folders[folders.count - 2] == "api")
   }
@@ -142,7 +142,7 @@ enum EvidenceKind: Equatable {
     return isOwn ? .other(why: "a report of logtriage: name the logs that it was made of") : nil
   }
 
-  private static func engineAnswer(_ text: String) -> EvidenceKind? {
+  private static func engineResponse(_ text: String) -> EvidenceKind? {
     let whole = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }
     let start = EngineResponse.start(of: whole)
     // Behind an error line may as well stand a log in JSON; every response names an image.
@@ -220,14 +220,14 @@ enum EvidenceKind: Equatable {
     let isLogName =
       [".log", ".txt", ".out", ".err", ".jsonl", ".ndjson"].contains { lower.contains($0) }
       || !lower.contains(".")
-    if lower.hasSuffix(".json"), looksLikeAnswer(text) { return .apiAnswer }
+    if lower.hasSuffix(".json"), looksLikeResponse(text) { return .apiResponse }
     if isLogName || isNamed { return .log }
     if lower.hasSuffix(".json") { return .other(why: unknownJSON) }
     return .other(why: unknown)
   }
 
   /// Whether the beginning could be an answer of Weaviate's API that was saved under any name.
-  private static func looksLikeAnswer(_ text: String) -> Bool {
+  private static func looksLikeResponse(_ text: String) -> Bool {
     let starts = text.split(maxSplits: 2, whereSeparator: \.isNewline).prefix(2).compactMap(\.first)
     // Two lines that each begin an object are a log of JSON records.
     guard starts != ["{", "{"] else { return false }

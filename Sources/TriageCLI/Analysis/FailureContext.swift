@@ -5,7 +5,7 @@ import Findings
 struct FailureContext {
   let project: ComposeProject?
 
-  private static let mostSentences = 3
+  private static let maxSentences = 3
 
   /// Faults of which the reason may lie in what is mounted.
   private static let ofFiles: Set<FailureClass> = [
@@ -55,7 +55,7 @@ struct FailureContext {
       sentences += service.environment.filter { $0.value.contains("://") }
         .map { "\($0.name) says where it connects, \($0.origin)." }
     }
-    return Array(sentences.prefix(Self.mostSentences))
+    return Array(sentences.prefix(Self.maxSentences))
   }
 
   /// Whether a line names a variable, or holds an address or another telling part of its value.

@@ -48,7 +48,7 @@ enum HomeProject {
   ///
   /// Their findings are not passed on, since a cause would take them for those of the home cluster.
   static func troubles(
-    of others: Set<String>, _ inspections: [ContainerInspection], _ answers: [SavedAnswer]
+    of others: Set<String>, _ inspections: [ContainerInspection], _ answers: [SavedResponse]
   ) -> [Finding] {
     let nodes = inspections.filter { others.contains($0.service) }
     return Dictionary(grouping: nodes) { $0.project ?? "" }.compactMap { project, nodes in

@@ -2,9 +2,9 @@ import EvidenceFiles
 
 /// What of an input cannot be read although the fault may stand in it.
 struct LeftOut {
-  private let refusals: [EvidenceRefusal]
+  private let refusals: [EvidenceError]
 
-  private static let mostNames = 5
+  private static let maxNames = 5
 
   init(_ tree: EvidenceTree) {
     refusals = tree.refusals.filter { refusal in
@@ -16,9 +16,9 @@ struct LeftOut {
   var problems: [String] {
     Dictionary(grouping: refusals, by: \.reason).sorted { $0.key < $1.key }.map { reason, group in
       let names = group.map(\.path).sorted()
-      let more = names.count - Self.mostNames
+      let more = names.count - Self.maxNames
       let list =
-        names.prefix(Self.mostNames).joined(separator: ", ") + (more > 0 ? " and \(more) more" : "")
+        names.prefix(Self.maxNames).joined(separator: ", ") + (more > 0 ? " and \(more) more" : "")
       return names.count == 1
         ? "\(list): not read (\(reason)); the rest is analysed without it"
         : "\(names.count) files or folders were not read (\(reason)): \(list); the rest is analysed "

@@ -11,14 +11,14 @@ extension LogPart {
 
   /// Keeps what a record may tell of why its container is broken.
   mutating func keepFailure(_ record: Record, path: String, container: String) {
-    let isLoud = record.level.map { $0 >= .warning } ?? false
+    let isError = record.level.map { $0 >= .warning } ?? false
     let reasons =
       record.fields.isEmpty
       ? []
       : Self.reasonFields.compactMap { field -> String? in
         // Quiet records have many attributes that are no reasons.
         guard let value = record.fields[field], value.count > 2,
-          isLoud || !value.hasPrefix("{") || value.contains("\"error\"")
+          isError || !value.hasPrefix("{") || value.contains("\"error\"")
         else { return nil }
         return value.string(limit: 600)
       }
@@ -39,7 +39,7 @@ extension LogPart {
   /// From so many containers on, each keeps only little.
   private static let manyContainers = 64
 
-  private static func loudness(_ level: Level?) -> Loudness {
+  private static func loudness(_ level: Level?) -> LineLevel {
     switch level {
     case nil: .unknown
     case .fatal?: .fatal

@@ -32,11 +32,11 @@ final class ReadingQueue<Found: Sendable>: Sendable {
   private let pieces: [Piece]
   private let state = Mutex(State())
   /// In bytes: half of less is not worth a part of its own.
-  private let leastShared: Int
+  private let minShared: Int
 
-  init(_ pieces: [Piece], leastShared: Int) {
+  init(_ pieces: [Piece], minShared: Int) {
     self.pieces = pieces
-    self.leastShared = leastShared
+    self.minShared = minShared
   }
 
   /// The next piece for a thread, which may be the rear of one that another thread reads; nil when there
@@ -53,7 +53,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
       state.begun.filter { $0.file != nil }.max { Self.rest($0) < Self.rest($1) }
     }
     guard let longest, let shared = longest.range, let file = longest.file,
-      shared.rest.count >= leastShared,
+      shared.rest.count >= minShared,
       let rear = try? RangeSource.rear(
         of: shared, path: file.path, size: file.size, file.division)
     else { return nil }

@@ -48,7 +48,7 @@ struct RunningStack {
   }
 
   /// What a file says of the containers that were asked for: the engine's lists speak of all.
-  private static func lines(of member: Collection.Member, about ids: [[UInt8]]) -> [UInt8] {
+  private static func lines(of member: SupportBundle.Member, about ids: [[UInt8]]) -> [UInt8] {
     guard !ids.isEmpty, ["ps.jsonl", "events.jsonl"].contains(member.name) else {
       return member.bytes
     }
@@ -74,7 +74,7 @@ struct RunningStack {
     progress: (String) -> Void, _ body: (String, [String]) -> CommandLineProgram.Outcome
   ) throws(DockerProgram.Failure) -> CommandLineProgram.Outcome {
     // The report hides secrets; the bundle is for this process alone.
-    var collection = Collection(
+    var collection = SupportBundle(
       source, choice: ContainerChoice(), folder: folder, names: names, since: nil,
       logLimit: Self.logLimit, isRedacted: false)
     collection.allowsExec = allowsExec

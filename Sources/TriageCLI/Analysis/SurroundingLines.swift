@@ -12,7 +12,7 @@ struct SurroundingLines {
 
   static let most = 50
   /// Of all quotes together; what broken services say comes first, then findings.
-  private static let mostLines = 3000
+  private static let maxLines = 3000
 
   func add(to report: inout TriageReport) {
     var places: [Place] = report.decisive.compactMap { Place($0.evidence) }
@@ -23,7 +23,7 @@ struct SurroundingLines {
     places = places.filter { seen.insert($0).inserted }
     var found: [Place: LinesAround] = [:]
     for (source, places) in Dictionary(
-      grouping: places.prefix(Self.mostLines / (2 * count)), by: \.source)
+      grouping: places.prefix(Self.maxLines / (2 * count)), by: \.source)
     {
       // The logs of a paste share its path.
       for file in files where file.path == source && file.kind.isLog {
@@ -74,7 +74,7 @@ struct SurroundingLines {
         LinesAround.Line(
           number: record.line,
           text: name
-            + record.text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.longestText) }))
+            + record.text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.maxTextLength) }))
       source.isEnded = walk.isOver
     }
     return walk.found
@@ -92,7 +92,7 @@ private struct LineWalk {
   /// How many lines of a key may still come.
   private var keyLines = 0
 
-  private static let longestKey = 200
+  private static let maxKeyLength = 200
 
   init(_ wanted: [Int], _ count: Int) {
     self.wanted = wanted[...]
@@ -103,7 +103,7 @@ private struct LineWalk {
 
   /// Whether a line may stand around one that is wanted.
   func isNear(_ line: Int) -> Bool {
-    !open.isEmpty || wanted.first.map { line + count + Self.longestKey >= $0 } ?? false
+    !open.isEmpty || wanted.first.map { line + count + Self.maxKeyLength >= $0 } ?? false
   }
 
   mutating func take(_ line: LinesAround.Line) {
@@ -126,7 +126,7 @@ private struct LineWalk {
     defer {
       if isEnd { keyLines = 0 } else if keyLines > 0 { keyLines -= 1 }
       if !isEnd, line.text.contains("-----BEGIN "), line.text.contains("PRIVATE KEY") {
-        keyLines = Self.longestKey
+        keyLines = Self.maxKeyLength
       }
     }
     return keyLines > 0 && !isEnd ? LinesAround.Line(number: line.number, text: "(a key)") : line

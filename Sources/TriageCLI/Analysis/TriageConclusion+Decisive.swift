@@ -33,7 +33,7 @@ extension TriageConclusion {
 
   /// The line that proves a cause says more than a complaint about peers, or a line of no class.
   private static func withProof(
-    of cause: CauseJudgement?, _ lines: [DecisiveLine], _ judged: JudgedFindings
+    of cause: CauseScore?, _ lines: [DecisiveLine], _ judged: JudgedFindings
   ) -> [DecisiveLine] {
     let isWeak = lines.first.map { line in
       line.failureClass.map { $0.isAboutPeer || $0 == .clusterMembership }
@@ -51,7 +51,7 @@ extension TriageConclusion {
   }
 
   /// The strongest warning or error in the log of one service that speaks for a cause.
-  private static func proof(of cause: CauseJudgement, _ judged: JudgedFindings) -> DecisiveLine? {
+  private static func proof(of cause: CauseScore, _ judged: JudgedFindings) -> DecisiveLine? {
     let findings = cause.supporting.lazy.flatMap { judged.all.all($0) }
     let finding = findings.first { finding in
       finding.kind == .log && finding.severity >= .warning && !judged.ended.contains(finding)

@@ -20,7 +20,7 @@ struct StackEvidence {
   var notices: [String] = []
   var engine = EngineRecords()
   var project: ComposeProject?
-  var answers: [SavedAnswer] = []
+  var answers: [SavedResponse] = []
   /// What compose itself printed, by the file it stands in.
   var composeOutput: [(path: String, bytes: [UInt8])] = []
   /// Reads files beside the compose file.
@@ -38,8 +38,8 @@ struct StackEvidence {
 /// From evidence to a report: everything that is decided, nothing that is read.
 struct TriageConclusion {
   let library: SignatureLibrary
-  let causes: Deferred<CauseLibrary>
-  let failures: Deferred<FailureKnowledge>
+  let causes: Lazy<CauseLibrary>
+  let failures: Lazy<FailureKnowledge>
   /// The cause or service whose judgement `--explain` asks for.
   var explained: String?
   /// What `--ignore` names.
@@ -99,7 +99,7 @@ struct TriageConclusion {
     if assessment.verdict == .faulty || assessment.verdict == .unknown {
       assessment.effects += reading.effects
     }
-    ClusterRefusal(reading.cluster)?.apply(to: &assessment)
+    DeniedAPIAccess(reading.cluster)?.apply(to: &assessment)
     var notices = evidence.notices
     notices += unchecked.prefix(4).map { "\($0.what) was not observable; --exec may decide" }
     if !others.isEmpty {
@@ -124,7 +124,7 @@ struct TriageConclusion {
     }
     report.novelty = novelty?.summary
     report.notes += [judged.ignoredNote].compactMap { $0 }
-    if let selection = evidence.selection { report.concern(only: selection) }
+    if let selection = evidence.selection { report.restrict(to: selection) }
     report.cluster = evidence.answers.isEmpty ? nil : ClusterMap(reading)
     var outcome = TriageRun.Outcome(
       report: report, problems: evidence.problems + pass.problems, notices: notices,
@@ -221,7 +221,7 @@ struct TriageConclusion {
 
   private func kinds(_ evidence: StackEvidence, _ logs: [ServiceLog]) -> Set<String> {
     var kinds: Set<String> = []
-    if ClusterRefusal.showsState(evidence.answers) { kinds.insert("api") }
+    if DeniedAPIAccess.showsState(evidence.answers) { kinds.insert("api") }
     if evidence.project != nil { kinds.insert("compose") }
     if !evidence.engine.inspections.isEmpty { kinds.insert("inspect") }
     if !evidence.engine.events.isEmpty { kinds.insert("events") }

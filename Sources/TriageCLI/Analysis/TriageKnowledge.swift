@@ -11,9 +11,9 @@ import YAML
 struct TriageKnowledge {
   let library: SignatureLibrary
   /// The causes, which are read when something was found that they may explain.
-  let causes: Deferred<CauseLibrary>
+  let causes: Lazy<CauseLibrary>
   /// How programs word their failures.
-  let failures: Deferred<FailureKnowledge>
+  let failures: Lazy<FailureKnowledge>
   /// The signatures, compiled.
   let index: SignatureIndex
   /// The findings and causes that `--ignore` names.
@@ -43,15 +43,15 @@ struct TriageKnowledge {
       throw Missing(message: error.message)
     }
     let folders = sources.folders
-    let failures = Deferred { Self.failures(SignatureLibrary.speechFiles(in: folders)) }
+    let failures = Lazy { Self.failures(SignatureLibrary.knowledgeFiles(in: folders)) }
     // The first line of a log needs both, and they are half of a short run.
     let (library, phrases) = Parallel.both(
       { SignatureLibrary(folders, .matching) }, { KnownPhrases(failures.value) })
     self.library = library
     self.folders = folders
-    causes = Deferred { CauseLibrary(Self.causes(library.causeFiles).compactMap { try? $0.get() }) }
+    causes = Lazy { CauseLibrary(Self.causes(library.causeFiles).compactMap { try? $0.get() }) }
     self.failures = failures
-    index = SignatureIndex(of: library, phrases: Deferred(made: phrases))
+    index = SignatureIndex(of: library, phrases: Lazy(made: phrases))
   }
 
   /// The mistakes in the signatures, causes, products and wordings that were read from some folders.
@@ -138,7 +138,7 @@ struct TriageKnowledge {
     guard terminal.errorsAreTerminal, terminal.environment["TERM"] != "dumb" else { return nil }
     return ReadingProgress(
       total: intake.files(.log).reduce(0) { $0 + $1.entry.size }, columns: terminal.width,
-      show: CommandLineProgram.tell)
+      show: CommandLineProgram.writeError)
   }
 
   /// Nothing of what was named can be analysed.

@@ -5,18 +5,18 @@ import Weaviate
 
 extension TriageRun {
   /// Reads the saved responses of Weaviate's API.
-  func apiAnswers(
+  func apiResponses(
     _ inputs: inout [TriageReport.Input], _ problems: inout [String]
-  ) -> [SavedAnswer] {
+  ) -> [SavedResponse] {
     var files: [(path: String, bytes: [UInt8])] = []
     let empty = intake.files(.empty).filter { file in
       file.path.split(separator: "/").dropLast().contains("api")
     }
-    for file in intake.files(.apiAnswer) + empty {
+    for file in intake.files(.apiResponse) + empty {
       guard let bytes = contents(file, &inputs, &problems) else { continue }
       files.append((file.path, bytes))
     }
-    let (answers, unknown) = SavedAnswer.read(files)
+    let (answers, unknown) = SavedResponse.read(files)
     let statuses = Dictionary(answers.map { ($0.source, $0.status) }) { first, _ in first }
     let unknownPaths = Set(unknown)
     for file in files {
@@ -28,7 +28,7 @@ extension TriageRun {
       }
       inputs.append(
         TriageReport.Input(
-          path: file.path, format: EvidenceKind.apiAnswer.format, bytes: file.bytes.count,
+          path: file.path, format: EvidenceKind.apiResponse.format, bytes: file.bytes.count,
           used: !isUnknown && !isBroken,
           note: isUnknown ? "an answer of no known question" : isBroken ? "no JSON" : nil))
     }

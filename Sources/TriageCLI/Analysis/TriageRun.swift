@@ -17,8 +17,8 @@ struct TriageRun {
   let library: SignatureLibrary
   /// The signatures of the library, compiled.
   let index: SignatureIndex
-  let causes: Deferred<CauseLibrary>
-  var failures = Deferred(made: FailureKnowledge())
+  let causes: Lazy<CauseLibrary>
+  var failures = Lazy(made: FailureKnowledge())
   /// The cause whose arithmetic is asked for.
   var explained: String?
   /// What `--ignore` names.
@@ -59,9 +59,9 @@ struct TriageRun {
   }
 
   /// Bytes of one compose, engine or API file that are read at most.
-  private static let longestFile = 32 << 20
+  private static let maxFileBytes = 32 << 20
   /// Of compose's own output so much is searched for failures that have no known form.
-  private static let longestOutput = 256 << 10
+  private static let maxOutputBytes = 256 << 10
 
   /// Reads and concludes; where the logs were read before, their parts are given and the logs of the
   /// intake are left alone.
@@ -73,17 +73,17 @@ struct TriageRun {
     evidence.engine = engine
     evidence.now = intake.engineTime
     evidence.composeOutput = intake.files(.composeOutput).compactMap { file in
-      (try? file.contents(limit: Self.longestOutput)).map { (file.path, $0.bytes) }
+      (try? file.contents(limit: Self.maxOutputBytes)).map { (file.path, $0.bytes) }
     }
     evidence.project = composeProject(
       ProjectLabels(evidence.engine.inspections.values), &evidence.inputs, &evidence.notices)
     let home =
       evidence.project?.mainFiles.first.flatMap(folders.project)
       ?? HomeProject.name(evidence.engine.inspections.values, evidence.project)
-    evidence.engine = evidence.engine.toldApart(home: home)
+    evidence.engine = evidence.engine.separatingProjects(home: home)
     let inspections = evidence.engine.inspections.values
     let names = StackFacts.serviceNames(inspections, evidence.project)
-    evidence.answers = apiAnswers(&evidence.inputs, &evidence.problems).map { answer in
+    evidence.answers = apiResponses(&evidence.inputs, &evidence.problems).map { answer in
       var answer = answer
       answer.service =
         folders.service(answer.service, in: answer.source) { names[$0] } ?? answer.service
@@ -99,7 +99,7 @@ struct TriageRun {
     .outcome(of: evidence, pass, novelty)
     outcome.refusal = chosen?.refusal(pass)
     outcome.problems += earlierProblems
-    outcome.report.concern(incomplete: outcome.problems)
+    outcome.report.markIncomplete(by: outcome.problems)
     intake.noteSkippedText(in: &outcome.report.inputs)
     if linesAround > 0 {
       SurroundingLines(files: intake.files, count: linesAround).add(to: &outcome.report)
@@ -113,9 +113,9 @@ struct TriageRun {
     _ file: EvidenceFile, _ inputs: inout [TriageReport.Input], _ problems: inout [String]
   ) -> [UInt8]? {
     do {
-      let (bytes, isCut) = try file.contents(limit: Self.longestFile)
+      let (bytes, isCut) = try file.contents(limit: Self.maxFileBytes)
       guard !isCut else {
-        let why = "larger than \(Self.longestFile) bytes, so it was not read"
+        let why = "larger than \(Self.maxFileBytes) bytes, so it was not read"
         problems.append("\(file.path): \(why)")
         inputs.append(
           EvidenceIntake.unused(file.path, file.kind.format, why, bytes: file.entry.size))
@@ -126,7 +126,7 @@ struct TriageRun {
       // Each line is an event of its own, so those before the damage count.
       if file.kind == .events, let source = try? file.tree.open(file.entry) {
         problems.append(EvidenceIntake.damaged(file.path, EvidenceIntake.words(error)))
-        return source.readableBytes(limit: Self.longestFile).bytes
+        return source.readableBytes(limit: Self.maxFileBytes).bytes
       }
       problems.append("\(file.path): \(EvidenceIntake.words(error))")
       inputs.append(

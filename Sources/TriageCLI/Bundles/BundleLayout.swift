@@ -11,7 +11,7 @@ struct BundleLayout {
     case log(container: String)
     case events
     /// An answer of the engine, if its contents are one.
-    case engineAnswer
+    case engineResponse
     /// What a folder that somebody filled by hand could hold as well.
     case anything
     /// Nothing that is read, with why.

@@ -53,7 +53,7 @@ enum BundleTool: Int, CaseIterable {
   private static func engineCommand(_ name: String, of program: String) -> BundleLayout.Place {
     if let logged = container(ofCommand: name, program + "_logs") { return .log(container: logged) }
     if name.hasPrefix(program + "_inspect_") || name.hasPrefix(program + "_ps") {
-      return .engineAnswer
+      return .engineResponse
     }
     if name.hasPrefix(program + "_events") { return .events }
     return .foreign("the output of a command, collected by sos")
@@ -94,11 +94,11 @@ enum BundleTool: Int, CaseIterable {
   private static func rancher(_ parts: [String]) -> BundleLayout.Place {
     guard let name = parts.last, parts.count >= 3 else {
       return parts == ["docker", "dockerpsa"]
-        ? .engineAnswer : .foreign("the output of a command, collected by Rancher's script")
+        ? .engineResponse : .foreign("the output of a command, collected by Rancher's script")
     }
     switch parts[parts.count - 2] {
     case "containerlogs", "podlogs": return .log(container: LogChoice.stem(of: name))
-    case "containerinspect", "podinspect": return .engineAnswer
+    case "containerinspect", "podinspect": return .engineResponse
     default: return .foreign("a file of the host, collected by Rancher's script")
     }
   }
@@ -116,7 +116,7 @@ enum BundleTool: Int, CaseIterable {
         return .log(container: String(name.dropFirst(mark.count).dropLast(4)))
       }
       return name.hasPrefix("docker-inspect-") || name.hasPrefix("docker-ps")
-        ? .engineAnswer : .foreign("the output of a command, collected by Elastic's diagnostics")
+        ? .engineResponse : .foreign("the output of a command, collected by Elastic's diagnostics")
     case "logs" where !name.hasPrefix("gc"): return .anything
     default: return .foreign("a resource or a result, collected by Elastic's diagnostics")
     }

@@ -16,7 +16,7 @@ struct EngineContainers {
         continue
       }
       let id = String(parts[parts.count - 2])
-      let limit = EngineSettingsFile.mostBytes
+      let limit = EngineSettingsFile.maxBytes
       guard EngineFolder.isID(id), let source = try? tree.open(entry),
         let (bytes, _) = try? EvidenceFile.contents(of: source, limit: limit)
       else { continue }

@@ -14,7 +14,7 @@ struct ClusterArguments {
   var format: Format
   var threshold: Severity
   var width: Int?
-  var patience: Double
+  var timeout: Double
   var keyFile: String?
   var usesContainerKeys: Bool
   var authorityFile: String?
@@ -49,24 +49,24 @@ struct ClusterArguments {
       })
   }()
 
-  /// Reads what both commands know; `patience` is the seconds for one answer if none are given.
-  init(_ words: CommandWords, patience: Double) throws(CommandLineRefusal) {
+  /// Reads what both commands know; `timeout` is the seconds for one answer if none are given.
+  init(_ words: CommandWords, timeout: Double) throws(UsageError) {
     saved = words.all("--saved")
     composeFiles = words.all("--compose")
     format = words["--format"].flatMap(Format.init) ?? .terminal
     threshold = words["--threshold"].flatMap(Severity.init) ?? .warning
     width = words["--width"].flatMap(Int.init)
-    self.patience = words["--timeout"].flatMap(Double.init) ?? patience
+    self.timeout = words["--timeout"].flatMap(Double.init) ?? timeout
     keyFile = words["--key-file"]
     usesContainerKeys = !words.has("--no-container-key")
     authorityFile = words["--ca-file"]
     for value in words.all("--node") {
       guard let endpoint = NodeEndpoint(value) else {
-        throw CommandLineRefusal(
+        throw UsageError(
           "--node must be http://HOST:PORT or NAME=http://HOST:PORT without a password")
       }
       guard !endpoints.contains(where: { $0.service == endpoint.service }) else {
-        throw CommandLineRefusal("--node \(endpoint.service) is given twice")
+        throw UsageError("--node \(endpoint.service) is given twice")
       }
       endpoints.append(endpoint)
     }

@@ -35,7 +35,7 @@ struct ClusterMarkdown {
   /// Text from outside as plain words: nothing in it is markup.
   private static func cell(_ text: String) -> String {
     var result = ""
-    for character in InertText.line(text) {
+    for character in SanitizedText.line(text) {
       if #"\`*_{}[]<>#|~@&"#.contains(character) { result.append("\\") }
       result.append(character)
     }

@@ -15,7 +15,7 @@ struct ClusterSource {
   var expected: [ExpectedNode] = []
   /// The nodes that can be asked.
   var endpoints: [NodeEndpoint] = []
-  var answers: [SavedAnswer] = []
+  var answers: [SavedResponse] = []
   private(set) var takesKey = true
   /// Missing or damaged input.
   var problems: [String] = []
@@ -35,12 +35,12 @@ struct ClusterSource {
     problems = intake.problems
     let run = TriageRun(
       intake: intake, library: SignatureLibrary(folders: []), index: SignatureIndex([]),
-      causes: Deferred(made: CauseLibrary([])))
+      causes: Lazy(made: CauseLibrary([])))
     var inputs = intake.refused
     let engine = run.engineRecords(&inputs, &problems).records
     let project = run.composeProject(
       ProjectLabels(engine.inspections.values), &inputs, &notices)
-    answers = run.apiAnswers(&inputs, &problems)
+    answers = run.apiResponses(&inputs, &problems)
     let stack = StackFacts(
       project: project, inspections: engine.inspections.values, findings: FindingSet(), logs: [],
       apiServices: Set(answers.map(\.service)).sorted())
@@ -114,12 +114,12 @@ struct ClusterSource {
 
   /// Asks the nodes; afterwards `takesKey` is false where one of them refuses every key.
   mutating func ask(
-    _ transport: any NodeTransport, key: String?, patience: Double,
+    _ transport: any NodeTransport, key: String?, timeout: Double,
     ownKeys: @escaping @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
   ) {
-    var inquiry = NodeInquiry(endpoints, transport: transport, bearer: key)
+    var inquiry = NodeQuery(endpoints, transport: transport, bearer: key)
     inquiry.ownKeys = ownKeys
-    inquiry.patience = patience
+    inquiry.timeout = timeout
     let outcome = inquiry.run()
     answers = outcome.answers
     takesKey = outcome.keyless.isEmpty

@@ -38,13 +38,13 @@ extension ClusterTables {
       }
     }
     let lines = reasons.map { "\(together($0.nodes)): \($0.why)" }
-    guard lines.count > Self.mostReasons else { return lines }
-    return lines.prefix(Self.mostReasons) + [
-      "\(lines.count - Self.mostReasons) more reasons; --format json has them all"
+    guard lines.count > Self.maxReasons else { return lines }
+    return lines.prefix(Self.maxReasons) + [
+      "\(lines.count - Self.maxReasons) more reasons; --format json has them all"
     ]
   }
 
-  private static let mostReasons = 4
+  private static let maxReasons = 4
 
   /// Whether the issues say it, or it is as it should be: an inactive tenant has no shard.
   private func isKnown(_ why: String, question: String?) -> Bool {

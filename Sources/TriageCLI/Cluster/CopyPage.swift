@@ -26,7 +26,7 @@ struct CopyPage {
       for detail in details(collection) { lines += item(detail, indent: 4) }
     }
     if !report.collections.isEmpty { lines += Wrapping.lines(Self.neverCopied, width: width) }
-    return lines.map { InertText.line($0) + "\n" }.joined()
+    return lines.map { SanitizedText.line($0) + "\n" }.joined()
   }
 
   private static let neverCopied =

@@ -26,7 +26,7 @@ final class CopyProgress: Sendable {
 
   /// Takes a piece of news, and shows it if the last one was long enough ago.
   func take(_ news: ClusterCopy.News) {
-    let line = InertText.line(Self.words(news))
+    let line = SanitizedText.line(Self.words(news))
     if case .notice = news { return show((columns == nil ? "" : Self.erase) + line + "\n") }
     let isDue = state.withLock { state in
       let now = ContinuousClock.now

@@ -9,7 +9,7 @@ import Live
 
 /// Turns the first ctrl-C into a question that can be asked; the second one ends the program.
 enum Interruption {
-  nonisolated(unsafe) private static var wasReportAsked: sig_atomic_t = 0
+  nonisolated(unsafe) private static var wasReportRequested: sig_atomic_t = 0
 
   nonisolated(unsafe) private static var wasAsked: sig_atomic_t = 0
 
@@ -29,7 +29,7 @@ enum Interruption {
       Interruption.wasAsked = 1
       signal(SIGTERM) { TemporaryFiles.endProcess(by: $0) }
     }
-    signal(SIGUSR1) { _ in Interruption.wasReportAsked = 1 }
+    signal(SIGUSR1) { _ in Interruption.wasReportRequested = 1 }
   }
 
   /// As `holdAll`, and a closed terminal or pipe, or any other request to end, waits too.
@@ -47,8 +47,8 @@ enum Interruption {
 
   /// Whether SIGUSR1 came since the last time that was asked.
   static func takeReportRequest() -> Bool {
-    defer { wasReportAsked = 0 }
-    return wasReportAsked != 0
+    defer { wasReportRequested = 0 }
+    return wasReportRequested != 0
   }
 
   /// Waits so many seconds, or until a signal comes.

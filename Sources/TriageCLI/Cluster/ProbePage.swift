@@ -16,7 +16,7 @@ struct ProbePage {
     switch format {
     case .terminal:
       lines.flatMap { Wrapping.lines($0, width: width) }.joined(separator: "\n") + "\n"
-    case .markdown: lines.map { "- \(InertText.line($0))\n" }.joined()
+    case .markdown: lines.map { "- \(SanitizedText.line($0))\n" }.joined()
     case .json: ProbeDocument(report).text
     }
   }

@@ -8,12 +8,12 @@ package protocol Command: SendableMetatype {
   static var redactsItself: Bool { get }
 
   /// Does the work; what goes to the outputs is given back, unless it has to be seen earlier.
-  static func run(_ words: CommandWords, _ surroundings: Surroundings)
+  static func run(_ words: CommandWords, _ commandContext: CommandContext)
     -> CommandLineProgram.Outcome
 }
 
 /// What a command sees of the world around it.
-package struct Surroundings: Sendable {
+package struct CommandContext: Sendable {
   package var terminal: Terminal
   /// Gives a file's bytes; `-` is standard input.
   package var readFile: @Sendable (String) throws -> [UInt8]
@@ -42,7 +42,7 @@ extension Command {
 
   /// Runs a command line without the words that name the command.
   package static func run(
-    arguments: [String], _ surroundings: Surroundings
+    arguments: [String], _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     do {
       let words = try CommandWords(arguments, of: syntax)
@@ -54,9 +54,9 @@ extension Command {
         return refusal("--output \(path) would overwrite an input; name another file")
       }
       guard CommandRegistry.takingStacks.contains(where: { $0 == Self.self }) else {
-        return outcome(words, surroundings)
+        return outcome(words, commandContext)
       }
-      return StackOperands.resolving(words, surroundings.terminal) { outcome($0, surroundings) }
+      return StackOperands.resolving(words, commandContext.terminal) { outcome($0, commandContext) }
     } catch {
       return refusal("\(error)")
     }
@@ -64,22 +64,22 @@ extension Command {
 
   /// Runs it with what all commands have in common: where the output goes, and its colour.
   private static func outcome(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    var surroundings = surroundings
-    surroundings.terminal.color = words["--color"] ?? "auto"
+    var commandContext = commandContext
+    commandContext.terminal.color = words["--color"] ?? "auto"
     let writesItself = syntax.options.contains { $0.name == "--output" }
     let path = writesItself ? nil : words["--output"]
     if path != nil {
-      surroundings.put = nil
-      surroundings.terminal.outputIsTerminal = false
+      commandContext.put = nil
+      commandContext.terminal.outputIsTerminal = false
     }
     if words.has("--quiet") {
-      surroundings.put = { _ in nil }
+      commandContext.put = { _ in nil }
       // Progress is shown only to a terminal.
-      surroundings.terminal.errorsAreTerminal = false
+      commandContext.terminal.errorsAreTerminal = false
     }
-    var outcome = OutputGate.outcome(of: self, words, surroundings)
+    var outcome = OutputGate.outcome(of: self, words, commandContext)
     let scope = OutputGate.workflowScope(of: self, words)
     if let path, !outcome.output.isEmpty {
       let status = ExitStatus(rawValue: outcome.status) ?? .incomplete

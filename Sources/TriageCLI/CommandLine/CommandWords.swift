@@ -1,5 +1,5 @@
 /// Why a command line is refused: a sentence that says what to write instead.
-package struct CommandLineRefusal: Error, CustomStringConvertible {
+package struct UsageError: Error, CustomStringConvertible {
   package var description: String
 
   package init(_ description: String) {
@@ -19,7 +19,7 @@ package struct CommandWords: Sendable {
   ///
   /// `--name VALUE`, `--name=VALUE`, `-n VALUE`; what follows `--` is no option, nor is a single
   /// `-`.
-  package init(_ words: [String], of syntax: CommandSyntax) throws(CommandLineRefusal) {
+  package init(_ words: [String], of syntax: CommandSyntax) throws(UsageError) {
     let beforeEnd = words.prefix { $0 != "--" }
     if beforeEnd.contains("--help") || beforeEnd.contains("-h") {
       wantsHelp = true
@@ -45,19 +45,19 @@ package struct CommandWords: Sendable {
 
   private mutating func take(
     _ word: String, _ rest: inout ArraySlice<String>, _ syntax: CommandSyntax
-  ) throws(CommandLineRefusal) {
+  ) throws(UsageError) {
     let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let name = String(parts[0])
     let known = syntax.allOptions.first { option in
       option.name == name || option.short.map { "-\($0)" == name } == true
     }
     guard let option = known else {
-      if let reason = syntax.refused[name] { throw CommandLineRefusal("\(name): \(reason)") }
+      if let reason = syntax.refused[name] { throw UsageError("\(name): \(reason)") }
       let hint = WordDistance.hint(name, among: syntax.allOptions.map(\.name))
-      throw CommandLineRefusal("unknown option `\(name)`\(hint)")
+      throw UsageError("unknown option `\(name)`\(hint)")
     }
     guard let kind = option.value else {
-      guard parts.count == 1 else { throw CommandLineRefusal("\(name) takes no value") }
+      guard parts.count == 1 else { throw UsageError("\(name) takes no value") }
       if option.name == "--json" { return options.append(("--format", "json")) }
       return options.append((option.name, ""))
     }
@@ -65,25 +65,25 @@ package struct CommandWords: Sendable {
       return options.append((option.name, implied))
     }
     guard let value = parts.count > 1 ? String(parts[1]) : rest.popFirst() else {
-      throw CommandLineRefusal("\(name) needs a value")
+      throw UsageError("\(name) needs a value")
     }
-    if let refusal = kind.refusal(of: value, for: name) { throw CommandLineRefusal(refusal) }
+    if let refusal = kind.refusal(of: value, for: name) { throw UsageError(refusal) }
     options.append((option.name, value))
   }
 
-  private func count(_ syntax: CommandSyntax) throws(CommandLineRefusal) {
+  private func count(_ syntax: CommandSyntax) throws(UsageError) {
     let bounds = syntax.operands.bounds
     if operands.count < bounds.lowerBound {
       let more = syntax.wanted.isEmpty ? "" : "; specify \(syntax.wanted)"
-      throw CommandLineRefusal("\(syntax.title) needs \(syntax.operands.usage)\(more)")
+      throw UsageError("\(syntax.title) needs \(syntax.operands.usage)\(more)")
     }
     if operands.count > bounds.upperBound {
       let extra = operands[bounds.upperBound]
-      throw CommandLineRefusal("\(syntax.title): unexpected argument `\(extra)`")
+      throw UsageError("\(syntax.title): unexpected argument `\(extra)`")
     }
     if case .choice(let label, let known) = syntax.operands, !known.contains(operands[0]) {
       let hint = WordDistance.hint(operands[0], among: known)
-      throw CommandLineRefusal(
+      throw UsageError(
         "unknown \(label.lowercased()) `\(operands[0])`\(hint); valid values: "
           + known.joined(separator: ", "))
     }

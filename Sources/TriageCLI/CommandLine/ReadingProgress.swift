@@ -62,7 +62,7 @@ final class ReadingProgress: Sendable {
     // A packed log unpacks to more than its size; a share above the whole would be nonsense.
     let share =
       total > read ? " of \(total / 1_000_000) MB (\(read * 100 / max(1, total)) %)" : ""
-    return String(InertText.line("reading \(size)\(share): \(path)").prefix(columns - 1))
+    return String(SanitizedText.line("reading \(size)\(share): \(path)").prefix(columns - 1))
   }
 
   /// The source, counted as it is read.

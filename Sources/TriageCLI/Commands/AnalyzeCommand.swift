@@ -28,7 +28,7 @@ package struct AnalyzeCommand: Command {
         "--baseline", .file,
         summary: "show what is new, gone or changed since a healthy run (see logtriage baseline)"),
       OptionSyntax(
-        "--threads", .integer("N", 1...LogReading.mostThreads),
+        "--threads", .integer("N", 1...LogReading.maxThreads),
         summary: "number of threads that read logs (default: one per CPU); does not affect the "
           + "report"),
       OptionSyntax.exec,
@@ -80,7 +80,7 @@ package struct AnalyzeCommand: Command {
   /// The logs of running containers that could not be read, one message each.
   private var lostLogs: [String] = []
 
-  private init(_ words: CommandWords) throws(CommandLineRefusal) {
+  private init(_ words: CommandWords) throws(UsageError) {
     paths = words.operands
     options = ReportOptions(words)
     output = words["--output"]
@@ -93,7 +93,7 @@ package struct AnalyzeCommand: Command {
     ignored = words.all("--ignore")
     timeout = words["--wait"].flatMap(WaitTime.seconds)
     if words.has("--wait"), timeout == nil {
-      throw CommandLineRefusal("--wait needs a time such as 90s or 5m")
+      throw UsageError("--wait needs a time such as 90s or 5m")
     }
     // `fix` has no filters, so it would diagnose something else.
     if selection == nil, ignored.isEmpty {
@@ -102,13 +102,13 @@ package struct AnalyzeCommand: Command {
   }
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    let terminal = surroundings.terminal
+    let terminal = commandContext.terminal
     let command: AnalyzeCommand
     let keys: ClusterKeyOptions
-    do throws(CommandLineRefusal) {
-      keys = try ClusterKeyOptions(words, surroundings)
+    do throws(UsageError) {
+      keys = try ClusterKeyOptions(words, commandContext)
       command = try AnalyzeCommand(words)
     } catch {
       return refusal("\(error)")
@@ -153,9 +153,9 @@ package struct AnalyzeCommand: Command {
     let clear = "\r\u{1b}[2K"
     do {
       return try stack.withBundle(
-        progress: { if isSeen { CommandLineProgram.tell("\(clear)\($0)") } },
+        progress: { if isSeen { CommandLineProgram.writeError("\(clear)\($0)") } },
         { path, problems in
-          if isSeen { CommandLineProgram.tell(clear) }
+          if isSeen { CommandLineProgram.writeError(clear) }
           var command = self
           command.options.fix?.isRunningStack = true
           // What runs now has no last line.
@@ -180,7 +180,7 @@ package struct AnalyzeCommand: Command {
     var options = options
     if paths.contains("-") { options.fix = nil }
     if paths.contains("-"), terminal.inputIsTerminal {
-      CommandLineProgram.tell("reading from standard input; press Ctrl-D to finish\n")
+      CommandLineProgram.writeError("reading from standard input; press Ctrl-D to finish\n")
     }
     var knowledge: TriageKnowledge
     do {
@@ -190,7 +190,7 @@ package struct AnalyzeCommand: Command {
     }
     knowledge.ignored = ignored
     // The process ends with this command: to free all that is known would only delay it.
-    _ = Unmanaged.passRetained(Deferred(made: knowledge))
+    _ = Unmanaged.passRetained(Lazy(made: knowledge))
     var good: TemplateBaseline?
     do throws(BaselineFile.Unreadable) {
       good = try baseline.map { path throws(BaselineFile.Unreadable) in
@@ -205,7 +205,7 @@ package struct AnalyzeCommand: Command {
     switch result {
     case .failure(let nothing): return nothing.outcome
     case .success(var reading):
-      reading.outcome.report.concern(incomplete: lostLogs)
+      reading.outcome.report.markIncomplete(by: lostLogs)
       let delivery = ReportDelivery(
         options: options, output: output, explained: explained, paths: paths)
       var outcome = delivery.outcome(reading, knowledge, terminal)

@@ -26,7 +26,7 @@ package enum BaselineCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     // Each path is a run of its own: services of the same names are in each.
     var runs = words.operands.map { MinedLogs([$0]) }

@@ -35,12 +35,12 @@ package enum ClusterCommand: Command {
     refused: ClusterArguments.refused)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    let terminal = surroundings.terminal
+    let terminal = commandContext.terminal
     let arguments: ClusterArguments
     do {
-      arguments = try ClusterArguments(words, patience: 15)
+      arguments = try ClusterArguments(words, timeout: 15)
     } catch {
       return refusal("\(error)")
     }
@@ -50,7 +50,7 @@ package enum ClusterCommand: Command {
     let source: ClusterSource
     if arguments.saved.isEmpty {
       do {
-        guard let live = try live(arguments, terminal, surroundings.readFile) else {
+        guard let live = try live(arguments, terminal, commandContext.readFile) else {
           return refusal("no nodes to query; use --node, --compose or --saved DIR")
         }
         source = live
@@ -90,7 +90,7 @@ package enum ClusterCommand: Command {
       environment: terminal.environment, authorityFile: arguments.authorityFile)
     let environment = terminal.environment
     let usesContainerKeys = arguments.usesContainerKeys
-    source.ask(transport, key: key, patience: arguments.patience) { refusing in
+    source.ask(transport, key: key, timeout: arguments.timeout) { refusing in
       usesContainerKeys ? ClusterContainerKeys.keys(for: refusing, environment) : [:]
     }
     return source

@@ -47,16 +47,16 @@ package enum ClusterCopyCommand: Command {
   private static let kept = ["--key-file", "--ca-file", "--timeout", "--width"]
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let (sources, targets) = (words.all("--from"), words.all("--to"))
     guard !sources.isEmpty, !targets.isEmpty else {
       return refusal("--from URL and --to URL are required")
     }
-    let terminal = surroundings.terminal
+    let terminal = commandContext.terminal
     let arguments: ClusterArguments
     do {
-      arguments = try ClusterArguments(words, patience: 120)
+      arguments = try ClusterArguments(words, timeout: 120)
     } catch {
       return refusal("\(error)")
     }
@@ -70,15 +70,15 @@ package enum ClusterCopyCommand: Command {
     var copy = ClusterCopy(
       from: Array(bases.prefix(sources.count)), to: Array(bases.suffix(targets.count)),
       transport: transport, rest: Interruption.rest,
-      isInterrupted: surroundings.isInterrupted)
+      isInterrupted: commandContext.isInterrupted)
     copy.collections = words.all("--collection")
-    copy.answerTime = arguments.patience
+    copy.responseTimeout = arguments.timeout
     var keys = arguments
     do {
-      copy.bearer = try keys.key(terminal.environment, readFile: surroundings.readFile)
+      copy.bearer = try keys.key(terminal.environment, readFile: commandContext.readFile)
       keys.keyFile = words["--source-key-file"]
       let own = ["WEAVIATE_API_KEY": terminal.environment["WEAVIATE_SOURCE_API_KEY"] ?? ""]
-      copy.sourceBearer = try keys.key(own, readFile: surroundings.readFile)
+      copy.sourceBearer = try keys.key(own, readFile: commandContext.readFile)
     } catch {
       return ("", "error: \(keys.keyFile ?? ""): cannot be read\n", 3)
     }
@@ -91,7 +91,8 @@ package enum ClusterCopyCommand: Command {
     // From here on a signal ends it between two pages, with tenants in the state that they had.
     Interruption.holdEverySignal()
     let progress = CopyProgress(
-      columns: terminal.errorsAreTerminal ? terminal.width : nil, show: CommandLineProgram.tell)
+      columns: terminal.errorsAreTerminal ? terminal.width : nil,
+      show: CommandLineProgram.writeError)
     defer { progress.finish() }
     return copy.run(progress.take)
   }

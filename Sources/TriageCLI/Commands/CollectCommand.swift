@@ -57,40 +57,40 @@ package enum CollectCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let choice = ContainerChoice(project: words["--project"], labels: words.all("--label"))
     let since = words["--since"]
-    guard DockerQuestion.events(choice, since: since, until: nil).arguments != nil else {
+    guard DockerInvocation.events(choice, since: since, until: nil).arguments != nil else {
       return refusal("invalid value for --project, --label or --since; use docker's syntax")
     }
     let keys: ClusterKeyOptions
     do {
-      keys = try ClusterKeyOptions(words, surroundings)
+      keys = try ClusterKeyOptions(words, commandContext)
     } catch {
       return refusal("\(error)")
     }
-    let environment = surroundings.environment
+    let environment = commandContext.environment
     let source = LiveEvidence(
       program: DockerProgram(environment: environment), environment: environment,
       composeFiles: words.all("--compose")
     ).using(keys)
     let folder = FileManager.default.currentDirectoryPath
     let isChosen = words.has("--all") || !words.operands.isEmpty || choice != ContainerChoice()
-    var collection = Collection(
+    var collection = SupportBundle(
       source, choice: choice,
       folder: !isChosen && FolderProject.isProject(folder) ? folder : nil, names: words.operands,
       since: since,
       logLimit: (words["--log-size"].flatMap(Int.init) ?? 20) << 20,
       isRedacted: !words.has("--no-redact"))
     collection.allowsExec = words.has("--exec")
-    let isSeen = surroundings.terminal.errorsAreTerminal
+    let isSeen = commandContext.terminal.errorsAreTerminal
     do {
-      try collection.read { if isSeen { CommandLineProgram.tell("\r\u{1b}[2K\($0)") } }
+      try collection.read { if isSeen { CommandLineProgram.writeError("\r\u{1b}[2K\($0)") } }
     } catch {
       return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
     }
-    if isSeen { CommandLineProgram.tell("\r\u{1b}[2K") }
+    if isSeen { CommandLineProgram.writeError("\r\u{1b}[2K") }
     return write(collection, to: words["--output"] ?? defaultName())
   }
 
@@ -100,7 +100,7 @@ package enum CollectCommand: Command {
   }
 
   private static func write(
-    _ collection: Collection, to path: String
+    _ collection: SupportBundle, to path: String
   ) -> CommandLineProgram.Outcome {
     let isPacked = path.hasSuffix(".gz") || path.hasSuffix(".tgz")
     let plain = isPacked ? path + ".part" : path

@@ -36,23 +36,23 @@ package struct CompareCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let knowledge: TriageKnowledge
     do {
       knowledge = try TriageKnowledge(
-        surroundings.environment, adding: words.all("--patterns"))
+        commandContext.environment, adding: words.all("--patterns"))
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
     }
     var readings: [BundleReading] = []
     for path in words.operands {
-      switch knowledge.analyze([path], terminal: surroundings.terminal) {
+      switch knowledge.analyze([path], terminal: commandContext.terminal) {
       case .failure(let nothing): return nothing.outcome
       case .success(let reading): readings.append(reading)
       }
     }
-    return outcome(words, readings, knowledge, surroundings.terminal)
+    return outcome(words, readings, knowledge, commandContext.terminal)
   }
 
   private static func outcome(

@@ -13,7 +13,7 @@ package enum CompletionsCommand: Command {
     statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error")])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     switch words.operands[0] {
     case "zsh": (ZshCompletion().text, "", 0)

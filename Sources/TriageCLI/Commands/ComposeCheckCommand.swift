@@ -25,14 +25,14 @@ package struct ComposeCheckCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let file = words.operands[0]
-    guard (try? surroundings.readFile(file)) != nil else {
+    guard (try? commandContext.readFile(file)) != nil else {
       return ("", "error: \(file): cannot be read\n", ExitStatus.incomplete.rawValue)
     }
     let (project, readFile) = ComposeFiles([file]).project(
-      environmentFiles: words.all("--env-file"), surroundings)
+      environmentFiles: words.all("--env-file"), commandContext)
     let findings = ComposeChecks.findings(in: project, readFile: readFile, hasAllFiles: true).all
     let output =
       words["--format"] == "json"

@@ -40,9 +40,9 @@ struct ComposeFiles {
   ///
   /// The environment files are those of the command line; without any it is `.env`.
   func project(
-    environmentFiles: [String], _ surroundings: Surroundings
+    environmentFiles: [String], _ commandContext: CommandContext
   ) -> (project: ComposeProject, readFile: ComposeProject.FileReader) {
-    let (folder, readFile) = (folder, surroundings.readFile)
+    let (folder, readFile) = (folder, commandContext.readFile)
     let read: ComposeProject.FileReader = { path in
       // What was named with a path of its own is not below the folder.
       let place = path.hasPrefix("/") ? path : folder + path
@@ -51,7 +51,7 @@ struct ComposeFiles {
     let project = ComposeProject(
       files: names,
       environmentFiles: environmentFiles.isEmpty ? nil : environmentFiles.map(seen),
-      folder: folderName(surroundings.environment), readFile: read)
+      folder: folderName(commandContext.environment), readFile: read)
     return (project, read)
   }
 }

@@ -32,13 +32,13 @@ package struct ComposeFixCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let wanted = words.options.filter { $0.name != "--no-redact" }
     guard !wanted.isEmpty else { return refusal("nothing to change; use --set or --unset") }
     let environment: [String: String] = [:]
     let parsed = ComposeFiles(words.operands)
-    let files = SeenFiles(surroundings.readFile)
+    let files = SeenFiles(commandContext.readFile)
     let readFile = files.read
     let read: ComposeProject.FileReader = { path in
       guard let bytes = try? readFile(parsed.folder + path) else { return nil }

@@ -24,11 +24,11 @@ package struct ComposeShowCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let parsed = ComposeFiles(words.operands)
     let project = parsed.project(
-      environmentFiles: words.all("--env-file"), surroundings
+      environmentFiles: words.all("--env-file"), commandContext
     ).project
     let names = words.all("--service")
     if let missing = names.first(where: { project[service: $0] == nil }) {
@@ -51,7 +51,7 @@ package struct ComposeShowCommand: Command {
           let left = "  \(setting.path): \(setting.value)"
           let blanks = String(repeating: " ", count: max(1, width + 4 - left.count))
           let written = setting.written.map { ", written \($0)" } ?? ""
-          return InertText.line("\(left)\(blanks)# \(setting.origin)\(written)") + "\n"
+          return SanitizedText.line("\(left)\(blanks)# \(setting.origin)\(written)") + "\n"
         }.joined()
     }.joined(separator: "\n")
   }

@@ -17,12 +17,12 @@ package enum ExplainCommand: Command {
     statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error or unknown ID")])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let id = words.operands[0].filter { $0 != "[" && $0 != "]" }
     let catalog: IDCatalog
     do {
-      catalog = try IDCatalog(surroundings.environment, adding: words.all("--patterns"))
+      catalog = try IDCatalog(commandContext.environment, adding: words.all("--patterns"))
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
     }
@@ -33,7 +33,7 @@ package enum ExplainCommand: Command {
         ? WordDistance.hint(id, among: catalog.ids) : "; similar: " + near.joined(separator: ", ")
       return refusal("unknown ID `\(id)`\(hint)")
     }
-    let terminal = surroundings.terminal
+    let terminal = commandContext.terminal
     return (page.text(columns: min(100, terminal.width), usesColor: terminal.usesColor), "", 0)
   }
 }

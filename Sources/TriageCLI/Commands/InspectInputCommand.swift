@@ -31,7 +31,7 @@ package struct InspectInputCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let linesOnly = words.has("--lines")
     var rows = words.operands.flatMap { read($0, linesOnly: linesOnly) }

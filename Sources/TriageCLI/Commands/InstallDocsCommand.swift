@@ -19,7 +19,7 @@ package enum InstallDocsCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let named = words.operands[0]
     let root = named.hasSuffix("/") ? named : named + "/"

@@ -31,12 +31,12 @@ package struct MergeCommand: Command {
     statuses: AnalyzeCommand.syntax.statuses)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     do throws(TriageKnowledge.Missing) {
       let knowledge = try TriageKnowledge(
-        surroundings.terminal.environment, adding: words.all("--patterns"))
-      return MergeCommand(words, knowledge).run(surroundings.terminal)
+        commandContext.terminal.environment, adding: words.all("--patterns"))
+      return MergeCommand(words, knowledge).run(commandContext.terminal)
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
     }
@@ -47,7 +47,7 @@ package struct MergeCommand: Command {
   private let index: SignatureIndex
 
   /// A part with all bounds used stays far below this.
-  private static let longestPart = 1 << 30
+  private static let maxPartBytes = 1 << 30
 
   private init(_ words: CommandWords, _ knowledge: TriageKnowledge) {
     self.words = words
@@ -88,12 +88,12 @@ package struct MergeCommand: Command {
   private func part(_ path: String) throws(PartFile.Unreadable) -> PartFile {
     let bytes: [UInt8]
     do throws(LogStreamError) {
-      bytes = try DescriptorSource(path: path).bytes(limit: Self.longestPart + 1)
+      bytes = try DescriptorSource(path: path).bytes(limit: Self.maxPartBytes + 1)
     } catch {
       throw PartFile.Unreadable(reason: EvidenceIntake.words(error))
     }
-    guard bytes.count <= Self.longestPart else {
-      throw PartFile.Unreadable(reason: "larger than \(Self.longestPart) bytes")
+    guard bytes.count <= Self.maxPartBytes else {
+      throw PartFile.Unreadable(reason: "larger than \(Self.maxPartBytes) bytes")
     }
     return try PartFile(bytes: bytes)
   }

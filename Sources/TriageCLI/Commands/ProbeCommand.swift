@@ -40,16 +40,16 @@ package enum ProbeCommand: Command {
     refused: ClusterArguments.refused)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     var arguments: ClusterArguments
     do {
-      arguments = try ClusterArguments(words, patience: 35)
+      arguments = try ClusterArguments(words, timeout: 35)
     } catch {
       return refusal("\(error)")
     }
     guard let collection = words["--collection"] else {
-      let known = collections(arguments, surroundings)
+      let known = collections(arguments, commandContext)
       return refusal(
         "--collection NAME is required"
           + (known.isEmpty ? "" : "; available collections: " + known.joined(separator: ", ")))
@@ -60,8 +60,8 @@ package enum ProbeCommand: Command {
       )
     }
     var settings = settings(words, arguments)
-    let terminal = surroundings.terminal
-    let readFile = surroundings.readFile
+    let terminal = commandContext.terminal
+    let readFile = commandContext.readFile
     do {
       settings.bearer = try arguments.key(terminal.environment, readFile: readFile)
     } catch {
@@ -78,34 +78,34 @@ package enum ProbeCommand: Command {
       readFile: readFile)
     let transport = WebTransport(
       environment: terminal.environment, authorityFile: arguments.authorityFile)
-    source.ask(transport, key: settings.bearer, patience: min(15, arguments.patience))
+    source.ask(transport, key: settings.bearer, timeout: min(15, arguments.timeout))
     if !source.takesKey { settings.bearer = nil }
     arguments.width = arguments.width ?? terminal.width
     return probe(
       collection, source, arguments, words["--via"], settings, transport,
-      surroundings.isInterrupted)
+      commandContext.isInterrupted)
   }
 
   /// The collections that the first node with an answer names; none where nobody can be asked.
   private static func collections(
-    _ arguments: ClusterArguments, _ surroundings: Surroundings
+    _ arguments: ClusterArguments, _ commandContext: CommandContext
   ) -> [String] {
-    let environment = surroundings.environment
+    let environment = commandContext.environment
     let source = ClusterSource(
-      compose: ClusterCommand.composeFiles(arguments, surroundings.readFile),
-      named: arguments.endpoints, environment: environment, readFile: surroundings.readFile)
-    let key = try? arguments.key(environment, readFile: surroundings.readFile)
+      compose: ClusterCommand.composeFiles(arguments, commandContext.readFile),
+      named: arguments.endpoints, environment: environment, readFile: commandContext.readFile)
+    let key = try? arguments.key(environment, readFile: commandContext.readFile)
     let transport = WebTransport(
       environment: environment, authorityFile: arguments.authorityFile)
     let names = CollectionNames.ask(source.endpoints, transport, bearer: key ?? nil)
-    return names.prefix(20).map(InertText.line) + (names.count > 20 ? ["…"] : [])
+    return names.prefix(20).map(SanitizedText.line) + (names.count > 20 ? ["…"] : [])
   }
 
   private static func settings(
     _ words: CommandWords, _ arguments: ClusterArguments
   ) -> ProbeSettings {
     var settings = ProbeSettings()
-    settings.patience = arguments.patience
+    settings.timeout = arguments.timeout
     settings.isForced = words.has("--force")
     settings.allowsVectorizer = words.has("--allow-vectorizer")
     settings.tenant = words["--tenant"]
@@ -131,7 +131,7 @@ package enum ProbeCommand: Command {
     case .refused(let why):
       let isUnreachable = source.answers.allSatisfy { $0.status == 0 }
       let status = isUnreachable ? ExitStatus.incomplete : .found
-      return ("", notes + "not probed: \(InertText.line(why))\n", status.rawValue)
+      return ("", notes + "not probed: \(SanitizedText.line(why))\n", status.rawValue)
     case .ready(let record, let through, let nodes, let factor):
       let probe = Probe(
         record, through: through, nodes: nodes, factor: factor, settings: settings,

@@ -36,7 +36,7 @@ package enum RedactCommand: Command {
   }
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let path = words.operands[0]
     let output = words["--output"].flatMap { $0 == "-" ? nil : $0 }
@@ -44,7 +44,7 @@ package enum RedactCommand: Command {
     var held: [UInt8] = []
     var notes: [String]
     do {
-      let input = try DecodedText(input(path, surroundings))
+      let input = try DecodedText(input(path, commandContext))
       // The whole input is checked before the first byte is written.
       try learn(input, path: path, into: &redactor)
       if let output {
@@ -54,7 +54,7 @@ package enum RedactCommand: Command {
         try file.finish()
       } else {
         try redact(input, &redactor) { bytes in
-          guard let put = surroundings.put else { return held += bytes }
+          guard let put = commandContext.put else { return held += bytes }
           if let reason = put(bytes) {
             throw Failure(message: "the output cannot be written: \(reason)")
           }
@@ -81,9 +81,10 @@ package enum RedactCommand: Command {
     }
   }
 
-  private static func input(_ path: String, _ surroundings: Surroundings) throws -> ReplayedText {
-    guard surroundings.put != nil else { return .held(try surroundings.readFile(path)) }
-    return try ReplayedText(path: path, folder: surroundings.environment["TMPDIR"] ?? "/tmp")
+  private static func input(_ path: String, _ commandContext: CommandContext) throws -> ReplayedText
+  {
+    guard commandContext.put != nil else { return .held(try commandContext.readFile(path)) }
+    return try ReplayedText(path: path, folder: commandContext.environment["TMPDIR"] ?? "/tmp")
   }
 
   /// The first pass: learns the secrets, and refuses content in which they cannot be seen.

@@ -39,14 +39,14 @@ package struct ScanCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     guard let output = words["--output"] ?? words["--partial"] else {
       return ("", "error: --output FILE is missing\n", ExitStatus.usage.rawValue)
     }
     do throws(TriageKnowledge.Missing) {
       let knowledge = try TriageKnowledge(
-        surroundings.terminal.environment, adding: words.all("--patterns"))
+        commandContext.terminal.environment, adding: words.all("--patterns"))
       return ScanCommand(words, knowledge).write(to: output)
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)

@@ -10,7 +10,7 @@ package enum SchemaCommand: Command {
     statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error")])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     (ReportSchema.text, "", 0)
   }

@@ -25,7 +25,7 @@ package enum TemplatesCommand: Command {
     statuses: BaselineCommand.syntax.statuses)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     var mined = MinedLogs(words.operands)
     if let nothing = mined.nothing { return nothing }

@@ -41,7 +41,7 @@ package enum WatchCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let options: WatchOptions
     var knowledge: TriageKnowledge
@@ -51,19 +51,19 @@ package enum WatchCommand: Command {
       return refusal("\(error)")
     }
     do {
-      knowledge = try TriageKnowledge(surroundings.environment, adding: words.all("--patterns"))
+      knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
     }
     let keys: ClusterKeyOptions
     do {
-      keys = try ClusterKeyOptions(words, surroundings)
+      keys = try ClusterKeyOptions(words, commandContext)
     } catch {
       return refusal("\(error)")
     }
     knowledge.ignored = words.all("--ignore")
-    CommandLineProgram.tell(InertText.lines(knowledge.warnings))
-    let environment = surroundings.environment
+    CommandLineProgram.writeError(SanitizedText.lines(knowledge.warnings))
+    let environment = commandContext.environment
     let source = LiveEvidence(
       program: DockerProgram(environment: environment), environment: environment,
       composeFiles: options.composeFiles
@@ -72,26 +72,27 @@ package enum WatchCommand: Command {
     let session = WatchSession(
       options, knowledge, source: source,
       display: words.has("--quiet")
-        ? ObjectDisplay(put: { _ in }) : display(options, surroundings.terminal),
+        ? ObjectDisplay(put: { _ in }) : display(options, commandContext.terminal),
       redactor: words.has("--no-redact") ? nil : Redactor())
-    if let refusal = session.run(isEnded: surroundings.isInterrupted) {
+    if let refusal = session.run(isEnded: commandContext.isInterrupted) {
       session.display.close()
       return ("", "error: \(refusal)\n", ExitStatus.incomplete.rawValue)
     }
-    return outcome(session, surroundings.terminal)
+    return outcome(session, commandContext.terminal)
   }
 
   private static func display(_ options: WatchOptions, _ terminal: Terminal) -> any WatchDisplay {
-    if options.showsObjects { return ObjectDisplay(put: CommandLineProgram.show) }
+    if options.showsObjects { return ObjectDisplay(put: CommandLineProgram.writeOutput) }
     let isDumb = terminal.environment["TERM"].map { $0 == "dumb" || $0.isEmpty } ?? true
     if terminal.outputIsTerminal, !isDumb, !options.isPlain, let screen = ScreenTerminal() {
       return ScreenDisplay(
-        screen, usesColor: terminal.usesColor, tell: CommandLineProgram.tell)
+        screen, usesColor: terminal.usesColor, tell: CommandLineProgram.writeError)
     }
     let page = WatchPage(
       columns: terminal.width, usesColor: terminal.usesColor,
       showsStatus: terminal.errorsAreTerminal && !isDumb)
-    return PlainDisplay(page, put: CommandLineProgram.show, tell: CommandLineProgram.tell)
+    return PlainDisplay(
+      page, put: CommandLineProgram.writeOutput, tell: CommandLineProgram.writeError)
   }
 
   private static func outcome(

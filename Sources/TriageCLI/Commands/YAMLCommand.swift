@@ -17,12 +17,12 @@ package enum YAMLCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let file = words.operands[0]
     let bytes: [UInt8]
     do {
-      bytes = try surroundings.readFile(file)
+      bytes = try commandContext.readFile(file)
     } catch {
       return ("", "error: \(file): \(error)\n", 3)
     }

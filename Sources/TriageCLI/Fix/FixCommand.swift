@@ -41,9 +41,9 @@ package struct FixCommand: Command {
     ])
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    let terminal = surroundings.terminal
+    let terminal = commandContext.terminal
     if words.has("--undo") {
       guard !words.has("--apply"), words.operands.count <= 1 else {
         return refusal("--undo takes at most one folder or project, and no --apply")
@@ -66,7 +66,7 @@ package struct FixCommand: Command {
         )
       }
       var session = FixSession(
-        source: source, surroundings: surroundings, asks: !words.has("--yes"),
+        source: source, commandContext: commandContext, asks: !words.has("--yes"),
         timeout: words["--timeout"].flatMap(Double.init) ?? 60)
       return session.apply(diagnosis)
     } catch {

@@ -61,7 +61,7 @@ struct FixScript {
 
   /// The diff as input of `patch`, or the changed lines as comments where it cannot be printed.
   private func editLines(of remedy: Remedy) -> [String] {
-    if let patch = remedy.patch, InertText.lines(patch) == patch, !patch.contains("\u{fffd}") {
+    if let patch = remedy.patch, SanitizedText.lines(patch) == patch, !patch.contains("\u{fffd}") {
       // Every line of a diff begins with a mark, so none can end the here-document.
       return ["patch -p1 --forward <<'DIFF'"] + Self.split(patch) + ["DIFF"]
     }
@@ -74,7 +74,7 @@ struct FixScript {
     }
     let way =
       remedy.isAutomatic ? "logtriage fix --apply makes this edit" : "Make this edit by hand"
-    return (lines + ["#    \(way); it cannot be printed as a diff."]).map(InertText.line)
+    return (lines + ["#    \(way); it cannot be printed as a diff."]).map(SanitizedText.line)
   }
 
   private static func split(_ text: String?) -> [String] {
@@ -82,7 +82,7 @@ struct FixScript {
   }
 
   private static func joined(_ lines: [String]) -> String {
-    InertText.lines(lines.map { $0 + "\n" }.joined())
+    SanitizedText.lines(lines.map { $0 + "\n" }.joined())
   }
 
   /// Prose as comment lines; a line break of the input cannot end the comment.

@@ -15,7 +15,7 @@ import Foundation
 /// `fix --apply`: shows the repair, asks, edits, runs the commands and waits for the result.
 struct FixSession {
   let source: FixSource
-  let surroundings: Surroundings
+  let commandContext: CommandContext
   let asks: Bool
   /// Seconds to wait for the result.
   let timeout: Double
@@ -35,7 +35,7 @@ struct FixSession {
   }
 
   private mutating func run(_ diagnosis: FixDiagnosis) throws(FixFailure) -> ExitStatus {
-    let site = try ProjectSite(diagnosis.containers, surroundings.environment)
+    let site = try ProjectSite(diagnosis.containers, commandContext.environment)
     say(FixScript(diagnosis).text)
     guard !diagnosis.assessment.remedies.isEmpty else {
       return diagnosis.isBroken ? .found : .nothingFound
@@ -117,11 +117,11 @@ struct FixSession {
 
   private func isAgreed(_ remedies: [Remedy], _ site: ProjectSite) throws(FixFailure) -> Bool {
     guard asks else { return true }
-    guard surroundings.terminal.inputIsTerminal, surroundings.put != nil else {
+    guard commandContext.terminal.inputIsTerminal, commandContext.put != nil else {
       throw FixFailure(reason: "there is no terminal to ask on; use --yes", status: .usage)
     }
     let causes = remedies.map(\.cause).joined(separator: ", ")
-    CommandLineProgram.tell(InertText.lines("\nApply \(causes) to \(site.name)? [y/N] "))
+    CommandLineProgram.writeError(SanitizedText.lines("\nApply \(causes) to \(site.name)? [y/N] "))
     return ["y", "yes"].contains(readLine()?.lowercased())
   }
 
@@ -131,7 +131,7 @@ struct FixSession {
     _ files: [FixJournal.Entry.File], _ calls: [[String]], _ site: ProjectSite
   ) throws(FixFailure) {
     guard !files.isEmpty else { return }
-    let journal = FixJournal(surroundings.environment)
+    let journal = FixJournal(commandContext.environment)
     let entry = FixJournal.Entry(
       project: site.name, folder: site.folder, files: files,
       commands: calls.filter { ["up", "restart"].contains($0.first) }.map {
@@ -196,8 +196,8 @@ struct FixSession {
   }
 
   private mutating func say(_ text: String) {
-    let lines = InertText.lines(text.hasSuffix("\n") ? text : text + "\n")
-    guard let put = surroundings.put else { return output += lines }
+    let lines = SanitizedText.lines(text.hasSuffix("\n") ? text : text + "\n")
+    guard let put = commandContext.put else { return output += lines }
     _ = put(Array(WorkflowCommands.defused(lines).utf8))
   }
 }

@@ -26,7 +26,7 @@ struct LiveEvidence {
   /// What engine and nodes answered at one time.
   struct Reading: Sendable {
     var inspections: [ContainerInspection] = []
-    var answers: [SavedAnswer] = []
+    var answers: [SavedResponse] = []
     var problems: [String] = []
   }
 
@@ -37,7 +37,7 @@ struct LiveEvidence {
     var reading = Reading()
     if !containers.isEmpty {
       do {
-        reading.inspections = Self.toldApart(
+        reading.inspections = Self.separatingProjects(
           try ContainerInspection.list(json: try program.ask(.inspect(containers))))
       } catch let failure as DockerProgram.Failure {
         reading.problems.append("docker inspect: \(failure.reason)")
@@ -50,8 +50,8 @@ struct LiveEvidence {
   }
 
   /// Containers whose services have names of their own, whatever project they are of.
-  static func toldApart(_ list: [ContainerInspection]) -> [ContainerInspection] {
-    EngineRecords(inspections: .init(list)).toldApart(home: nil).inspections.values
+  static func separatingProjects(_ list: [ContainerInspection]) -> [ContainerInspection] {
+    EngineRecords(inspections: .init(list)).separatingProjects(home: nil).inspections.values
   }
 
   /// Puts a reading together with the compose files on this machine.
@@ -143,12 +143,12 @@ struct LiveEvidence {
   }
 
   /// The responses of the running nodes, with a timeout in seconds for each.
-  func answers(of inspections: [ContainerInspection], timeout: Double) -> [SavedAnswer] {
+  func answers(of inspections: [ContainerInspection], timeout: Double) -> [SavedResponse] {
     let endpoints = endpoints(inspections)
     guard !endpoints.isEmpty else { return [] }
-    var inquiry = NodeInquiry(
+    var inquiry = NodeQuery(
       endpoints, transport: WebTransport(environment: environment), bearer: bearer)
-    inquiry.patience = timeout
+    inquiry.timeout = timeout
     if usesContainerKeys {
       inquiry.ownKeys = { [environment] in
         ClusterContainerKeys.keys(for: $0, inspections, environment)

@@ -8,7 +8,7 @@ enum ProjectMembers {
   private static let maxMountedBytes = 8 << 20
 
   /// The compose files, what they include, their env files and the configuration that they mount.
-  static func all(of evidence: StackEvidence, composeFile: String?) -> [Collection.Member] {
+  static func all(of evidence: StackEvidence, composeFile: String?) -> [SupportBundle.Member] {
     guard let project = evidence.project, let composeFile else { return [] }
     let folder = composeFile.lastIndex(of: "/").map { String(composeFile[..<$0]) } ?? "."
     let single = project.services.flatMap(\.volumes).compactMap {
@@ -28,11 +28,11 @@ enum ProjectMembers {
       ProjectPath.joined("", $0.path)
     }
     var seen: Set<String> = []
-    func member(_ path: String) -> Collection.Member? {
+    func member(_ path: String) -> SupportBundle.Member? {
       guard !path.hasPrefix("/"), !path.split(separator: "/").contains(".."),
         seen.insert(path).inserted, let bytes = evidence.readFile(path), bytes.count <= maxFileBytes
       else { return nil }
-      return Collection.Member(name: path, bytes: bytes, isSecret: secret.contains(path))
+      return SupportBundle.Member(name: path, bytes: bytes, isSecret: secret.contains(path))
     }
     var members = (project.files + [".env"] + envFiles).compactMap(member)
     var room = maxMountedBytes

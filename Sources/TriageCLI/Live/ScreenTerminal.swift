@@ -14,8 +14,8 @@ final class ScreenTerminal {
   nonisolated(unsafe) private static var descriptor: Int32 = -1
   nonisolated(unsafe) private static var found = termios()
   nonisolated(unsafe) private static var isTaken: sig_atomic_t = 0
-  nonisolated(unsafe) private static var wasEndAsked: sig_atomic_t = 0
-  nonisolated(unsafe) private static var wasPauseAsked: sig_atomic_t = 0
+  nonisolated(unsafe) private static var wasExitRequested: sig_atomic_t = 0
+  nonisolated(unsafe) private static var wasSuspendRequested: sig_atomic_t = 0
 
   /// Another screen, no cursor, no wrapping at the edge; and back.
   private static let enter = "\u{1b}[?1049h\u{1b}[?25l\u{1b}[?7l\u{1b}[2J"
@@ -75,15 +75,15 @@ final class ScreenTerminal {
   // MARK: Signals
 
   /// Whether a signal asked the program to end.
-  var isEndAsked: Bool { Self.wasEndAsked != 0 }
+  var isExitRequested: Bool { Self.wasExitRequested != 0 }
 
   /// Whether ctrl-Z was pressed.
-  var isPauseAsked: Bool { Self.wasPauseAsked != 0 }
+  var isSuspendRequested: Bool { Self.wasSuspendRequested != 0 }
 
   /// Stops the program where ctrl-Z asked for it, and takes the terminal again when it goes on.
-  func pauseIfAsked() {
-    guard Self.wasPauseAsked != 0 else { return }
-    Self.wasPauseAsked = 0
+  func suspendIfRequested() {
+    guard Self.wasSuspendRequested != 0 else { return }
+    Self.wasSuspendRequested = 0
     giveBack()
     kill(0, SIGSTOP)
     take()
@@ -93,11 +93,11 @@ final class ScreenTerminal {
     for number in [SIGINT, SIGTERM, SIGHUP] {
       signal(number) { number in
         // The second one ends the program at once.
-        if ScreenTerminal.wasEndAsked != 0 { ScreenTerminal.end(by: number) }
-        ScreenTerminal.wasEndAsked = 1
+        if ScreenTerminal.wasExitRequested != 0 { ScreenTerminal.end(by: number) }
+        ScreenTerminal.wasExitRequested = 1
       }
     }
-    signal(SIGTSTP) { _ in ScreenTerminal.wasPauseAsked = 1 }
+    signal(SIGTSTP) { _ in ScreenTerminal.wasSuspendRequested = 1 }
     for number in [SIGQUIT, SIGABRT, SIGSEGV, SIGBUS, SIGILL, SIGTRAP, SIGFPE] {
       signal(number) { number in ScreenTerminal.end(by: number) }
     }
@@ -153,7 +153,7 @@ final class ScreenTerminal {
       }
       if count < 0, errno == EINTR { continue }
       // A terminal that is gone ends the watch.
-      guard count > 0 else { return Self.wasEndAsked = 1 }
+      guard count > 0 else { return Self.wasExitRequested = 1 }
       bytes = bytes.dropFirst(count)
     }
   }
@@ -164,7 +164,7 @@ final class ScreenTerminal {
     let count = bytes.withUnsafeMutableBytes { buffer in
       read(Self.descriptor, buffer.baseAddress, buffer.count)
     }
-    if count == 0 || count < 0 && errno != EINTR && errno != EAGAIN { Self.wasEndAsked = 1 }
+    if count == 0 || count < 0 && errno != EINTR && errno != EAGAIN { Self.wasExitRequested = 1 }
     return Array(bytes.prefix(max(0, count)))
   }
 }

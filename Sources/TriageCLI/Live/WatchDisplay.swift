@@ -9,7 +9,7 @@ protocol WatchDisplay: AnyObject {
   /// Whether the moment is to be shown again.
   var isDue: Bool { get }
   /// Whether the user wants to end.
-  var isEndAsked: Bool { get }
+  var isExitRequested: Bool { get }
 
   func show(_ finding: WatchFinding)
   func show(_ diagnosis: WatchDiagnosis)
@@ -17,7 +17,7 @@ protocol WatchDisplay: AnyObject {
   /// Something about the watch itself.
   func note(_ text: String)
   /// The present moment; `lines` gives the last lines of a service.
-  func show(_ scene: WatchScene, lines: (String) -> [String])
+  func show(_ scene: WatchSnapshot, lines: (String) -> [String])
   /// Takes the keys that were pressed, and whether the report is wanted.
   func readKeys() -> Bool
   func close()
@@ -26,7 +26,7 @@ protocol WatchDisplay: AnyObject {
 extension WatchDisplay {
   var keys: Int32? { nil }
   var showsLoad: Bool { false }
-  var isEndAsked: Bool { false }
+  var isExitRequested: Bool { false }
   func readKeys() -> Bool { false }
 }
 
@@ -52,7 +52,7 @@ final class PlainDisplay: WatchDisplay {
   func show(_ change: WatchChange) { print(page.note(change.text)) }
   func note(_ text: String) { print(page.note(text)) }
 
-  func show(_ scene: WatchScene, lines: (String) -> [String]) {
+  func show(_ scene: WatchSnapshot, lines: (String) -> [String]) {
     shown = .now
     let word = scene.diagnosis?.word.lowercased() ?? "…"
     tell(page.status("\(scene.title), \(scene.findings.count) findings, \(word)"))
@@ -82,7 +82,7 @@ final class ObjectDisplay: WatchDisplay {
   func show(_ diagnosis: WatchDiagnosis) { put(WatchJSON.line(diagnosis) + "\n") }
   func show(_ change: WatchChange) { put(WatchJSON.line(change) + "\n") }
   func note(_ text: String) { put(WatchJSON.line(note: text) + "\n") }
-  func show(_ scene: WatchScene, lines: (String) -> [String]) {}
+  func show(_ scene: WatchSnapshot, lines: (String) -> [String]) {}
   func close() {}
 }
 
@@ -90,7 +90,7 @@ final class ObjectDisplay: WatchDisplay {
 final class ScreenDisplay: WatchDisplay {
   private let terminal: ScreenTerminal
   private var screen: WatchScreen
-  private var scene = WatchScene()
+  private var scene = WatchSnapshot()
   private var notice: (text: String, until: ContinuousClock.Instant)?
   private var shown = ContinuousClock.now
   private var isStale = true
@@ -109,10 +109,10 @@ final class ScreenDisplay: WatchDisplay {
 
   var keys: Int32? { terminal.keys }
   let showsLoad = true
-  var isEndAsked: Bool { isQuit || terminal.isEndAsked }
+  var isExitRequested: Bool { isQuit || terminal.isExitRequested }
 
   var isDue: Bool {
-    isStale || terminal.isResized || terminal.isPauseAsked
+    isStale || terminal.isResized || terminal.isSuspendRequested
       || ContinuousClock.now - shown >= .seconds(1)
   }
 
@@ -127,8 +127,8 @@ final class ScreenDisplay: WatchDisplay {
     isStale = true
   }
 
-  func show(_ scene: WatchScene, lines: (String) -> [String]) {
-    terminal.pauseIfAsked()
+  func show(_ scene: WatchSnapshot, lines: (String) -> [String]) {
+    terminal.suspendIfRequested()
     self.scene = scene
     if let notice, ContinuousClock.now < notice.until { self.scene.notice = notice.text }
     if screen.isOpen, let picked = screen.picked { self.scene.lines = lines(picked) }

@@ -25,36 +25,36 @@ struct WatchOptions {
   /// The program that is told of every finding.
   var findingCommand: String?
 
-  init(_ words: CommandWords) throws(CommandLineRefusal) {
+  init(_ words: CommandWords) throws(UsageError) {
     names = words.operands
     if names.contains("-") {
       guard names.count == 1 else {
-        throw CommandLineRefusal("- (standard input) cannot be combined with other names")
+        throw UsageError("- (standard input) cannot be combined with other names")
       }
       readsInput = true
       names = []
     }
     choice = ContainerChoice(project: words["--project"], labels: words.all("--label"))
-    guard DockerQuestion.list(choice).arguments != nil else {
-      throw CommandLineRefusal("invalid value for --project or --label; use docker's syntax")
+    guard DockerInvocation.list(choice).arguments != nil else {
+      throw UsageError("invalid value for --project or --label; use docker's syntax")
     }
     composeFiles = words.all("--compose")
     if let text = words["--tail"] {
       guard text == "all" || Int(text) != nil else {
-        throw CommandLineRefusal("--tail must be a number of lines, or all")
+        throw UsageError("--tail must be a number of lines, or all")
       }
       tail = Int(text)
     }
     since = words["--since"]
     if let text = words["--for"] {
       guard let seconds = WaitTime.seconds(text) else {
-        throw CommandLineRefusal("--for must be a duration such as 90s, 10m or 2h")
+        throw UsageError("--for must be a duration such as 90s, 10m or 2h")
       }
       duration = seconds
     }
     if let text = words["--until"] {
       guard let time = Timestamp(rfc3339: text) else {
-        throw CommandLineRefusal("--until must be a time such as 2026-01-02T03:04:05Z")
+        throw UsageError("--until must be a time such as 2026-01-02T03:04:05Z")
       }
       until = time
     }
@@ -66,7 +66,7 @@ struct WatchOptions {
     isPlain = words.has("--plain")
     findingCommand = words["--on-finding"]
     guard findingCommand.map({ $0.contains { $0 != " " } }) ?? true else {
-      throw CommandLineRefusal("--on-finding needs a program")
+      throw UsageError("--on-finding needs a program")
     }
   }
 

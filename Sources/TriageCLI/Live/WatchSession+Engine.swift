@@ -40,7 +40,7 @@ extension WatchSession {
   }
 
   private func keep(_ event: ContainerEvent) {
-    if events.count >= ContainerEvent.mostEvents { events.removeFirst(1000) }
+    if events.count >= ContainerEvent.maxEvents { events.removeFirst(1000) }
     events.append(event)
     stack.take(event)
   }
@@ -129,7 +129,7 @@ extension WatchSession {
 
   // MARK: News
 
-  func take(_ news: StackNews) {
+  func take(_ news: StackEvent) {
     switch news {
     case .lines(let id, let bytes): logs.take(bytes, of: id)
     case .runEnded(let id): logs.endRun(of: id)

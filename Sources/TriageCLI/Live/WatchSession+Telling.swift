@@ -9,10 +9,10 @@ import Report
 /// What is told to the user: findings, the diagnosis, the moment, the report.
 extension WatchSession {
   /// So many findings and past diagnoses are kept to be shown.
-  private static let mostShown = 200
-  private static let mostHistory = 50
+  private static let maxShown = 200
+  private static let maxHistory = 50
   /// Seconds for which a diagnosis has to hold to be remembered.
-  private static let shortestEpisode = 5.0
+  private static let minEpisodeSeconds = 5.0
 
   // MARK: Findings
 
@@ -35,16 +35,16 @@ extension WatchSession {
       var news = WatchFinding(finding, &redactor)
       news.first = news.first ?? time
       newest.insert(news, at: 0)
-      if newest.count > Self.mostShown { newest.removeLast() }
+      if newest.count > Self.maxShown { newest.removeLast() }
       display.show(news)
-      announcer?.announce(WatchJSON.line(news))
+      notifications?.announce(WatchJSON.line(news))
     }
   }
 
   // MARK: Diagnosis
 
   /// Tells which services were in trouble at the last diagnosis and work now.
-  func tellRecoveries(_ diagnosis: PresentDiagnosis) {
+  func reportRecoveries(_ diagnosis: PresentDiagnosis) {
     let before = present?.assessment.services ?? []
     let troubled = Set(before.filter { $0.state.isTrouble && $0.state != .stopped }.map(\.name))
     for service in diagnosis.assessment.services
@@ -96,13 +96,13 @@ extension WatchSession {
   }
 
   private func remember(_ before: WatchDiagnosis, _ next: WatchDiagnosis) {
-    guard let since = before.since, now.seconds(since: since) >= Self.shortestEpisode,
+    guard let since = before.since, now.seconds(since: since) >= Self.minEpisodeSeconds,
       before.isFault || before.isTakenDown, !next.isFault || next.isTakenDown
     else { return }
     var past = before.isFault ? worst ?? before : before
     (past.since, worst) = (before.since, nil)
     history.insert(WatchEpisode(past, to: next.since ?? now), at: 0)
-    if history.count > Self.mostHistory { history.removeLast() }
+    if history.count > Self.maxHistory { history.removeLast() }
   }
 
   // MARK: The moment
@@ -113,7 +113,7 @@ extension WatchSession {
       traffic = (logs.records, moment, Int(Double(logs.records - traffic.records) / seconds))
     }
     rates.take(logs.errors, minute: Int(now.nanoseconds / 60_000_000_000))
-    var scene = WatchScene()
+    var scene = WatchSnapshot()
     scene.services = services
     let running = scene.services.count { $0.mood != .gone }
     scene.title =
@@ -129,7 +129,7 @@ extension WatchSession {
     }
   }
 
-  private var services: [WatchScene.Service] {
+  private var services: [WatchSnapshot.Service] {
     let containers = Dictionary(grouping: stack.inspections, by: \.service)
     let statuses = Dictionary((present?.assessment.services ?? []).map { ($0.name, $0) }) { $1 }
     let names = options.readsInput ? logs.speakers : containers.keys.sorted()
@@ -137,7 +137,7 @@ extension WatchSession {
       let own = containers[name] ?? []
       let load = own.compactMap { loads[$0.id] ?? loads[String($0.id.prefix(12))] }.first
       let state = statuses[name]?.state ?? .unknown
-      return WatchScene.Service(
+      return WatchSnapshot.Service(
         name: name, state: state.rawValue, mood: state.mood,
         restarts: own.map(\.restartCount).max() ?? 0, errors: rates.errors(of: name),
         processor: load?.processor ?? "", memory: load?.memory ?? "")
@@ -147,7 +147,7 @@ extension WatchSession {
   // MARK: The report
 
   /// Writes the report that a key asked for.
-  func writeAskedReport() {
+  func writeRequestedReport() {
     let stamp = now.description.prefix(19).filter { $0 != ":" }
     writeReport(to: options.report ?? "logtriage-\(stamp).html")
   }
@@ -167,17 +167,17 @@ extension WatchSession {
     }
   }
 
-  func tellAnnouncerProblem() {
-    guard let announcer else { return }
-    if let problem = announcer.problem { display.note("--on-finding: \(problem)") }
-    if announcer.dropped > 0 {
-      display.note("--on-finding: too many findings; skipped \(announcer.dropped)")
+  func reportNotificationProblem() {
+    guard let notifications else { return }
+    if let problem = notifications.problem { display.note("--on-finding: \(problem)") }
+    if notifications.dropped > 0 {
+      display.note("--on-finding: too many findings; skipped \(notifications.dropped)")
     }
   }
 }
 
 extension ServiceStatus.State {
-  fileprivate var mood: WatchScene.Service.Mood {
+  fileprivate var mood: WatchSnapshot.Service.Status {
     switch self {
     case .failing, .blocked: .bad
     case .suspect, .recovering, .starting: .odd

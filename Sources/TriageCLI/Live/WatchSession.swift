@@ -27,7 +27,7 @@ final class WatchSession {
   let options: WatchOptions
   let source: LiveEvidence
   let display: any WatchDisplay
-  let announcer: Announcer?
+  let notifications: NotificationRunner?
   /// Hides secrets in all that is told; nil where they are left in.
   var redactor: Redactor?
   private let conclusion: TriageConclusion
@@ -57,7 +57,7 @@ final class WatchSession {
   var wantsNodes = true
 
   /// What was told.
-  var told = ToldFindings()
+  var told = ReportedFindings()
   var newest: [WatchFinding] = []
   var present: PresentDiagnosis?
   var shown: WatchDiagnosis?
@@ -76,7 +76,7 @@ final class WatchSession {
   private var concluded = ContinuousClock.now
   /// The records that the last diagnosis saw: requests may fail without any loud line.
   private var concludedRecords = 0
-  private var toldLoud = -1
+  private var reportedErrors = -1
   private var isStale = true
   private var inputEnded = false
 
@@ -94,7 +94,9 @@ final class WatchSession {
     self.source = source
     self.display = display
     self.redactor = redactor
-    announcer = options.findingCommand.map { Announcer($0, environment: source.environment) }
+    notifications = options.findingCommand.map {
+      NotificationRunner($0, environment: source.environment)
+    }
     conclusion = TriageConclusion(
       library: knowledge.library, causes: knowledge.causes, failures: knowledge.failures,
       ignored: knowledge.ignored)
@@ -132,10 +134,12 @@ final class WatchSession {
 
   private func loop(_ follower: StackFollower, _ isEnded: () -> Bool) {
     let input = options.readsInput ? [STDIN_FILENO] : []
-    while !isEnded(), !display.isEndAsked, !isOver {
+    while !isEnded(), !display.isExitRequested, !isOver {
       let ready = follower.turn(100, others: input + [display.keys].compactMap { $0 }) { take($0) }
       if options.readsInput, ready.contains(STDIN_FILENO) { readInput() }
-      if let keys = display.keys, ready.contains(keys), display.readKeys() { writeAskedReport() }
+      if let keys = display.keys, ready.contains(keys), display.readKeys() {
+        writeRequestedReport()
+      }
       logs.settle()
       if options.readsInput { takeRunsOfInput() }
       update()
@@ -167,9 +171,9 @@ final class WatchSession {
   private func update() {
     let now = ContinuousClock.now
     readEngine(now)
-    announcer?.turn(now)
-    if logs.loud != toldLoud, now - looked >= Self.findingsEvery {
-      toldLoud = logs.loud
+    notifications?.turn(now)
+    if logs.loud != reportedErrors, now - looked >= Self.findingsEvery {
+      reportedErrors = logs.loud
       looked = now
       isStale = true
       tell(logs.pass.matcher.findings.all)
@@ -204,7 +208,7 @@ final class WatchSession {
     evidence.inputs = logs.inputs
     evidence.problems += damagedLogs.values.filter { !evidence.problems.contains($0) }.sorted()
     let diagnosis = PresentDiagnosis(outcome: conclusion.outcome(of: evidence, logs.pass))
-    tellRecoveries(diagnosis)
+    reportRecoveries(diagnosis)
     present = diagnosis
     tell(diagnosis.outcome.report.findings)
     if stack.isBetweenRuns(at: now) { changes() } else { tell(diagnosis) }
@@ -214,8 +218,8 @@ final class WatchSession {
     if let read = inspecting.take() { take(read.reading, asked: read.asked) }
     conclude()
     display.close()
-    announcer?.finish()
-    tellAnnouncerProblem()
+    notifications?.finish()
+    reportNotificationProblem()
     writeReport()
   }
 }

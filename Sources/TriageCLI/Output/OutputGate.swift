@@ -8,17 +8,17 @@ import Report
 enum OutputGate {
   /// Runs a command and lets out what it has to say.
   static func outcome(
-    of command: any Command.Type, _ words: CommandWords, _ surroundings: Surroundings
+    of command: any Command.Type, _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     guard !command.redactsItself else {
-      var outcome = command.run(words, surroundings)
+      var outcome = command.run(words, commandContext)
       guard !outcome.errors.isEmpty else { return outcome }
       var redactor = words.has("--no-redact") ? nil : redactor(words, outcome.errors)
       outcome.errors = shown(outcome.errors, &redactor)
       return outcome
     }
-    let files = SeenFiles(surroundings.readFile)
-    var watched = surroundings
+    let files = SeenFiles(commandContext.readFile)
+    var watched = commandContext
     watched.readFile = files.read
     var outcome = command.run(words, watched)
     var redactor =
@@ -50,17 +50,17 @@ enum OutputGate {
 
   private static func shown(_ text: String, _ redactor: inout Redactor?) -> String {
     guard JSONTexts.isDocument(text), var hiding = redactor else {
-      return InertText.lines(redactor?.redact(text) ?? text)
+      return SanitizedText.lines(redactor?.redact(text) ?? text)
     }
     let document = JSONTexts.changed(text) { hiding.redact($0) }
     redactor = hiding
-    return InertText.lines(document)
+    return SanitizedText.lines(document)
   }
 
   /// Where each hidden value stands, so that nobody has to guess which one is meant.
   private static func legend(_ originals: [String: String], _ files: SeenFiles) -> String {
     originals.sorted { $0.key < $1.key }.compactMap { name, secret in
-      files.place(of: secret).map { "note: \(name) comes from \(InertText.line($0))\n" }
+      files.place(of: secret).map { "note: \(name) comes from \(SanitizedText.line($0))\n" }
     }.joined()
   }
 }

@@ -15,7 +15,7 @@ enum ReplayedText {
   case spooled(UnnamedFile)
 
   /// So much of standard input is held; what is longer goes to a file in TMPDIR.
-  private static let mostHeld = 32 << 20  // bytes
+  private static let maxHeld = 32 << 20  // bytes
 
   /// - Parameters:
   ///   - path: A file, or `-` for standard input.
@@ -31,8 +31,8 @@ enum ReplayedText {
       path == "-"
       ? DescriptorSource(descriptor: STDIN_FILENO, path: "-", owned: false)
       : try DescriptorSource(path: path)
-    var start = try EvidenceFile.start(of: source, Self.mostHeld)
-    guard start.count >= Self.mostHeld else {
+    var start = try EvidenceFile.start(of: source, Self.maxHeld)
+    guard start.count >= Self.maxHeld else {
       self = .held(start)
       return
     }

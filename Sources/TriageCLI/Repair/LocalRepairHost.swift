@@ -12,7 +12,7 @@ import Foundation
 
 /// This machine, for the repair commands: its engine, the current folder and standard error.
 struct LocalRepairHost: RepairHost {
-  let surroundings: Surroundings
+  let commandContext: CommandContext
   /// The files that were named with `-f`.
   let composeFiles: [String]
   let isQuiet: Bool
@@ -23,8 +23,8 @@ struct LocalRepairHost: RepairHost {
     var bytes: [UInt8] = []
     do {
       let file = try call.output.map { try NewFile(path: $0, isPrivate: true) }
-      try DockerProgram(environment: surroundings.environment).transfer(
-        call.arguments, environment: surroundings.environment, input: call.input,
+      try DockerProgram(environment: commandContext.environment).transfer(
+        call.arguments, environment: commandContext.environment, input: call.input,
         joinsErrors: call.joinsErrors
       ) { chunk in
         if let file { return try file.write(chunk) }
@@ -50,7 +50,7 @@ struct LocalRepairHost: RepairHost {
   }
 
   func read(_ path: String) -> String? {
-    (try? surroundings.readFile(path)).map { String(decoding: $0, as: UTF8.self) }
+    (try? commandContext.readFile(path)).map { String(decoding: $0, as: UTF8.self) }
   }
 
   func write(_ text: String, to path: String) throws { try write(Array(text.utf8), to: path) }
@@ -87,8 +87,8 @@ struct LocalRepairHost: RepairHost {
     let files = ComposeFiles(composeFiles)
     let patch: ComposePatch
     do {
-      patch = try ComposePatch(changes, files: files.names) { [surroundings] in
-        try? surroundings.readFile(files.folder + $0)
+      patch = try ComposePatch(changes, files: files.names) { [commandContext] in
+        try? commandContext.readFile(files.folder + $0)
       }
     } catch {
       throw RepairStop.failed("the compose file cannot be edited (\(error)); edit it by hand")
@@ -105,12 +105,12 @@ struct LocalRepairHost: RepairHost {
 
   func pause(_ seconds: Double) { Interruption.rest(max(1, seconds)) }
 
-  var isInterrupted: Bool { surroundings.isInterrupted() }
+  var isInterrupted: Bool { commandContext.isInterrupted() }
 
   func tell(_ line: String) {
     guard !isQuiet else { return }
     var redactor = Redactor()
     redactor.learn(line)
-    CommandLineProgram.tell(InertText.line(redactor.redact(line)) + "\n")
+    CommandLineProgram.writeError(SanitizedText.line(redactor.redact(line)) + "\n")
   }
 }

@@ -31,30 +31,31 @@ extension RepairCommand {
   }
 
   static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     var output = ""
     do {
-      let options = try RepairOptions.read(words, surroundings)
-      guard EngineLocation(environment: surroundings.environment) == .local else {
+      let options = try RepairOptions.read(words, commandContext)
+      guard EngineLocation(environment: commandContext.environment) == .local else {
         throw RepairStop.failed("the engine is remote; run this command on its machine")
       }
       // From here on a signal ends the command between two calls, after its cleanup.
       Interruption.holdEverySignal()
       let host = LocalRepairHost(
-        surroundings: surroundings, composeFiles: words.all("--file"), isQuiet: words.has("--quiet")
+        commandContext: commandContext, composeFiles: words.all("--file"),
+        isQuiet: words.has("--quiet")
       )
-      let transport = WebTransport(environment: surroundings.environment, perHost: 16)
+      let transport = WebTransport(environment: commandContext.environment, perHost: 16)
       try run(ClusterRepair(options, host: host, transport: transport), words, output: &output)
       return (output, "", ExitStatus.nothingFound.rawValue)
-    } catch let error as CommandLineRefusal {
+    } catch let error as UsageError {
       return refusal("\(error)")
     } catch RepairStop.notConfirmed(let plan) {
       return ("nothing was changed: add --yes to \(plan)\n", "", ExitStatus.found.rawValue)
-    } catch RepairStop.failed(let reason) where !surroundings.isInterrupted() {
+    } catch RepairStop.failed(let reason) where !commandContext.isInterrupted() {
       return (output, "error: \(reason)\n", ExitStatus.found.rawValue)
     } catch {
-      let reason = surroundings.isInterrupted() ? "interrupted" : "\(error)"
+      let reason = commandContext.isInterrupted() ? "interrupted" : "\(error)"
       return (
         output, "error: \(reason); run the same command again\n", ExitStatus.incomplete.rawValue
       )
@@ -77,7 +78,7 @@ enum RepairOptions {
       OptionSyntax("--timeout", .seconds(1...86_400), summary: "the longest wait (default: 600)"),
     ] + ClusterKeyOptions.syntax
 
-  static func read(_ words: CommandWords, _ surroundings: Surroundings) throws
+  static func read(_ words: CommandWords, _ commandContext: CommandContext) throws
     -> ClusterRepair.Options
   {
     var options = ClusterRepair.Options()
@@ -89,7 +90,7 @@ enum RepairOptions {
     options.containers = words.list("--containers")
     options.isConfirmed = words.has("--yes")
     options.timeout = words["--timeout"].flatMap(Double.init) ?? options.timeout
-    let keys = try ClusterKeyOptions(words, surroundings)
+    let keys = try ClusterKeyOptions(words, commandContext)
     options.keys = { [given = keys.key, usesOwn = keys.usesContainerKeys] node in
       [given, usesOwn ? ClusterKey.value { node.environment[$0] } : nil].compactMap { $0 }
     }
@@ -105,7 +106,7 @@ extension CommandWords {
 
   /// The value of an option that must be given.
   func required(_ name: String) throws -> String {
-    guard let value = self[name] else { throw CommandLineRefusal("\(name) is required") }
+    guard let value = self[name] else { throw UsageError("\(name) is required") }
     return value
   }
 }

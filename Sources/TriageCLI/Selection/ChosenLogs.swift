@@ -75,7 +75,7 @@ struct ChosenLogs {
       return ("there are no logs to filter", .incomplete)
     }
     // Names in a log are anybody's text.
-    let names = InertText.line(known.prefix(20).joined(separator: ", "))
+    let names = SanitizedText.line(known.prefix(20).joined(separator: ", "))
     let more = known.count > 20 ? " and \(known.count - 20) more" : ""
     if let missing = services.first(where: { $0.names.isDisjoint(with: pass.services) }) {
       let hint = WordDistance.hint(missing.asked, among: known)

@@ -23,11 +23,11 @@ struct LineSelection {
   ]
 
   /// Nil where all lines are wanted.
-  init?(_ words: CommandWords) throws(CommandLineRefusal) {
-    func bound(_ name: String) throws(CommandLineRefusal) -> TimeBound? {
+  init?(_ words: CommandWords) throws(UsageError) {
+    func bound(_ name: String) throws(UsageError) -> TimeBound? {
       guard let text = words[name] else { return nil }
       guard let bound = TimeBound(text) else {
-        throw CommandLineRefusal(
+        throw UsageError(
           "\(name) \(text): invalid time; try 10m, 2h, 14:30 or 2026-01-02T03:04:05Z")
       }
       return bound

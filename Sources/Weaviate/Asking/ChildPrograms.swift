@@ -18,7 +18,7 @@ struct ChildPrograms {
     var attachment: [UInt8]?
     /// Killed after so many seconds.
     var limit: Double
-    var longestOutput: Int
+    var maxOutputBytes: Int
     /// At most `perGroup` jobs of one group run at once.
     var group: String
   }
@@ -60,7 +60,7 @@ struct ChildPrograms {
     var descriptor: Int32
     var input: ArraySlice<UInt8>
     var deadline: ContinuousClock.Instant
-    var longestOutput: Int
+    var maxOutputBytes: Int
   }
 
   /// Starts what may start now; a job that cannot be started ends at once without a status.
@@ -80,7 +80,7 @@ struct ChildPrograms {
         Running(
           place: place, group: job.group, process: child.process, descriptor: child.descriptor,
           input: job.input[...], deadline: .now + .seconds(job.limit),
-          longestOutput: job.longestOutput))
+          maxOutputBytes: job.maxOutputBytes))
     }
     waiting = held[...]
   }
@@ -134,13 +134,13 @@ struct ChildPrograms {
   private func wait(_ running: inout [Running], _ endings: inout [Ending]) {
     let now = ContinuousClock.now
     let next = running.map(\.deadline).min() ?? now
-    let patience = max(0, min((next - now) / .milliseconds(1), 60_000))
+    let timeout = max(0, min((next - now) / .milliseconds(1), 60_000))
     var polled = running.map { child in
       pollfd(
         fd: child.descriptor, events: Int16(POLLIN) | (child.input.isEmpty ? 0 : Int16(POLLOUT)),
         revents: 0)
     }
-    _ = poll(&polled, nfds_t(polled.count), Int32(patience.rounded(.up)))
+    _ = poll(&polled, nfds_t(polled.count), Int32(timeout.rounded(.up)))
     for index in running.indices.reversed() {
       let place = running[index].place
       if polled[index].revents & Int16(POLLOUT) != 0 { write(&running[index]) }
@@ -169,7 +169,7 @@ struct ChildPrograms {
     let count = recv(child.descriptor, &chunk, chunk.count, 0)
     if count < 0 { return errno == EAGAIN || errno == EINTR }
     ending.output += chunk[..<count]
-    ending.isTooLong = ending.output.count > child.longestOutput
+    ending.isTooLong = ending.output.count > child.maxOutputBytes
     return count > 0 && !ending.isTooLong
   }
 

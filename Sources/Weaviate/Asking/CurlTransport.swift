@@ -21,7 +21,7 @@ package struct CurlTransport: NodeTransport {
       ChildPrograms.Job(
         arguments: ["curl", "-q", "--config", "-"], input: Array(configuration(request).utf8),
         attachment: Self.isLong(request.body) ? request.body.map { Array($0.utf8) } : nil,
-        limit: request.timeout + 2, longestOutput: request.longestAnswer + Self.trailer,
+        limit: request.timeout + 2, maxOutputBytes: request.maxResponseBytes + Self.trailer,
         group: String(request.host))
     }
     return ChildPrograms(environment: environment).run(jobs).map(Self.reply)
@@ -41,7 +41,7 @@ package struct CurlTransport: NodeTransport {
     var lines = [
       "silent", "globoff", "path-as-is", "http1.1", "proto = \"=http,https\"", "noproxy = \"*\"",
       "connect-timeout = \(min(4, request.timeout))", "max-time = \(request.timeout)",
-      "max-filesize = \(request.longestAnswer)", "output = \"-\"",
+      "max-filesize = \(request.maxResponseBytes)", "output = \"-\"",
       "write-out = \"\\n\u{1}logtriage %{http_code} %{time_total}\\n\"",
       "request = \"\(request.method.rawValue)\"", "url = \(Self.quoted(request.url))",
       "header = \"Accept: application/json\"", "header = \"Expect:\"",

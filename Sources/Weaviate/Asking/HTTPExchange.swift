@@ -22,14 +22,14 @@ struct HTTPExchange {
   private let timeout: Double
   private var addresses: ArraySlice<HostLookup.Address>
   private var output: ArraySlice<UInt8>
-  private var reader: HTTPAnswerReader
+  private var reader: HTTPResponseReader
   private var phase = Phase.idle
   private var started = ContinuousClock.now
   /// Why the connections that were tried so far failed.
   private var failure: String
 
   /// Seconds for a connection, at most.
-  private static let longestConnect = 4.0
+  private static let connectTimeout = 4.0
 
   init(_ request: HTTPRequest, to address: WebAddress, at addresses: [HostLookup.Address]) {
     host = address.authority
@@ -37,7 +37,7 @@ struct HTTPExchange {
     timeout = request.timeout
     self.addresses = addresses[...]
     output = Self.bytes(of: request, to: address)[...]
-    reader = HTTPAnswerReader(longestBody: request.longestAnswer)
+    reader = HTTPResponseReader(maxBodyBytes: request.maxResponseBytes)
   }
 
   /// The request as it goes over the wire; line breaks in headers are dropped, so that none can
@@ -105,7 +105,7 @@ struct HTTPExchange {
   private mutating func connectNext() {
     close()
     guard let address = addresses.popFirst() else { return fail(failure) }
-    let limit = min(timeout, Self.longestConnect)
+    let limit = min(timeout, Self.connectTimeout)
     deadline = min(.now + .seconds(limit), started + .seconds(timeout))
     phase = .connecting
     descriptor = Self.open(address.family)

@@ -71,12 +71,12 @@ struct SocketTransport: NodeTransport {
     let open = running.indices.filter { running[$0].exchange.reply == nil }
     guard !open.isEmpty, open.count == running.count else { return }
     let next = open.map { running[$0].exchange.deadline }.min() ?? now
-    let patience = max(0, min((next - now) / .milliseconds(1), 60_000))
+    let timeout = max(0, min((next - now) / .milliseconds(1), 60_000))
     var polled = open.map { index in
       pollfd(
         fd: running[index].exchange.descriptor, events: running[index].exchange.events, revents: 0)
     }
-    _ = poll(&polled, nfds_t(polled.count), Int32(patience.rounded(.up)))
+    _ = poll(&polled, nfds_t(polled.count), Int32(timeout.rounded(.up)))
     for (place, index) in open.enumerated() {
       running[index].exchange.advance(isReady: polled[place].revents != 0)
     }

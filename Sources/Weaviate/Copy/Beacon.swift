@@ -10,7 +10,7 @@ struct Beacon: Equatable, Sendable {
     self.text = text
     let parts = text.split(separator: "/").map(String.init)
     id = parts.last.flatMap { StoredObject.isID($0) ? $0.lowercased() : nil }
-    collection = parts.count == 4 && NodeInquiry.isPlain(parts[2]) ? parts[2] : nil
+    collection = parts.count == 4 && NodeQuery.isPlain(parts[2]) ? parts[2] : nil
   }
 
   init(collection: String, id: String) {

@@ -13,7 +13,7 @@ package struct ClusterCopy: Sendable {
   package var bearer: String?
   package var sourceBearer: String?
   /// Seconds for one answer.
-  package var answerTime = 120.0
+  package var responseTimeout = 120.0
   /// Seconds that a server may be away before the copy ends.
   package var outageTime = 180.0
 
@@ -81,11 +81,11 @@ package struct ClusterCopy: Sendable {
   }
 
   private func session(_ tell: @escaping @Sendable (News) -> Void) throws(CopyStop) -> CopySession {
-    let patience = CopyServer.Patience(
-      answer: answerTime, outage: outageTime, rest: rest, isInterrupted: isInterrupted,
+    let timeouts = CopyServer.Timeouts(
+      answer: responseTimeout, outage: outageTime, rest: rest, isInterrupted: isInterrupted,
       tell: { tell(.waiting($0)) })
     func server(_ base: String, _ bearer: String?) -> CopyServer {
-      CopyServer(base: base, bearer: bearer, transport: transport, patience: patience)
+      CopyServer(base: base, bearer: bearer, transport: transport, timeouts: timeouts)
         .withoutUselessKey()
     }
     return try CopySession(

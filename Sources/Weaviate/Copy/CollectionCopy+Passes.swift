@@ -85,8 +85,7 @@ extension CollectionCopy {
   func writeAliases() throws(CopyStop) {
     let wanted = Set(sources.flatMap { $0.aliases.collections.filter { $0.value == name }.keys })
     var failures: [String: String] = [:]
-    for alias in wanted where target.aliases.collections[alias] == nil && NodeInquiry.isPlain(alias)
-    {
+    for alias in wanted where target.aliases.collections[alias] == nil && NodeQuery.isPlain(alias) {
       failures[alias] = try target.server.sendUntilAnswered(
         .post, "/v1/aliases", #"{"alias":"\#(alias)","class":"\#(name)"}"#
       ).message

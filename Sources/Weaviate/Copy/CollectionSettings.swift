@@ -41,8 +41,8 @@ struct CollectionSettings {
   var place: CopyPlace {
     var place = CopyPlace(collection: name)
     for property in properties where !Self.targets(property).isEmpty {
-      guard let name = property["name"]?.string, NodeInquiry.isPlain(name) else { continue }
-      place.references[name] = Self.targets(property).filter(NodeInquiry.isPlain)
+      guard let name = property["name"]?.string, NodeQuery.isPlain(name) else { continue }
+      place.references[name] = Self.targets(property).filter(NodeQuery.isPlain)
     }
     place.derivedVectors = Set(vectors.filter(\.value.isDerived).keys)
     place.droppedVectors = Set(namedVectors.keys).subtracting(vectors.keys)

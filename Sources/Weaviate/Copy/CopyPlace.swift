@@ -1,6 +1,6 @@
 /// Where objects are copied: a collection, or one of its tenants.
 struct CopyPlace: Equatable, Sendable {
-  /// A plain name; see `NodeInquiry.isPlain`.
+  /// A plain name; see `NodeQuery.isPlain`.
   var collection: String
   /// Letters, digits, `-` and `_` only.
   var tenant: String?

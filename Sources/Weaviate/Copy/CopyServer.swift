@@ -3,7 +3,7 @@ import JSON
 /// One server of a copy, asked with patience: while it is away, it is asked again.
 struct CopyServer: Sendable {
   /// How long a copy waits, and who is told.
-  struct Patience: Sendable {
+  struct Timeouts: Sendable {
     /// Seconds for one answer.
     var answer = 120.0
     /// Seconds that a server may be away.
@@ -19,17 +19,17 @@ struct CopyServer: Sendable {
   let base: String
   var bearer: String?
   let transport: any NodeTransport
-  let patience: Patience
+  let timeouts: Timeouts
 
   /// Bytes of one answer that are read at most.
-  static let longestAnswer = 64 << 20
+  static let maxResponseBytes = 64 << 20
 
   // MARK: Asking
 
   /// Leaves the key away where the server takes none and would refuse it.
   func withoutUselessKey() -> CopyServer {
     guard bearer != nil else { return self }
-    let request = HTTPRequest(.get, "\(base)/v1/meta", bearer: bearer, timeout: patience.answer)
+    let request = HTTPRequest(.get, "\(base)/v1/meta", bearer: bearer, timeout: timeouts.answer)
     guard transport.send([request]).first?.refusesAnyKey == true else { return self }
     var server = self
     server.bearer = nil
@@ -39,8 +39,8 @@ struct CopyServer: Sendable {
   /// The first question, asked once: a wrong address is no server that is away.
   func greet(_ path: String, headers: [String] = []) throws(CopyStop) -> HTTPReply {
     let request = HTTPRequest(
-      .get, base + path, headers: headers, bearer: bearer, timeout: patience.answer,
-      longestAnswer: Self.longestAnswer)
+      .get, base + path, headers: headers, bearer: bearer, timeout: timeouts.answer,
+      maxResponseBytes: Self.maxResponseBytes)
     let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
     try expectAccess([reply])
     guard reply.status == 200 else {
@@ -65,7 +65,7 @@ struct CopyServer: Sendable {
       let requests = waiting.map { index in
         HTTPRequest(
           method, base + calls[index].path, bearer: bearer, body: calls[index].body,
-          timeout: patience.answer, longestAnswer: Self.longestAnswer)
+          timeout: timeouts.answer, maxResponseBytes: Self.maxResponseBytes)
       }
       for (index, reply) in zip(waiting, transport.send(requests)) { replies[index] = reply }
       try expectAccess(waiting.map { replies[$0] })
@@ -103,7 +103,7 @@ struct CopyServer: Sendable {
     var wait = Wait()
     for _ in 0..<4 {
       let failed = replies.indices.filter {
-        replies[$0].status != 200 && BatchAnswer.mayPass(replies[$0].message)
+        replies[$0].status != 200 && BatchResult.mayPass(replies[$0].message)
       }
       guard let first = failed.first else { break }
       try pause(&wait, replies[first].message)
@@ -119,8 +119,8 @@ struct CopyServer: Sendable {
   /// Only a server that gives no response of its own is asked again, and only a few times.
   func optional(_ path: String) throws(CopyStop) -> HTTPReply {
     let request = HTTPRequest(
-      .get, base + path, bearer: bearer, timeout: patience.answer,
-      longestAnswer: Self.longestAnswer)
+      .get, base + path, bearer: bearer, timeout: timeouts.answer,
+      maxResponseBytes: Self.maxResponseBytes)
     var wait = Wait()
     while true {
       let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
@@ -134,8 +134,8 @@ struct CopyServer: Sendable {
     -> HTTPReply
   {
     let request = HTTPRequest(
-      method, base + path, bearer: bearer, body: body, timeout: patience.answer,
-      longestAnswer: Self.longestAnswer)
+      method, base + path, bearer: bearer, body: body, timeout: timeouts.answer,
+      maxResponseBytes: Self.maxResponseBytes)
     let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
     try expectAccess([reply])
     return reply
@@ -184,14 +184,14 @@ struct CopyServer: Sendable {
 
   /// Rests before the next try; ends the copy when the time is up.
   func pause(_ wait: inout Wait, _ why: String) throws(CopyStop) {
-    guard !patience.isInterrupted() else { throw CopyStop(words: "interrupted") }
-    guard wait.waited < patience.outage else {
+    guard !timeouts.isInterrupted() else { throw CopyStop(words: "interrupted") }
+    guard wait.waited < timeouts.outage else {
       throw CopyStop(
         words: "\(base) has not worked for \(Int(wait.waited)) s: \(why); see its log, and give "
           + "the same command again when it is ready")
     }
-    patience.tell("waiting for \(base): \(why)")
-    patience.rest(wait.next)
+    timeouts.tell("waiting for \(base): \(why)")
+    timeouts.rest(wait.next)
     wait.waited += wait.next
     wait.next = min(wait.next * 2, 10)
   }

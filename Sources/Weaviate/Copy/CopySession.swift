@@ -17,7 +17,7 @@ struct CopySession {
     for node in nodes.dropFirst() { _ = try node.greet("/v1/schema") }
     let available = Set(sources.flatMap(\.collections.keys)).sorted()
     for name in collections.isEmpty ? available : Set(collections).sorted() {
-      if NodeInquiry.isPlain(name), let copy = CollectionCopy(name, from: sources, to: target) {
+      if NodeQuery.isPlain(name), let copy = CollectionCopy(name, from: sources, to: target) {
         copies.append(copy)
         continue
       }
@@ -94,7 +94,7 @@ struct CopySession {
 
   private func pass(_ step: (CollectionCopy) throws(CopyStop) -> Void) throws(CopyStop) {
     for copy in copies {
-      guard !target.server.patience.isInterrupted() else { throw CopyStop(words: "interrupted") }
+      guard !target.server.timeouts.isInterrupted() else { throw CopyStop(words: "interrupted") }
       try copy.attempt(step)
     }
   }

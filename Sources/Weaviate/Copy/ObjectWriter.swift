@@ -38,7 +38,7 @@ struct ObjectWriter {
       let reply = try target.send(
         .post, "/v1/batch/objects?consistency_level=ALL",
         StoredObject.batch(waiting.map(\.newest.withoutReferences), in: place))
-      if reply.status == 200, let answer = BatchAnswer(reply.body, count: waiting.count) {
+      if reply.status == 200, let answer = BatchResult(reply.body, count: waiting.count) {
         let passing = try take(answer, of: waiting)
         guard let words = passing.first?.words else { return }
         tries += 1
@@ -46,7 +46,7 @@ struct ObjectWriter {
         if tries >= Self.maxTries, passing.count * 2 <= objects.count { return try giveUp(passing) }
         try target.pause(&wait, words)
         waiting = try stillMissing(passing.map(\.object))
-      } else if CopyServer.isAway(reply) || BatchAnswer.mayPass(reply.message) {
+      } else if CopyServer.isAway(reply) || BatchResult.mayPass(reply.message) {
         try target.pause(&wait, reply.message)
         try expectCollection()
         waiting = try stillMissing(waiting)
@@ -80,7 +80,7 @@ struct ObjectWriter {
 
   /// Counts what a batch did; returns what may be tried again.
   private mutating func take(
-    _ answer: BatchAnswer, of objects: [ObjectVersions]
+    _ answer: BatchResult, of objects: [ObjectVersions]
   ) throws(CopyStop) -> [Failure] {
     var passing: [Failure] = []
     for (object, words) in zip(objects, answer.failures) {
@@ -89,7 +89,7 @@ struct ObjectWriter {
         refusedInARow = 0
         continue
       }
-      if BatchAnswer.mayPass(words) {
+      if BatchResult.mayPass(words) {
         passing.append((object, words))
       } else {
         try refuse(object, words)

@@ -13,7 +13,7 @@ struct PlaceReader {
 
   /// The next objects of the sources in id order, without the target's versions; nil at the end.
   mutating func nextOfSources() throws(CopyStop) -> [ObjectVersions]? {
-    guard !target.patience.isInterrupted() else { throw CopyStop(words: "interrupted") }
+    guard !target.timeouts.isInterrupted() else { throw CopyStop(words: "interrupted") }
     for index in cursors.indices { try cursors[index].fill() }
     // Every source has been read up to this id.
     guard let last = cursors.compactMap({ $0.buffer.last?.id }).min() else { return nil }

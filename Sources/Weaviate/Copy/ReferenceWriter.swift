@@ -33,7 +33,7 @@ struct ReferenceWriter {
       let replies = try target.put(zip(objects, lists).map { request($0.id, property, $1) })
       for (index, reply) in replies.enumerated() where reply.status != 200 {
         var failure: String? = reply.message
-        if BatchAnswer.lacksReferred(reply.message) {
+        if BatchResult.lacksReferred(reply.message) {
           failure = try writeDangling(lists[index], of: objects[index], property)
         }
         if let failure { name(objects[index], failure) }
@@ -70,7 +70,7 @@ struct ReferenceWriter {
     let reply = try target.send(
       .post, "/v1/batch/references?consistency_level=ALL",
       String(decoding: body.bytes, as: UTF8.self))
-    let failures = BatchAnswer(reply.body, count: list.count)?.failures ?? [reply.message]
+    let failures = BatchResult(reply.body, count: list.count)?.failures ?? [reply.message]
     return failures.compactMap { $0 }.first
   }
 
@@ -89,7 +89,7 @@ struct ReferenceWriter {
     }
     let reply = try target.sendUntilAnswered(
       .post, "/v1/batch/objects?consistency_level=ALL", StoredObject.batch([whole], in: place))
-    let failures = BatchAnswer(reply.body, count: 1)?.failures ?? [reply.message]
+    let failures = BatchResult(reply.body, count: 1)?.failures ?? [reply.message]
     if let failure = failures[0] { name(object, failure) }
   }
 }

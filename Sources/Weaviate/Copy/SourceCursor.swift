@@ -59,7 +59,7 @@ struct SourceCursor {
       }
       // A tenant that was just made active, or a node that has just started, needs a moment.
       tries += 1
-      guard tries < 5, reply.status >= 500 || BatchAnswer.mayPass(reply.message) else {
+      guard tries < 5, reply.status >= 500 || BatchResult.mayPass(reply.message) else {
         let position = after.isEmpty ? "" : " behind \(after)"
         throw CopyStop(
           words: "cannot be read\(position) from \(server.base): \(reply.message)", isPartial: true)

@@ -15,7 +15,7 @@ struct TenantStates {
   /// False without a leader: then only the active tenants are known.
   private(set) var isComplete = true
   /// The most tenants that servers take in one request.
-  static let mostAtOnce = 100
+  static let maxAtOnce = 100
 
   /// Reads them.
   init(of collection: String, on server: CopyServer) throws(CopyStop) {
@@ -48,7 +48,7 @@ struct TenantStates {
 
   /// What servers allow for a tenant's name.
   private static func isPlain(_ name: String) -> Bool {
-    NodeInquiry.isPlain(name.replacing("-", with: "_"))
+    NodeQuery.isPlain(name.replacing("-", with: "_"))
   }
 
   /// Creates the tenants that are not there, in the state that is given for each.
@@ -82,7 +82,7 @@ struct TenantStates {
   private func change(_ method: HTTPRequest.Method, _ wanted: [String: State]) throws(CopyStop) {
     var rest = wanted.sorted { $0.key < $1.key }[...]
     while !rest.isEmpty {
-      let list = rest.prefix(Self.mostAtOnce).map { name, state in
+      let list = rest.prefix(Self.maxAtOnce).map { name, state in
         #"{"name":"\#(name)","activityStatus":"\#(state.rawValue)"}"#
       }
       // The same state may be asked for twice; a tenant that is there already is passed over.

@@ -118,7 +118,7 @@ package struct Probe: Sendable {
     transport.send(nodes.map { record.read(from: $0, through: through.base, settings) })
   }
 
-  private func sight(_ reply: HTTPReply, after seconds: Double) -> ProbeReport.Sight {
+  private func sight(_ reply: HTTPReply, after seconds: Double) -> ProbeReport.Visibility {
     switch reply.status {
     case 200: .shown(after: seconds)
     case 404: .absent
@@ -132,14 +132,14 @@ package struct Probe: Sendable {
 
   // MARK: After
 
-  private static let mostDeletions = 4
+  private static let maxDeletions = 4
 
   /// Deletes until no node that can be asked shows the record.
   ///
   /// The answer to the deletion proves nothing: it is 204 with a node stopped, on a split cluster
   /// after ten seconds, and for a record that is not there.
   private func remove(_ report: inout ProbeReport) {
-    for attempt in 1...Self.mostDeletions {
+    for attempt in 1...Self.maxDeletions {
       if let reply = transport.send([record.delete(through: through.base, settings)]).first {
         report.delete = ProbeReport.Step(reply)
       }
@@ -147,7 +147,7 @@ package struct Probe: Sendable {
       guard !report.stillOn.isEmpty || report.delete?.isSuccess != true else { return }
       // Without a leader each attempt takes seconds and fails; nothing was written there either.
       if report.stillOn.isEmpty, report.write?.isSuccess != true { return }
-      if attempt < Self.mostDeletions { rest(0.3 * Double(attempt)) }
+      if attempt < Self.maxDeletions { rest(0.3 * Double(attempt)) }
     }
   }
 

@@ -47,7 +47,7 @@ package enum ProbePlan: Equatable, Sendable {
     }
     let record = ProbeRecord(
       collection: collection, tenant: tenant,
-      property: schema.textProperties.first(where: NodeInquiry.isPlain))
+      property: schema.textProperties.first(where: NodeQuery.isPlain))
     let watched = schema.factor == 1 ? [holder(schema, tenant, cluster, nodes)] : nodes
     return .ready(record, through: through, nodes: watched, factor: schema.factor)
   }
@@ -86,7 +86,7 @@ package enum ProbePlan: Equatable, Sendable {
   private static func schema(
     _ collection: String, _ view: NodeView?, _ cluster: ClusterView, _ settings: ProbeSettings
   ) throws(Refusal) -> CollectionSchema {
-    guard NodeInquiry.isPlain(collection) else {
+    guard NodeQuery.isPlain(collection) else {
       throw Refusal(why: "`\(collection)` is no name of a collection")
     }
     guard let known = view?.localSchema ?? view?.schema else {
@@ -134,7 +134,7 @@ package enum ProbePlan: Equatable, Sendable {
       throw Refusal(why: "`\(schema.name)` has tenants; name an active one with --tenant")
     }
     // What servers allow for a tenant's name; anything else cannot exist.
-    let isPlain = NodeInquiry.isPlain(String(tenant.filter { $0 != "-" && $0 != "." }))
+    let isPlain = NodeQuery.isPlain(String(tenant.filter { $0 != "-" && $0 != "." }))
     let state = cluster.views.compactMap { $0.tenantStates[schema.name]?[tenant] }.first
     switch state {
     case "HOT", "ACTIVE":

@@ -1,5 +1,5 @@
 extension ProbeRecord {
-  private static let longestAnswer = 1 << 20
+  private static let maxResponseBytes = 1 << 20
 
   /// Stands for the name of the one node that holds the record, where that is not known.
   package static let unknownHolder = "the node of its shard"
@@ -16,7 +16,7 @@ extension ProbeRecord {
       .post, "\(base)/v1/objects?consistency_level=\(settings.level.rawValue)",
       bearer: settings.bearer,
       body: "{\"class\":\"\(collection)\",\"id\":\"\(id)\",\"properties\":{\(properties)}\(place)}",
-      timeout: settings.patience, longestAnswer: Self.longestAnswer)
+      timeout: settings.timeout, maxResponseBytes: Self.maxResponseBytes)
   }
 
   /// Reads the copy that one node holds.
@@ -27,14 +27,14 @@ extension ProbeRecord {
       node == Self.unknownHolder ? "consistency_level=ONE" : "node_name=\(Self.escaped(node))"
     return HTTPRequest(
       .get, path(base, query), bearer: settings.bearer,
-      timeout: settings.patience, longestAnswer: Self.longestAnswer)
+      timeout: settings.timeout, maxResponseBytes: Self.maxResponseBytes)
   }
 
   /// Deletes it on every replica that can be reached.
   func delete(through base: String, _ settings: ProbeSettings) -> HTTPRequest {
     HTTPRequest(
       .delete, path(base, "consistency_level=ALL"), bearer: settings.bearer,
-      timeout: settings.patience, longestAnswer: Self.longestAnswer)
+      timeout: settings.timeout, maxResponseBytes: Self.maxResponseBytes)
   }
 
   private func path(_ base: String, _ query: String) -> String {

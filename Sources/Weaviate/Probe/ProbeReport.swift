@@ -17,7 +17,7 @@ package struct ProbeReport: Equatable, Sendable {
   }
 
   /// Whether a node shows the record.
-  package enum Sight: Equatable, Sendable {
+  package enum Visibility: Equatable, Sendable {
     /// So many seconds after the acknowledgement.
     case shown(after: Double)
     /// It answered that it has no such object.
@@ -37,11 +37,11 @@ package struct ProbeReport: Equatable, Sendable {
   /// nil when nothing was written.
   package var write: Step?
   /// What each node showed after the write.
-  package var sights: [String: Sight] = [:]
+  package var sights: [String: Visibility] = [:]
   /// The last deletion.
   package var delete: Step?
   /// What each node showed after the deletion.
-  package var remains: [String: Sight] = [:]
+  package var remains: [String: Visibility] = [:]
   /// Why it ended early; empty when it did not.
   package var stopped = ""
 

@@ -10,7 +10,7 @@ package struct ProbeSettings: Sendable {
   package var bearer: String?
   package var level = ProbeLevel.quorum
   /// Seconds for one request; a split cluster answers after twenty.
-  package var patience = 35.0
+  package var timeout = 35.0
   /// Seconds in which every replica has to show the record.
   package var wait = 10.0
   /// Write although the cluster is split, leaderless or differs.

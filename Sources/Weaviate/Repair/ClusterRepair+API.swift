@@ -68,7 +68,7 @@ extension ClusterRepair {
     guard let list = try require(node, "/v1/schema")["classes"] else {
       throw RepairStop.failed("\(node.service) does not send its schema")
     }
-    return list.elements.compactMap(CollectionSchema.init).filter { NodeInquiry.isPlain($0.name) }
+    return list.elements.compactMap(CollectionSchema.init).filter { NodeQuery.isPlain($0.name) }
       .sorted { $0.name < $1.name }
   }
 
@@ -86,7 +86,7 @@ extension ClusterRepair {
     let tenants = try require(node, "/v1/schema/\(collection.name)/tenants").elements
     return tenants.filter { ["HOT", "ACTIVE"].contains($0["activityStatus"]?.string ?? "HOT") }
       .compactMap { $0["name"]?.string }
-      .filter { NodeInquiry.isPlain($0.replacing("-", with: "_")) }.sorted()
+      .filter { NodeQuery.isPlain($0.replacing("-", with: "_")) }.sorted()
       .prefix(Self.maxTenants).map { CopyPlace(collection: collection.name, tenant: $0) }
   }
 

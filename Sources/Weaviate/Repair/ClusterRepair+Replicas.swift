@@ -80,7 +80,7 @@ extension ClusterRepair {
     let list = try require(readyNode(), "/v1/nodes?output=verbose")["nodes"]?.elements ?? []
     let shards = list.compactMap(NodeStatus.init).flatMap { $0.shards ?? [] }.filter {
       $0.indexingStatus == "READONLY"
-        && NodeInquiry.isPlain(($0.collection + $0.name).replacing("-", with: "_"))
+        && NodeQuery.isPlain(($0.collection + $0.name).replacing("-", with: "_"))
     }
     return Set(shards.map { "\($0.collection)/shards/\($0.name)" }).sorted()
   }

@@ -75,7 +75,7 @@ struct OldData {
       String($0.dropLast(8))
     }
     let folders = try inside(ClusterRepair.listCollections) + pending
-    for folder in Set(folders).sorted() where NodeInquiry.isPlain(folder) {
+    for folder in Set(folders).sorted() where NodeQuery.isPlain(folder) {
       if let settings = known.values.first(where: { $0.name.lowercased() == folder }) {
         guard try pending.contains(folder) || lacksReplicas(settings) else { continue }
         // The cluster gets the collection with its real factor, not with that of the copy.
@@ -86,7 +86,7 @@ struct OldData {
         try repair.require(node, "/v1/schema/\(settings.name)", .delete)
         try rebuild(settings.name, shards: shards, settings: settings.creation(without: []))
       } else if orphans || pending.contains(folder) {
-        guard let name = try inside(Self.findName, folder).first, NodeInquiry.isPlain(name) else {
+        guard let name = try inside(Self.findName, folder).first, NodeQuery.isPlain(name) else {
           throw RepairStop.failed(
             "no schema and no RAFT log names the collection of the folder \(folder) in "
               + "\(node.service); rename it to \(folder).lost to go on without it")

@@ -6,7 +6,7 @@
 package enum NodeNaming {
   /// The expected nodes with the names that can be told.
   package static func named(
-    _ expected: [ExpectedNode], answers: [SavedAnswer]
+    _ expected: [ExpectedNode], answers: [SavedResponse]
   ) -> [ExpectedNode] {
     let cluster = ClusterView(expected: expected, answers: answers)
     let members = Set(cluster.listing.flatMap { ($0.nodes ?? []).map(\.name) })

@@ -21,7 +21,7 @@ extension NodeView {
 
   /// Why an answer says nothing; nil where this version simply does not have the question.
   private static func reason(
-    _ question: SavedAnswer.Question, _ failure: Failure
+    _ question: SavedResponse.APIRequest, _ failure: Failure
   ) -> String? {
     let words = failure.message.trimmingBlanks
     switch (failure.status, question) {
@@ -54,7 +54,7 @@ extension NodeView {
   }
 }
 
-extension SavedAnswer.Question {
+extension SavedResponse.APIRequest {
   /// The name under which a recording saves the answer, without extension.
   package var name: String {
     switch self {

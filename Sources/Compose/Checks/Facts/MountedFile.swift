@@ -9,11 +9,11 @@ struct MountedFile {
   let bytes: [UInt8]
 
   /// The most bytes of a file that a check looks at.
-  private static let mostBytes = 1 << 20
+  private static let maxBytes = 1 << 20
 
   /// The lines without their ends, with 1-based numbers.
   var lines: [(number: Int, text: String)] {
-    let text = String(decoding: bytes.prefix(Self.mostBytes), as: UTF8.self)
+    let text = String(decoding: bytes.prefix(Self.maxBytes), as: UTF8.self)
     return text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }.enumerated()
       .map { ($0.offset + 1, String($0.element)) }
   }

@@ -1,15 +1,15 @@
 /// How far apart two names are, to find the one that was meant.
 package enum Spelling {
   /// The longest name that is compared; longer ones are no host names.
-  private static let longestName = 64
-  private static let mostCandidates = 256
+  private static let maxNameLength = 64
+  private static let maxCandidates = 256
 
   /// The number of letters to insert, delete, replace or swap with a neighbour.
   ///
   /// - Complexity: O(n·m) in the lengths, which are at most 64.
   package static func distance(_ one: String, _ other: String) -> Int {
-    let a = Array(one.utf8.prefix(longestName))
-    let b = Array(other.utf8.prefix(longestName))
+    let a = Array(one.utf8.prefix(maxNameLength))
+    let b = Array(other.utf8.prefix(maxNameLength))
     var beforeLast: [Int] = []
     var last = Array(0...b.count)
     for (i, letter) in a.enumerated() {
@@ -29,7 +29,7 @@ package enum Spelling {
   /// The candidate nearest to a misspelt name; nil when none is near or two are equally near.
   package static func nearest(_ name: String, in candidates: [String]) -> String? {
     let limit = max(1, min(3, name.utf8.count / 3))
-    let ranked = candidates.prefix(mostCandidates).filter { $0 != name }
+    let ranked = candidates.prefix(maxCandidates).filter { $0 != name }
       .map { (distance: distance(name.lowercased(), $0.lowercased()), name: $0) }
       .sorted { ($0.distance, $0.name) < ($1.distance, $1.name) }
     guard let best = ranked.first, best.distance <= limit else { return nil }

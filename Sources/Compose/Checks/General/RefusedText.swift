@@ -62,7 +62,7 @@ struct RefusedText: ComposeCheck {
     let first = warnings[0]
     let more = warnings.count == 1 ? "" : " (and \(warnings.count - 1) more)"
     var remedies: [String] = []
-    for warning in warnings.prefix(Finding.mostSamples) where !remedies.contains(warning.remedy) {
+    for warning in warnings.prefix(Finding.maxSamples) where !remedies.contains(warning.remedy) {
       remedies.append(warning.remedy)
     }
     let isRefused = rule.id != notRead.id

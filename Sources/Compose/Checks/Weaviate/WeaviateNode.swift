@@ -18,8 +18,8 @@ struct WeaviateNode {
   init?(_ service: ComposeService) {
     let image = service.imageReference
     let namesIt = image.map { $0.name == "weaviate" } ?? false
-    let tellTales = service.environment.filter { Self.tellTale.contains($0.name) }
-    guard namesIt || tellTales.count >= 2 else { return nil }
+    let markers = service.environment.filter { Self.markerVariables.contains($0.name) }
+    guard namesIt || markers.count >= 2 else { return nil }
     self.service = service
     let isVersioned = image?.name.contains("weaviate") ?? false
     version = isVersioned ? (image?.tag).flatMap(WeaviateVersion.init(tag:)) : nil
@@ -29,7 +29,7 @@ struct WeaviateNode {
     joinEntries = settings["CLUSTER_JOIN"]?.list.map(GossipEntry.init) ?? []
   }
 
-  private static let tellTale: Set<String> = [
+  private static let markerVariables: Set<String> = [
     "CLUSTER_HOSTNAME", "CLUSTER_GOSSIP_BIND_PORT", "DEFAULT_VECTORIZER_MODULE",
     "PERSISTENCE_DATA_PATH", "RAFT_BOOTSTRAP_EXPECT", "RAFT_JOIN",
     "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED",

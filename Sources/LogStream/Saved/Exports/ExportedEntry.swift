@@ -16,18 +16,18 @@ struct ExportedFields {
   /// Names in small letters, those of nested values joined by points.
   private(set) var values: [(name: String, value: String)] = []
 
-  private static let mostFields = 400
-  private static let deepest = 5
+  private static let maxFields = 400
+  private static let maxDepth = 5
 
   mutating func add(_ name: String, _ value: String) {
-    guard values.count < Self.mostFields else { return }
+    guard values.count < Self.maxFields else { return }
     values.append((name.lowercased(), value))
   }
 
   /// Adds the fields of an object; those of objects in it, too.
   mutating func add(_ object: ByteText, below parent: String = "", depth: Int = 0) {
     var fields: [FieldRange] = []
-    guard depth < Self.deepest, JSONObjectScanner.scan(object, into: &fields) else { return }
+    guard depth < Self.maxDepth, JSONObjectScanner.scan(object, into: &fields) else { return }
     for field in fields {
       let name = parent + field.name(in: object).string
       let value = field.value(in: object)

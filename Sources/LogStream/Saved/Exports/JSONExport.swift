@@ -15,7 +15,7 @@ struct JSONExport {
     "events", "data", "result", "results", "hits", "entries", "logs", "items", "values", "records",
     "streams",
   ]
-  private static let deepest = 6
+  private static let maxDepth = 6
 
   /// Reads at most so many entries.
   init(_ text: ByteText, most: Int = .max) {
@@ -55,7 +55,7 @@ struct JSONExport {
   }
 
   private mutating func take(_ value: Range<Int>, depth: Int) {
-    guard depth < Self.deepest else { return }
+    guard depth < Self.maxDepth else { return }
     if text.byte(value.lowerBound) == UInt8(ascii: "[") {
       if !takeRow(value) { takeElements(of: value.lowerBound, depth: depth + 1) }
       return

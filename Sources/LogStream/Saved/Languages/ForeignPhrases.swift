@@ -27,7 +27,7 @@ struct ForeignPhrases: Sendable {
   static let plain = ForeignPhrases(isEscaped: false)
   static let escaped = ForeignPhrases(isEscaped: true)
 
-  private static let longestFree = 300
+  private static let maxGapLength = 300
 
   private init(isEscaped: Bool) {
     for language in [Self.german, Self.french, Self.japanese] {
@@ -81,7 +81,7 @@ struct ForeignPhrases: Sendable {
     for (number, literal) in phrase.foreign.enumerated() {
       let found = literal.withUnsafeBytes { bytes -> Int? in
         if number == 0 { return line.holds(bytes, at: at) ? at : nil }
-        let last = min(line.count, at + Self.longestFree)
+        let last = min(line.count, at + Self.maxGapLength)
         return (at..<max(at, last)).first { line.holds(bytes, at: $0) }
       }
       guard let found else { return nil }

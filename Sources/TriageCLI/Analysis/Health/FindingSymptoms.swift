@@ -6,7 +6,7 @@ import Health
 /// Adds what signatures know to the symptoms of a log, so that the health table judges findings too.
 struct FindingSymptoms {
   let ignored: IgnoreList
-  private let endings: Endings
+  private let endings: ResolutionRules
   /// The findings that some later line ends.
   private let endable: Set<String>
   private let classes: [String: Set<FailureClass>]
@@ -14,7 +14,7 @@ struct FindingSymptoms {
   init(_ findings: FindingSet, rules: [String: [String]], causes: CauseLibrary, ignored: IgnoreList)
   {
     self.ignored = ignored
-    endings = Endings(findings.all, rules: rules)
+    endings = ResolutionRules(findings.all, rules: rules)
     endable = Set(rules.values.joined())
     classes = causes.classesOfEvidence
   }

@@ -13,10 +13,10 @@ struct PatternFolders {
     .init(.usage, "usage error"),
   ]
 
-  init(_ words: CommandWords, _ surroundings: Surroundings) {
+  init(_ words: CommandWords, _ commandContext: CommandContext) {
     sources = Result { () throws(PatternSources.Missing) in
       try PatternSources(
-        named: surroundings.environment["LOGTRIAGE_PATTERNS"], adding: words.all("--patterns"))
+        named: commandContext.environment["LOGTRIAGE_PATTERNS"], adding: words.all("--patterns"))
     }
   }
 
@@ -37,7 +37,7 @@ struct PatternFolders {
     use { sources in
       let folders = sources.folders
       let library = SignatureLibrary(folders)
-      let speech = TriageKnowledge.failures(library.speechFiles)
+      let speech = TriageKnowledge.failures(library.knowledgeFiles)
       var outcome = body(library)
       outcome.errors +=
         (TriageKnowledge.problems(of: library, speech, in: folders) + library.replacements)

@@ -14,7 +14,7 @@ enum PatternsCheck {
     let root = path.map(root)
     let base = root.map { PatternFolder($0) } ?? .builtIn
     let library = SignatureLibrary([base] + added.map { PatternFolder($0) })
-    let knowledge = TriageKnowledge.failures(library.speechFiles)
+    let knowledge = TriageKnowledge.failures(library.knowledgeFiles)
     let all =
       SignatureCheck(library).problems.map(\.description) + causeProblems(library)
       + knowledge.problems.map(\.description)

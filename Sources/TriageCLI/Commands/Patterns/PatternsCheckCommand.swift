@@ -15,9 +15,9 @@ package enum PatternsCheckCommand: Command {
     examples: ["logtriage patterns check Patterns"], statuses: PatternFolders.statuses)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    PatternFolders(words, surroundings).use { sources in
+    PatternFolders(words, commandContext).use { sources in
       // In a checkout its own folder is meant, not what was built into the program.
       let here = PatternFolder.isFolder("Patterns") == true ? "Patterns" : nil
       return PatternsCheck.run(words.operands.first ?? here ?? sources.replacement, sources.added)

@@ -19,9 +19,9 @@ package enum PatternsCountCommand: Command {
     statuses: PatternFolders.statuses)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    PatternFolders(words, surroundings).withLibrary { library in
+    PatternFolders(words, commandContext).withLibrary { library in
       count(SignaturePrefilter(library.signatures), words.operands)
     }
   }
@@ -31,7 +31,7 @@ package enum PatternsCountCommand: Command {
   {
     let literals = prefilter.literals.map { String(decoding: $0, as: UTF8.self) }
     guard !paths.isEmpty else { return (literals.map { $0 + "\n" }.joined(), "", 0) }
-    var census = LiteralCensus(prefilter)
+    var census = LiteralCounter(prefilter)
     for path in paths {
       do throws(LogStreamError) {
         try read(path) { census.add($0) }

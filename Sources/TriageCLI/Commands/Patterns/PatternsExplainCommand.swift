@@ -12,9 +12,9 @@ package enum PatternsExplainCommand: Command {
     ], statuses: PatternFolders.statuses)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    PatternFolders(words, surroundings).withLibrary {
+    PatternFolders(words, commandContext).withLibrary {
       explain($0, words.operands.joined(separator: " "))
     }
   }

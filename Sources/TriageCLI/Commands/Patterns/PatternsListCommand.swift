@@ -12,9 +12,9 @@ package enum PatternsListCommand: Command {
     examples: ["logtriage patterns list raft leader"], statuses: PatternFolders.statuses)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    PatternFolders(words, surroundings).withLibrary { list($0, words.operands) }
+    PatternFolders(words, commandContext).withLibrary { list($0, words.operands) }
   }
 
   private static func list(_ library: SignatureLibrary, _ words: [String])

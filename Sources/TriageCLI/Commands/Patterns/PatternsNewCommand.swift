@@ -7,7 +7,7 @@ package enum PatternsNewCommand: Command {
     examples: ["logtriage patterns new app.log:12"], statuses: PatternFolders.statuses)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     SignatureDraft.run(words.operands[0])
   }

@@ -9,8 +9,8 @@ package enum PatternsPathCommand: Command {
     examples: ["logtriage patterns path"], statuses: PatternFolders.statuses)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    PatternFolders(words, surroundings).listing
+    PatternFolders(words, commandContext).listing
   }
 }

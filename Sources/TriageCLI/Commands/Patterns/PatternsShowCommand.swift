@@ -13,9 +13,9 @@ package enum PatternsShowCommand: Command {
     statuses: PatternFolders.statuses)
 
   package static func run(
-    _ words: CommandWords, _ surroundings: Surroundings
+    _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    PatternFolders(words, surroundings).withLibrary { show($0, words.operands[0]) }
+    PatternFolders(words, commandContext).withLibrary { show($0, words.operands[0]) }
   }
 
   private static func show(_ library: SignatureLibrary, _ id: String) -> CommandLineProgram.Outcome

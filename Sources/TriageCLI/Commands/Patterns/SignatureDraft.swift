@@ -8,7 +8,7 @@ import Signatures
 
 /// `logtriage patterns new`: a signature file made of a line of a log.
 enum SignatureDraft {
-  private static let mostBytes = 64 << 20
+  private static let maxBytes = 64 << 20
 
   /// Drafts the signature of `FILE:LINE`, the line counted from 1.
   static func run(_ place: String) -> CommandLineProgram.Outcome {
@@ -16,7 +16,7 @@ enum SignatureDraft {
       number > 0
     else { return ("", "error: patterns new needs FILE:LINE, such as app.log:12\n", 2) }
     let path = String(place[..<colon])
-    guard let content = FileManager.default.contents(atPath: path), content.count <= mostBytes
+    guard let content = FileManager.default.contents(atPath: path), content.count <= maxBytes
     else {
       return ("", "error: \(path) cannot be read\n", 2)
     }

@@ -1,0 +1,52 @@
+package import Findings
+
+/// Tells which findings are over, by a later line of the same service or by the state of an API.
+package struct ResolutionRules {
+  private typealias Resolver = (finding: Finding, ends: [Pattern])
+
+  /// By subject, since a line ends lines of its own service only: a stack may have a thousand.
+  private var lines: [Subject?: [Resolver]] = [:]
+  private var states: [Resolver] = []
+
+  /// The rules give for the id of a finding what it ends: ids, or `prefix/*`.
+  package init(_ findings: [Finding], rules: [String: [String]]) {
+    for finding in findings {
+      guard let ends = rules[finding.id]?.map(Pattern.init) else { continue }
+      if finding.kind == .log {
+        lines[finding.subject, default: []].append((finding, ends))
+      } else {
+        states.append((finding, ends))
+      }
+    }
+  }
+
+  package func isOver(_ finding: Finding) -> Bool {
+    func applies(_ ender: Resolver) -> Bool {
+      ender.finding.id != finding.id && ender.ends.contains { $0.matches(finding.id) }
+    }
+    if finding.kind == .log, finding.severity >= .warning, states.contains(where: applies) {
+      return true
+    }
+    let enders = (lines[finding.subject] ?? []).filter(applies).map(\.finding)
+    return enders.contains { $0.mentions == nil && Self.isLater($0, than: finding) }
+      || Self.isEachNamedLater(finding, in: enders.compactMap(\.mentions))
+  }
+
+  /// A line that names nothing may be about anything, so it is never answered.
+  private static func isEachNamedLater(_ finding: Finding, in later: [Mentions]) -> Bool {
+    guard let own = finding.mentions, own.count == finding.count, let things = own.last else {
+      return false
+    }
+    return things.allSatisfy { name, time in later.contains { $0.last?[name] ?? .min > time } }
+  }
+
+  private static func isLater(_ ender: Finding, than finding: Finding) -> Bool {
+    guard let end = ender.last, let last = finding.last else { return false }
+    if end != last { return end > last }
+    // Many logs tell whole seconds only; then their lines tell the order.
+    guard let one = ender.samples.last, let other = finding.samples.last, let here = one.line,
+      let there = other.line
+    else { return false }
+    return one.source == other.source && here > there
+  }
+}

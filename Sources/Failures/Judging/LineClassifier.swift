@@ -1,0 +1,378 @@
+import Findings
+import Health
+import YAML
+
+/// Judges lines of one container by the wordings that are known.
+struct LineClassifier {
+  let knowledge: FailureKnowledge
+  let likeness: Lazy<SimilarityClassifier>
+  /// The products that the container runs.
+  let products: Set<Int>
+  /// The images of the service, whose tags tell the versions of the products.
+  var images: [String] = []
+
+  /// How much the parts of a judgement count; what each means stands in the module's page.
+  private enum Weight {
+    static let wording = 1.2
+    static let hint = 0.8
+    static let leadsUp = 0.4
+    static let ownRefusal = 2.0
+  }
+
+  /// Shorter refusals of other products say nothing here.
+  private static let longRefusal = 18
+  /// A class is clear where it has this many times the weight of the next.
+  private static let clear = 1.3
+
+  /// What each line of a record says.
+  func lines(of spoken: CandidateLine) -> [ClassifiedLine] {
+    let lines = spoken.said.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
+      .filter { $0.offset < 200 && $0.element.contains { !$0.isWhitespace } }
+    guard !lines.isEmpty else { return [judge(Substring(spoken.written), offset: 0, of: spoken)] }
+    let judged = lines.map { judge($0.element, offset: $0.offset, of: spoken) }
+    return judged[0].isHarmless ? judged.filter { !Self.isDetail($0.said[...]) } : judged
+  }
+
+  private static func isDetail(_ line: Substring) -> Bool {
+    line.hasPrefix("DETAIL:") || line.hasPrefix("HINT:")
+  }
+
+  /// Adds to the chosen line what the rest of its record tells.
+  private func completed(_ line: ClassifiedLine) -> ClassifiedLine {
+    var (judged, spoken) = (line, line.spoken)
+    let details = spoken.said.split(separator: "\n").filter(Self.isDetail)
+    if !details.isEmpty {
+      if judged.ground < .wording,
+        let known = details.lazy.map({ judge($0, offset: 0, of: spoken) })
+          .first(where: { $0.ground >= .wording })
+      {
+        (judged.failureClass, judged.ground) = (known.failureClass, known.ground)
+        judged.isClear = known.isClear
+      }
+      judged.evidence = Evidence(
+        source: judged.evidence.source, line: judged.evidence.line, time: judged.evidence.time,
+        text: ([judged.evidence.text] + details.map(String.init)).joined(separator: " "))
+    }
+    if spoken.isHarmless || judged.failureClass?.isAboutClient == true && spoken.isSteady {
+      judged.isClear = false
+    }
+    if judged.objects.isEmpty {
+      judged.objects =
+        spoken.said.split(separator: "\n").lazy.map { NamedObjects.all(in: String($0)) }
+        .first { !$0.isEmpty } ?? []
+    }
+    return judged
+  }
+
+  private func judge(_ text: Substring, offset: Int, of spoken: CandidateLine) -> ClassifiedLine {
+    let form = LineForm(text)
+    let line = String(text)
+    let findings = Findings(in: line, knowledge: knowledge, products: products, images: images)
+    let names = NamedObjects.all(in: line)
+    let level = Self.level(of: spoken.loudness, text)
+    let isPlain = findings.mark != .failure && findings.known == 0 && level == 0
+    let signs = LineFeatures(
+      level: level, hasMark: findings.mark == .failure,
+      classWeight: findings.classes.first?.weight ?? 0,
+      known: findings.known, hasNames: !names.isEmpty, isPointer: findings.isPointer,
+      isQuiet: spoken.loudness == .quiet, isKnownNoTrouble: spoken.isHarmless, isPlain: isPlain,
+      givesReason: line.dropFirst(10).contains(": "), form: form)
+
+    var judged = ClassifiedLine(
+      evidence: Evidence(
+        source: spoken.source, line: spoken.lineNumber(at: offset), time: spoken.time,
+        text: Self.shortened(offset == 0 ? spoken.written : line, around: findings.focus)),
+      said: line, spoken: spoken, offset: offset, score: signs.score, failureClass: nil,
+      ground: .none, isClear: false,
+      refusal: findings.refusal,
+      example: nil, objects: Self.distinct(findings.objects + names),
+      isHarmless: findings.isHarmless, count: spoken.count, first: spoken.first, last: spoken.last,
+      loudness: spoken.loudness, reportsFailure: !isPlain || findings.mark == nil,
+      isPlain: isPlain,
+      level: level,
+      isAside: findings.isAside, isFrame: form.isFrame, leadsOn: form.leadsOn,
+      lastTime: spoken.lastTime,
+      lastLine: spoken.lastLine)
+    judged.isGivenUp = findings.isGivenUp
+    if let top = findings.classes.first {
+      judged.failureClass = top.failureClass
+      judged.ground = top.ground
+      judged.isClear =
+        findings.classes.dropFirst().first.map {
+          top.weight >= Self.clear * $0.weight
+        } ?? true
+      judged.weights = findings.classes.map { ($0.failureClass, $0.weight) }
+    }
+    return judged
+  }
+
+  /// Of a long line the part around what is known of it; else its front and its end, where the
+  /// reason of a chain stands.
+  private static func shortened(_ text: String, around focus: String) -> String {
+    guard text.count > Evidence.maxTextLength else { return text }
+    if !focus.isEmpty, let place = text.firstRange(of: focus)?.lowerBound {
+      // The front gives way where the end, with the reason, then fits.
+      let room = Evidence.maxTextLength - 4 - text[place...].count
+      let before = text[..<place].suffix(room >= 0 ? room : Evidence.maxTextLength / 4)
+      let rest = text[place...].prefix(Evidence.maxTextLength - before.count - 4)
+      return (before.startIndex == text.startIndex ? "" : "…")
+        + SecretCut.text(text[before.startIndex..<rest.endIndex])
+        + (rest.endIndex == text.endIndex ? "" : "…")
+    }
+    let front = Evidence.maxTextLength / 3
+    return SecretCut.text(text.prefix(front)) + " … "
+      + SecretCut.text(text.suffix(Evidence.maxTextLength - front - 4))
+  }
+
+  /// The class of a line by all that is known: its words, what it is like, and what it names.
+  func classified(_ chosen: ClassifiedLine) -> ClassifiedLine {
+    var line = completed(chosen)
+    guard line.reportsFailure, !line.isPlain || line.ground == .hint else {
+      // Last words such as "starting version 3" are shown, and mean nothing.
+      (line.failureClass, line.ground) = (nil, .none)
+      return line
+    }
+    line = guess(line)
+    if line.failureClass == .fileMissing, line.objects.contains(where: Self.isDevice) {
+      line.failureClass = .deviceMissing
+    }
+    return line
+  }
+
+  /// Where the words only hint at a class, or at none, the known lines that are most like it help.
+  private func guess(_ line: ClassifiedLine) -> ClassifiedLine {
+    guard line.ground <= .hint,
+      let guess = likeness.value.guess(line.said, adding: line.weights),
+      guess.failureClass != line.failureClass
+    else { return line }
+    var line = line
+    line.failureClass = guess.failureClass
+    line.ground = .likeness
+    line.example = guess.example
+    return line
+  }
+
+  /// What is missing below `/dev` was not passed to the container; a few names are in each.
+  private static func isDevice(_ object: String) -> Bool {
+    object.hasPrefix("/dev/")
+      && !["/dev/std", "/dev/null", "/dev/shm", "/dev/fd"].contains(where: object.hasPrefix)
+  }
+
+  private static func distinct(_ names: [String]) -> [String] {
+    var result: [String] = []
+    for name in names where NamedObjects.isObject(name) && !result.contains(name) {
+      result.append(name)
+    }
+    return Array(result.prefix(NamedObjects.most))
+  }
+
+  /// By the record's own level, else by a word for one near the front.
+  private static func level(of loudness: LineLevel, _ text: Substring) -> Double {
+    switch loudness {
+    case .fatal: return 5
+    case .error: return 3
+    case .warning: return 1
+    case .quiet: return 0
+    case .unknown: break
+    }
+    var score = 0.0
+    // `E20260102 03:04:05.000000`, as glog writes it.
+    if text.dropFirst().prefix(8).allSatisfy(\.isNumber), text.count > 20 {
+      switch text.first {
+      case "F": return 5
+      case "E": return 3
+      case "W": return 1
+      case "I": return 0
+      default: break
+      }
+    }
+    // `hs_err_pid7.log` is no error.
+    let words = text.prefix(120).split { !$0.isLetter && !$0.isNumber && !"_./-".contains($0) }
+    for word in words.prefix(20) {
+      switch word.lowercased() {
+      case "fatal", "panic", "emerg", "critical", "crit", "ftl", "crt", "alert": return 5
+      case "error", "err", "severe": score = max(score, 3)
+      case "warning", "warn", "wrn": score = max(score, 1)
+      default: break
+      }
+    }
+    return score
+  }
+}
+
+extension LineClassifier {
+  /// The known wordings in a line, put together.
+  private struct Findings {
+    struct ClassWeight {
+      var failureClass: FailureClass
+      var weight: Double
+      var ground: ClassifiedLine.MatchQuality
+    }
+
+    var classes: [ClassWeight] = []
+    /// The letters of the longest known message.
+    var known = 0
+    var refusal: ProductKnowledge.Refusal?
+    var objects: [String] = []
+    var isPointer = false
+    var isAside = false
+    var isGivenUp = false
+    var isHarmless = false
+    var mark: KeywordFilter.Mark?
+    /// What the heaviest of them matched, as written.
+    var focus = ""
+
+    private typealias Hit = (
+      weight: Double, match: Wording.Match, failureClass: FailureClass, ground: ClassifiedLine.MatchQuality,
+      letters: Int, refusal: ProductKnowledge.Refusal?, leavesReason: Bool
+    )
+
+    init(in line: String, knowledge: FailureKnowledge, products: Set<Int>, images: [String]) {
+      mark = Array(line.utf8).withUnsafeBytes { KeywordFilter.found(in: $0) }
+      var hits: [Hit] = []
+      var harmless = 0
+      let text = FoldedText(line)
+      let matches = knowledge.index.value.matches(in: text)
+      let reason = text.startOfReason
+      let isShared = Self.isShared(matches.map { knowledge.meanings[$0.number] }, knowledge)
+      for (number, wording, match) in matches {
+        // `ENOTFOUND` does not stand in `NamespaceNotFound`.
+        if text.endsCamelWord(at: match.range.lowerBound) { continue }
+        let letters = wording.weight
+        var leavesReason = wording.leavesReason || match.range.upperBound <= reason
+        func add(
+          _ factor: Double, _ failureClass: FailureClass, _ ground: ClassifiedLine.MatchQuality,
+          _ refusal: ProductKnowledge.Refusal? = nil
+        ) {
+          let weight = Double(letters) * (leavesReason ? Weight.leadsUp : factor)
+          hits.append((weight, match, failureClass, ground, letters, refusal, leavesReason))
+        }
+        switch knowledge.meanings[number] {
+        case .failure(let failureClass, isHint: true): add(Weight.hint, failureClass, .hint)
+        case .failure(let failureClass, isHint: false):
+          add(Weight.wording, failureClass, wording.leavesReason ? .hint : .wording)
+        case .refusal(let product, let place):
+          let isOwn = products.contains(product)
+          leavesReason = leavesReason || text.hasReason(behind: match.range.upperBound)
+          guard isOwn || letters >= LineClassifier.longRefusal else { continue }
+          let refusal = knowledge.refusals[product].value[place]
+          // `Failed to start server: …` is what any program says before its own reason.
+          if !isOwn, wording.leavesReason {
+            add(Weight.hint, refusal.failureClass, .hint)
+            continue
+          }
+          // The advice of another product does harm.
+          let isTelling =
+            (isOwn || products.isEmpty && !isShared)
+            && knowledge.products[product].applies(refusal, to: images)
+          add(
+            isOwn ? Weight.ownRefusal : 1, refusal.failureClass, isTelling ? .refusal : .wording,
+            isTelling ? refusal : nil)
+        case .harmless(let product):
+          let counts = product.map { products.contains($0) || letters >= LineClassifier.longRefusal }
+          if counts ?? true, text.beginsWord(at: match.range.lowerBound) {
+            harmless = max(harmless, letters)
+          }
+        case .aside(let sendsElsewhere):
+          // `Unhandled exception: no such table` says why behind the colon.
+          guard sendsElsewhere || !text.hasReason(behind: match.range.upperBound) else { continue }
+          isAside = true
+          isPointer = isPointer || sendsElsewhere
+        case .givenUp: isGivenUp = true
+        case .ready, .sidePort: break
+        }
+      }
+      hits = Self.withLastReason(hits, in: text)
+      hits.sort { ($1.weight, $0.match.range.lowerBound) < ($0.weight, $1.match.range.lowerBound) }
+      take(hits)
+      // Advice for another kind of fault does harm.
+      if refusal?.failureClass != classes.first?.failureClass { refusal = nil }
+      focus =
+        hits.first.map { String(text.text($0.match.range).prefix(40).prefix { $0 != "\"" }) } ?? ""
+      isHarmless = harmless > 0 && harmless >= known
+    }
+
+    /// In `cannot load the settings: open x: permission denied` the system's answer at the end decides.
+    private static func withLastReason(_ hits: [Hit], in text: FoldedText) -> [Hit] {
+      let ending = hits.filter { text.endsWords(at: $0.match.range.upperBound) && !$0.leavesReason }
+      guard let reason = ending.max(by: { $0.letters < $1.letters }),
+        unmistakable.contains(reason.failureClass)
+      else { return hits }
+      return hits.map { hit in
+        guard hit.failureClass != reason.failureClass,
+          hit.failureClass == .settingInvalid || hit.leavesReason
+        else { return hit }
+        var hit = hit
+        (hit.weight, hit.leavesReason) = (min(hit.weight, reason.weight * Weight.leadsUp), true)
+        return hit
+      }
+    }
+
+    /// Answers that mean the same whatever was tried; `no such file` does not.
+    private static let unmistakable: Set<FailureClass> = [
+      .pathNotPermitted, .diskFull, .portTaken, .connectionRefused, .nameNotResolved, .outOfMemory,
+    ]
+
+    /// Whether products that name different things for it say the same words.
+    private static func isShared(
+      _ meanings: [FailureKnowledge.Meaning], _ knowledge: FailureKnowledge
+    ) -> Bool {
+      let objects = meanings.compactMap { meaning -> String? in
+        guard case .refusal(let product, let place) = meaning else { return nil }
+        return knowledge.products[product].refusals[place].object ?? ""
+      }
+      return Set(objects).count > 1
+    }
+
+    /// Adds up the classes; what stands within a longer message says nothing of its own.
+    private mutating func take(_ hits: [Hit]) {
+      var taken: [Range<Int>] = []
+      for hit in hits {
+        let range = hit.match.range
+        if !hit.leavesReason {
+          if taken.contains(where: {
+            $0.lowerBound <= range.lowerBound && range.upperBound <= $0.upperBound
+          }) {
+            continue
+          }
+          taken.append(range)
+          if hit.ground > .hint { known = max(known, hit.letters) }
+        }
+        if refusal == nil, let found = hit.refusal {
+          refusal = found.filled(with: hit.match.values)
+          objects += Self.object(of: found, hit.match)
+        }
+        objects += hit.match.values.filter { $0.name != "cause" }.map {
+          NamedObjects.name(in: $0.text)
+        }
+        if let place = classes.firstIndex(where: { $0.failureClass == hit.failureClass }) {
+          classes[place].weight += hit.weight
+          classes[place].ground = max(classes[place].ground, hit.ground)
+        } else {
+          classes.append(
+            ClassWeight(failureClass: hit.failureClass, weight: hit.weight, ground: hit.ground))
+        }
+      }
+      classes.sort {
+        ($1.weight, $0.failureClass.rawValue) < ($0.weight, $1.failureClass.rawValue)
+      }
+    }
+
+    /// The object that a refusal names: a literal, or what stands in a place of its wording.
+    private static func object(
+      of refusal: ProductKnowledge.Refusal, _ match: Wording.Match
+    ) -> [String] {
+      guard var object = refusal.object else { return [] }
+      for value in match.values { object = object.replacing("{\(value.name)}", with: value.text) }
+      guard !object.contains("{") else { return [] }
+      // The product's usual folder is not meant where the line names another one.
+      let paths = match.values.flatMap { NamedObjects.all(in: $0.text) }.filter {
+        $0.hasPrefix("/")
+      }
+      let isElsewhere =
+        object.hasPrefix("/") && !paths.isEmpty
+        && !paths.contains { $0.hasPrefix(object) || object.hasPrefix($0) }
+      return isElsewhere ? [] : [object]
+    }
+  }
+}

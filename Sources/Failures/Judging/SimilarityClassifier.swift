@@ -1,0 +1,131 @@
+import Findings
+
+/// Tells the class of an unknown message by the known ones that are most like it.
+///
+/// Words are compared by their stems, alone and in pairs; rare ones count more. What comes of it is a
+/// guess, and says what the line is like.
+struct SimilarityClassifier: Sendable {
+  /// What a line is like.
+  struct Guess {
+    var failureClass: FailureClass
+    var example: String
+  }
+
+  private struct Example {
+    var failureClass: FailureClass
+    var text: String
+    /// Each once, sorted.
+    var terms: [Term]
+  }
+
+  /// A word or a pair of words by a hash, which is made and compared much faster than a text.
+  private struct Term: Hashable, Comparable {
+    var hash: UInt64
+    var isPair: Bool
+
+    static func < (left: Term, right: Term) -> Bool { left.hash < right.hash }
+
+    func hash(into hasher: inout Hasher) { hasher.combine(hash) }
+  }
+
+  private var examples: [Example] = []
+  /// In how many examples a term stands.
+  private var frequency: [Term: Int] = [:]
+
+  /// So many of the most similar examples decide together.
+  private static let neighbours = 7
+  private static let pairWeight = 0.7
+
+  init(_ texts: [(text: String, failureClass: FailureClass)]) {
+    examples = texts.map {
+      Example(failureClass: $0.failureClass, text: $0.text, terms: Self.terms(of: $0.text))
+    }
+    for example in examples { for term in example.terms { frequency[term, default: 0] += 1 } }
+  }
+
+  /// Below it, a line has little more than a common word with any known one.
+  private static let least = 0.25
+
+  /// What the likeness of a line counts beside the letters of known words in it.
+  private static let besideWords = 6.0
+
+  /// The class of the nearest examples together, with what else speaks for each; nil where no word
+  /// is known.
+  func guess(
+    _ line: String, adding known: [(failureClass: FailureClass, weight: Double)] = []
+  ) -> Guess? {
+    var likeness: [Int: Double] = [:]
+    let own = Dictionary(uniqueKeysWithValues: weights(of: Self.terms(of: line)))
+    for (number, example) in examples.enumerated()
+    where example.terms.contains(where: { own[$0] != nil }) {
+      likeness[number] = weights(of: example.terms).reduce(0) { $0 + $1.1 * (own[$1.0] ?? 0) }
+    }
+    guard let most = likeness.values.max(), most >= Self.least || !known.isEmpty else { return nil }
+    let nearest = likeness.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+      .prefix(Self.neighbours)
+    var sums: [FailureClass: Double] = [:]
+    for (example, value) in nearest {
+      sums[examples[example].failureClass, default: 0] += value * value * Self.besideWords
+    }
+    for (failureClass, weight) in known { sums[failureClass, default: 0] += weight }
+    guard let best = sums.max(by: { ($0.value, $1.key.rawValue) < ($1.value, $0.key.rawValue) }),
+      let example = nearest.first(where: { examples[$0.key].failureClass == best.key })
+    else { return nil }
+    return Guess(failureClass: best.key, example: examples[example.key].text)
+  }
+
+  /// What each known term is worth, so that their squares add up to one.
+  private func weights(of terms: [Term]) -> [(Term, Double)] {
+    let known = terms.compactMap { term in
+      frequency[term].map { count in
+        let rarity = logarithm(Double(examples.count) / Double(count))
+        return (term, rarity * (term.isPair ? Self.pairWeight : 1))
+      }
+    }
+    let length = known.reduce(0) { $0 + $1.1 * $1.1 }.squareRoot()
+    return length > 0 ? known.map { ($0.0, $0.1 / length) } : []
+  }
+
+  /// Stems of words of three letters or more, and pairs of neighbours; `UnknownHost` is two words.
+  private static func terms(of text: String) -> [Term] {
+    var words: [UInt64] = []
+    var word: [UInt8] = []
+    var isPlace = false
+    func end() {
+      if word.count > 2, !levels.contains(word) { words.append(hash(ofStemOf: word)) }
+      word.removeAll(keepingCapacity: true)
+    }
+    var last: UInt8 = 0
+    for byte in text.utf8.prefix(1000) {
+      if byte == UInt8(ascii: "{") || byte == UInt8(ascii: "}") {
+        end()
+        isPlace = byte == UInt8(ascii: "{")
+      } else if isPlace || !byte.isLetter {
+        end()
+      } else {
+        // A capital behind a small letter begins a word.
+        if byte < 0x60, last >= 0x60, last.isLetter { end() }
+        word.append(byte.folded)
+      }
+      last = byte
+    }
+    end()
+    let pairs = zip(words, words.dropFirst()).map {
+      Term(hash: ($0 ^ $1 &* 0x9E37_79B9_7F4A_7C15) &* 0x0000_0100_0000_01B3, isPair: true)
+    }
+    return Set(words.map { Term(hash: $0, isPair: false) } + pairs).sorted()
+  }
+
+  /// They stand before any kind of fault.
+  private static let levels = ["error", "fatal", "warning", "warn", "info"].map { Array($0.utf8) }
+
+  private static let endings = ["ing", "ed", "es", "s"].map { Array($0.utf8) }
+
+  private static func hash(ofStemOf word: [UInt8]) -> UInt64 {
+    let ending = word.count > 4 ? endings.first { word.suffix($0.count).elementsEqual($0) } : nil
+    // FNV-1a.
+    return word.dropLast(ending?.count ?? 0).reduce(0xCBF2_9CE4_8422_2325) {
+      ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3
+    }
+  }
+}

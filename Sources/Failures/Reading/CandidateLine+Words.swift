@@ -1,0 +1,72 @@
+#if canImport(Glibc)
+import Glibc
+#elseif canImport(Musl)
+import Musl
+#else
+import Darwin
+#endif
+import Findings
+
+extension CandidateLine {
+  /// The line with the words of its record; `reasons` are what the error fields of that say.
+  func worded(
+    _ text: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer, reasons: [String],
+    lineOffsets: [Int], longest: Int = CandidateLine.maxMessageLength
+  ) -> CandidateLine {
+    var line = self
+    line.written = Self.telling(
+      text.firstLine.bounded(min(longest, Self.maxWrittenLength), joint: " … "))
+    // Some write the reason into a field of its own.
+    let isTold =
+      !reasons.isEmpty || loudness == .quiet && !message.isEmpty
+      || KeywordFilter.found(in: message) == .failure
+    let (front, end) = (isTold ? message : text).ends(longest)
+    line.said = end.map { front + "\n" + $0 } ?? front
+    // The lines of the front count from the record's start, and those of the end from its end.
+    var offsets = (0...front.lineBreaks).map { lineOffsets.prefix($0 + 1).last ?? 0 }
+    if let end {
+      offsets += (0...end.lineBreaks).reversed().map { lineOffsets.suffix($0 + 1).first ?? 0 }
+    }
+    for reason in reasons where !line.said.contains(reason) {
+      let added = SecretCut.text(reason.prefix(longest))
+      line.said += ": " + added
+      // A field stands in the record's first line, whatever line breaks it encodes.
+      offsets += repeatElement(0, count: added.lineBreaks)
+    }
+    line.lineOffsets = offsets.elementsEqual(offsets.indices) ? nil : offsets
+    return line
+  }
+}
+
+extension UnsafeRawBufferPointer {
+  var firstLine: UnsafeRawBufferPointer {
+    guard let start = baseAddress, let end = memchr(start, 0x0A, count) else { return self }
+    return UnsafeRawBufferPointer(start: start, count: UnsafeRawPointer(end) - start)
+  }
+
+  /// Whether folded bytes stand at a place, in any spelling.
+  @inline(__always)
+  func holds(_ folded: [UInt8], at place: Int) -> Bool {
+    place + folded.count <= count
+      && folded.indices.allSatisfy { self[place + $0].folded == folded[$0] }
+  }
+
+  /// The front and the end of a long text: a trace names its cause in its last lines.
+  func bounded(_ most: Int, joint: String = "\n") -> String {
+    let (front, end) = ends(most)
+    return end.map { front + joint + $0 } ?? front
+  }
+
+  /// The two parts of `bounded`; a text that fits has no `end`.
+  fileprivate func ends(_ most: Int) -> (front: String, end: String?) {
+    guard count > most else { return (String(decoding: self, as: UTF8.self), nil) }
+    return (
+      SecretCut.text(self, keeping: 0..<(most / 2)),
+      SecretCut.text(self, keeping: (count - most / 2)..<count)
+    )
+  }
+}
+
+extension String {
+  fileprivate var lineBreaks: Int { utf8.count { $0 == 0x0A } }
+}

@@ -1,0 +1,112 @@
+package import Findings
+import Health
+
+/// How loud a record is by its own level.
+package enum LineLevel: Int, Codable, Comparable, Sendable {
+  case quiet, unknown, warning, error, fatal
+
+  package static func < (left: LineLevel, right: LineLevel) -> Bool { left.rawValue < right.rawValue }
+}
+
+/// One kind of line that a container wrote, kept until it is known what its log is about.
+package struct CandidateLine: Codable, Equatable, Sendable {
+  package var source: String
+  /// 1-based.
+  package var line: Int
+  /// Where it stands for the last time.
+  package var lastLine: Int
+  package var time: Timestamp?
+  package var loudness: LineLevel
+  /// Whether a signature knows it, and not as trouble.
+  package var isHarmless = false
+  /// The first line as it stands in the log.
+  package var written: String
+  /// What the record says behind its header, with the lines that follow.
+  package var said: String
+  /// For each line of `said`, its distance from `line` in the log; nil where they follow each other.
+  var lineOffsets: [Int]?
+  /// How many records said so, and the numbers of the first and last among those of the container.
+  package var count = 1
+  package var first: Int
+  package var last: Int
+  /// When it came last, and the shortest and longest time between two of them, in nanoseconds.
+  package var lastTime: Timestamp?
+  package var gaps: ClosedRange<Int64>?
+  /// The ids of the signatures that match its first record.
+  package var signatures: [String]?
+  /// Its last occurrences, and the time of the first where `time` is that of a later one.
+  ///
+  /// `FailureTally.suspects` fills both; they are not stored.
+  var recent: [Moment] = []
+  var firstTime: Timestamp?
+
+  private enum CodingKeys: String, CodingKey {
+    case source, line, lastLine, time, loudness, isHarmless, written, said, count, first, last
+    case lastTime, gaps, signatures, lineOffsets
+  }
+
+  static let maxWrittenLength = 600
+  static let maxMessageLength = 1600
+
+  /// Whether it comes by the clock, as what a health check brings about.
+  package var isSteady: Bool {
+    guard let gaps, gaps.lowerBound > 1_900_000_000 else { return false }
+    let second: Int64 = 1_000_000_000
+    let step = 5 * second
+    let off = min(gaps.lowerBound % step, step - gaps.lowerBound % step)
+    return off < second / 4 && gaps.upperBound - gaps.lowerBound < second / 2
+  }
+
+  /// The number in the log of a 0-based line of `said`; details that were added follow the record.
+  func lineNumber(at index: Int) -> Int {
+    guard let lineOffsets, let last = lineOffsets.indices.last else { return line &+ index }
+    return line &+ lineOffsets[min(index, last)] &+ max(0, index - last)
+  }
+
+  /// Of a long JSON line the part from its message on; other lines as they are.
+  static func telling(_ line: String) -> String {
+    guard line.utf8.count > Evidence.maxTextLength, line.contains("{\"") else { return line }
+    let keys = ["\"error\":", "\"err\":", "\"msg\":", "\"message\":"]
+    let starts = keys.compactMap { line.firstRange(of: $0)?.lowerBound }
+    return starts.min().map { "…" + line[$0...] } ?? line
+  }
+
+  /// Counts it again.
+  mutating func repeats(at time: Timestamp?, record: Int, line: Int) {
+    count += 1
+    last = record
+    lastLine = line
+    guard let time else { return }
+    if let lastTime {
+      let gap = max(0, time.nanoseconds &- lastTime.nanoseconds)
+      gaps = min(gaps?.lowerBound ?? gap, gap)...max(gaps?.upperBound ?? gap, gap)
+    }
+    lastTime = time
+  }
+
+  /// Adds the same kind of line from a later part of the log.
+  mutating func merge(_ later: CandidateLine) {
+    if let before = lastTime, let after = later.time {
+      let gap = max(0, after.nanoseconds &- before.nanoseconds)
+      gaps = min(gaps?.lowerBound ?? gap, gap)...max(gaps?.upperBound ?? gap, gap)
+    }
+    if let more = later.gaps {
+      gaps =
+        min(
+          gaps?.lowerBound ?? more.lowerBound, more.lowerBound)...max(
+          gaps?.upperBound ?? more.upperBound, more.upperBound)
+    }
+    count += later.count
+    last = max(last, later.last)
+    lastLine = later.lastLine
+    lastTime = later.lastTime ?? lastTime
+  }
+
+  /// Moves it behind what came before in the same source and container.
+  mutating func shift(lines: Int, records: Int) {
+    line += lines
+    lastLine += lines
+    first += records
+    last += records
+  }
+}

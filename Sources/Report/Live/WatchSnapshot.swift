@@ -1,0 +1,46 @@
+/// Everything that the screen of a watch shows at one moment, without secrets.
+package struct WatchSnapshot: Sendable {
+  /// One service in one line.
+  package struct Service: Equatable, Sendable {
+    package enum Status: Sendable { case well, odd, bad, gone }
+
+    package var name: String
+    package var state: String
+    package var mood: Status
+    package var restarts: Int
+    /// Errors in each of the last minutes, the present one last.
+    package var errors: [Int]
+    /// Of one processor, as the engine writes it; empty where it does not tell.
+    package var processor: String
+    package var memory: String
+
+    package init(
+      name: String, state: String, mood: Status, restarts: Int = 0, errors: [Int] = [],
+      processor: String = "", memory: String = ""
+    ) {
+      self.name = name
+      self.state = state
+      self.mood = mood
+      self.restarts = restarts
+      self.errors = errors
+      self.processor = processor
+      self.memory = memory
+    }
+  }
+
+  /// The left and the right end of the first line.
+  package var title = ""
+  package var clock = ""
+  package var services: [Service] = []
+  package var diagnosis: WatchDiagnosis?
+  /// The newest first.
+  package var history: [WatchEpisode] = []
+  /// The newest first.
+  package var findings: [WatchFinding] = []
+  /// The last lines of the service that is looked at, the oldest first.
+  package var lines: [String] = []
+  /// Something about the watch itself; stands above the keys for a while.
+  package var notice = ""
+
+  package init() {}
+}

@@ -1,0 +1,49 @@
+import Diagnosis
+import Weaviate
+
+/// The consequences of nodes that refuse API requests: their schemas and counts are unknown.
+struct DeniedAPIAccess {
+  private let services: [String]
+
+  /// Causes whose remedies choose from schemas and counts which data to move and what to refill.
+  private static let movingData: Set<String> = [
+    "weaviate/raft-not-joined", "weaviate/raft-split-kept", "weaviate/raft-join-inconsistent",
+    "weaviate/raft-merged-diverged", "weaviate/segment-corrupt",
+  ]
+
+  /// Nil if no node refused a request.
+  init?(_ cluster: ClusterView) {
+    services = cluster.views.filter(\.isUnauthorized).map(\.service)
+    if services.isEmpty { return nil }
+  }
+
+  /// Whether the responses show the nodes' state, so that a missing API finding is evidence.
+  ///
+  /// Readiness needs no key, so it does not count if all other requests got 401.
+  static func showsState(_ answers: [SavedResponse]) -> Bool {
+    let received = answers.filter { $0.status != 0 }
+    let guarded = received.filter { $0.question != .ready && $0.question != .live }
+    return guarded.isEmpty ? !received.isEmpty : guarded.contains { $0.status != 401 }
+  }
+
+  /// Adds the refusal to the summary, and withholds the remedies that would move data blindly.
+  func apply(to assessment: inout Assessment) {
+    let names = services.joined(separator: ", ")
+    assessment.summary +=
+      " The API of \(names) refused access, so collections and replicas were not checked; "
+      + "set \(ClusterShell.variable) or use --key-file."
+    assessment.remedies = assessment.remedies.map { remedy in
+      guard Self.movingData.contains(remedy.cause) else { return remedy }
+      let step = Remedy.Step(
+        "Run logtriage in the folder of the compose file, while the nodes run",
+        why: "The repair moves data, and its steps depend on what each node holds. logtriage "
+          + "takes the key from each node's container. If that key may not read the schema and "
+          + "the nodes, set \(ClusterShell.variable) to one that may.",
+        command: "logtriage analyze")
+      return Remedy(
+        cause: remedy.cause,
+        title: "Repeat the analysis with an API key before you change anything",
+        danger: remedy.danger, steps: [step])
+    }
+  }
+}
