@@ -40,6 +40,7 @@ let package = Package(
     module("EvidenceFiles", ["LogStream"]),
     module("YAML"),
     module("JSON"),
+    module("Matching", ["LogStream"]),
     module("Health", ["Findings"]),
     module("Failures", ["Findings", "Health", "YAML"]),
 
@@ -57,7 +58,8 @@ let package = Package(
       exclude: ["Patterns"], swiftSettings: strict,
       plugins: ["PatternPackPlugin"]),
 
-    module("Signatures", ["BuiltInPatterns", "Failures", "Findings", "LogStream", "YAML"]),
+    module(
+      "Signatures", ["BuiltInPatterns", "Failures", "Findings", "LogStream", "Matching", "YAML"]),
     module("Templates", ["Findings", "LogStream"]),
     module("Compose", ["Findings", "YAML"]),
     module("Weaviate", ["Findings", "JSON"]),
@@ -74,7 +76,8 @@ let package = Package(
       "TriageCLI",
       [
         "Compose", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Health", "JSON",
-        "Live", "LogStream", "Remedies", "Report", "Signatures", "Templates", "Weaviate", "YAML",
+        "Live", "LogStream", "Matching", "Remedies", "Report", "Signatures", "Templates",
+        "Weaviate", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
@@ -85,7 +88,8 @@ let package = Package(
     tests("LogStreamTests", ["EvidenceFiles", "LogStream"]),
     tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
     tests("YAMLTests", ["YAML"]),
-    tests("SignaturesTests", ["Signatures", "Findings", "LogStream", "YAML"]),
+    tests("MatchingTests", ["Matching", "LogStream"]),
+    tests("SignaturesTests", ["Signatures", "Findings", "LogStream", "Matching", "YAML"]),
     tests("TemplatesTests", ["Templates", "Findings", "LogStream"]),
     tests("ComposeTests", ["Compose", "Findings", "YAML"]),
     tests("WeaviateTests", ["Weaviate", "Findings", "JSON"]),

@@ -1,4 +1,5 @@
 package import LogStream
+import Matching
 
 /// A multiplying hash over ids, lengths and contents, eight bytes at a time; it tells libraries and
 /// texts apart and protects nothing.
@@ -37,6 +38,6 @@ package struct ContentHash: Sendable, Equatable {
 
   private mutating func add(_ bytes: UnsafeRawBufferPointer) {
     add(UInt64(bytes.count))
-    for place in stride(from: 0, to: bytes.count, by: 8) { add(LiteralGroup.word(bytes, place)) }
+    for place in stride(from: 0, to: bytes.count, by: 8) { add(ByteSearch.word(bytes, place)) }
   }
 }

@@ -1,5 +1,6 @@
 import Findings
 import LogStream
+import Matching
 
 /// What a sample shows of a record: one line, whatever the record's length.
 enum Excerpt {

@@ -1,4 +1,5 @@
 package import LogStream
+import Matching
 
 /// Counts for each literal of a prefilter the lines that hold it.
 ///

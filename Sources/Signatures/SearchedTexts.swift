@@ -1,4 +1,5 @@
 import LogStream
+import Matching
 
 /// The texts of one record in which templates are searched: message and errors of a structured
 /// record, all of any other.

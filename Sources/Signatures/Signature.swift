@@ -1,5 +1,6 @@
 package import Findings
 package import LogStream
+package import Matching
 import YAML
 
 /// What a line of a log may say, and what that proves: one file of `Patterns/`.

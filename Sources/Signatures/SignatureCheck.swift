@@ -1,3 +1,5 @@
+import Matching
+
 /// Holds the files of a library against each other and against their own examples.
 package struct SignatureCheck: Sendable {
   /// All that is wrong, sorted by file and line; empty when the library is sound.

@@ -1,5 +1,6 @@
 import Findings
 package import LogStream
+import Matching
 
 extension SignatureIndex {
   /// The signatures that match one record, whatever the service and earlier records are.

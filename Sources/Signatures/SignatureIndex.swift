@@ -1,5 +1,6 @@
 package import Failures
 import LogStream
+import Matching
 package import YAML
 
 /// Signatures compiled for matching.

@@ -1,5 +1,6 @@
 package import Failures
 package import LogStream
+import Matching
 package import YAML
 
 /// Marks the places of a block at which the literal of some signature stands, a known wording or a word

@@ -1,5 +1,6 @@
 import Findings
 import LogStream
+import Matching
 import YAML
 
 /// Turns the YAML of one signature into a value and collects everything that is wrong on the way.

@@ -1,5 +1,5 @@
 import LogStream
-import Synchronization
+import Matching
 import YAML
 
 /// Finds the templates that a text may match, by their longest literals.
@@ -12,15 +12,9 @@ final class TemplateIndex: Sendable {
     var isSequence: Bool
   }
 
-  private let literals: SmallBlockSearch.Literals
   private let scanner: Lazy<LiteralScanner>
-  /// How many texts were searched without a scanner.
-  private let searched = Atomic(0)
   /// The template of each literal.
   private let uses: [Use]
-
-  /// How many texts are searched before the scanner is made; a guess, not measured.
-  private static let maxSearched = 256
 
   /// Takes the signatures that search one kind of text.
   init(_ signatures: [ListedSignature], _ scope: Signature.Scope) {
@@ -36,7 +30,6 @@ final class TemplateIndex: Sendable {
       enter(signatures[number].literals, isSequence: false)
       enter(signatures[number].sequenceLiterals, isSequence: true)
     }
-    literals = SmallBlockSearch.Literals(all)
     scanner = Lazy { [all] in LiteralScanner(all) }
     self.uses = uses
   }
@@ -48,23 +41,12 @@ final class TemplateIndex: Sendable {
   ///
   /// The scanner is kept by whoever asks again and again.
   func find(in text: ByteText, _ kept: inout LiteralScanner?, into found: inout [Use]) {
-    if kept == nil, scanner.isMade || isWorthScanner { kept = scanner.value }
-    let scanner = kept
+    let scanner = kept ?? scanner.value
+    kept = scanner
     text.withBytes { bytes in
-      if let scanner {
-        scanner.scan(bytes) { add($0.literal, to: &found) }
-      } else {
-        literals.find(in: bytes) { add($0, to: &found) }
+      scanner.scan(bytes) {
+        if !found.contains(uses[$0.literal]) { found.append(uses[$0.literal]) }
       }
     }
-  }
-
-  private func add(_ literal: Int, to found: inout [Use]) {
-    if !found.contains(uses[literal]) { found.append(uses[literal]) }
-  }
-
-  /// Whether enough texts were searched without a scanner, this one counted.
-  private var isWorthScanner: Bool {
-    searched.add(1, ordering: .relaxed).newValue > Self.maxSearched
   }
 }

@@ -1,6 +1,7 @@
 import Findings
 import Foundation
 import LogStream
+import Matching
 import TestSupport
 import Testing
 import YAML

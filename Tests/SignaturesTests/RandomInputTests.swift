@@ -1,5 +1,6 @@
 import Findings
 import LogStream
+import Matching
 import Signatures
 import TestSupport
 import Testing

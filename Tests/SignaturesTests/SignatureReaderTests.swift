@@ -1,6 +1,7 @@
 import Findings
 import LogStream
 @testable import Signatures
+import Matching
 import Testing
 
 @Suite struct SignatureReaderTests {

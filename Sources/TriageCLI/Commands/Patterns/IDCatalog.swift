@@ -1,6 +1,7 @@
 import Compose
 import Diagnosis
 import Findings
+import Matching
 import Report
 import Signatures
 import YAML

@@ -1,4 +1,5 @@
 import Findings
+import Matching
 import Signatures
 
 /// `logtriage patterns show`: one signature.

@@ -131,7 +131,7 @@ final class LiteralGroup: Sendable {
       }
       let last = text.count - (width - stride + 1)
       while place <= last {
-        let places = filter[hash(Self.word(text, place).littleEndian)]
+        let places = filter[hash(ByteSearch.word(text, place).littleEndian)]
         if places != 0 { verify(text, place, places, found: found) }
         place += stride
       }
@@ -149,7 +149,7 @@ final class LiteralGroup: Sendable {
       let start = place - places.trailingZeroBitCount
       places &= places - 1
       guard start >= 0, start + width <= text.count else { continue }
-      let window = Self.word(text, start) & windowMask
+      let window = ByteSearch.word(text, start) & windowMask
       let hash = Self.windowHash(window)
       guard windows[hash >> 6] & (1 << UInt64(hash & 63)) != 0 else { continue }
       let bucket = Self.bucket(window)
@@ -197,26 +197,6 @@ extension LiteralGroup {
 
   /// The first `width` bytes from `offset` as a number, the first byte lowest.
   static func window(_ bytes: [UInt8], _ offset: Int, _ width: Int) -> UInt64 {
-    bytes.withUnsafeBytes { word($0, offset) } & (~0 >> UInt64(64 - 8 * width))
-  }
-
-  /// Eight bytes from `place`, zeros for those beyond the end.
-  @inline(__always)
-  static func word(_ text: UnsafeRawBufferPointer, _ place: Int) -> UInt64 {
-    if place + 8 <= text.count {
-      return UInt64(
-        littleEndian: text.loadUnaligned(fromByteOffset: place, as: UInt64.self))
-    }
-    if text.count >= 8 {
-      let last = text.loadUnaligned(fromByteOffset: text.count - 8, as: UInt64.self)
-      return UInt64(littleEndian: last) >> (8 * (place + 8 - text.count))
-    }
-    var word: UInt64 = 0
-    var shift: UInt64 = 0
-    for byte in text[min(place, text.count)...] {
-      word |= UInt64(byte) << shift
-      shift += 8
-    }
-    return word
+    bytes.withUnsafeBytes { ByteSearch.word($0, offset) } & (~0 >> UInt64(64 - 8 * width))
   }
 }

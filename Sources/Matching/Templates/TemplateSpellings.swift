@@ -4,13 +4,15 @@
 /// backslashes and may write `<`, `>`, `&` and others as `\u003c`, and the engine's json-file does
 /// it once more. So a literal is looked for by a part of it that no wrapper changes, or else in all
 /// the spellings that are met.
-enum TemplateSpellings {
+package enum TemplateSpellings {
   /// Shorter ones would be found everywhere and slow the search down.
-  static let shortest = 8
+  package static let shortest = 8
 
   /// The literals of a template, one of which stands in every line that it matches; nil when it has
   /// none of so many bytes.
-  static func of(_ template: Template, shortest: Int = TemplateSpellings.shortest) -> [[UInt8]]? {
+  package static func of(_ template: Template, shortest: Int = TemplateSpellings.shortest)
+    -> [[UInt8]]?
+  {
     let safe = longestRun(of: unchanged, in: template)
     if safe.count >= shortest { return [Array(safe)] }
     let plain = longestRun(of: printable, in: template)

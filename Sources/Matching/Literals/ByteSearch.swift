@@ -7,9 +7,9 @@ import Darwin
 #endif
 
 /// Searches for single literals; for many at once there is `LiteralScanner`.
-enum ByteSearch {
+package enum ByteSearch {
   /// The first place of a byte at or after `from`.
-  static func first(_ byte: UInt8, in text: UnsafeRawBufferPointer, from: Int) -> Int? {
+  package static func first(_ byte: UInt8, in text: UnsafeRawBufferPointer, from: Int) -> Int? {
     guard from < text.count, let base = text.baseAddress else { return nil }
     guard let found = memchr(base + from, Int32(byte), text.count - from) else { return nil }
     return UnsafeRawPointer(found) - base
@@ -18,7 +18,7 @@ enum ByteSearch {
   /// The first place of a literal that lies wholly in `from..<to`; an empty one is at `from`.
   ///
   /// - Complexity: O(length × literal) at worst, in practice one `memchr` over the text.
-  static func first(
+  package static func first(
     _ literal: [UInt8], in text: UnsafeRawBufferPointer, from: Int, to: Int
   ) -> Int? {
     guard let first = literal.first else { return from <= to ? from : nil }
@@ -38,5 +38,25 @@ enum ByteSearch {
       place += 1
     }
     return nil
+  }
+
+  /// Eight bytes from `place`, zeros for those beyond the end.
+  @inline(__always)
+  package static func word(_ text: UnsafeRawBufferPointer, _ place: Int) -> UInt64 {
+    if place + 8 <= text.count {
+      return UInt64(
+        littleEndian: text.loadUnaligned(fromByteOffset: place, as: UInt64.self))
+    }
+    if text.count >= 8 {
+      let last = text.loadUnaligned(fromByteOffset: text.count - 8, as: UInt64.self)
+      return UInt64(littleEndian: last) >> (8 * (place + 8 - text.count))
+    }
+    var word: UInt64 = 0
+    var shift: UInt64 = 0
+    for byte in text[min(place, text.count)...] {
+      word |= UInt64(byte) << shift
+      shift += 8
+    }
+    return word
   }
 }

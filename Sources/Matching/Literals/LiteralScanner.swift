@@ -27,7 +27,7 @@ package struct LiteralScanner: Sendable {
   package init(_ literals: [[UInt8]]) { self.init(literals, frequency: .ordinary) }
 
   /// Compiles literals for text with a frequency of its own; what is found does not depend on it.
-  init(_ literals: [[UInt8]], frequency: GramFrequency) {
+  package init(_ literals: [[UInt8]], frequency: GramFrequency) {
     let indexed = literals.enumerated().map {
       LiteralGroup.Literal(index: $0.offset, bytes: $0.element)
     }

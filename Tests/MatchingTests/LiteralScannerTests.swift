@@ -5,7 +5,7 @@ import Musl
 #else
 import Darwin
 #endif
-import Signatures
+import Matching
 import TestSupport
 import Testing
 

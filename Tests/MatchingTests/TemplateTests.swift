@@ -1,5 +1,5 @@
 import LogStream
-import Signatures
+import Matching
 import Testing
 
 /// Lends a text to a closure.

@@ -2,7 +2,7 @@ import LogStream
 import TestSupport
 import Testing
 
-@testable import Signatures
+@testable import Matching
 
 /// The cost and the completeness of the search, which its results alone do not show.
 @Suite struct TemplateSearchTests {

@@ -25,7 +25,7 @@ package final class Template: Hashable, Sendable {
   /// Whether it ends where a line ends.
   package let isAnchoredAtEnd: Bool
   /// Whether none of its placeholders has a name.
-  let keepsNothing: Bool
+  package let keepsNothing: Bool
 
   /// The most placeholders of one template.
   package static let maxPlaceholders = 24

@@ -55,7 +55,7 @@ struct WindowChoice {
       filter.withUnsafeBufferPointer { filter in
         Array(unsafeUninitializedCapacity: count) { grams, filled in
           for offset in 0..<count {
-            let gram = LiteralGroup.word(bytes, offset) & gramMask
+            let gram = ByteSearch.word(bytes, offset) & gramMask
             let slot = LiteralGroup.gramHash(gram, gramShift)
             let cost = 1 &+ GramFrequency.weight &* frequency.count(of: gram)
             grams.initializeElement(

@@ -1,5 +1,5 @@
 /// How often runs of a few bytes (grams) occur in text, by a hash of each.
-struct GramFrequency: Sendable {
+package struct GramFrequency: Sendable {
   private var counts: [UInt16]
   private let mask: UInt64
 
@@ -15,7 +15,7 @@ struct GramFrequency: Sendable {
   }
 
   /// Counts those of a text.
-  init(of text: UnsafeRawBufferPointer) {
+  package init(of text: UnsafeRawBufferPointer) {
     self.init(mask: 0xFFFF_FFFF)
     add(text)
   }
