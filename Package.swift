@@ -18,8 +18,10 @@ let alone: [LinkerSetting] = [
   .unsafeFlags(["-static-stdlib"], .when(platforms: [.linux], configuration: .release))
 ]
 
-func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-  .target(name: name, dependencies: dependencies, swiftSettings: strict)
+func module(_ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [])
+  -> Target
+{
+  .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
 }
 
 func tests(
@@ -33,16 +35,21 @@ func tests(
 // Arrows point downwards only; `.ci/run` checks that no file imports what is not declared here.
 let package = Package(
   name: "logtriage",
-  products: [.executable(name: "logtriage", targets: ["logtriage"])],
+  products: [
+    .executable(name: "logtriage", targets: ["logtriage"]),
+    .library(name: "TriageKit", targets: ["TriageKit"]),
+  ],
   targets: [
-    module("Findings"),
+    module("Redaction"),
+    module("Findings", ["Redaction"]),
     module("LogStream"),
-    module("EvidenceFiles", ["LogStream"]),
+    module("LogImport", ["LogStream"]),
+    module("EvidenceFiles", ["LogImport", "LogStream"]),
     module("YAML"),
     module("JSON"),
     module("Matching", ["LogStream"]),
     module("Health", ["Findings"]),
-    module("Failures", ["Findings", "Health", "YAML"]),
+    module("Failures", ["Findings", "Health", "Redaction", "YAML"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.
@@ -59,53 +66,92 @@ let package = Package(
       plugins: ["PatternPackPlugin"]),
 
     module(
-      "Signatures", ["BuiltInPatterns", "Failures", "Findings", "LogStream", "Matching", "YAML"]),
-    module("Templates", ["Findings", "LogStream"]),
-    module("Compose", ["Findings", "YAML"]),
+      "Signatures",
+      ["BuiltInPatterns", "Failures", "Findings", "LogStream", "Matching", "Redaction", "YAML"]),
+    module("Templates", ["Findings", "LogStream", "Redaction"]),
+    module("ComposeFile", ["Findings", "Redaction", "YAML"]),
+    module("ComposePatch", ["ComposeFile", "Findings", "YAML"]),
+    module("ComposeChecks", ["ComposeFile", "Findings"]),
     module("Weaviate", ["Findings", "JSON"]),
-    module("Docker", ["Findings", "Health", "JSON", "LogStream"]),
+    module("WeaviateAdmin", ["JSON", "Weaviate"]),
+    module("Docker", ["Findings", "Health", "JSON"]),
 
-    module("Live", ["Docker", "EvidenceFiles", "Findings", "LogStream"]),
+    module("Live", ["Docker", "EvidenceFiles", "Findings"]),
 
     module("Diagnosis", ["Findings", "Health", "YAML"]),
-    module("Remedies", ["Compose", "Diagnosis", "Findings"]),
-    .target(
-      name: "Report", dependencies: ["Diagnosis", "Findings"],
-      exclude: ["Schema/report.schema.json"], swiftSettings: strict),
+    module("Remedies", ["ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings"]),
+    module("ReportModel", ["Diagnosis", "Findings", "Redaction"]),
+    module(
+      "Rendering", ["Diagnosis", "Findings", "Redaction", "ReportModel"],
+      exclude: ["Schema/report.schema.json"]),
+    module(
+      "Analysis",
+      [
+        "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
+        "Findings", "Health", "JSON", "LogImport", "LogStream", "Redaction", "Remedies",
+        "Rendering", "ReportModel", "Signatures", "Templates", "Weaviate", "YAML",
+      ]),
+    module(
+      "WeaviateTriage",
+      [
+        "Analysis", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
+        "Findings", "JSON", "Rendering", "ReportModel", "Weaviate", "WeaviateAdmin",
+      ]),
+    module(
+      "Monitoring",
+      [
+        "Analysis", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles",
+        "Failures", "Findings", "Health", "Live", "LogImport", "LogStream", "Redaction", "Remedies",
+        "Rendering", "ReportModel", "Signatures", "Weaviate", "WeaviateTriage",
+      ]),
+    module(
+      "TriageKit",
+      ["Analysis", "Diagnosis", "Findings", "Rendering", "ReportModel", "WeaviateTriage"]),
     module(
       "TriageCLI",
       [
-        "Compose", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Health", "JSON",
-        "Live", "LogStream", "Matching", "Remedies", "Report", "Signatures", "Templates",
-        "Weaviate", "YAML",
+        "Analysis", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
+        "EvidenceFiles", "Failures", "Findings", "Live", "LogStream", "Matching", "Monitoring",
+        "Redaction", "Remedies", "Rendering", "ReportModel", "Signatures", "Templates", "Weaviate",
+        "WeaviateAdmin", "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
 
     .target(
       name: "TestSupport", dependencies: [], path: "Tests/TestSupport", swiftSettings: checked),
+    tests("TriageKitTests", ["TriageKit"]),
     tests("FindingsTests", ["Findings"]),
-    tests("LogStreamTests", ["EvidenceFiles", "LogStream"]),
+    tests("LogStreamTests", ["EvidenceFiles", "LogImport", "LogStream"]),
     tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
     tests("YAMLTests", ["YAML"]),
-    tests("MatchingTests", ["Matching", "LogStream"]),
-    tests("SignaturesTests", ["Signatures", "Findings", "LogStream", "Matching", "YAML"]),
-    tests("TemplatesTests", ["Templates", "Findings", "LogStream"]),
-    tests("ComposeTests", ["Compose", "Findings", "YAML"]),
-    tests("WeaviateTests", ["Weaviate", "Findings", "JSON"]),
-    tests("DockerTests", ["Docker", "Findings", "LogStream"]),
-    tests("LiveTests", ["Live", "Docker", "Findings"]),
-    tests("HealthTests", ["Health", "Findings"]),
+    tests("MatchingTests", ["LogStream", "Matching", "Signatures"]),
+    tests("SignaturesTests", ["Findings", "LogStream", "Matching", "Signatures", "YAML"]),
+    tests("TemplatesTests", ["Findings", "LogStream", "Templates"]),
+    tests(
+      "ComposeTests",
+      ["ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "WeaviateTriage"]),
+    tests("WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin"]),
+    tests("DockerTests", ["Docker", "Findings"]),
+    tests("LiveTests", ["Docker", "Findings", "Live"]),
+    tests("HealthTests", ["Findings", "Health"]),
     tests("FailuresTests", ["Failures", "Findings", "Health", "YAML"]),
-    tests("DiagnosisTests", ["Diagnosis", "Findings", "Health", "YAML"]),
-    tests("RemediesTests", ["Remedies", "Compose", "Diagnosis", "Findings"]),
-    tests("FixTests", ["TriageCLI", "Compose", "Diagnosis", "Docker", "Report"]),
-    tests("ReportTests", ["Report", "Diagnosis", "Findings"], exclude: ["Goldens", "Secrets"]),
+    tests("DiagnosisTests", ["Diagnosis", "Findings", "Health"]),
+    tests(
+      "RemediesTests",
+      ["ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings", "Remedies"]),
+    tests(
+      "FixTests",
+      ["Analysis", "ComposeFile", "Diagnosis", "Docker", "Monitoring", "Redaction", "TriageCLI"]),
+    tests(
+      "ReportTests", ["Diagnosis", "Findings", "Redaction", "Rendering", "ReportModel"],
+      exclude: ["Goldens", "Secrets"]),
     tests(
       "TriageCLITests",
       [
-        "Compose", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Live",
-        "LogStream", "Report", "Signatures", "Templates", "TriageCLI", "Weaviate", "YAML",
+        "Analysis", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings",
+        "Live", "LogStream", "Monitoring", "Redaction", "Rendering", "ReportModel", "Signatures",
+        "Templates", "TriageCLI", "Weaviate", "WeaviateTriage",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

@@ -1,3 +1,5 @@
+import LogStream
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)
@@ -5,7 +7,6 @@ import Musl
 #else
 import Darwin
 #endif
-import LogStream
 
 /// Unpacks a packed tar archive once into a temporary file.
 ///

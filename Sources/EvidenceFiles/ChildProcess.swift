@@ -1,3 +1,5 @@
+package import LogStream
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)
@@ -5,7 +7,6 @@ import Musl
 #else
 import Darwin
 #endif
-package import LogStream
 
 /// A program that was started with its standard input and output connected; ended with its owner.
 ///

@@ -1,4 +1,5 @@
-package import LogStream
+package import LogImport
+import LogStream
 
 /// One file of the evidence, or a member of an archive.
 package struct EvidenceEntry: Sendable, Equatable {

@@ -1,3 +1,5 @@
+package import LogStream
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)
@@ -5,7 +7,6 @@ import Musl
 #else
 import Darwin
 #endif
-package import LogStream
 
 /// The entries of what the user named: a folder, a file, an archive, or standard input.
 ///

@@ -1,3 +1,5 @@
+package import LogStream
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)
@@ -5,7 +7,6 @@ import Musl
 #else
 import Darwin
 #endif
-package import LogStream
 
 /// What a program makes of its input, read while it runs.
 ///

@@ -1,3 +1,5 @@
+import Redaction
+
 /// One place in the input that shows a finding.
 package struct Evidence: Hashable, Sendable, Codable {
   /// The path of the input, relative to what the user named (`logs/weaviate-node1.log`).

@@ -1,5 +1,4 @@
 import EvidenceFiles
-import LogStream
 
 #if canImport(Glibc)
 import Glibc

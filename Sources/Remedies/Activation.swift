@@ -1,4 +1,4 @@
-import Compose
+import ComposeFile
 import Diagnosis
 
 /// The steps that bring edited files into effect, for no more services than need it.

@@ -1,4 +1,4 @@
-import Compose
+import ComposePatch
 import Diagnosis
 
 extension Remedy.Edit {

@@ -1,4 +1,4 @@
-import Compose
+import Findings
 
 /// Finds the file or folder that a bind mount with an empty source was meant to have.
 package enum MountSource {

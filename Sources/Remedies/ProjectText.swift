@@ -1,4 +1,4 @@
-package import Compose
+package import ComposeFile
 
 /// The files of a compose project as text: where the settings of each service stand.
 package struct ProjectText {

@@ -1,4 +1,5 @@
-import Compose
+import ComposeFile
+import ComposePatch
 package import Diagnosis
 import Findings
 

@@ -1,6 +1,7 @@
 import Findings
 import LogStream
 import Matching
+import Redaction
 
 /// What a sample shows of a record: one line, whatever the record's length.
 enum Excerpt {

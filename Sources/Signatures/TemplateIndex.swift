@@ -1,6 +1,7 @@
 import LogStream
 import Matching
 import YAML
+import Synchronization
 
 /// Finds the templates that a text may match, by their longest literals.
 final class TemplateIndex: Sendable {

@@ -1,3 +1,8 @@
+import Findings
+import Analysis
+import LogStream
+import Monitoring
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)
@@ -5,7 +10,6 @@ import Musl
 #else
 import Darwin
 #endif
-import LogStream
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -13,10 +17,8 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// The program as started from a shell: the only place that reads the process' surroundings.
+/// The program as started from a shell: the only place that reads the process's environment.
 package enum CommandLineProgram {
-  package static let version = "0.1.0"
-
   /// What a command writes and ends with.
   package typealias Outcome = (output: String, errors: String, status: Int32)
 
@@ -61,7 +63,9 @@ package enum CommandLineProgram {
       return isPlain ? (HelpPage.overview(), "", 2) : analyze([], terminal, readFile, put)
     }
     if ["help", "--help", "-h"].contains(first) { return (HelpPage.overview(), "", 0) }
-    if ["--version", "version"].contains(first) { return ("logtriage \(version)\n", "", 0) }
+    if ["--version", "version"].contains(first) {
+      return ("logtriage \(Release.version)\n", "", 0)
+    }
     if let (command, rest) = CommandRegistry.find(words) {
       let commandContext = CommandContext(
         terminal: terminal, readFile: readFile, put: put, isInterrupted: { Interruption.isAsked })
@@ -90,7 +94,7 @@ package enum CommandLineProgram {
       return true
     }
     // A slip of the pen is no reason to ask the engine.
-    guard WordDistance.hint(word, among: CommandRegistry.firstWords).isEmpty,
+    guard Spelling.hint(word, among: CommandRegistry.firstWords).isEmpty,
       AnalyzeInput.mayBeName(word)
     else { return false }
     return (try? RunningStack(named: word, terminal.environment)) != nil
@@ -100,7 +104,7 @@ package enum CommandLineProgram {
   private static func group(_ first: String, _ rest: [String]) -> Outcome {
     let members = CommandRegistry.group(first)
     guard !members.isEmpty else {
-      let hint = WordDistance.hint(first, among: CommandRegistry.firstWords + ["help", "version"])
+      let hint = Spelling.hint(first, among: CommandRegistry.firstWords + ["help", "version"])
       let help =
         hint.isEmpty
         ? ", and no file or container of this name was found; check `docker ps -a`, "
@@ -112,7 +116,7 @@ package enum CommandLineProgram {
       return ("", text, ExitStatus.usage.rawValue)
     }
     if second == "--help" || second == "-h" { return (HelpPage.group(first), "", 0) }
-    let hint = WordDistance.hint(second, among: members.compactMap { $0.syntax.name.last })
+    let hint = Spelling.hint(second, among: members.compactMap { $0.syntax.name.last })
     let help = hint.isEmpty ? "; see logtriage \(first) --help" : hint
     return (
       "", "error: unknown command `\(first) \(second)`\(help)\n", ExitStatus.usage.rawValue

@@ -1,7 +1,6 @@
+@testable import ComposeFile
 import TestSupport
 import Testing
-
-@testable import Compose
 
 /// What compose 5 makes of small projects; every expected value was printed by its `config`.
 @Suite struct ComposeAgreementTests {

@@ -1,7 +1,7 @@
+@testable import ComposeFile
+@testable import ComposePatch
 import Findings
 import Testing
-
-@testable import Compose
 
 /// Which file a patch changes, and what it refuses.
 @Suite struct ComposePatchFilesTests {

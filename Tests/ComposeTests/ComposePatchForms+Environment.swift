@@ -1,7 +1,3 @@
-import Findings
-
-@testable import Compose
-
 extension ComposePatchTests {
   /// Each way to write an environment, before and after.
   static let environmentForms: [Form] = [

@@ -1,7 +1,3 @@
-import Findings
-
-@testable import Compose
-
 extension ComposePatchTests {
   /// Settings other than variables, before and after.
   static let settingForms: [Form] = [

@@ -1,7 +1,3 @@
-import Findings
-
-@testable import Compose
-
 extension ComposePatchTests {
   /// Values that several services share, before and after.
   static let sharedForms: [Form] = [

@@ -1,9 +1,9 @@
+@testable import ComposeFile
+@testable import ComposePatch
 import Findings
 import Foundation
 import TestSupport
 import Testing
-
-@testable import Compose
 
 /// Patches of files that nobody here wrote, judged by GNU patch, git and PyYAML.
 @Suite struct ComposePatchPropertyTests {

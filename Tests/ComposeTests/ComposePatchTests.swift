@@ -1,7 +1,6 @@
+@testable import ComposePatch
 import Findings
 import Testing
-
-@testable import Compose
 
 /// The text that a patch gives, for each form of a file.
 @Suite struct ComposePatchTests {

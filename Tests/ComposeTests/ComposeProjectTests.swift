@@ -1,7 +1,6 @@
+@testable import ComposeFile
 import TestSupport
 import Testing
-
-@testable import Compose
 
 @Suite struct ComposeProjectTests {
   static func project(

@@ -1,6 +1,5 @@
+@testable import ComposeFile
 import Testing
-
-@testable import Compose
 
 /// The typed settings of a service, each form of each.
 @Suite struct ComposeServiceTests {

@@ -1,6 +1,5 @@
+@testable import ComposeFile
 import Testing
-
-@testable import Compose
 
 @Suite struct DotEnvFileTests {
   private func read(_ text: String, format: DotEnvFile.Format = .quoted) -> DotEnvFile {

@@ -1,8 +1,8 @@
+@testable import ComposeFile
+@testable import ComposePatch
 import Findings
 import TestSupport
 import Testing
-
-@testable import Compose
 
 /// Broken and hostile files: reading and patching end, without a trap, in bounded time.
 @Suite struct HostileFilesTests {

@@ -1,6 +1,5 @@
+@testable import ComposeFile
 import Testing
-
-@testable import Compose
 
 @Suite struct InterpolationTests {
   private static let shell = ["SET": "value", "EMPTY": "", "HOST": "db", "NESTED": "${SET}"]

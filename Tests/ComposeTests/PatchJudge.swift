@@ -1,8 +1,6 @@
 import Foundation
 import Testing
 
-@testable import Compose
-
 /// Lets GNU patch, git and PyYAML judge diffs: they must apply and give what was wanted.
 enum PatchJudge {
   /// One diff with the files that it is for.

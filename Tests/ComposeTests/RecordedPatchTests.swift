@@ -1,9 +1,8 @@
+@testable import ComposePatch
 import Findings
 import Foundation
 import TestSupport
 import Testing
-
-@testable import Compose
 
 /// The patches that real incidents need, judged by the scorer's own check.
 @Suite struct RecordedPatchTests {

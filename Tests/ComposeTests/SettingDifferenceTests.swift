@@ -1,6 +1,5 @@
+@testable import ComposeFile
 import Testing
-
-@testable import Compose
 
 @Suite struct SettingDifferenceTests {
   private static let project = ComposeProjectTests.project([

@@ -1,6 +1,5 @@
+@testable import ComposeFile
 import Testing
-
-@testable import Compose
 
 /// The texts that one setting alone is made of.
 @Suite struct SmallFormsTests {

@@ -1,6 +1,6 @@
 import EvidenceFiles
-import Foundation
 import LogStream
+import Foundation
 import TestSupport
 import Testing
 

@@ -1,6 +1,6 @@
-import Foundation
 import EvidenceFiles
 import LogStream
+import Foundation
 import TestSupport
 import Testing
 

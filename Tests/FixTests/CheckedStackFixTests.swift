@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// From the files of a bundle to the script, with the shipped causes.
 @Suite struct CheckedStackFixTests {

@@ -1,11 +1,11 @@
 import Diagnosis
 import Docker
+@testable import Monitoring
+import Redaction
+@testable import TriageCLI
 import Foundation
-import Report
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 @Suite struct FixCommandTests {
   private static func fix(_ arguments: [String]) -> CommandLineProgram.Outcome {

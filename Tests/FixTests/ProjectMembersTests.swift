@@ -1,9 +1,9 @@
-import Compose
+@testable import Analysis
+import ComposeFile
+@testable import Monitoring
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 @Suite struct ProjectMembersTests {
   private static func members(_ volume: String, _ files: [String: String], more: String = "") throws
@@ -15,7 +15,7 @@ import Testing
       "compose.yaml", "services: {app: {image: app, volumes: ['\(volume)']\(more)}}\n")
     for (path, text) in files { try folder.write(path, text) }
     let url = folder.url
-    var evidence = StackEvidence()
+    var evidence = StackEvidence(product: WeaviateAnalyzer())
     evidence.readFile = { (try? Data(contentsOf: url.appending(path: $0))).map(Array.init) }
     evidence.project = ComposeProject(readFile: evidence.readFile)
     return ProjectMembers.all(of: evidence, composeFile: url.appending(path: "compose.yaml").path())

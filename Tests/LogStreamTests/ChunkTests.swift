@@ -1,5 +1,4 @@
 import Foundation
-import LogStream
 import TestSupport
 import Testing
 

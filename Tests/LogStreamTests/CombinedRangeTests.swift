@@ -1,7 +1,6 @@
+@testable import LogStream
 import Foundation
 import Testing
-
-@testable import LogStream
 
 /// Ranges of a log of several containers, whose records may go over an edge one by one.
 @Suite("Ranges of a compose log")

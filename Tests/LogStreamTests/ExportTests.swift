@@ -1,7 +1,6 @@
-import EvidenceFiles
-import Testing
-
+@testable import LogImport
 @testable import LogStream
+import Testing
 
 /// Exports of log servers are read as the lines that programs wrote, the oldest first.
 @Suite struct ExportTests {

@@ -1,6 +1,6 @@
-import Testing
-
+@testable import LogImport
 @testable import LogStream
+import Testing
 
 /// Systems that speak German, French or Japanese say the same as those that speak English.
 @Suite struct ForeignPhrasesTests {

@@ -1,6 +1,5 @@
-import Testing
-
 @testable import LogStream
+import Testing
 
 /// Marks each `!`.
 struct MarkedByExclamation: Prefilter {

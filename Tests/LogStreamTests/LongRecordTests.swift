@@ -1,6 +1,5 @@
-import Testing
-
 @testable import LogStream
+import Testing
 
 /// A record beyond the limits loses its middle, not its end.
 @Suite struct LongRecordTests {

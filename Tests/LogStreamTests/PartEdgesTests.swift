@@ -1,7 +1,6 @@
+@testable import LogStream
 import TestSupport
 import Testing
-
-@testable import LogStream
 
 /// Parts of a compose log whose first lines have no header: what stood before decides.
 @Suite struct PartEdgesTests {

@@ -1,4 +1,4 @@
-import LogStream
+import LogImport
 
 /// Texts as people paste them, each around the same failure of the service web.
 enum PasteSamples {

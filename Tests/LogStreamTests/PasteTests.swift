@@ -1,3 +1,4 @@
+import LogImport
 import LogStream
 import Testing
 

@@ -1,7 +1,6 @@
+@testable import LogStream
 import Foundation
 import Testing
-
-@testable import LogStream
 
 /// Ranges of a file hold its bytes once, and begin where records begin.
 @Suite struct RangeSourceTests {

@@ -1,7 +1,6 @@
-import EvidenceFiles
-import Testing
-
+@testable import LogImport
 @testable import LogStream
+import Testing
 
 /// The same lines, saved in the ways in which people save and paste them, are the same lines.
 @Suite struct SavedFormTests {

@@ -1,5 +1,5 @@
-import Foundation
 import LogStream
+import Foundation
 import TestSupport
 import Testing
 

@@ -1,6 +1,5 @@
-import Testing
-
 @testable import LogStream
+import Testing
 
 /// A stretch of a file whose rear is given up while it is read.
 @Suite struct SharedRangeTests {

@@ -1,7 +1,5 @@
 import Testing
 
-@testable import LogStream
-
 /// Lines that a terminal or a mail program broke are whole again, and no others are joined.
 @Suite struct WrappingTests {
   /// Broken at the very edge.

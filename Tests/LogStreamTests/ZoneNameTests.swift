@@ -1,6 +1,5 @@
-import Testing
-
 @testable import LogStream
+import Testing
 
 /// A time with the short name of a zone is right, or none.
 @Suite struct ZoneNameTests {

@@ -1,4 +1,5 @@
 import LogStream
+@testable import Signatures
 import TestSupport
 import Testing
 

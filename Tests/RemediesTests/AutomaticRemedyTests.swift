@@ -1,4 +1,4 @@
-import Compose
+import ComposePatch
 import Diagnosis
 import Findings
 import Remedies

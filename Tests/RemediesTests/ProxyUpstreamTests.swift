@@ -1,4 +1,5 @@
-import Compose
+import ComposeChecks
+import ComposeFile
 import Findings
 import Testing
 
@@ -16,7 +17,7 @@ import Testing
       """, files: ["a.conf": line]
     ).files
     let read: ComposeProject.FileReader = { files[$0].map { Array($0.utf8) } }
-    let findings = ComposeChecks.findings(in: ComposeProject(readFile: read), readFile: read)
+    let findings = CheckList.all.findings(in: ComposeProject(readFile: read), readFile: read)
     #expect(findings.contains("compose/networks-disjoint") == isFound)
   }
 }

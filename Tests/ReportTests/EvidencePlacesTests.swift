@@ -1,7 +1,6 @@
 import Findings
+@testable import Rendering
 import Testing
-
-@testable import Report
 
 @Suite struct EvidencePlacesTests {
   @Test(

@@ -1,6 +1,6 @@
+@testable import Rendering
+@testable import ReportModel
 import Testing
-
-@testable import Report
 
 /// The drawing of who leads whom, and the table of shards.
 @Suite struct HTMLClusterMapTests {

@@ -1,6 +1,7 @@
+@testable import Redaction
+@testable import Rendering
+@testable import ReportModel
 import Testing
-
-@testable import Report
 
 /// Texts made of the pieces that the readers of this module look for, in any order.
 @Suite struct HostileTextTests {

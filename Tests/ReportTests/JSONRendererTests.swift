@@ -1,10 +1,10 @@
 import Diagnosis
 import Findings
+@testable import Rendering
+@testable import ReportModel
 import Foundation
 import Testing
 import TestSupport
-
-@testable import Report
 
 @Suite struct JSONRendererTests {
   @Test(arguments: TerminalRendererTests.reports.indices)

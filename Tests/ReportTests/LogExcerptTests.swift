@@ -1,6 +1,5 @@
+@testable import Rendering
 import Testing
-
-@testable import Report
 
 @Suite struct LogExcerptTests {
   @Test(arguments: [

@@ -1,8 +1,6 @@
-import Diagnosis
+@testable import ReportModel
 import Foundation
 import Testing
-
-@testable import Report
 
 @Suite struct PatchContextTests {
   private static func isSecret(_ line: String) -> Bool { line.contains("PASSWORD") }

@@ -1,6 +1,5 @@
+@testable import Redaction
 import Testing
-
-@testable import Report
 
 /// Which IP addresses tell where a stack runs.
 @Suite struct PublicAddressTests {

@@ -1,8 +1,7 @@
+@testable import Redaction
 import Foundation
 import Testing
 import TestSupport
-
-@testable import Report
 
 @Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
 struct RecordedTextTests {

@@ -1,6 +1,5 @@
+@testable import Redaction
 import Testing
-
-@testable import Report
 
 /// `docker inspect` in a bundle has to stay JSON.
 @Suite struct RedactedJSONTests {

@@ -1,9 +1,10 @@
 import Diagnosis
 import Findings
+@testable import Redaction
+@testable import Rendering
+@testable import ReportModel
 import Foundation
 import Testing
-
-@testable import Report
 
 @Suite struct RedactedReportTests {
   /// Every form of a report, in which no secret may stand.

@@ -1,9 +1,7 @@
-import Findings
+@testable import Redaction
 import Foundation
 import TestSupport
 import Testing
-
-@testable import Report
 
 /// The scanner gives valid spans for every sample, wherever the sample is cut.
 @Suite struct RedactionCutTests {

@@ -1,9 +1,7 @@
-import Findings
+@testable import Redaction
 import Foundation
 import Testing
 import TestSupport
-
-@testable import Report
 
 @Suite struct RedactorTests {
   /// A text, the secret in it, and the kind by which it must be hidden.

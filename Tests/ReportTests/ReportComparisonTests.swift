@@ -1,8 +1,8 @@
 import Diagnosis
 import Findings
+@testable import Rendering
+@testable import ReportModel
 import Testing
-
-@testable import Report
 
 /// Whether the fix helped.
 @Suite struct ReportComparisonTests {

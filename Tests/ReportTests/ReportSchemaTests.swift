@@ -1,10 +1,10 @@
 import Diagnosis
 import Findings
+@testable import Rendering
+@testable import ReportModel
 import Foundation
 import TestSupport
 import Testing
-
-@testable import Report
 
 @Suite struct ReportSchemaTests {
   /// Holds a JSON value against the keywords that our schema uses; gives what does not fit.
@@ -83,6 +83,6 @@ import Testing
 
   /// The file that others read is what `logtriage schema` prints.
   @Test func theFileIsWhatTheProgramPrints() throws {
-    try expectGolden(ReportSchema.text, at: "Sources/Report/Schema/report.schema.json")
+    try expectGolden(ReportSchema.text, at: "Sources/Rendering/Schema/report.schema.json")
   }
 }

@@ -1,6 +1,6 @@
 import Diagnosis
 import Findings
-import Report
+import ReportModel
 
 extension TriageReport {
   /// Three nodes that each lead a cluster of their own, as a person described it.

@@ -1,6 +1,5 @@
+@testable import Redaction
 import Testing
-
-@testable import Report
 
 /// The words around a value decide whether it is hidden; each pair differs in little else.
 @Suite struct SecretContextTests {

@@ -1,7 +1,6 @@
 import Findings
+@testable import Redaction
 import Testing
-
-@testable import Report
 
 /// A secret is hidden to its end and no further, also where text is coloured, cut or interpolated.
 @Suite struct SecretExtentTests {

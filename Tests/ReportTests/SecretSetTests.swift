@@ -1,8 +1,7 @@
+@testable import Redaction
 import Foundation
 import TestSupport
 import Testing
-
-@testable import Report
 
 /// How many secrets are missed and how much harmless text is hidden, on model-written lists of lines.
 ///

@@ -1,9 +1,9 @@
 import Diagnosis
 import Findings
+@testable import Rendering
+@testable import ReportModel
 import Testing
 import TestSupport
-
-@testable import Report
 
 extension TriageReport {
   /// Two incidents: a wrong password that blocks a proxy, and a worker with an unknown error.

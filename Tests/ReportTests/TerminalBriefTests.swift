@@ -1,7 +1,7 @@
 import Diagnosis
+@testable import Rendering
+@testable import ReportModel
 import Testing
-
-@testable import Report
 
 /// `--brief`: three lines.
 @Suite struct TerminalBriefTests {

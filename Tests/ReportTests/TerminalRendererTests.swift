@@ -1,9 +1,8 @@
 import Diagnosis
-import Findings
+@testable import Rendering
+@testable import ReportModel
 import Testing
 import TestSupport
-
-@testable import Report
 
 @Suite struct TerminalRendererTests {
   static let reports: [(name: String, report: TriageReport)] = [

@@ -1,8 +1,7 @@
-import Diagnosis
 import Findings
+@testable import Rendering
+@testable import ReportModel
 import Testing
-
-@testable import Report
 
 @Suite struct TroubleChartTests {
   private static let start: Int64 = 1_790_000_000

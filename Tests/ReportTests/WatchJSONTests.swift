@@ -1,9 +1,9 @@
 import Diagnosis
 import Findings
+@testable import Redaction
+@testable import Rendering
 import Foundation
 import Testing
-
-@testable import Report
 
 /// What a watch writes for programs.
 @Suite struct WatchJSONTests {

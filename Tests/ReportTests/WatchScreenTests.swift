@@ -1,8 +1,8 @@
 import Diagnosis
 import Findings
+@testable import Redaction
+@testable import Rendering
 import Testing
-
-@testable import Report
 
 /// The screen of a watch, as lines.
 @Suite struct WatchScreenTests {

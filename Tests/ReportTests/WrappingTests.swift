@@ -1,6 +1,6 @@
+@testable import Rendering
+@testable import ReportModel
 import Testing
-
-@testable import Report
 
 @Suite struct WrappingTests {
   @Test(arguments: [

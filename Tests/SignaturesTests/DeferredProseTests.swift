@@ -1,12 +1,11 @@
 import Findings
+@testable import Signatures
+import YAML
 import Foundation
 import LogStream
 import Matching
 import TestSupport
 import Testing
-import YAML
-
-@testable import Signatures
 
 /// A library read for matching says what one read whole says.
 @Suite struct DeferredProseTests {

@@ -1,5 +1,4 @@
 import Findings
-import LogStream
 import Signatures
 import TestSupport
 import Testing

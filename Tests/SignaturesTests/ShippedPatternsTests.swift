@@ -1,7 +1,6 @@
 import Findings
-import Foundation
-import LogStream
 import Signatures
+import Foundation
 import TestSupport
 import Testing
 

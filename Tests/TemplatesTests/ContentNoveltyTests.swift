@@ -1,9 +1,8 @@
 import Findings
 import LogStream
+@testable import Templates
 import TestSupport
 import Testing
-
-@testable import Templates
 
 /// Known lines that say something else than in a good run.
 @Suite struct ContentNoveltyTests {

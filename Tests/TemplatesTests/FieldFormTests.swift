@@ -1,7 +1,6 @@
 import LogStream
-import Testing
-
 @testable import Templates
+import Testing
 
 /// What of a field is kept, and what is not.
 @Suite struct FieldFormTests {

@@ -1,8 +1,7 @@
 import LogStream
+@testable import Templates
 import TestSupport
 import Testing
-
-@testable import Templates
 
 /// Messages that no program means to write.
 struct HostileMessagesTests {

@@ -1,8 +1,7 @@
 import LogStream
+@testable import Templates
 import TestSupport
 import Testing
-
-@testable import Templates
 
 /// What a message loses on its way to its shape.
 struct MessageShapeTests {

@@ -1,9 +1,7 @@
 import Findings
-import LogStream
+@testable import Templates
 import TestSupport
 import Testing
-
-@testable import Templates
 
 /// The result is a function of the set of messages: no order and no split shows in it.
 struct MinerOrderTests {

@@ -1,6 +1,5 @@
 import Findings
 import LogStream
-
 @testable import Templates
 
 extension TemplateMiner {

@@ -1,9 +1,8 @@
-import Foundation
 import LogStream
+@testable import Templates
+import Foundation
 import TestSupport
 import Testing
-
-@testable import Templates
 
 /// Lines per second beside `wc -l` of the same file in the same run.
 ///

@@ -1,8 +1,6 @@
-import LogStream
+@testable import Templates
 import TestSupport
 import Testing
-
-@testable import Templates
 
 /// One configuration on the labelled logs of `../shared/suites/loghub`.
 @Suite(.enabled(if: LabelledLog.isPresent, "needs ../shared/suites/loghub"))

@@ -1,10 +1,9 @@
 import Findings
-import Foundation
 import LogStream
+@testable import Templates
+import Foundation
 import TestSupport
 import Testing
-
-@testable import Templates
 
 /// Loud lines that no signature knows, mined in parts.
 @Suite struct UnmatchedLinesTests {

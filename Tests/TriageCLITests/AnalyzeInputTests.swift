@@ -1,9 +1,8 @@
 import Diagnosis
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What `analyze` says about input that is missing, empty, damaged or nothing it knows.
 @Suite struct AnalyzeInputTests {

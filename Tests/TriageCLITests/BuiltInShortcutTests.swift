@@ -1,8 +1,6 @@
-import Testing
-
 @testable import Failures
 @testable import Signatures
-@testable import TriageCLI
+import Testing
 
 /// What a start reads of the built-in files is what their whole readers give.
 @Suite struct BuiltInShortcutTests {

@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// The decisive line of a record is cited with its own number in the input.
 @Suite struct CitedLineTests {

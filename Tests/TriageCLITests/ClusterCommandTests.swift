@@ -1,8 +1,8 @@
+@testable import TriageCLI
+@testable import WeaviateTriage
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// The verification table for each state that a recorded cluster was in.
 struct ClusterCommandTests {

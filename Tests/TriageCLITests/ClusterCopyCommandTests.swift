@@ -1,7 +1,7 @@
+import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-import TriageCLI
 
 /// The command line of a copy.
 struct ClusterCopyCommandTests {

@@ -1,9 +1,8 @@
 import Diagnosis
+@testable import WeaviateTriage
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// The shell functions of the steps about Weaviate, run by a real shell with stand-ins for programs.
 @Suite struct ClusterShellTests {

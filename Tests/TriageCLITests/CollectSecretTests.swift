@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// A bundle for a ticket: mounted password files and arguments of commands are hidden in it.
 @Suite struct CollectSecretTests {

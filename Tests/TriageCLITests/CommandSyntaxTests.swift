@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What holds for every command, because its syntax is data.
 @Suite struct CommandSyntaxTests {

@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// `logtriage compare` on recordings of one cluster before and after its repair.
 @Suite struct CompareCommandTests {

@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// The completion scripts, in the shells that they are for.
 @Suite struct CompletionTests {

@@ -1,6 +1,5 @@
-import Testing
-
 @testable import TriageCLI
+import Testing
 
 @Suite struct ComposeCheckCommandTests {
   private struct Missing: Error {}

@@ -1,9 +1,8 @@
-import Compose
+@testable import Analysis
+import ComposeFile
 import Docker
 import Findings
 import Testing
-
-@testable import TriageCLI
 
 @Suite struct ContainerDifferencesTests {
   private static let file = """

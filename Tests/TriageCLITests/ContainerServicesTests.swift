@@ -1,6 +1,5 @@
+@testable import Analysis
 import Testing
-
-@testable import TriageCLI
 
 /// Logs that are named as compose names containers belong to the services of the compose file.
 @Suite struct ContainerServicesTests {

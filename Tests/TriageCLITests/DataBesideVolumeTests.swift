@@ -1,8 +1,7 @@
-import Compose
+@testable import Analysis
+import ComposeFile
 import Failures
 import Testing
-
-@testable import TriageCLI
 
 /// Volumes that do not lie where a product keeps its data.
 @Suite struct DataBesideVolumeTests {

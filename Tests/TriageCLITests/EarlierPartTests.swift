@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 @Suite("Parts that an earlier program wrote")
 struct EarlierPartTests {

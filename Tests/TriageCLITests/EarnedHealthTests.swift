@@ -1,7 +1,6 @@
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Logs of broken stacks that have a ready line, or no known words, beside their well twins.
 @Suite struct EarnedHealthTests {

@@ -1,12 +1,12 @@
+@testable import Analysis
 import Diagnosis
 import Docker
 import EvidenceFiles
 import Findings
-import Report
+import ReportModel
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Pastes, earlier runs and damaged input, from the file to the report.
 @Suite struct EvidenceIntakeTests {

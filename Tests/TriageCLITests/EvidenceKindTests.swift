@@ -1,6 +1,5 @@
+@testable import Analysis
 import Testing
-
-@testable import TriageCLI
 
 /// Answers of the engine are known under any name.
 @Suite struct EvidenceKindTests {

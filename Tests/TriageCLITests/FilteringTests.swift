@@ -1,13 +1,12 @@
+@testable import Analysis
 import Findings
-import Foundation
 import LogStream
-import Report
+import ReportModel
 import Signatures
 import Templates
+import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What a log says is the same whether its quiet lines are read or only counted.
 @Suite struct FilteringTests {

@@ -1,11 +1,10 @@
-import Foundation
+@testable import Analysis
 import Diagnosis
-import Report
+import Rendering
+@testable import TriageCLI
+import Foundation
 import TestSupport
 import Testing
-import YAML
-
-@testable import TriageCLI
 
 /// What people expect of any command-line tool.
 @Suite struct HabitTests {

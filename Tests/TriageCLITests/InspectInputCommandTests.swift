@@ -1,6 +1,6 @@
+import TriageCLI
 import Foundation
 import Testing
-import TriageCLI
 
 @Suite("inspect-input shows what is read of an input")
 struct InspectInputCommandTests {

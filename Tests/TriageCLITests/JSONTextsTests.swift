@@ -1,6 +1,5 @@
+@testable import Analysis
 import Testing
-
-@testable import TriageCLI
 
 /// Texts of a JSON document that are changed one by one.
 @Suite struct JSONTextsTests {

@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What cannot be read is told with its reason, and the answer then counts as incomplete.
 @Suite struct LeftOutTests {

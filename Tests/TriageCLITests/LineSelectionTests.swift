@@ -1,9 +1,9 @@
+@testable import Analysis
 import Findings
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Which lines of saved logs are analysed with --since, --until, --service and --grep.
 @Suite struct LineSelectionTests {

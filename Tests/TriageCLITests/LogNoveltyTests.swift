@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What is told as new beside a baseline, and in which order.
 @Suite struct LogNoveltyTests {

@@ -1,13 +1,12 @@
+@testable import Analysis
 import EvidenceFiles
 import Findings
-import Foundation
 import LogStream
 import Signatures
 import Templates
+import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Logs that are read in parts say what they say as a whole.
 @Suite struct LogPartTests {

@@ -1,10 +1,9 @@
-import Foundation
+@testable import Analysis
 import LogStream
 import Signatures
+import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Long logs are read in pieces by several threads; they say what one thread reads.
 @Suite struct LogReadingTests {

@@ -1,13 +1,11 @@
+@testable import Analysis
 import Diagnosis
 import Findings
-import Foundation
-import Report
+import ReportModel
 import Signatures
+import Foundation
 import TestSupport
 import Testing
-import YAML
-
-@testable import TriageCLI
 
 /// The three shapes in which a recording holds its logs give the same findings.
 @Suite struct LogShapeTests {
@@ -20,13 +18,10 @@ import YAML
   }()
 
   /// Read once; an analysis of its own would read all patterns again each time.
-  private static let library = SignatureLibrary(folders: [Repository.patterns.path()])
-  private static let index = SignatureIndex(library.signatures)
-
-  private static func counts(_ folder: URL) -> [String: Int] {
+  private static func counts(_ folder: URL) throws -> [String: Int] {
     let run = TriageRun(
-      intake: EvidenceIntake(paths: [folder.path()]), library: library, index: index,
-      causes: Lazy(made: CauseLibrary([])))
+      EvidenceIntake(paths: [folder.path()]), try TriageKnowledge([:], adding: []),
+      product: WeaviateAnalyzer())
     // What rests on the last words of a log depends on the moment at which it was taken.
     let findings = run.run().report.findings.filter {
       $0.kind == .log && !$0.id.hasPrefix("container/") && !$0.id.hasPrefix("failure/")
@@ -42,9 +37,9 @@ import YAML
   @Test(.enabled(if: Repository.shared != nil, "needs ../shared"), arguments: recordings)
   func theEnginesFilesAndComposeShowWhatStampedLogsShow(name: String) throws {
     let folder = try #require(Repository.shared).appending(path: "recordings/\(name)")
-    let stamped = Self.counts(folder.appending(path: "logs"))
-    let files = Self.counts(folder.appending(path: "json-file"))
-    let compose = Self.counts(folder.appending(path: "compose-logs.txt"))
+    let stamped = try Self.counts(folder.appending(path: "logs"))
+    let files = try Self.counts(folder.appending(path: "json-file"))
+    let compose = try Self.counts(folder.appending(path: "compose-logs.txt"))
     #expect(Self.missing(from: files, of: stamped) == [])
     #expect(Self.missing(from: compose, of: stamped) == [])
     #expect(Set(files.keys) == Set(stamped.keys))

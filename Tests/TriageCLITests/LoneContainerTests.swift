@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// The log and `docker inspect` of a container that exited, as people attach them to a ticket.
 @Suite struct LoneContainerTests {

@@ -1,7 +1,6 @@
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// A container that ran for long has everyday errors in its log, far above the reason of its end.
 @Suite struct LongRunTests {

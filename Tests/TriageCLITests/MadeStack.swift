@@ -1,7 +1,6 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
-
-@testable import TriageCLI
 
 /// A saved compose project of a few containers, whose times are seconds after its creation.
 struct MadeStack {

@@ -3,8 +3,6 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import TriageCLI
-
 /// How much memory the program takes, as a program of its own.
 @Suite("H17: memory stays under a fixed bound, whatever the input")
 struct MemoryBoundTests {

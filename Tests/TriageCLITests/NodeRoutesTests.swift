@@ -1,9 +1,8 @@
 import Docker
-import Foundation
 import Live
+@testable import Monitoring
+import Foundation
 import Testing
-
-@testable import TriageCLI
 
 /// Where Weaviate nodes are asked, and whose machine a bundle describes; nothing here connects.
 struct NodeRoutesTests {

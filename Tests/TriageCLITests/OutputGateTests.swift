@@ -1,6 +1,5 @@
-import Testing
-
 @testable import TriageCLI
+import Testing
 
 /// What leaves the process has no secret of the files that were read, and obeys no terminal.
 @Suite struct OutputGateTests {

@@ -1,8 +1,7 @@
-import Report
+import Redaction
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// A report keeps to the files, volumes and versions that it is about.
 @Suite struct OwnStackTests {

@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// `scan`, `merge`, `templates`, `baseline` and `analyze --baseline` as they are typed.
 @Suite struct PartCommandTests {

@@ -1,8 +1,7 @@
+@testable import Analysis
 import LogStream
 import Signatures
 import Testing
-
-@testable import TriageCLI
 
 @Suite("What the parts of a log cover")
 struct PartCoverTests {

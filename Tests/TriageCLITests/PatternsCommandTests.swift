@@ -1,7 +1,7 @@
+import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-import TriageCLI
 
 @Suite struct PatternsCommandTests {
   private static func run(_ arguments: String...) -> CommandLineProgram.Outcome {

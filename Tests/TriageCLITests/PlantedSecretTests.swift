@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Secrets of many kinds in every sort of input, and none in anything that is written.
 @Suite struct PlantedSecretTests {

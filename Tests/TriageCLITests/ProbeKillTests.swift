@@ -1,9 +1,8 @@
+@testable import TriageCLI
 import Foundation
 import Synchronization
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// The probe as a program of its own, ended with SIGKILL at every one of its requests to objects.
 @Suite struct ProbeKillTests {

@@ -1,7 +1,6 @@
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What a product file says counts, whatever its words and wherever the line stands.
 @Suite struct ProductWordingTests {

@@ -1,9 +1,8 @@
-import Foundation
+@testable import Analysis
 import LogStream
+import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Readers at different speeds that share ranges of a file.
 @Suite struct ReadingQueueTests {

@@ -1,7 +1,7 @@
+@testable import Analysis
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// `logtriage redact`: a text for a ticket.
 @Suite struct RedactCommandTests {

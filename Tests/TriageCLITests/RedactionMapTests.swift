@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// `--redaction-map`: the way back from pseudonyms, for its owner only.
 @Suite struct RedactionMapTests {

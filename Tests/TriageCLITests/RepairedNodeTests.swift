@@ -1,7 +1,6 @@
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// A repaired container keeps its old lines; only later ones can show that a fault is over.
 @Suite struct RepairedNodeTests {

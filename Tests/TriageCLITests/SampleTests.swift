@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// The reports of `samples/`, whole, as a person reads them.
 @Suite struct SampleTests {

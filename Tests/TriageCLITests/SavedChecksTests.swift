@@ -1,9 +1,9 @@
+@testable import Analysis
 import Docker
 import Findings
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Checks that a bundle holds, from the file to the report.
 @Suite struct SavedChecksTests {

@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What a program says of its peers while it starts is no fault once it serves.
 @Suite struct SettledStartTests {

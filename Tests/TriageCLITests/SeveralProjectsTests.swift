@@ -1,9 +1,10 @@
+@testable import Analysis
 import Docker
+@testable import Monitoring
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Which of several compose projects is meant.
 @Suite struct SeveralProjectsTests {
@@ -34,13 +35,13 @@ import Testing
 
   @Test func nodesOfAnotherProjectAreAnotherCluster() throws {
     let nodes = try Self.nodes(["shop", "shop", "blog"])
-    #expect(HomeProject.otherClusters(nodes, members: []) == ["w2"])
-    #expect(HomeProject.otherClusters(nodes, members: ["w2"]) == ["w0", "w1"])
+    #expect(OtherClusters.services(nodes, members: []) == ["w2"])
+    #expect(OtherClusters.services(nodes, members: ["w2"]) == ["w0", "w1"])
   }
 
   @Test func nodesOfOneProjectAreOneCluster() throws {
     let nodes = try Self.nodes(["shop", "shop"])
-    #expect(HomeProject.otherClusters(nodes, members: []).isEmpty)
+    #expect(OtherClusters.services(nodes, members: []).isEmpty)
   }
 
   @Test(arguments: [(200, "HEALTHY"), (503, "FAULTY")])

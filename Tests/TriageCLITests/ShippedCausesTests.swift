@@ -1,10 +1,9 @@
 import Diagnosis
-import Foundation
 import Signatures
+@testable import WeaviateTriage
+import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// The causes that ship, held against what the diagnosis may offer.
 @Suite struct ShippedCausesTests {

@@ -1,8 +1,8 @@
 import Diagnosis
 import Findings
-import Testing
-
+@testable import Monitoring
 @testable import TriageCLI
+import Testing
 
 /// When `--wait 60` ends, given one analysis each second.
 @Suite struct StackWaitTests {

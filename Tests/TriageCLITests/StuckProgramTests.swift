@@ -1,7 +1,6 @@
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// A container may run while the program in it is dead.
 @Suite struct StuckProgramTests {

@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What stands around quoted lines with --context.
 @Suite struct SurroundingLinesTests {

@@ -1,11 +1,7 @@
-import Diagnosis
-import Findings
+@testable import Analysis
 import Foundation
 import TestSupport
 import Testing
-import YAML
-
-@testable import TriageCLI
 
 /// What is wrong with the files of causes is reported.
 @Suite struct TriageKnowledgeTests {

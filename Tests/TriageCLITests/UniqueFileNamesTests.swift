@@ -1,7 +1,5 @@
 import Testing
 
-@testable import TriageCLI
-
 /// Files of the same name under different paths.
 @Suite struct DistinctNamesTests {
   @Test(

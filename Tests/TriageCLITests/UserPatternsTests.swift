@@ -1,7 +1,7 @@
+@testable import Analysis
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Mistakes in a user's pattern files are reported.
 @Suite struct UserPatternsTests {

@@ -1,8 +1,8 @@
+@testable import Analysis
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// `watch` and `collect` on an engine that is a script; the real one is tested by `.ci/run`.
 @Suite(.serialized) struct WatchCommandTests {

@@ -1,8 +1,7 @@
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What a report says of Weaviate nodes that cannot speak for themselves.
 @Suite struct WeaviateNodeReportTests {

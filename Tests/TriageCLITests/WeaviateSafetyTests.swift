@@ -1,10 +1,9 @@
 import Diagnosis
 import Docker
+@testable import Monitoring
+import Weaviate
 import TestSupport
 import Testing
-import Weaviate
-
-@testable import TriageCLI
 
 /// Advice about Weaviate that could lose data, and where API keys may go.
 @Suite struct WeaviateSafetyTests {

@@ -1,6 +1,5 @@
-import TestSupport
-
 @testable import TriageCLI
+import TestSupport
 
 /// A saved compose project "shop" with Weaviate nodes and their clients.
 struct WeaviateStack {

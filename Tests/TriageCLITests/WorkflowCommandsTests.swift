@@ -1,9 +1,8 @@
-import Foundation
 import Templates
+@testable import TriageCLI
+import Foundation
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// Quoted text gives no command to a CI runner.
 @Suite struct WorkflowCommandsTests {

@@ -1,7 +1,6 @@
+@testable import TriageCLI
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 /// What a log alone says of a program that goes on working, and of the reason in a line.
 @Suite struct WorkingProgramTests {

@@ -1,5 +1,5 @@
-import Testing
 import TriageCLI
+import Testing
 
 struct YAMLCommandTests {
   private struct Missing: Error, CustomStringConvertible {

@@ -1,6 +1,6 @@
 import Findings
-import Testing
 import Weaviate
+import Testing
 
 /// One fault per case, made of the smallest answers that show it, and what is nearly it.
 struct ClusterChecksTests {

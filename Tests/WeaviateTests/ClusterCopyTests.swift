@@ -1,7 +1,7 @@
+import WeaviateAdmin
 import Foundation
 import TestSupport
 import Testing
-import Weaviate
 
 /// What a copy brings, and what it leaves alone.
 struct ClusterCopyTests {

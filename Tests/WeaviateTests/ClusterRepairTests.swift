@@ -1,7 +1,7 @@
+@testable import Weaviate
+@testable import WeaviateAdmin
 import Synchronization
 import Testing
-
-@testable import Weaviate
 
 /// An engine with two nodes that records the calls which change something.
 private final class FakeHost: RepairHost, NodeTransport {

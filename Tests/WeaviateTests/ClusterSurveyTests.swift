@@ -1,6 +1,6 @@
 import Findings
-import Testing
 import Weaviate
+import Testing
 
 /// The verdict and the rows of the verification table.
 struct ClusterSurveyTests {

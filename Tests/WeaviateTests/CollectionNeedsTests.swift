@@ -1,6 +1,6 @@
 import Findings
-import Testing
 import Weaviate
+import Testing
 
 /// What schema and statistics add to errors.
 @Suite struct CollectionNeedsTests {

@@ -1,7 +1,8 @@
+import Weaviate
+import WeaviateAdmin
 import Foundation
 import Synchronization
 import TestSupport
-import Weaviate
 
 /// A node that was set aside and a cluster to copy it into, with some objects to begin with.
 final class CopyCluster: Sendable {

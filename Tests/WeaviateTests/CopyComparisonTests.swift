@@ -1,8 +1,8 @@
+import WeaviateAdmin
 import Foundation
 import Synchronization
 import TestSupport
 import Testing
-import Weaviate
 
 /// When a copy may say that everything is there.
 struct CopyComparisonTests {

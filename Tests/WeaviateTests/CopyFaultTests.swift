@@ -1,8 +1,8 @@
+import WeaviateAdmin
 import Foundation
 import Synchronization
 import TestSupport
 import Testing
-import Weaviate
 
 /// A copy among servers that fail.
 struct CopyFaultTests {

@@ -1,8 +1,8 @@
+import WeaviateAdmin
 import Foundation
 import Synchronization
 import TestSupport
 import Testing
-import Weaviate
 
 /// References, which are written after the objects of all collections.
 struct CopyReferenceTests {

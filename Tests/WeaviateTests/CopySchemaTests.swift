@@ -1,8 +1,8 @@
+import WeaviateAdmin
 import Foundation
 import Synchronization
 import TestSupport
 import Testing
-import Weaviate
 
 /// Aliases, settings and vectors that cannot simply be sent again.
 struct CopySchemaTests {

@@ -1,8 +1,8 @@
+import WeaviateAdmin
 import Foundation
 import Synchronization
 import TestSupport
 import Testing
-import Weaviate
 
 /// Tenants, also those that are not active.
 struct CopyTenantTests {

@@ -1,6 +1,6 @@
 import Findings
-import Foundation
 import Weaviate
+import Foundation
 
 /// One node as a test describes it; `answers(in:)` makes what its API would say.
 struct FakeNode {

@@ -1,6 +1,5 @@
-import Testing
-
 @testable import Weaviate
+import Testing
 
 /// Answers as they come over the wire: whole, in pieces, damaged, hostile.
 @Suite struct HTTPAnswerReaderTests {

@@ -1,6 +1,6 @@
 import Findings
-import Testing
 import Weaviate
+import Testing
 
 /// What counts say when each node told what it holds itself, and when it could not.
 @Suite struct HoldingsTests {

@@ -1,6 +1,5 @@
+@testable import WeaviateAdmin
 import Testing
-
-@testable import Weaviate
 
 /// Values found in a JSON text without being read.
 struct JSONPiecesTests {

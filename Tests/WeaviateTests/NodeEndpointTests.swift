@@ -1,5 +1,5 @@
-import Testing
 import Weaviate
+import Testing
 
 /// How `--node` is read.
 struct NodeEndpointTests {

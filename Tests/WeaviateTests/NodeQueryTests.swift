@@ -1,8 +1,8 @@
 import Findings
+import Weaviate
 import Foundation
 import TestSupport
 import Testing
-import Weaviate
 
 /// Asking live nodes that answer as recorded, and some that answer as servers should not.
 struct NodeInquiryTests {

@@ -1,6 +1,6 @@
 import Findings
-import Testing
 import Weaviate
+import Testing
 
 /// Where shards are against where they should be, and which cases look like a fault and are none.
 struct PlacementChecksTests {

@@ -1,5 +1,6 @@
-import Testing
 import Weaviate
+import WeaviateAdmin
+import Testing
 
 /// When a probe may write at all.
 struct ProbePlanTests {

@@ -1,8 +1,9 @@
+import Weaviate
+import WeaviateAdmin
 import Foundation
 import Synchronization
 import TestSupport
 import Testing
-import Weaviate
 
 /// The test record on the replay server, whose behaviour the transcripts vouch for.
 struct ProbeTests {

@@ -1,6 +1,6 @@
 import Findings
-import Testing
 import Weaviate
+import Testing
 
 /// Which nodes answer, and what an answer other than 200 means.
 struct ReachabilityChecksTests {

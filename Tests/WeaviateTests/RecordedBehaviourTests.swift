@@ -1,8 +1,8 @@
 import JSON
+import Weaviate
 import Foundation
 import TestSupport
 import Testing
-import Weaviate
 
 /// The replay server answers test records as real servers did: every exchange of the transcripts.
 ///

@@ -1,8 +1,8 @@
 import JSON
+import Weaviate
 import Foundation
 import TestSupport
 import Testing
-import Weaviate
 
 /// The node of the copy's tests answers as real servers did while collections were copied.
 @Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))

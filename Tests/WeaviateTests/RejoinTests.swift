@@ -1,7 +1,6 @@
 import Findings
-import Testing
-
 @testable import Weaviate
+import Testing
 
 /// Nodes that ask to be let into a cluster that they are in.
 @Suite struct RejoinTests {

@@ -1,7 +1,6 @@
-import Findings
+import Weaviate
 import Foundation
 import Testing
-import Weaviate
 
 /// Saved answers in the shapes that people hand over.
 struct SavedAnswerTests {

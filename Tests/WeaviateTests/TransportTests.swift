@@ -1,7 +1,7 @@
+import Weaviate
 import Foundation
 import TestSupport
 import Testing
-import Weaviate
 
 /// What becomes of answers that are late, broken, hostile or missing.
 struct TransportTests {

@@ -1,6 +1,5 @@
-import Testing
-
 @testable import Weaviate
+import Testing
 
 @Suite struct WebAddressTests {
   @Test(

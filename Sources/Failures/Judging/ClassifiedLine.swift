@@ -15,7 +15,9 @@ package struct ClassifiedLine: Sendable {
     /// What this very product says when it refuses to work.
     case refusal
 
-    package static func < (left: MatchQuality, right: MatchQuality) -> Bool { left.rawValue < right.rawValue }
+    package static func < (left: MatchQuality, right: MatchQuality) -> Bool {
+      left.rawValue < right.rawValue
+    }
   }
 
   /// Where it stands and what it says, as written.

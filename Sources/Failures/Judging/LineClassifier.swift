@@ -1,5 +1,6 @@
 import Findings
 import Health
+import Redaction
 import YAML
 
 /// Judges lines of one container by the wordings that are known.
@@ -223,7 +224,8 @@ extension LineClassifier {
     var focus = ""
 
     private typealias Hit = (
-      weight: Double, match: Wording.Match, failureClass: FailureClass, ground: ClassifiedLine.MatchQuality,
+      weight: Double, match: Wording.Match, failureClass: FailureClass,
+      ground: ClassifiedLine.MatchQuality,
       letters: Int, refusal: ProductKnowledge.Refusal?, leavesReason: Bool
     )
 
@@ -269,7 +271,9 @@ extension LineClassifier {
             isOwn ? Weight.ownRefusal : 1, refusal.failureClass, isTelling ? .refusal : .wording,
             isTelling ? refusal : nil)
         case .harmless(let product):
-          let counts = product.map { products.contains($0) || letters >= LineClassifier.longRefusal }
+          let counts = product.map {
+            products.contains($0) || letters >= LineClassifier.longRefusal
+          }
           if counts ?? true, text.beginsWord(at: match.range.lowerBound) {
             harmless = max(harmless, letters)
           }

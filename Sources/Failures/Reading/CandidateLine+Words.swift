@@ -1,3 +1,5 @@
+import Redaction
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)
@@ -5,7 +7,6 @@ import Musl
 #else
 import Darwin
 #endif
-import Findings
 
 extension CandidateLine {
   /// The line with the words of its record; `reasons` are what the error fields of that say.

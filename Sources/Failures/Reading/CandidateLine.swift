@@ -5,7 +5,9 @@ import Health
 package enum LineLevel: Int, Codable, Comparable, Sendable {
   case quiet, unknown, warning, error, fatal
 
-  package static func < (left: LineLevel, right: LineLevel) -> Bool { left.rawValue < right.rawValue }
+  package static func < (left: LineLevel, right: LineLevel) -> Bool {
+    left.rawValue < right.rawValue
+  }
 }
 
 /// One kind of line that a container wrote, kept until it is known what its log is about.

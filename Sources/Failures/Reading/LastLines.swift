@@ -60,7 +60,8 @@ struct LastLines: Sendable {
 
   /// Those of two parts of a log, with equal kinds as one where there are kinds.
   static func joined(
-    _ earlier: [CandidateLine], _ later: [CandidateLine], kind: ((CandidateLine) -> UInt64)? = nil, most: Int
+    _ earlier: [CandidateLine], _ later: [CandidateLine], kind: ((CandidateLine) -> UInt64)? = nil,
+    most: Int
   ) -> LastLines {
     var all = earlier
     for line in later {

@@ -1,4 +1,4 @@
-import Findings
+import Redaction
 
 /// The kinds of suspicious records that a container wrote last, each by its last record.
 ///

@@ -1,5 +1,6 @@
 import Findings
 package import Health
+import Redaction
 
 /// What the log of one service contributes to its timeline: symptoms, and signs of work.
 package struct LogAnalysis: Sendable {

@@ -11,17 +11,17 @@ struct PrefixRule {
 /// The name is padded to the longest name plus one, then follow a blank, a bar and a blank: so two
 /// blanks or more stand before the bar, which keeps most lines with a bar of their own apart. Only
 /// v1 with a `container_name` writes a single one.
-struct ComposePrefix {
+package struct ComposePrefix {
   /// Range of the name without its padding.
-  var name: Range<Int>
+  package var name: Range<Int>
   /// Where the application's own bytes start.
-  var payload: Int
+  package var payload: Int
   var format: ContainerFormat
 
   /// Reads a prefix, with or without colour; nil when the line has none.
   ///
   /// At least `blanks` blanks stand before the bar.
-  static func parse(_ line: ByteText, blanks: Int) -> ComposePrefix? {
+  package static func parse(_ line: ByteText, blanks: Int) -> ComposePrefix? {
     let start = skipEscapes(line, from: 0)
     var at = start
     while isNameByte(line.byte(at)) { at += 1 }
@@ -49,7 +49,7 @@ struct ComposePrefix {
     return hasNumber && name.byte(at - 1) == UInt8(ascii: "_") ? .composeV1 : .composeV2
   }
 
-  static func isNameByte(_ byte: UInt8) -> Bool {
+  package static func isNameByte(_ byte: UInt8) -> Bool {
     byte.isAlphanumeric || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_")
       || byte == UInt8(ascii: ".") || byte == UInt8(ascii: "@")
   }

@@ -1,6 +1,6 @@
 extension EngineStamp {
   /// Writes an instant, in nanoseconds since 1970, as the engine would.
-  static func write(_ nanoseconds: Int64, to store: ByteStore) {
+  package static func write(_ nanoseconds: Int64, to store: ByteStore) {
     let billion: Int64 = 1_000_000_000
     let seconds = (nanoseconds - (nanoseconds % billion + billion) % billion) / billion
     let fraction = nanoseconds - seconds * billion

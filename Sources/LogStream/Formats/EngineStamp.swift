@@ -1,12 +1,12 @@
 /// The stamp of `docker logs -t`: nine fraction digits, `Z`, one blank.
-enum EngineStamp {
+package enum EngineStamp {
   /// The length of `2026-11-23T01:54:37.647139523Z`.
   static let length = 30
   /// The size at which the engine cuts a line into pieces.
   static let pieceSize = 16_384
 
   /// The instant at `start` when a whole stamp stands there, followed by a blank or the line's end.
-  static func parse(_ text: ByteText, at start: Int) -> Int64? {
+  package static func parse(_ text: ByteText, at start: Int) -> Int64? {
     // A stamp with a zone in its fraction is a broken one.
     guard hasShape(text, at: start), let instant = InstantParser.dateTime(text, at: start),
       instant.end == start + length

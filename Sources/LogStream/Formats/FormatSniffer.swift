@@ -1,29 +1,29 @@
 /// What the first part of a source says about the rest.
-struct SniffedFormat {
+package struct SniffedFormat {
   /// Lines carry a compose prefix; without this a line that looks so is the application's own.
-  var hasComposePrefix = false
+  package var hasComposePrefix = false
   /// How many blanks at least stand before the bar of a prefix.
-  var prefixBlanks = 2
+  package var prefixBlanks = 2
   /// `docker logs --details`: attributes stand before each line.
   var hasDetails = false
   /// A byte order mark to skip.
   var markLength = 0
   /// Framed formats that are not made of lines.
-  var binary: ContainerFormat?
+  package var binary: ContainerFormat?
   /// Lines that a log shipper wrapped.
-  var wrapper: ContainerFormat?
+  package var wrapper: ContainerFormat?
   /// Why nothing can be read.
-  var refusal: String?
+  package var refusal: String?
 
   var prefixRule: PrefixRule { PrefixRule(isExpected: hasComposePrefix, blanks: prefixBlanks) }
 }
 
 /// Looks at the first bytes of a source; the same bytes give the same answer whatever the chunks.
-enum FormatSniffer {
+package enum FormatSniffer {
   /// How much is looked at, unless the input ends before.
-  static let window = 1 << 16
+  package static let window = 1 << 16
 
-  static func sniff(_ bytes: ByteText) -> SniffedFormat {
+  package static func sniff(_ bytes: ByteText) -> SniffedFormat {
     var format = SniffedFormat()
     if bytes.byte(0) == 0xEF, bytes.byte(1) == 0xBB, bytes.byte(2) == 0xBF { format.markLength = 3 }
     format.binary = BinaryFrame.sniff(bytes)

@@ -1,5 +1,5 @@
 /// One entry of the engine's json-file driver: `{"log":…,"stream":…,"attrs":…,"time":…}`.
-struct JSONFileLine {
+package struct JSONFileLine {
   /// The raw JSON string, without its quotes.
   var log: ByteText
   var isEscaped: Bool
@@ -11,7 +11,7 @@ struct JSONFileLine {
 
   /// Whether `{"log":"` stands at an offset: as one word, which costs no access to memory.
   @inline(__always)
-  static func looksLikeOne(_ line: ByteText, at start: Int = 0) -> Bool {
+  package static func looksLikeOne(_ line: ByteText, at start: Int = 0) -> Bool {
     line.word(start) == 0x223A_2267_6F6C_227B
   }
 

@@ -1,7 +1,7 @@
 /// Lines that a log shipper or the engine's API wrapped in JSON of its own.
-enum WrappedJSON {
+package enum WrappedJSON {
   /// The wrapper of a source by one of its first lines.
-  static func detect(_ line: ByteText) -> ContainerFormat? {
+  package static func detect(_ line: ByteText) -> ContainerFormat? {
     if line.byte(0) == UInt8(ascii: "{") {
       if line.contains("\"__REALTIME_TIMESTAMP\"") { return .journaldJSON }
       if line.contains("\"short_message\""), line.contains("\"version\"") { return .gelf }

@@ -1,34 +1,34 @@
 /// Where one field of a structured text stands; offsets are 0-based within that text.
-struct FieldRange {
-  enum Kind: UInt8 {
+package struct FieldRange {
+  package enum Kind: UInt8 {
     case string, number, literal, nested
   }
 
   var nameStart: Int32
   var nameEnd: Int32
-  var valueStart: Int32
-  var valueEnd: Int32
-  var kind: Kind
+  package var valueStart: Int32
+  package var valueEnd: Int32
+  package var kind: Kind
   /// Whether the name or the value holds backslashes that have to be resolved.
   var nameIsEscaped: Bool
-  var valueIsEscaped: Bool
+  package var valueIsEscaped: Bool
 
   /// The raw name within `text`.
-  func name(in text: ByteText) -> ByteText { text[Int(nameStart)..<Int(nameEnd)] }
+  package func name(in text: ByteText) -> ByteText { text[Int(nameStart)..<Int(nameEnd)] }
   /// The raw value within `text`; a string without its quotes.
-  func value(in text: ByteText) -> ByteText { text[Int(valueStart)..<Int(valueEnd)] }
+  package func value(in text: ByteText) -> ByteText { text[Int(valueStart)..<Int(valueEnd)] }
 }
 
 /// Finds the top-level fields of one JSON object without building a tree.
 ///
 /// The whole text has to be one object; nested values are only checked for balance. Depth is
 /// bounded, and so is the number of fields that are remembered.
-enum JSONObjectScanner {
+package enum JSONObjectScanner {
   private static let depthLimit = 256
   private static let fieldLimit = 512
 
   /// Appends the fields to `fields`; false when the text is not one whole JSON object.
-  static func scan(_ text: ByteText, into fields: inout [FieldRange]) -> Bool {
+  package static func scan(_ text: ByteText, into fields: inout [FieldRange]) -> Bool {
     var at = skipSpace(text, 0)
     guard text.byte(at) == UInt8(ascii: "{"), text.count < Int32.max else { return false }
     at = skipSpace(text, at + 1)
@@ -91,7 +91,7 @@ enum JSONObjectScanner {
   }
 
   /// The offset of the quote that closes the string whose content starts at `start`.
-  static func stringEnd(_ text: ByteText, _ start: Int, _ escaped: inout Bool) -> Int? {
+  package static func stringEnd(_ text: ByteText, _ start: Int, _ escaped: inout Bool) -> Int? {
     text.withBytes { bytes -> Int? in
       var at = start
       let count = bytes.count
@@ -127,7 +127,7 @@ enum JSONObjectScanner {
   }
 
   /// The offset after the object or array that starts at `start`.
-  static func nestedEnd(_ text: ByteText, _ start: Int) -> Int? {
+  package static func nestedEnd(_ text: ByteText, _ start: Int) -> Int? {
     var depth = 0
     var at = start
     var ignored = false
@@ -149,7 +149,7 @@ enum JSONObjectScanner {
     return nil
   }
 
-  static func isNumberByte(_ byte: UInt8) -> Bool {
+  package static func isNumberByte(_ byte: UInt8) -> Bool {
     byte.isDigit || byte == UInt8(ascii: "-") || byte == UInt8(ascii: ".")
       || byte == UInt8(ascii: "e") || byte == UInt8(ascii: "E") || byte == UInt8(ascii: "+")
   }

@@ -1,9 +1,9 @@
 /// Which of a structured record's fields carry its time, its level and its message.
-enum FieldRole {
+package enum FieldRole {
   case time, level, message
 
   /// The role of a field by its name; nil for all others.
-  init?(_ name: ByteText) {
+  package init?(_ name: ByteText) {
     // Most fields are sorted out by their length and first letter.
     guard name.count <= 13, Self.firstLetters & (1 << UInt32(name.byte(0) & 0x1F)) != 0 else {
       return nil
@@ -34,7 +34,7 @@ enum FieldRole {
   ]
 
   /// A field's value as an instant, in nanoseconds since 1970.
-  static func instant(_ value: ByteText) -> Int64? {
+  package static func instant(_ value: ByteText) -> Int64? {
     if let instant = InstantParser.dateTime(value, at: 0) { return instant.nanoseconds }
     // MongoDB's `{"$date":"…"}`.
     if value.hasPrefix("{\"$date\":\"") {

@@ -1,18 +1,23 @@
 /// An instant that was read from bytes, and where it ended.
-struct ParsedInstant {
+package struct ParsedInstant {
   /// Nanoseconds since 1970-01-01T00:00:00Z; nil where the year is not written.
-  var nanoseconds: Int64?
+  package var nanoseconds: Int64?
   /// The offset after the last byte of the instant.
-  var end: Int
+  package var end: Int
+
+  package init(nanoseconds: Int64? = nil, end: Int) {
+    self.nanoseconds = nanoseconds
+    self.end = end
+  }
 }
 
 /// Reads the ways in which logs write a time; digits and ranges are checked.
 ///
 /// A time without a zone is taken as UTC, which is what containers run in.
-enum InstantParser {
+package enum InstantParser {
   /// `2026-11-23T00:06:25.123456789Z`, also with a blank for `T`, `,` for the point, `/` in the
   /// date, one-digit hours (MariaDB), `±hh:mm` and no zone at all.
-  static func dateTime(_ text: ByteText, at start: Int) -> ParsedInstant? {
+  package static func dateTime(_ text: ByteText, at start: Int) -> ParsedInstant? {
     if let usual = usualDateTime(text, at: start) { return usual }
     guard let year = number(text, start, 4) else { return nil }
     let mark = text.byte(start + 4)
@@ -102,7 +107,7 @@ enum InstantParser {
   }
 
   /// Seconds, milliseconds, microseconds or nanoseconds since 1970, told apart by size.
-  static func epoch(_ text: ByteText) -> Int64? {
+  package static func epoch(_ text: ByteText) -> Int64? {
     var whole: Int64 = 0
     var at = 0
     while text.byte(at).isDigit, at < 19 {
@@ -134,14 +139,14 @@ enum InstantParser {
   }
 
   /// A time of day.
-  struct Clock {
+  package struct Clock {
     var seconds: Int64
     var fraction: Int64
-    var end: Int
+    package var end: Int
   }
 
   /// `hh:mm:ss` with an optional fraction after a point or a comma; the hour may have one digit.
-  static func clock(_ text: ByteText, at start: Int) -> Clock? {
+  package static func clock(_ text: ByteText, at start: Int) -> Clock? {
     if let usual = usualClock(text, at: start) { return usual }
     let hourDigits = text.byte(start + 1) == UInt8(ascii: ":") ? 1 : 2
     let at = start + hourDigits

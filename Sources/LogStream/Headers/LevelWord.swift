@@ -1,7 +1,7 @@
 /// The words and numbers that programs use for levels.
-enum LevelWord {
+package enum LevelWord {
   /// The level of a word in any case; nil when it is none.
-  static func level(_ word: ByteText) -> Level? {
+  package static func level(_ word: ByteText) -> Level? {
     guard (3...11).contains(word.count) else { return nil }
     for (name, level) in words where isSame(word, name) { return level }
     return nil

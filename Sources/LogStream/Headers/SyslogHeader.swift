@@ -1,6 +1,6 @@
 /// `<34>1 2026-11-23T00:00:00Z host app 1 - - text` and `<34>Nov 23 00:00:00 host app: text`: RFC
 /// 5424, RFC 3164, and what daemons make of both when they write files.
-enum SyslogHeader {
+package enum SyslogHeader {
   /// Reads the priority, the time and the tag of a line that begins with a priority.
   ///
   /// The text behind them may have a header of its own, whose level wins.
@@ -52,15 +52,15 @@ enum SyslogHeader {
   }
 
   /// The tag of a line that a syslog daemon or `journalctl` wrote, with or without a priority.
-  struct Tag {
-    var name: Range<Int>
+  package struct Tag {
+    package var name: Range<Int>
     /// Where the text starts.
-    var text: Int
-    var time: Int64?
+    package var text: Int
+    package var time: Int64?
     /// The number that the line began with.
     var priority: Int?
     /// Whether an engine's driver wrote the line, as far as its form tells.
-    var isFromEngine = false
+    package var isFromEngine = false
 
     /// What the priority says of the text, where a program chose it.
     var level: Level? {
@@ -77,7 +77,7 @@ enum SyslogHeader {
 
   /// Reads `Nov 23 00:06:25 host tag[1]: text`, also with an ISO time, with `docker/` before the
   /// tag, and without a host; nil for every other line.
-  static func tag(_ line: ByteText) -> Tag? {
+  package static func tag(_ line: ByteText) -> Tag? {
     let priority = priority(line)
     let start = priority?.end ?? 0
     if priority != nil, line.hasPrefix("1 ", at: start) {

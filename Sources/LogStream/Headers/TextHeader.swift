@@ -1,18 +1,18 @@
 /// What the start of a line of text says: a time, a level, and where the message begins.
-struct TextHeader {
-  var time: Int64?
-  var level: Level?
+package struct TextHeader {
+  package var time: Int64?
+  package var level: Level?
   /// Offset of the message; 0 when there is no header.
   var message = 0
   /// Whether the line starts a record of its own: it has a time, or a level in a known place.
-  var isPresent = false
+  package var isPresent = false
   /// Whether the rest is `key=value` pairs, and from where.
   var pairs: Int?
 
   /// Reads the header of a line by its first byte; without one the whole line is the message.
   ///
   /// A text that stands behind syslog's header has no second one of its kind.
-  static func parse(_ line: ByteText, isWithinSyslog: Bool = false) -> TextHeader {
+  package static func parse(_ line: ByteText, isWithinSyslog: Bool = false) -> TextHeader {
     let first = line.byte(0)
     let found: TextHeader?
     if first.isDigit {

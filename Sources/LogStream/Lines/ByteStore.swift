@@ -9,7 +9,7 @@ import Darwin
 /// A growing buffer that is reused from record to record, so that the hot path allocates nothing.
 package final class ByteStore {
   @exclusivity(unchecked) private var storage: UnsafeMutableRawBufferPointer
-  @exclusivity(unchecked) private(set) var count = 0
+  @exclusivity(unchecked) package private(set) var count = 0
 
   package init(capacity: Int = 256) {
     storage = .allocate(byteCount: max(16, capacity), alignment: 16)
@@ -22,7 +22,7 @@ package final class ByteStore {
     ByteText(UnsafeRawBufferPointer(rebasing: UnsafeRawBufferPointer(storage)[0..<count]))
   }
 
-  var isEmpty: Bool { count == 0 }
+  package var isEmpty: Bool { count == 0 }
 
   /// Bytes that it takes, whether used or not.
   var capacity: Int { storage.count }
@@ -37,7 +37,7 @@ package final class ByteStore {
     storage = smaller
   }
 
-  func removeAll() { count = 0 }
+  package func removeAll() { count = 0 }
 
   /// Shortens to `length` bytes.
   func truncate(to length: Int) { count = min(count, max(0, length)) }
@@ -63,14 +63,14 @@ package final class ByteStore {
     count += text.count
   }
 
-  func append(_ byte: UInt8) {
+  package func append(_ byte: UInt8) {
     reserve(1)
     storage[count] = byte
     count += 1
   }
 
   /// Lends free space of at least `minimum` bytes, and takes over as much as `body` says it wrote.
-  func fill(minimum: Int, _ body: (UnsafeMutableRawBufferPointer) -> Int) {
+  package func fill(minimum: Int, _ body: (UnsafeMutableRawBufferPointer) -> Int) {
     reserve(minimum)
     let free = UnsafeMutableRawBufferPointer(rebasing: storage[count..<storage.count])
     count += min(max(0, body(free)), free.count)

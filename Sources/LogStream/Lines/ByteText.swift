@@ -122,7 +122,7 @@ extension ByteText {
 
   /// Whether `bytes` stand at an offset.
   @inline(__always)
-  func holds(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Bool {
+  package func holds(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Bool {
     guard offset >= 0, base.count - offset >= bytes.count, let address = base.baseAddress,
       let wanted = bytes.baseAddress
     else { return false }

@@ -1,6 +1,6 @@
 extension ByteText {
   /// Whether no byte belongs to another character than those of ASCII.
-  var isASCII: Bool { withBytes { bytes in bytes.allSatisfy { $0 < 0x80 } } }
+  package var isASCII: Bool { withBytes { bytes in bytes.allSatisfy { $0 < 0x80 } } }
 
   /// Whether the bytes are well-formed UTF-8; plain ASCII is looked at eight bytes at a time.
   var isUTF8: Bool {

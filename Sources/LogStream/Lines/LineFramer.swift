@@ -1,10 +1,10 @@
 /// One line of an input, lent; without its newline.
-struct FramedLine {
-  var text: ByteText
+package struct FramedLine {
+  package var text: ByteText
   /// 0-based offset of its first byte in the input.
   var offset: Int
   /// 1-based.
-  var number: Int
+  package var number: Int
   /// False for a last line without a newline.
   var isTerminated: Bool
   /// Bytes of the line beyond the cap, which are not in `text`.
@@ -14,10 +14,10 @@ struct FramedLine {
 /// Cuts chunks of any size into lines, with bounded memory.
 ///
 /// A line longer than `lineLimit` is handed out once with its first `lineLimit` bytes.
-struct LineFramer {
-  static let lineLimit = 1 << 20
+package struct LineFramer {
+  package static let lineLimit = 1 << 20
 
-  let buffer = ByteStore(capacity: 1 << 18)
+  package let buffer = ByteStore(capacity: 1 << 18)
   /// Start of the unread part, and how far it has been searched for a newline.
   private var start = 0
   private var searched = 0
@@ -27,12 +27,12 @@ struct LineFramer {
   private var dropped: Int?
   private let limit: Int
 
-  init(lineLimit: Int = LineFramer.lineLimit) {
+  package init(lineLimit: Int = LineFramer.lineLimit) {
     limit = lineLimit
   }
 
   /// The part that no line was made of yet.
-  var unread: ByteText { buffer.text.dropping(start) }
+  package var unread: ByteText { buffer.text.dropping(start) }
   /// The offset of the first unread byte in the input.
   var position: Int { offset }
 
@@ -63,7 +63,7 @@ struct LineFramer {
   }
 
   /// Makes room for the next chunk by forgetting what was read.
-  mutating func compact() {
+  package mutating func compact() {
     guard start > 0 else { return }
     buffer.removeFirst(start)
     searched -= start
@@ -71,7 +71,7 @@ struct LineFramer {
   }
 
   /// The next whole line, or nil when more bytes are needed.
-  mutating func next(atEnd: Bool) -> FramedLine? {
+  package mutating func next(atEnd: Bool) -> FramedLine? {
     let text = buffer.text
     let newline = text.firstIndex(of: UInt8(ascii: "\n"), from: searched)
     guard let end = newline ?? (atEnd && start < text.count ? text.count : nil) else {

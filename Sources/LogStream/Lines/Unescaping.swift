@@ -1,9 +1,9 @@
 /// Resolves backslash escapes of JSON and of Go's quoted strings.
-enum Unescaping {
+package enum Unescaping {
   /// Appends `text` to `store` with its escapes resolved; never more bytes than `text` has.
   ///
   /// A broken escape stays as it is written; a lone surrogate becomes U+FFFD.
-  static func append(_ text: ByteText, to store: ByteStore) {
+  package static func append(_ text: ByteText, to store: ByteStore) {
     store.fill(minimum: text.count) { free in
       text.withBytes { bytes in
         var output = Output(free: free)

@@ -1,5 +1,5 @@
 /// In which kind of stack trace a record is.
-enum TraceState {
+package enum TraceState {
   case none
   /// Within a Python traceback; after its last line; after the sentence that joins two of them.
   case python, pythonEnd, pythonJoined
@@ -29,7 +29,7 @@ struct TraceContext {
 }
 
 /// Decides which lines belong to one stack trace or multi-line message.
-enum TraceRules {
+package enum TraceRules {
   enum Verdict {
     case continues(TraceState)
     /// Undecided: hold the line until the next one.
@@ -129,7 +129,7 @@ enum TraceRules {
   }
 
   /// The trace that a record's first line (or its message) opens.
-  static func opening(_ line: ByteText) -> TraceState {
+  package static func opening(_ line: ByteText) -> TraceState {
     if isTraceback(line) { return .python }
     if line.hasPrefix("panic: ") || line.hasPrefix("fatal error: ") || line.hasPrefix("goroutine ")
       || line.hasPrefix("unexpected fault address") || line.hasPrefix("SIGSEGV: ")

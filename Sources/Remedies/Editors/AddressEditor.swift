@@ -1,5 +1,5 @@
-import Compose
-import Diagnosis
+import ComposeChecks
+import ComposeFile
 import Findings
 
 /// Corrects the host or the port by which a client addresses another service.

@@ -1,4 +1,4 @@
-import Compose
+import ComposeFile
 import Diagnosis
 import Findings
 

@@ -1,5 +1,4 @@
-import Compose
-import Diagnosis
+import ComposeFile
 import Findings
 
 /// Makes a server that binds the loopback listen on all addresses of its container.

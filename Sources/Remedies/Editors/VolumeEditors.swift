@@ -1,4 +1,5 @@
-import Compose
+import ComposeChecks
+import ComposeFile
 import Diagnosis
 import Findings
 

@@ -1,5 +1,6 @@
 package import Findings
 package import LogStream
+import Redaction
 
 /// Loud records that no signature explains, mined into templates, in bounded memory.
 ///

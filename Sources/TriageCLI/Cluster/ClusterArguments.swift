@@ -1,17 +1,14 @@
+import WeaviateTriage
 import Findings
 import Weaviate
 
 /// What the command lines of `cluster` and `probe` have in common: where the nodes are, and the key.
-struct ClusterArguments {
+package struct ClusterArguments {
   /// The forms that the table can be written in.
-  enum Format: String {
-    case terminal, markdown, json
-  }
-
   var endpoints: [NodeEndpoint] = []
   var saved: [String]
   var composeFiles: [String]
-  var format: Format
+  var format: PageFormat
   var threshold: Severity
   var width: Int?
   var timeout: Double
@@ -53,7 +50,7 @@ struct ClusterArguments {
   init(_ words: CommandWords, timeout: Double) throws(UsageError) {
     saved = words.all("--saved")
     composeFiles = words.all("--compose")
-    format = words["--format"].flatMap(Format.init) ?? .terminal
+    format = words["--format"].flatMap(PageFormat.init) ?? .terminal
     threshold = words["--threshold"].flatMap(Severity.init) ?? .warning
     width = words["--width"].flatMap(Int.init)
     self.timeout = words["--timeout"].flatMap(Double.init) ?? timeout

@@ -1,12 +1,14 @@
-import EvidenceFiles
-import Compose
+import Analysis
+import ComposeChecks
+import ComposeFile
 import Diagnosis
 import Docker
+import EvidenceFiles
 import Findings
 import Live
-import LogStream
 import Signatures
 import Weaviate
+import WeaviateTriage
 import YAML
 
 /// Where the answers of a cluster's nodes come from: the nodes themselves, or files.
@@ -33,18 +35,20 @@ struct ClusterSource {
   init(saved paths: [String]) {
     let intake = EvidenceIntake(paths: paths)
     problems = intake.problems
-    let run = TriageRun(
-      intake: intake, library: SignatureLibrary(folders: []), index: SignatureIndex([]),
-      causes: Lazy(made: CauseLibrary([])))
+    let reader = EvidenceReader(intake)
     var inputs = intake.refused
-    let engine = run.engineRecords(&inputs, &problems).records
-    let project = run.composeProject(
+    let engine = reader.engineRecords(&inputs, &problems).records
+    let project = reader.composeProject(
       ProjectLabels(engine.inspections.values), &inputs, &notices)
-    answers = run.apiResponses(&inputs, &problems)
-    let stack = StackFacts(
-      project: project, inspections: engine.inspections.values, findings: FindingSet(), logs: [],
-      apiServices: Set(answers.map(\.service)).sorted())
-    expected = stack.expected
+    var weaviate = WeaviateAnalyzer()
+    let files = reader.responseFiles(&inputs, &problems)
+    problems += weaviate.read(responses: files) { _, _ in nil }.problems
+    answers = weaviate.responses
+    expected =
+      ClusterLayout(
+        members: ClusterChoice(project).members, inspections: engine.inspections.values,
+        responding: Set(answers.map(\.service)).sorted()
+      ).expected
     if answers.isEmpty {
       problems.append(
         "\(paths.joined(separator: ", ")): no saved Weaviate API responses found "

@@ -1,6 +1,6 @@
-import Report
+import ReportModel
+import WeaviateAdmin
 import Synchronization
-import Weaviate
 
 /// Tells on standard error how far a copy is: one line that changes on a terminal, and elsewhere a
 /// line now and then.

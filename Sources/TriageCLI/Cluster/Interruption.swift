@@ -1,3 +1,5 @@
+import Live
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)
@@ -5,7 +7,6 @@ import Musl
 #else
 import Darwin
 #endif
-import Live
 
 /// Turns the first ctrl-C into a question that can be asked; the second one ends the program.
 enum Interruption {

@@ -1,3 +1,5 @@
+import Analysis
+
 /// A command of the program: its syntax, and what it does with words that keep to it.
 ///
 /// A new command is one new file and its name in ``CommandRegistry``.

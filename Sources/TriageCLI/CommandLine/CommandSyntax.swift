@@ -1,3 +1,5 @@
+import Findings
+
 /// What one command takes, as data: its parser, its help, the completions and the manual come
 /// from this value, so that none of them can know another option than the others.
 package struct CommandSyntax: Sendable {
@@ -146,7 +148,7 @@ package enum ValueSyntax: Sendable {
     switch self {
     case .choice(let label, let known):
       if known.contains(value) || known.contains(value.uppercased()) { return nil }
-      let hint = WordDistance.hint(value, among: known)
+      let hint = Spelling.hint(value, among: known)
       let list = known.joined(separator: ", ")
       return "unknown \(label.lowercased()) `\(value)`\(hint); valid values: \(list)"
     case .integer(_, let bounds):

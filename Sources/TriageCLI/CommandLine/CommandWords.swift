@@ -1,3 +1,5 @@
+import Findings
+
 /// Why a command line is refused: a sentence that says what to write instead.
 package struct UsageError: Error, CustomStringConvertible {
   package var description: String
@@ -53,7 +55,7 @@ package struct CommandWords: Sendable {
     }
     guard let option = known else {
       if let reason = syntax.refused[name] { throw UsageError("\(name): \(reason)") }
-      let hint = WordDistance.hint(name, among: syntax.allOptions.map(\.name))
+      let hint = Spelling.hint(name, among: syntax.allOptions.map(\.name))
       throw UsageError("unknown option `\(name)`\(hint)")
     }
     guard let kind = option.value else {
@@ -82,7 +84,7 @@ package struct CommandWords: Sendable {
       throw UsageError("\(syntax.title): unexpected argument `\(extra)`")
     }
     if case .choice(let label, let known) = syntax.operands, !known.contains(operands[0]) {
-      let hint = WordDistance.hint(operands[0], among: known)
+      let hint = Spelling.hint(operands[0], among: known)
       throw UsageError(
         "unknown \(label.lowercased()) `\(operands[0])`\(hint); valid values: "
           + known.joined(separator: ", "))

@@ -1,3 +1,5 @@
+import Analysis
+
 /// The protocol of Docker CLI plugins, for when the program is started as `docker-triage`.
 enum DockerPlugin {
   /// What a command line comes to.
@@ -27,7 +29,7 @@ enum DockerPlugin {
   }
 
   private static let metadata = """
-    {"SchemaVersion":"0.1.0","Vendor":"logtriage","Version":"\(CommandLineProgram.version)",\
+    {"SchemaVersion":"0.1.0","Vendor":"logtriage","Version":"\(Release.version)",\
     "ShortDescription":"Find what is broken in a stack, why, and how to fix it"}
 
     """

@@ -1,5 +1,3 @@
-import Report
-
 /// The text of `logtriage COMMAND --help`, at most 80 columns wide.
 struct HelpPage {
   private static let width = 80

@@ -1,4 +1,5 @@
 import Live
+import Monitoring
 
 /// Lets a command that reads logs take the name of a container, a service or a compose project.
 enum StackOperands {

@@ -1,7 +1,9 @@
+import Analysis
 import Diagnosis
 import Findings
 import Live
-import Report
+import Monitoring
+import ReportModel
 import Templates
 import YAML
 
@@ -121,7 +123,9 @@ package struct AnalyzeCommand: Command {
       case .paths(let paths): return command.run(paths, terminal)
       case .running(var stack, let file):
         stack.allowsExec = words.has("--exec")
-        return command.waitAndRun(stack.using(keys), orElse: file, terminal)
+        return command.waitAndRun(
+          stack.using(key: keys.key, usesContainerKeys: keys.usesContainerKeys), orElse: file,
+          terminal)
       }
     } catch {
       return refusal(error.reason)
@@ -137,7 +141,7 @@ package struct AnalyzeCommand: Command {
     else { return run(stack, orElse: composeFile, terminal) }
     knowledge.ignored = ignored
     var wait = StackWait(timeout: timeout)
-    let result = wait.run(stack, knowledge, terminal)
+    let result = wait.run(stack, knowledge, terminal.environment)
     var outcome = run(stack, orElse: composeFile, terminal)
     if result == .timedOut {
       outcome.errors += "error: the stack was not well after \(Int(timeout)) s\n"
@@ -199,9 +203,10 @@ package struct AnalyzeCommand: Command {
     } catch {
       return ("", "error: \(error.reason)\n", ExitStatus.usage.rawValue)
     }
-    let result = knowledge.analyze(
-      paths, explained: explained, baseline: good, threads: threads, selection: selection,
-      linesAround: linesAround, terminal: terminal)
+    var analysis = AnalysisOptions()
+    (analysis.explained, analysis.baseline, analysis.threads) = (explained, good, threads)
+    (analysis.selection, analysis.linesAround) = (selection, linesAround)
+    let result = knowledge.analyze(paths, analysis, terminal: terminal)
     switch result {
     case .failure(let nothing): return nothing.outcome
     case .success(var reading):

@@ -1,5 +1,6 @@
 import Docker
 import Live
+import Monitoring
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials

@@ -1,4 +1,4 @@
-import Report
+import Analysis
 import Templates
 
 /// `logtriage baseline`: what a good run wrote, to compare later runs with.

@@ -1,6 +1,6 @@
-import Live
 import EvidenceFiles
-import LogStream
+import Live
+import Monitoring
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials

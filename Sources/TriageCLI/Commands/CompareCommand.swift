@@ -1,4 +1,5 @@
-import Report
+import Analysis
+import Rendering
 
 /// `logtriage compare BEFORE AFTER`: whether the fix helped.
 package struct CompareCommand: Command {
@@ -60,7 +61,7 @@ package struct CompareCommand: Command {
     _ terminal: Terminal
   ) -> CommandLineProgram.Outcome {
     let options = ReportOptions(words)
-    var redaction = OutputRedaction(options)
+    var redaction = options.redaction
     for reading in readings { redaction.learn(from: reading) }
     let runs = zip(words.operands, readings).map { name, reading in
       redaction.redacted(

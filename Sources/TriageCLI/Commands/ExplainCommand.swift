@@ -1,4 +1,6 @@
-import Report
+import Findings
+import Analysis
+import Rendering
 
 /// `logtriage explain ID`: the page of a cause or a finding.
 package enum ExplainCommand: Command {
@@ -30,7 +32,7 @@ package enum ExplainCommand: Command {
       let near = catalog.ids.filter { $0.contains(id) }.prefix(6)
       let hint =
         near.isEmpty
-        ? WordDistance.hint(id, among: catalog.ids) : "; similar: " + near.joined(separator: ", ")
+        ? Spelling.hint(id, among: catalog.ids) : "; similar: " + near.joined(separator: ", ")
       return refusal("unknown ID `\(id)`\(hint)")
     }
     let terminal = commandContext.terminal

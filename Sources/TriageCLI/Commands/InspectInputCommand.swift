@@ -1,4 +1,4 @@
-import Findings
+import Analysis
 import EvidenceFiles
 import LogStream
 

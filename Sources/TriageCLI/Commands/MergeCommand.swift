@@ -1,5 +1,7 @@
+import WeaviateTriage
+import Analysis
 import LogStream
-import Report
+import ReportModel
 import Signatures
 
 /// `logtriage merge`: the report of logs that were scanned in parts.
@@ -123,9 +125,7 @@ package struct MergeCommand: Command {
   ) -> CommandLineProgram.Outcome {
     let paths = [words["--compose"], words["--saved"]].compactMap { $0 }
     let intake = EvidenceIntake(paths: paths)
-    var run = TriageRun(
-      intake: intake, library: knowledge.library, index: index, causes: knowledge.causes,
-      failures: knowledge.failures)
+    var run = TriageRun(intake, knowledge, product: WeaviateAnalyzer())
     run.earlierProblems = said.problems
     var outcome = run.run(parts)
     outcome.notices += said.notices

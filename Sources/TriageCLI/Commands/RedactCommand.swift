@@ -1,6 +1,7 @@
+import Analysis
 import Live
 import LogStream
-import Report
+import Redaction
 
 /// `logtriage redact FILE`: a text without its secrets, for a ticket.
 package enum RedactCommand: Command {

@@ -1,5 +1,5 @@
-import LogStream
-import Report
+import Analysis
+import ReportModel
 import Signatures
 
 /// `logtriage scan`: what the logs of one part of a stack say, for a later `merge`.

@@ -1,4 +1,4 @@
-import Report
+import Rendering
 
 /// `logtriage schema`: the JSON Schema of the JSON report.
 package enum SchemaCommand: Command {

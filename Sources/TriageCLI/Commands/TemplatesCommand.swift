@@ -1,5 +1,5 @@
+import Analysis
 import Findings
-import Report
 import Templates
 
 #if canImport(FoundationEssentials)

@@ -1,5 +1,5 @@
 import Diagnosis
-import Report
+import Monitoring
 
 /// `logtriage fix`: prints the repair as a script, applies it, or takes its edits back.
 package struct FixCommand: Command {
@@ -48,14 +48,19 @@ package struct FixCommand: Command {
       guard !words.has("--apply"), words.operands.count <= 1 else {
         return refusal("--undo takes at most one folder or project, and no --apply")
       }
-      return FixJournal(terminal.environment).undo(words.operands.first ?? ".")
+      do {
+        let lines = try FixJournal(terminal.environment).undo(words.operands.first ?? ".")
+        return (lines.map { $0 + "\n" }.joined(), "", 0)
+      } catch {
+        return ("", "error: \(error.reason)\n", ExitStatus.found.rawValue)
+      }
     }
     guard words.has("--apply") || !words.has("--yes") else { return refusal("--yes needs --apply") }
     do throws(FixFailure) {
       let source = try FixSource(words, terminal)
       var diagnosis = try source.diagnose()
       if let site = try? ProjectSite(diagnosis.containers, terminal.environment) {
-        diagnosis.withholdWhatLosesData(site)
+        diagnosis.withholdDataLosingRemedies(site)
       }
       guard words.has("--apply") else {
         let isKnown = !diagnosis.shown.remedies.isEmpty || !diagnosis.isBroken
@@ -75,8 +80,12 @@ package struct FixCommand: Command {
   }
 }
 
-/// Why `fix` cannot go on.
-struct FixFailure: Error {
-  var reason: String
-  var status = ExitStatus.incomplete
+extension FixFailure {
+  var status: ExitStatus {
+    switch kind {
+    case .unavailable: .incomplete
+    case .usage: .usage
+    case .notApplied: .found
+    }
+  }
 }

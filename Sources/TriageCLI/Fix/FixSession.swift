@@ -1,10 +1,12 @@
-import Compose
+import Analysis
+import ComposePatch
 import Diagnosis
-import Docker
 import Findings
 import Live
+import Monitoring
+import Redaction
 import Remedies
-import Report
+import ReportModel
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -103,12 +105,12 @@ struct FixSession {
     var files: [FixJournal.Entry.File] = []
     for file in Self.merged(remedies) ?? [] {
       guard let place = site.place(of: file.path) else {
-        throw FixFailure(reason: "\(file.path) lies outside of \(site.folder)", status: .found)
+        throw FixFailure(reason: "\(file.path) lies outside of \(site.folder)", kind: .notApplied)
       }
       guard FixJournal.contents(place) == Data(file.before) else {
         throw FixFailure(
           reason: "\(file.path) has changed since the analysis; nothing was changed, run it again",
-          status: .found)
+          kind: .notApplied)
       }
       files.append(.init(path: place, before: Data(file.before), after: Data(file.after)))
     }
@@ -118,7 +120,7 @@ struct FixSession {
   private func isAgreed(_ remedies: [Remedy], _ site: ProjectSite) throws(FixFailure) -> Bool {
     guard asks else { return true }
     guard commandContext.terminal.inputIsTerminal, commandContext.put != nil else {
-      throw FixFailure(reason: "there is no terminal to ask on; use --yes", status: .usage)
+      throw FixFailure(reason: "there is no terminal to ask on; use --yes", kind: .usage)
     }
     let causes = remedies.map(\.cause).joined(separator: ", ")
     CommandLineProgram.writeError(SanitizedText.lines("\nApply \(causes) to \(site.name)? [y/N] "))
@@ -143,7 +145,7 @@ struct FixSession {
       let state = journal.restore(entry, at: copies) ? "were restored" : "are saved in \(copies)"
       throw FixFailure(
         reason: "compose does not accept the project (\(check.lastLine)); the files \(state)",
-        status: .found)
+        kind: .notApplied)
     }
     say("\n" + files.map { "edited \($0.path)" }.joined(separator: "\n"))
   }

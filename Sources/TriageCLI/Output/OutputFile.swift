@@ -1,3 +1,5 @@
+import Monitoring
+import Analysis
 import Live
 
 #if canImport(Glibc)
@@ -18,7 +20,7 @@ enum OutputFile {
   ) -> CommandLineProgram.Outcome {
     guard let path, path != "-" else { return (text, errors, status.rawValue) }
     do throws(NewFile.Failure) {
-      try write(text, to: path, defusing: scope)
+      try text.writeDefused(to: path, scope)
       return ("", errors, status.rawValue)
     } catch {
       return (
@@ -26,15 +28,6 @@ enum OutputFile {
         ExitStatus.incomplete.rawValue
       )
     }
-  }
-
-  /// Writes a file without workflow commands, which a CI job would run when it prints the file.
-  static func write(_ text: String, to path: String, defusing scope: WorkflowCommands.Scope = .all)
-    throws(NewFile.Failure)
-  {
-    let file = try NewFile(path: path, isPrivate: true)
-    try file.write(WorkflowCommands.defused(text, scope).utf8)
-    try file.finish()
   }
 
   /// Whether a path names one of some files, however these are spelled.

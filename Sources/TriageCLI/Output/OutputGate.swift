@@ -1,4 +1,6 @@
-import Report
+import Analysis
+import Redaction
+import ReportModel
 
 /// The last that the texts of a command pass: what leaves the process holds no secret of the input
 /// and no character that a terminal would obey.

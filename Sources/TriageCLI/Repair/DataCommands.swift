@@ -1,4 +1,5 @@
-import Weaviate
+import WeaviateAdmin
+import WeaviateTriage
 
 /// `logtriage cluster save`.
 enum ClusterSaveCommand: RepairCommand {

@@ -1,8 +1,9 @@
-import Compose
+import ComposePatch
 import Findings
 import Live
-import Report
-import Weaviate
+import Redaction
+import ReportModel
+import WeaviateAdmin
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials

@@ -1,4 +1,4 @@
-import Weaviate
+import WeaviateAdmin
 
 /// `logtriage cluster wait`.
 enum ClusterWaitCommand: RepairCommand {

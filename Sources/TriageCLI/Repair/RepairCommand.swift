@@ -1,5 +1,7 @@
 import Live
 import Weaviate
+import WeaviateAdmin
+import WeaviateTriage
 
 /// A `logtriage cluster` command that is one step of a repair.
 protocol RepairCommand: Command {

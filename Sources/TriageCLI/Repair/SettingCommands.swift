@@ -1,4 +1,4 @@
-import Weaviate
+import WeaviateAdmin
 
 /// `logtriage cluster restore-names`.
 enum ClusterRestoreNamesCommand: RepairCommand {

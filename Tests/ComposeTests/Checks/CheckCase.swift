@@ -1,6 +1,6 @@
+@testable import ComposeChecks
+@testable import ComposeFile
 import Findings
-
-@testable import Compose
 
 /// A compose file with what the checks must and must not say about it.
 struct CheckCase: Sendable, CustomStringConvertible {
@@ -23,7 +23,7 @@ struct CheckCase: Sendable, CustomStringConvertible {
       path == "compose.yaml" ? Array(text.utf8) : files[path].map { Array($0.utf8) }
     }
     let project = ComposeProject(files: ["compose.yaml"], readFile: read)
-    return ComposeChecks.findings(in: project, readFile: read).all("compose/" + rule)
+    return CheckList.all.findings(in: project, readFile: read).all("compose/" + rule)
   }
 }
 

@@ -1,8 +1,8 @@
+@testable import ComposeChecks
+@testable import ComposePatch
 import Findings
 import TestSupport
 import Testing
-
-@testable import Compose
 
 @Suite struct ComposeChecksTests {
   static let cases =
@@ -27,12 +27,12 @@ import Testing
 
   @Test func everyRuleHasACase() {
     let covered = Set(Self.cases.map { "compose/" + $0.rule })
-    #expect(ComposeChecks.rules.map(\.id).filter { !covered.contains($0) } == [])
-    #expect(covered.subtracting(ComposeChecks.rules.map(\.id)) == [])
+    #expect(CheckList.all.rules.map(\.id).filter { !covered.contains($0) } == [])
+    #expect(covered.subtracting(CheckList.all.rules.map(\.id)) == [])
   }
 
   @Test func idsAreDistinctAndLowerCase() {
-    let ids = ComposeChecks.rules.map(\.id)
+    let ids = CheckList.all.rules.map(\.id)
     #expect(Set(ids).count == ids.count)
     for id in ids {
       #expect(id.hasPrefix("compose/") && id == id.lowercased() && !id.contains(" "))
@@ -43,7 +43,7 @@ import Testing
     func lines(_ rules: [CheckRule]) -> String {
       rules.map { "- `\($0.id)`: \($0.summary)" }.joined(separator: "\n")
     }
-    let rules = ComposeChecks.rules
+    let rules = CheckList.all.rules
     let weaviate = rules.filter { $0.id.hasPrefix("compose/weaviate/") }
     let general = rules.filter { !$0.id.hasPrefix("compose/weaviate/") }
     let text = """
@@ -65,7 +65,7 @@ import Testing
       \(lines(general))
 
       """
-    try expectGolden(text, at: "Sources/Compose/Compose.docc/Checks.md")
+    try expectGolden(text, at: "Sources/ComposeChecks/ComposeChecks.docc/Checks.md")
   }
 
   @Test(arguments: cases)

@@ -1,6 +1,6 @@
+@testable import ComposeChecks
+import Findings
 import Testing
-
-@testable import Compose
 
 @Suite struct EndpointTests {
   @Test(arguments: [

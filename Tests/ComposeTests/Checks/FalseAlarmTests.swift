@@ -1,8 +1,8 @@
+@testable import ComposeChecks
+@testable import ComposeFile
 import Findings
 import TestSupport
 import Testing
-
-@testable import Compose
 
 /// Stacks that work, each of a kind on which a check once warned.
 @Suite struct FalseAlarmTests {
@@ -11,7 +11,7 @@ import Testing
     let files = files.merging(["compose.yaml": text]) { $1 }
     let read: ComposeProject.FileReader = { path in files[path].map { Array($0.utf8) } }
     let project = ComposeProject(files: ["compose.yaml"], readFile: read)
-    return ComposeChecks.findings(in: project, readFile: read, hasAllFiles: true).all
+    return CheckList.all.findings(in: project, readFile: read, hasAllFiles: true).all
       .filter { $0.severity >= .warning }.map(\.id)
   }
 

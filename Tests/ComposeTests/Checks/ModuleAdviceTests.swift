@@ -1,7 +1,7 @@
+@testable import ComposeChecks
+@testable import ComposeFile
 import Findings
 import Testing
-
-@testable import Compose
 
 /// What a missing module service or setting is replaced with.
 @Suite struct ModuleAdviceTests {
@@ -11,7 +11,7 @@ import Testing
     let project = ComposeProject(files: ["compose.yaml"]) { path in
       path == "compose.yaml" ? Array(text.utf8) : nil
     }
-    return ComposeChecks.findings(in: project).all("compose/weaviate/\(rule)")
+    return CheckList.all.findings(in: project).all("compose/weaviate/\(rule)")
       .flatMap(\.fixes).map(\.value)
   }
 

@@ -1,9 +1,9 @@
+@testable import ComposeChecks
+@testable import ComposeFile
 import Findings
 import Foundation
 import TestSupport
 import Testing
-
-@testable import Compose
 
 /// The checks on compose files of public repositories, which mostly work.
 @Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
@@ -23,7 +23,7 @@ struct PublicStacksTests {
       let project = ComposeProject(files: ["c.yaml"]) {
         $0 == "c.yaml" ? Array(row.text.utf8) : nil
       }
-      for finding in ComposeChecks.findings(in: project).all where finding.severity >= .warning {
+      for finding in CheckList.all.findings(in: project).all where finding.severity >= .warning {
         warned[finding.id, default: []].insert(row.id)
       }
     }
@@ -46,7 +46,7 @@ struct PublicStacksTests {
       let project = ComposeProject(files: ["c.yaml"]) {
         $0 == "c.yaml" ? Array(row.text.utf8) : nil
       }
-      for finding in ComposeChecks.findings(in: project).all
+      for finding in CheckList.all.findings(in: project).all
       where finding.severity == .error && rules.contains(finding.id) {
         refused.insert("\(row.id): \(finding.title)")
       }
@@ -71,7 +71,7 @@ struct PublicStacksTests {
       }
       let text = bytes
       let project = ComposeProject(files: ["c.yaml"]) { $0 == "c.yaml" ? text : nil }
-      let found = ComposeChecks.findings(in: project) { _ in text }
+      let found = CheckList.all.findings(in: project) { _ in text }
       #expect(found.all.allSatisfy { $0.kind == .compose && !$0.title.contains("\n") })
     }
   }

@@ -1,14 +1,14 @@
+@testable import ComposeChecks
+@testable import ComposeFile
 import Findings
 import TestSupport
 import Testing
-
-@testable import Compose
 
 @Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
 struct RecordedStackTests {
   @Test(arguments: RecordedStack.all.filter { $0.truth.patched != nil })
   func fixesGiveThePatchedSettings(_ stack: RecordedStack) {
-    let fixes = ComposeChecks.findings(in: stack.project, readFile: stack.read).all
+    let fixes = CheckList.all.findings(in: stack.project, readFile: stack.read).all
       .filter { $0.severity >= .warning }.flatMap(\.fixes)
     for wanted in stack.truth.patched ?? [] where wanted.count == 3 {
       let path = "environment.\(wanted[1])"
@@ -25,7 +25,7 @@ struct RecordedStackTests {
 
   @Test(arguments: RecordedStack.all.filter { $0.truth.state != "faulty" })
   func nothingFailsInAHealthyStack(_ stack: RecordedStack) {
-    let errors = ComposeChecks.findings(in: stack.project, readFile: stack.read).all.filter {
+    let errors = CheckList.all.findings(in: stack.project, readFile: stack.read).all.filter {
       $0.severity == .error
     }
     #expect(errors.map(\.id) == [])

@@ -1,7 +1,6 @@
+@testable import ComposeFile
 import Foundation
 import TestSupport
-
-@testable import Compose
 
 /// The compose file of a recording, with what is known to be wrong with it.
 struct RecordedStack: CustomStringConvertible {

@@ -1,8 +1,6 @@
 import Findings
 import Testing
 
-@testable import Compose
-
 /// What the finding about a data path says to those who write remedies.
 @Suite struct NodeDataPathTests {
   private static func inContainer(_ extra: [String]) -> [String]? {

@@ -1,7 +1,8 @@
+@testable import ComposeFile
+@testable import ComposePatch
 import Findings
+@testable import WeaviateTriage
 import Testing
-
-@testable import Compose
 
 /// The changes that errors of Weaviate lead to.
 @Suite struct WeaviateErrorSettingsTests {

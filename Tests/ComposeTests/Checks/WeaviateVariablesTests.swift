@@ -1,6 +1,5 @@
+@testable import WeaviateTriage
 import Testing
-
-@testable import Compose
 
 @Suite struct WeaviateVariablesTests {
   @Test(

@@ -1,6 +1,5 @@
+@testable import ComposeChecks
 import Testing
-
-@testable import Compose
 
 @Suite struct WeaviateVersionTests {
   @Test(arguments: [

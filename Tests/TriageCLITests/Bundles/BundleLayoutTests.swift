@@ -1,11 +1,10 @@
+@testable import Analysis
 import Docker
+import ReportModel
+@testable import TriageCLI
 import Foundation
-import LogStream
-import Report
 import TestSupport
 import Testing
-
-@testable import TriageCLI
 
 @Suite("Bundles of support tools: whose logs, which state, and what is left aside")
 struct BundleLayoutTests {

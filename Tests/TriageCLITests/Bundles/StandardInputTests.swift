@@ -2,8 +2,6 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import TriageCLI
-
 /// What is piped into the program, as a program of its own.
 @Suite("A log on standard input is told apart by its services")
 struct StandardInputTests {

@@ -1,8 +1,6 @@
 import Foundation
 import Testing
 
-@testable import TriageCLI
-
 /// A bundle as a support tool lays it out, and what its files are.
 struct SupportBundle: Sendable, CustomTestStringConvertible {
   var name: String

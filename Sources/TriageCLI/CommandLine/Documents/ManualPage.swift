@@ -1,8 +1,10 @@
+import Analysis
+
 /// The manual page `logtriage(1)`, made from the commands' syntax; man(7) macros.
 struct ManualPage {
   var text: String {
     var page = """
-      .TH LOGTRIAGE 1 "" "logtriage \(CommandLineProgram.version)" "User Commands"
+      .TH LOGTRIAGE 1 "" "logtriage \(Release.version)" "User Commands"
       .SH NAME
       logtriage \\- find what is broken in a Docker stack, why, and how to fix it
       .SH SYNOPSIS

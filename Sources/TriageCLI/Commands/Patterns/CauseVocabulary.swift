@@ -1,7 +1,8 @@
-import Compose
+import ComposeChecks
 import Diagnosis
 import Findings
 import Signatures
+import WeaviateTriage
 
 /// The findings, causes and `{names}` that a cause file may refer to.
 ///
@@ -15,7 +16,7 @@ struct CauseVocabulary {
   /// The vocabulary of the built-in patterns together with those of a library.
   init(_ library: SignatureLibrary) {
     let builtIn = PatternFolder.builtIn
-    findings = Set(builtIn.signatures.map(\.id) + library.ids + ComposeChecks.rules.map(\.id))
+    findings = Set(builtIn.signatures.map(\.id) + library.ids + CheckList.all.rules.map(\.id))
     findings.formUnion(FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.otherFindings)
     causes = Set((builtIn.causes + library.causeFiles).map(\.id))
     names = Set(Self.otherNames + Self.products + ClusterCommands.names)
@@ -42,13 +43,13 @@ struct CauseVocabulary {
       guard !names.contains(name), !Self.openPrefixes.contains(where: name.hasPrefix) else {
         return nil
       }
-      let hint = WordDistance.hint(name, among: names.sorted())
+      let hint = Spelling.hint(name, among: names.sorted())
       return "unknown name {\(text)}" + (hint.isEmpty ? "; see Names in Patterns/README.md" : hint)
     }
     let known = reference.kind == .finding ? findings : findings.union(causes)
     if known.contains(text) { return nil }
     if text.hasSuffix("*"), known.contains(where: { $0.hasPrefix(text.dropLast()) }) { return nil }
-    let hint = WordDistance.hint(text, among: known.filter { $0.first == text.first }.sorted())
+    let hint = Spelling.hint(text, among: known.filter { $0.first == text.first }.sorted())
     return "unknown finding `\(text)`" + (hint.isEmpty ? "; see logtriage patterns list" : hint)
   }
 

@@ -1,8 +1,10 @@
-import Compose
+import WeaviateTriage
+import Analysis
+import ComposeChecks
 import Diagnosis
 import Findings
 import Matching
-import Report
+import Rendering
 import Signatures
 import YAML
 
@@ -10,7 +12,7 @@ import YAML
 struct IDCatalog {
   private let causes: CauseLibrary
   private let signatures: SignatureLibrary
-  private let rules = ComposeChecks.rules
+  private let rules = CheckList.all.rules
 
   /// What the findings that are made in code are about, by the beginning of their IDs.
   private static let families: [(prefix: String, title: String)] = [

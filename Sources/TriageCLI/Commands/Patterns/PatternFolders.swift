@@ -1,3 +1,4 @@
+import Analysis
 import Signatures
 
 /// The folders with signatures that a `patterns` command works on: the program's and the user's.

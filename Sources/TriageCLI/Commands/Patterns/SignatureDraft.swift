@@ -1,10 +1,11 @@
+import LogStream
+import Signatures
+
 #if canImport(FoundationEssentials)
 import FoundationEssentials
 #else
 import Foundation
 #endif
-import LogStream
-import Signatures
 
 /// `logtriage patterns new`: a signature file made of a line of a log.
 enum SignatureDraft {

@@ -1,0 +1,38 @@
+package import Templates
+
+/// What one analysis is asked for beside its inputs.
+package struct AnalysisOptions {
+  /// The cause or service whose evaluation `--explain` asks for.
+  package var explained: String?
+  /// The templates of a healthy run, to compare with.
+  package var baseline: TemplateBaseline?
+  /// How many threads read logs.
+  package var threads: Int = LogReading.processors
+  /// Which lines of the logs are wanted; nil for all.
+  package var selection: LineSelection?
+  /// How many lines are shown around those that the report quotes.
+  package var linesAround: Int = 0
+  package var temporaryFolder: String?
+  /// Is called from the reading threads after each block of a log.
+  package var progress: (@Sendable (ReadingProgress.Step) -> Void)?
+  package var isCancelled: @Sendable () -> Bool = { false }
+
+  package init() {}
+}
+
+/// Why an analysis has no report.
+package enum AnalysisError: Error {
+  /// Nothing of the input can be analysed; one message for each reason.
+  case noEvidence([String])
+  /// The selection of lines names a service that is not there, or contradicts itself.
+  case invalidSelection(String)
+  case cancelled
+
+  package var messages: [String] {
+    switch self {
+    case .noEvidence(let messages): messages
+    case .invalidSelection(let message): [message]
+    case .cancelled: ["the analysis was cancelled"]
+    }
+  }
+}

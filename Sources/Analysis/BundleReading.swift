@@ -1,0 +1,34 @@
+import Diagnosis
+import EvidenceFiles
+package import Redaction
+import ReportModel
+
+/// One analysed bundle: its files and what came out, secrets still in it.
+package struct BundleReading {
+  package let intake: EvidenceIntake
+  package var outcome: TriageRun.Outcome
+
+  package init(intake: EvidenceIntake, outcome: TriageRun.Outcome) {
+    self.intake = intake
+    self.outcome = outcome
+  }
+
+  /// A redactor that knows the secrets of the bundle's settings: a log may repeat bare what only
+  /// they mark as a password.
+  package func learn(into redactor: inout Redactor) {
+    intake.learn(into: &redactor)
+  }
+}
+
+extension EvidenceIntake {
+  /// Tells a redactor the secrets of all settings and password files.
+  func learn(into redactor: inout Redactor) {
+    let settings = [EvidenceKind.composeFile, .environmentFile, .inspect].flatMap(files)
+    let secret = files.filter { $0.entry.size <= 64 << 10 && SecretFiles.isSecret($0.path) }
+    for file in settings + secret {
+      if let bytes = try? file.contents(limit: 8 << 20).bytes {
+        redactor.learn(file: file.path, String(decoding: bytes, as: UTF8.self))
+      }
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package import Docker
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// `checks.json` of a bundle: the results of the checks of the running stack.
+package struct ChecksFile: Codable {
+  package static let name = "checks.json"
+  /// The start of its `schema` field, by which the file is recognised under any name.
+  static let schemaPrefix = "logtriage.checks/"
+
+  private var schema: String = ChecksFile.schemaPrefix + "1"
+  package let containers: [ContainerCheck]
+
+  /// Why a file cannot be used.
+  package struct Unreadable: Error, CustomStringConvertible {
+    package let description = "it is damaged, or written by a newer logtriage"
+  }
+
+  package init(_ containers: [ContainerCheck]) {
+    self.containers = containers
+  }
+
+  package init(json bytes: [UInt8]) throws(Unreadable) {
+    guard let file = try? JSONDecoder().decode(ChecksFile.self, from: Data(bytes)),
+      file.schema == Self.schemaPrefix + "1"
+    else { throw Unreadable() }
+    self = file
+  }
+
+  /// Whether a text begins like this file.
+  static func begins(_ text: String) -> Bool {
+    let start = text.prefix(80)
+    return start.first == "{" && start.contains("\"" + schemaPrefix)
+  }
+
+  /// The file's bytes: `schema` first, then one container a line.
+  package var json: [UInt8] {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+    let lines = containers.compactMap { try? encoder.encode($0) }
+      .map { String(decoding: $0, as: UTF8.self) }.joined(separator: ",\n")
+    return Array("{\"schema\": \"\(schema)\", \"containers\": [\n\(lines)\n]}\n".utf8)
+  }
+}

@@ -1,0 +1,85 @@
+import ComposeFile
+import Diagnosis
+import Failures
+import Findings
+import Health
+
+/// The findings and causes that the user accepts, each as `ID` or `ID@SERVICE`.
+///
+/// They come from `--ignore`, and from `x-logtriage: {ignore: [...]}` at the top of the compose file or
+/// in a service.
+struct IgnoreList {
+  private let written: [String]
+  /// For each id the services where it is ignored; nil stands for all.
+  private var findings: [String: Set<String?>] = [:]
+  private var causes: [String: Set<String?>] = [:]
+
+  init(_ options: [String], _ project: ComposeProject?, _ library: CauseLibrary) {
+    func entries(_ node: ComposeNode?) -> [String] {
+      node?[path: ["x-logtriage", "ignore"]]?.texts.map(\.value) ?? []
+    }
+    let ofServices = (project?.root["services"]?.entries ?? []).flatMap { service in
+      entries(service.value).map { $0.contains("@") ? $0 : "\($0)@\(service.key)" }
+    }
+    written = options + entries(project?.root) + ofServices
+    for entry in written {
+      let parts = entry.split(separator: "@", maxSplits: 1).map(String.init)
+      guard let id = parts.first else { continue }
+      let service = parts.count > 1 ? parts[1] : nil
+      findings[id, default: []].insert(service)
+      guard let cause = library.cause(id) else { continue }
+      causes[id, default: []].insert(service)
+      // A restart loop is evidence for many causes, and accepting one must not hide the others.
+      for link in cause.evidence
+      where !link.finding.hasPrefix("container/") || link.leak == .specific {
+        findings[link.finding, default: []].insert(service)
+      }
+    }
+  }
+
+  private func covers(_ id: String, of service: String?) -> Bool {
+    findings[id].map { $0.contains(nil) || $0.contains(service) } ?? false
+  }
+
+  func covers(_ finding: Finding) -> Bool { covers(finding.id, of: finding.service) }
+
+  /// Whether the finding that a symptom would give is ignored.
+  func covers(_ symptom: Symptom, of service: String) -> Bool {
+    let id =
+      switch symptom.kind {
+      case .failedRequests: "http/requests-failing"
+      case .refusedRequests: "http/requests-refused"
+      default: ServiceFailure.findingPrefix + (symptom.failureClass?.rawValue ?? "unexplained")
+      }
+    return !symptom.isSummary && covers(id, of: service)
+  }
+
+  /// Whether the container is in trouble, and the finding for that trouble is ignored.
+  func acceptsState(of timeline: ServiceTimeline, at now: Timestamp?) -> Bool {
+    guard let container = timeline.container else { return false }
+    let ids: [String] =
+      if timeline.hasCrashed(at: now) {
+        ["crashes", "exited-nonzero", "restart-loop", "not-started"]
+      } else if container.phase != .running {
+        ["service-down", "service-removed"]
+      } else {
+        container.probe == .failing ? ["unhealthy"] : []
+      }
+    return ids.contains { covers("container/" + $0, of: timeline.name) }
+  }
+
+  /// The library without the causes that are ignored for all services.
+  func remaining(of library: CauseLibrary) -> CauseLibrary {
+    guard !causes.isEmpty else { return library }
+    return CauseLibrary(library.causes.filter { causes[$0.id]?.contains(nil) != true })
+  }
+
+  /// The sentence for the report; nil where nothing was asked to be ignored.
+  func note(findings: Int, lines: Int) -> String? {
+    guard !written.isEmpty else { return nil }
+    let counts = [(findings, "finding"), (lines, "log line")].filter { $0.0 > 0 }
+      .map { "\($0) \($1)\($0 == 1 ? "" : "s")" }
+    let what = counts.isEmpty ? "nothing" : counts.joined(separator: " and ")
+    return "Ignored on request: \(what) (\(written.joined(separator: ", ")))."
+  }
+}

@@ -1,0 +1,214 @@
+import ComposeFile
+import Diagnosis
+import Docker
+import Failures
+import Findings
+import Health
+
+/// Builds the timeline of each service from its log, its container and its settings.
+struct StackTimelines {
+  /// Sorted by name.
+  private(set) var timelines: [ServiceTimeline] = []
+  private(set) var logs: [String: LogAnalysis] = [:]
+  /// The log findings that the health table judges, each with the index of its symptom.
+  private(set) var symptomOfFinding: [(finding: Finding, index: Int)] = []
+  /// The findings that rest only on known noise of their service's product.
+  private(set) var noise = FindingSet()
+  /// The services whose crash, stop or failing health check the user accepts.
+  private(set) var accepted: Set<String> = []
+  let now: Timestamp?
+
+  let evidence: StackEvidence
+  private let inspections: [String: ContainerInspection]
+  private let composed: [String: ComposeService]
+
+  init(
+    _ evidence: StackEvidence, _ pass: LogPass, _ findings: FindingSet, clusterNodes: Set<String>,
+    analyzer: LogAnalyzer, signatures: FindingSymptoms
+  ) {
+    let engine = evidence.engine
+    self.evidence = evidence
+    now = engine.now
+    let own = engine.inspections.values.filter { !$0.isOneOff }
+    inspections = Dictionary(own.map { ($0.service, $0) }) { first, _ in first }
+    composed = Dictionary((evidence.project?.services ?? []).map { ($0.name, $0) }) { first, _ in
+      first
+    }
+    let containers = engine.timelines.merging(removedContainers) { present, _ in present }
+    let byService = Dictionary(grouping: findings.all) { $0.service ?? "" }
+    let spans = Dictionary(pass.logs.map { ($0.service, $0) }) { first, _ in first }
+    var tallies = Self.withExits(pass.failures)
+    // The lines of a combined log that name no container are compose's own.
+    if !own.isEmpty, containers["unknown"] == nil { tallies["unknown"] = nil }
+    let answering = Set(evidence.product.readyServices)
+    let reported = findings.all.filter { Self.isFault($0, containers) }.compactMap(\.service)
+    // Compose's output is over where the containers are there, and is about the service it names.
+    let started = reported.min() ?? ServiceTimeline.composeName
+    if own.isEmpty, tallies[started] == nil {
+      tallies[started] = Self.tally(of: evidence.composeOutput)
+    }
+    let names = Set(containers.keys).union(tallies.keys).union(answering).union(reported)
+    let addresses = ServiceAddresses(services: names.union(composed.keys), evidence.project, own)
+    let running = own.filter(\.state.isRunning)
+    let runningProjects = running.isEmpty ? nil : Set(running.compactMap(\.project))
+
+    for name in names.sorted() {
+      var timeline = ServiceTimeline(name)
+      let own = byService[name] ?? []
+      timeline.container = containers[name]
+      timeline.answers = answering.contains(name)
+      timeline.cluster = clusterNodes.contains(name) ? evidence.product.name : nil
+      timeline.isAccepted = signatures.ignored.acceptsState(of: timeline, at: now)
+      timeline.faults = own.filter {
+        Self.isFault($0, containers) && !signatures.ignored.covers($0)
+      }
+      .map { ServiceTimeline.Fault($0.title, since: $0.first) }
+      timeline.isServer =
+        inspections[name]?.publishedPorts.isEmpty == false
+        || own.contains { $0.values["listening"] != nil }
+      timeline.isWanted = isWanted(name, runningProjects)
+      timeline.dependencies = dependencies(of: name, addresses)
+      if let tally = tallies[name] {
+        addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
+        // Where the present run has written nothing, the earlier one is all that is known.
+        timeline.log.earlierRunEnd = pass.earlierRunEnds[name].flatMap {
+          $0 < tally.records ? $0 : nil
+        }
+      }
+      for finding in own where finding.kind == .log { add(finding, to: &timeline, signatures) }
+      for (index, symptom) in timeline.symptoms.enumerated() where symptom.level > .note {
+        timeline.symptoms[index].peers = addresses.services(
+          in: symptom.text, acceptsBareNames: symptom.failureClass?.isAboutPeer == true
+        ).filter { $0 != name }
+        timeline.symptoms[index].mentions = addresses.services(
+          in: symptom.text, acceptsBareNames: true)
+      }
+      markIgnored(in: &timeline, signatures.ignored)
+      if timeline.isAccepted { accepted.insert(name) }
+      timelines.append(timeline)
+    }
+  }
+
+  private mutating func addLog(
+    _ analysis: LogAnalysis, _ span: ServiceLog?, to timeline: inout ServiceTimeline
+  ) {
+    logs[timeline.name] = analysis
+    timeline.log = analysis.log
+    // A watch goes on with the log of a container that replaces another.
+    timeline.log.start = span?.first.map { max($0, timeline.container?.created ?? $0) }
+    timeline.log.end.time = span?.last
+    timeline.symptoms = analysis.symptoms
+  }
+
+  private mutating func add(
+    _ finding: Finding, to timeline: inout ServiceTimeline, _ signatures: FindingSymptoms
+  ) {
+    guard let log = logs[timeline.name] else { return }
+    if log.isNoise(finding) { return noise.insert(finding) }
+    if let index = signatures.add(finding, to: &timeline, log) {
+      symptomOfFinding.append((finding, index))
+    }
+  }
+
+  /// Marks the lines that the user accepts, and each finding that rests on such lines alone.
+  private func markIgnored(in timeline: inout ServiceTimeline, _ ignored: IgnoreList) {
+    for (index, symptom) in timeline.symptoms.enumerated()
+    where ignored.covers(symptom, of: timeline.name) {
+      timeline.symptoms[index].isIgnored = true
+    }
+    let own = symptomOfFinding.reversed().prefix { $0.finding.service == timeline.name }
+    for (finding, index) in own {
+      let lines = logs[timeline.name]?.symptoms(matchedBy: finding.id) ?? []
+      if !lines.isEmpty, lines.allSatisfy({ timeline.symptoms[$0].isIgnored }) {
+        timeline.symptoms[index].isIgnored = true
+      }
+    }
+  }
+
+  private func service(_ timeline: ServiceTimeline) -> LogAnalysis.Service {
+    let container = timeline.container
+    let hasFailed = container != nil && timeline.hasCrashed(at: now) || container?.probe == .failing
+    return LogAnalysis.Service(
+      timeline.name,
+      images: [inspections[timeline.name]?.image, composed[timeline.name]?.image?.value]
+        .compactMap { $0 },
+      isRunning: timeline.answers ? true : container.map { $0.phase == .running && !hasFailed },
+      hasFailed: hasFailed)
+  }
+
+  /// Whether a finding reports a fault that the timeline of a container does not show.
+  private static func isFault(_ finding: Finding, _ containers: [String: ContainerTimeline]) -> Bool
+  {
+    guard finding.severity == .error, let service = finding.service else { return false }
+    guard finding.kind == .container else { return finding.kind == .api }
+    return containers[service] == nil || finding.id == "container/network-disconnected"
+  }
+
+  private func isWanted(_ name: String, _ runningProjects: Set<String>?) -> Bool {
+    guard evidence.project == nil else {
+      return composed[name].map { $0.profiles.isEmpty && $0.replicas?.value != 0 } ?? false
+    }
+    return runningProjects.map { inspections[name]?.project.map($0.contains) ?? false } ?? true
+  }
+
+  private func dependencies(of name: String, _ addresses: ServiceAddresses) -> Set<String> {
+    let (written, container) = (composed[name], inspections[name])
+    let running = container?.environment.map { entry in
+      (
+        name: String(entry.prefix { $0 != "=" }),
+        value: String(entry.drop { $0 != "=" }.dropFirst())
+      )
+    }
+    let variables = running ?? written?.environment.map { (name: $0.name, value: $0.value) } ?? []
+    let command = container?.command ?? written?.command?.value ?? []
+    // Compose notes `db:service_healthy:false,cache:service_started:false` on each container.
+    let labelled = container?.labels["com.docker.compose.depends_on"]?.split(separator: ",")
+      .map { String($0.prefix { $0 != ":" }) }
+    let declared = written?.dependencies.map(\.service) ?? labelled ?? []
+    let named =
+      variables.flatMap { addresses.services(inVariable: $0.name, value: $0.value) }
+      + command.flatMap { addresses.services(in: $0, acceptsBareNames: false) }
+    return Set(declared + named).subtracting([name])
+  }
+
+  /// Services whose container was removed while others kept running.
+  ///
+  /// It takes the event: people start only a part of a file, and attach only some of `docker inspect`.
+  private var removedContainers: [String: ContainerTimeline] {
+    let starts = inspections.values.filter(\.state.isRunning).compactMap(\.state.started)
+    guard let oldest = starts.min(), evidence.project != nil else { return [:] }
+    return evidence.engine.lastRemovals.reduce(into: [:]) { removed, event in
+      guard let time = event.time, time > oldest, isWanted(event.service, nil) else { return }
+      removed[event.service] = ContainerTimeline(.removed)
+      removed[event.service]?.finished = time
+    }
+  }
+
+  /// Compose v1 writes `db_1 | …` before a line and `shop_db_1 exited with code 1` after the last.
+  private static func withExits(_ tallies: [String: FailureTally]) -> [String: FailureTally] {
+    var result = tallies
+    for (name, tally) in tallies where tally.records == 0 {
+      let suffixes = name.indices.filter { name[$0] == "_" }.map { String(name[$0...].dropFirst()) }
+      guard let service = suffixes.first(where: { tallies[$0]?.records ?? 0 > 0 }) else { continue }
+      result[service]?.append(tally)
+      result[name] = nil
+    }
+    return result
+  }
+
+  /// Compose's own output, of which every line may say why nothing runs; nil without any.
+  private static func tally(of outputs: [(path: String, bytes: [UInt8])]) -> FailureTally? {
+    var tally = FailureTally()
+    for output in outputs {
+      let lines = output.bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
+      for (number, line) in lines.enumerated() where !line.isEmpty {
+        Array(line).withUnsafeBytes { text in
+          tally.take(
+            FailureTally.Spoken(
+              text: text, message: text, loudness: .unknown, source: output.path, line: number + 1))
+        }
+      }
+    }
+    return outputs.isEmpty ? nil : tally
+  }
+}

@@ -1,0 +1,204 @@
+import EvidenceFiles
+import LogImport
+package import LogStream
+package import ReportModel
+
+/// Everything that the user named, listed and recognised, before any of it is analysed.
+package struct EvidenceIntake {
+  package private(set) var files: [EvidenceFile] = []
+  /// Inputs that are not used, with why.
+  package private(set) var refused: [TriageReport.Input] = []
+  /// What went wrong, one message each, for standard error.
+  package private(set) var problems: [String] = []
+  /// The bytes of each paste that are in none of its pieces, by path.
+  private(set) var skippedBytes: [String: Int] = [:]
+  private let input: ReplayedText?
+  private let takesPastesApart: Bool
+  private var limits = EvidenceTree.Limits()
+
+  /// Lists and recognises what stands at each path; `-` is standard input.
+  ///
+  /// Names are relative to `root`; without one each path is its own. `input` is standard input where it
+  /// is read more than once.
+  package init(
+    paths: [String], root: String? = nil, input: ReplayedText? = nil,
+    temporaryFolder: String? = nil, takesPastesApart: Bool = true
+  ) {
+    self.input = input
+    self.takesPastesApart = takesPastesApart
+    if let temporaryFolder { limits.temporaryFolder = temporaryFolder }
+    var found: [Found] = []
+    for path in paths {
+      guard let tree = list(path) else { continue }
+      let isNamed = tree.entries.count == 1 && tree.entries.first?.path.contains("/") == false
+      let layout = BundleLayout(paths: tree.entries.map(\.path))
+      let containers = EngineContainers(tree)
+      found += tree.entries.map { entry in
+        Found(
+          root: path, tree: tree, entry: entry, isNamed: isNamed,
+          place: layout.place(of: entry.path).map { place in
+            guard case .log(let id) = place else { return place }
+            return .log(container: containers.name(of: id) ?? id)
+          })
+      }
+    }
+    // Two folders may hold files of the same name; evidence must tell them apart.
+    let names =
+      root.map { root in found.map { UniqueFileNames.below(root, $0.root, $0.entry.path) } }
+      ?? UniqueFileNames.of(found.map { ($0.root, $0.entry.path) })
+    // A single log of a bundle, read apart, is known by its place below the bundle's root.
+    let layout = root.map { _ in BundleLayout(paths: names) }
+    for (file, name) in zip(found, names) {
+      var file = file
+      file.entry.path = name
+      file.place = file.place ?? layout?.place(of: name)
+      add(file)
+    }
+    files.sort { $0.path < $1.path }
+    let empty = files(.empty)
+    if !hasEvidence, problems.isEmpty, let first = empty.first {
+      let rest = empty.count > 1 ? " and \(empty.count - 1) more" : ""
+      problems.append("\(first.path)\(rest): \(Self.empty)")
+    }
+  }
+
+  private mutating func list(_ path: String) -> EvidenceTree? {
+    let tree: EvidenceTree
+    do {
+      if path == "-", let kept = input?.tree {
+        tree = kept
+      } else {
+        tree = try EvidenceTree(path: path, limits: limits)
+      }
+    } catch {
+      problems.append("\(path): \(Self.words(error)); name a folder, a log, a bundle or -")
+      refused.append(Self.unused(path, "missing", Self.words(error)))
+      return nil
+    }
+    for refusal in tree.refusals {
+      refused.append(Self.unused(refusal.path, "refused", refusal.reason))
+    }
+    problems += LeftOut(tree).problems
+    if tree.entries.isEmpty, tree.refusals.isEmpty {
+      problems.append("\(path): the folder is empty; name a folder with logs, or a log file")
+    }
+    return tree
+  }
+
+  /// An entry of one of the paths that the user named.
+  private struct Found {
+    var root: String
+    var tree: EvidenceTree
+    var entry: EvidenceEntry
+    var isNamed: Bool
+    var place: BundleLayout.Place?
+  }
+
+  private mutating func add(_ found: Found) {
+    do {
+      if case .foreign(let why) = found.place {
+        return add(found.entry, .other(why: why), found, isNamed: false)
+      }
+      let known = try recognise(found)
+      if let known { add(known.entry, known.kind, found, isNamed: found.isNamed) }
+    } catch {
+      let (entry, why) = (found.entry, Self.words(error))
+      problems.append("\(entry.path): \(why); the rest is analysed without it")
+      refused.append(Self.unused(entry.path, "unreadable", why, bytes: entry.size))
+    }
+  }
+
+  /// What a file is; nil for a paste, whose pieces are added instead.
+  private mutating func recognise(
+    _ found: Found
+  ) throws(LogStreamError) -> (entry: EvidenceEntry, kind: EvidenceKind)? {
+    var start = try EvidenceStart(found.entry, of: found.tree)
+    var known = RecognisedFile(start, isNamed: found.isNamed, found.place)
+    let mayBePaste =
+      takesPastesApart && found.place == nil
+      && (known.kind.isLog || known.kind.isEngineResponse || known.kind == .composeOutput)
+    let style = mayBePaste ? PasteStyle(head: start.text, path: found.entry.path) : nil
+    // Anything but a log is read more than once, which a pipe allows only from memory.
+    if !start.isComplete, style != nil || found.entry.isPipe && !known.kind.isLog {
+      start = try start.extended(to: Paste.maxBytes, of: found.tree)
+      known = RecognisedFile(start, isNamed: found.isNamed, found.place)
+    }
+    if let style, let paste = PastedFile(start, style: style, kind: known.kind, of: found.tree) {
+      guard !paste.files.isEmpty else { return (start.entry, .other(why: Self.prose)) }
+      files += paste.files
+      skippedBytes[found.entry.path] = paste.skippedBytes
+      if let failure = start.failure {
+        problems.append(Self.damaged(found.entry.path, Self.words(failure)))
+      }
+      return nil
+    }
+    // Lines before the damage are of use; half a document is not.
+    if let failure = start.failure, !known.kind.isLog, known.kind != .events { throw failure }
+    // Standard input has no name to go by, and its reader says why it is no log.
+    let isKnown = known.kind.isLog || known.kind.isEngineResponse && start.isComplete
+    return (known.entry, found.entry.path == "-" && !isKnown ? .log : known.kind)
+  }
+
+  private mutating func add(
+    _ entry: EvidenceEntry, _ kind: EvidenceKind, _ found: Found, isNamed: Bool
+  ) {
+    var file = EvidenceFile(tree: found.tree, entry: entry, kind: kind)
+    switch kind {
+    case .empty: refused.append(Self.unused(entry.path, "empty", Self.empty, bytes: entry.size))
+    case .other(let why):
+      refused.append(Self.unused(entry.path, "other", why, bytes: entry.size))
+      if isNamed { problems.append("\(entry.path): \(why); nothing in it can be analysed") }
+    default: if case .log(let container) = found.place { file.container = container }
+    }
+    files.append(file)
+  }
+
+  private static let prose = "text without a log: put the log between two lines of ```"
+
+  /// The message for a file that is read up to its damage.
+  static func damaged(_ path: String, _ reason: String) -> String {
+    "\(path): \(reason); what was read before is analysed"
+  }
+
+  /// Why a log may be empty; most programs write what goes wrong to standard error.
+  static let empty =
+    "empty: the container printed nothing, or only its standard output was saved; "
+    + "`docker logs CONTAINER > FILE 2>&1` saves both"
+
+  /// The files of one kind, in the order of their paths.
+  package func files(_ kind: EvidenceKind) -> [EvidenceFile] { files.filter { $0.kind == kind } }
+
+  /// Whether anything can be analysed.
+  var hasEvidence: Bool {
+    files.contains { file in
+      switch file.kind {
+      case .other, .empty, .environmentFile: false
+      default: true
+      }
+    }
+  }
+
+  /// Accounts for the text between the pieces of each paste, in the first input with its path.
+  func noteSkippedText(in inputs: inout [TriageReport.Input]) {
+    var rest = skippedBytes
+    for index in inputs.indices {
+      guard let bytes = rest.removeValue(forKey: inputs[index].path), bytes > 0 else { continue }
+      inputs[index].bytes += bytes
+      inputs[index].skipped.append(
+        TriageReport.Input.Region(offset: 0, bytes: bytes, why: "prompts, prose or progress"))
+    }
+  }
+
+  /// An input that is listed and not used.
+  package static func unused(
+    _ path: String, _ format: String, _ note: String, bytes: Int = 0
+  ) -> TriageReport.Input {
+    TriageReport.Input(path: path, format: format, bytes: bytes, used: false, note: note)
+  }
+
+  package static func words(_ error: LogStreamError) -> String {
+    switch error {
+    case .unreadable(_, let reason), .refused(_, let reason): reason
+    }
+  }
+}

@@ -1,0 +1,275 @@
+import Docker
+import LogStream
+
+/// What an input is, as far as its name and its first bytes tell.
+package enum EvidenceKind: Equatable {
+  case log
+  /// The log of several services, each line with its service in front.
+  case composeLog
+  case composeFile
+  case environmentFile
+  case inspect
+  case events
+  case containerList
+  case composeOutput
+  case apiResponse
+  /// The results of the checks of a running stack, as `collect` saves them.
+  case checks
+  /// Not evidence by itself; compose checks may still look into it.
+  case other(why: String)
+  case empty
+
+  /// The name that the report uses.
+  package var format: String {
+    switch self {
+    case .log: "log"
+    case .composeLog: "compose-log"
+    case .composeFile: "compose-file"
+    case .environmentFile: "env-file"
+    case .inspect: "docker-inspect"
+    case .events: "docker-events"
+    case .containerList: "docker-ps"
+    case .composeOutput: "compose-output"
+    case .apiResponse: "weaviate-api"
+    case .checks: "checks"
+    case .other: "other"
+    case .empty: "empty"
+    }
+  }
+
+  /// How many first bytes `init(path:head:isNamed:)` wants to see.
+  static let headBytes = 64 << 10
+
+  /// - Parameters:
+  ///   - path: Relative to what the user named.
+  ///   - head: The first bytes, at most `headBytes`.
+  ///   - isNamed: Whether the user named this very file, which is then taken for a log when it is
+  ///     nothing else.
+  ///   - place: What the layout of a support tool's bundle says of the path.
+  init(path: String, head: [UInt8], isNamed: Bool, _ place: BundleLayout.Place? = nil) {
+    if let known = Self.inBundle(head, place) {
+      self = known
+      return
+    }
+    let name = path.split(separator: "/").last.map(String.init) ?? path
+    let folders = path.split(separator: "/").dropLast().map(String.init)
+    if Self.isResponse(name, folders) {
+      self = .apiResponse
+    } else if name == ".env" {
+      self = .environmentFile
+    } else if head.isEmpty {
+      self = .empty
+    } else if let recorder = LogReader.recorder(head: head) {
+      self = recorder.namesContainers ? .composeLog : .log
+    } else if head.prefix(4096).filter({ $0 == 0 }).count * 10 > min(head.count, 4096) {
+      self = .other(why: "binary content")
+    } else {
+      let hasMark = head.starts(with: [0xEF, 0xBB, 0xBF])
+      let text = String(decoding: head.dropFirst(hasMark ? 3 : 0), as: UTF8.self)
+      self =
+        Self.ownOutput(text) ?? Self.engineResponse(text)
+        ?? Self.byName(name, folders, text, isNamed: isNamed)
+    }
+  }
+
+  /// The kind of a file whose place in a bundle says what it is.
+  private static func inBundle(_ head: [UInt8], _ place: BundleLayout.Place?) -> EvidenceKind? {
+    switch place {
+    case nil, .anything: nil
+    case .foreign(let why): .other(why: why)
+    case _ where head.isEmpty: .empty
+    case .log: .log
+    case .events: .events
+    case .engineResponse:
+      engineResponse(String(decoding: head, as: UTF8.self))
+        ?? .other(why: "the output of a command that is no known answer of the engine")
+    }
+  }
+
+  /// The kind of a text that is surely a log: of one service or of several.
+  init(linesOf head: [UInt8]) {
+    let recorder = LogReader.recorder(head: head)
+    let isCombined =
+      recorder?.namesContainers ?? Self.isPrefixed(String(decoding: head, as: UTF8.self))
+    self = isCombined ? .composeLog : .log
+  }
+
+  /// The kind of a response of the engine; nil for any other text.
+  init?(engineResponse bytes: [UInt8]) {
+    let text = String(decoding: bytes.prefix(Self.headBytes), as: UTF8.self)
+    guard let kind = Self.engineResponse(text) else { return nil }
+    self = kind
+  }
+
+  var isLog: Bool { self == .log || self == .composeLog }
+
+  var isEngineResponse: Bool { self == .inspect || self == .events || self == .containerList }
+
+  /// Whether it may be a log that was quoted, wrapped or exported.
+  var mayBeSaved: Bool {
+    switch self {
+    case .log, .composeLog: true
+    case .other(let why): why == Self.unknownJSON || why == Self.unknown
+    default: false
+    }
+  }
+
+  private static let unknownJSON = "JSON of no known kind"
+  private static let unknown = "not a log, a compose file or an answer of the engine or the API"
+
+  private static let responseNames: Set<String> = [
+    "ready", "live", "meta", "nodes", "nodes-verbose", "cluster-statistics", "statistics",
+    "schema", "schema-local", "sharding-state",
+  ]
+
+  private static func isResponse(_ name: String, _ folders: [String]) -> Bool {
+    guard !folders.isEmpty, let dot = name.lastIndex(of: "."),
+      ["json", "txt", "status"].contains(name[name.index(after: dot)...])
+    else { return false }
+    let stem = String(name[..<dot])
+    return responseNames.contains(stem)
+      || ["shards-", "count-", "sharding-state-"].contains { stem.hasPrefix($0) }
+      || (folders.count >= 2 && folders[folders.count - 2] == "api")
+  }
+
+  /// What this program wrote itself: its reports quote the lines of logs.
+  private static func ownOutput(_ text: String) -> EvidenceKind? {
+    let start = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }.prefix(200)
+    guard start.first == "{" else { return nil }
+    if ChecksFile.begins(String(start)) { return .checks }
+    let isOwn = ["\"schema\": \"logtriage.", "\"schema\":\"logtriage."].contains(
+      where: start.contains)
+    return isOwn ? .other(why: "a report of logtriage: name the logs that it was made of") : nil
+  }
+
+  private static func engineResponse(_ text: String) -> EvidenceKind? {
+    let whole = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }
+    let start = EngineResponse.start(of: whole)
+    // Behind an error line may as well stand a log in JSON; every response names an image.
+    guard
+      start.startIndex == whole.startIndex
+        || ["\"Image\"", "\"Actor\"", " IMAGE ", "image="].contains(where: start.contains)
+    else { return nil }
+    guard let first = start.first else { return nil }
+    if first.isNumber { return areEvents(start) ? .events : nil }
+    guard "[{CN".contains(first) else { return nil }
+    // `docker inspect` prints a list, with `--format '{{json .}}'` an object.
+    if first == "[" || first == "{", text.contains("\"State\""), text.contains("\"Id\""),
+      text.contains("\"Config\"") || text.contains("\"HostConfig\"")
+    {
+      return .inspect
+    }
+    // Podman prints its containers as one list over many lines.
+    if first == "[", text.contains("\"Names\""), text.contains("\"State\"") {
+      return .containerList
+    }
+    let firstLine = start.prefix { !$0.isNewline }
+    // One list of events, or events that `jq` spread.
+    if first == "[" || firstLine == "{", isSpreadEvent(start.prefix(4000)) { return .events }
+    if firstLine.hasPrefix("{"), !firstLine.contains("\"Names\""),
+      ["\"Action\"", "\"status\"", "\"Status\""].contains(where: firstLine.contains),
+      firstLine.contains("\"Type\"") || firstLine.contains("\"Actor\"")
+    {
+      return .events
+    }
+    if firstLine.hasPrefix("CONTAINER ID")
+      || (firstLine.hasPrefix("NAME ") && firstLine.contains("STATUS"))
+    {
+      return .containerList
+    }
+    if firstLine.hasPrefix("{"),
+      firstLine.contains("\"Names\"") || firstLine.contains("\"RunningFor\"")
+    {
+      return .containerList
+    }
+    return nil
+  }
+
+  private static func isSpreadEvent(_ text: Substring) -> Bool {
+    text.contains("\"Actor\"") && text.contains("\"Action\"")
+      || text.contains("\"Status\"")
+        && ["\"Type\": \"container\"", "\"Type\":\"container\""].contains(where: text.contains)
+  }
+
+  /// Whether these are lines as `docker events` and `podman events` print them:
+  /// `TIME container die ID (image=…, name=…)`.
+  private static func areEvents(_ text: Substring) -> Bool {
+    let lines = text.prefix(16 << 10).split(whereSeparator: \.isNewline).prefix(20)
+    let kinds: Set<Substring> = ["container", "image", "network", "volume", "pod"]
+    // Podman's time is four words.
+    return lines.allSatisfy { line in
+      let words = line.split(separator: " ", maxSplits: 5)
+      return [1, 4].contains { $0 < words.count && kinds.contains(words[$0]) }
+    }
+      && !ContainerEvent.list(lines: Array(lines.joined(separator: "\n").utf8)).events.isEmpty
+  }
+
+  private static func byName(
+    _ name: String, _ folders: [String], _ text: String, isNamed: Bool
+  ) -> EvidenceKind {
+    let lower = name.lowercased()
+    if lower.hasSuffix(".yaml") || lower.hasSuffix(".yml") {
+      let hasServices = text.split(whereSeparator: \.isNewline).contains { line in
+        line.hasPrefix("services:") || line.hasPrefix("\"services\":")
+      }
+      return hasServices ? .composeFile : .other(why: "a YAML file without services")
+    }
+    if folders.contains("files") { return .other(why: "mounted configuration or source") }
+    if lower.hasPrefix("compose-up") || looksLikeComposeOutput(text) { return .composeOutput }
+    if isPrefixed(text) { return .composeLog }
+    let isLogName =
+      [".log", ".txt", ".out", ".err", ".jsonl", ".ndjson"].contains { lower.contains($0) }
+      || !lower.contains(".")
+    if lower.hasSuffix(".json"), looksLikeResponse(text) { return .apiResponse }
+    if isLogName || isNamed { return .log }
+    if lower.hasSuffix(".json") { return .other(why: unknownJSON) }
+    return .other(why: unknown)
+  }
+
+  /// Whether the beginning could be an answer of Weaviate's API that was saved under any name.
+  private static func looksLikeResponse(_ text: String) -> Bool {
+    let starts = text.split(maxSplits: 2, whereSeparator: \.isNewline).prefix(2).compactMap(\.first)
+    // Two lines that each begin an object are a log of JSON records.
+    guard starts != ["{", "{"] else { return false }
+    return [
+      "\"leaderId\"", "\"vectorIndexingStatus\"", "\"batchStats\"", "\"classes\"",
+      "\"shardingState\"",
+      "\"activityStatus\"", "\"Aggregate\"", "\"grpcMaxMessageSize\"",
+    ].contains { text.contains($0) }
+  }
+
+  private static func looksLikeComposeOutput(_ text: String) -> Bool {
+    let lines = text.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 40).prefix(40)
+    // Most lines of logs are told by their first byte.
+    let progress = lines.filter { $0.first == UInt8(ascii: "C") || $0.first == UInt8(ascii: " ") }
+      .map(Substring.init).filter { line in
+        line.hasPrefix("Creating network") || line.hasPrefix("Creating volume")
+          || (line.hasPrefix("Creating ") && line.contains(" ... "))
+          || (line.hasPrefix(" Container ")
+            && ["Creat", "Start", "Recreat"].contains { line.contains($0) })
+          || (line.hasPrefix(" Network ") && line.contains("Creat"))
+      }
+    return progress.count >= 2
+  }
+
+  /// Whether most lines carry compose's prefix `name  | `.
+  private static func isPrefixed(_ text: String) -> Bool {
+    if text.hasPrefix("Attaching to ") { return true }
+    let lines = text.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 60).prefix(60)
+    let others = lines.filter { !isPrefixed($0) }
+    // Compose itself says without a prefix that a container ended.
+    let ends = others.count { Substring($0).contains(" exited with code ") }
+    let prefixed = lines.count - others.count
+    return prefixed > 0 && prefixed * 10 >= (lines.count - ends) * 9
+  }
+
+  /// Whether a line begins with one word of at most 80 bytes, blanks and a bar.
+  private static func isPrefixed(_ line: Substring.UTF8View) -> Bool {
+    let blank = UInt8(ascii: " ")
+    let name = line.prefix(100).drop { $0 == 0x1B || $0 == UInt8(ascii: "[") || $0 == blank }
+      .prefix { $0 != blank && $0 != UInt8(ascii: "|") }
+    let rest = line[name.endIndex...]
+    return !name.isEmpty && name.count <= 80 && rest.first == blank
+      && rest.drop { $0 == blank }.first == UInt8(ascii: "|")
+  }
+}

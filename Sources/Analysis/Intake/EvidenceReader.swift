@@ -1,0 +1,195 @@
+package import ComposeFile
+package import Docker
+import EvidenceFiles
+import Findings
+import LogStream
+package import ReportModel
+
+/// Reads all files of an input but its logs: engine records, the compose project, API responses.
+package struct EvidenceReader {
+  private let intake: EvidenceIntake
+
+  /// Bytes of one compose, engine or API file that are read at most.
+  private static let maxFileBytes = 32 << 20
+  /// Of compose's own output so much is searched for failures that have no known form.
+  private static let maxOutputBytes = 256 << 10
+
+  package init(_ intake: EvidenceIntake) { self.intake = intake }
+
+  func evidence(product: any ProductAnalyzer) -> (StackEvidence, ProjectFolders) {
+    var evidence = StackEvidence(product: product)
+    (evidence.inputs, evidence.problems) = (intake.refused, intake.problems)
+    evidence.readFile = fileReader
+    evidence.paths = intake.files.map(\.path)
+    let (engine, folders) = engineRecords(&evidence.inputs, &evidence.problems)
+    evidence.now = intake.engineTime
+    evidence.composeOutput = intake.files(.composeOutput).compactMap { file in
+      (try? file.contents(limit: Self.maxOutputBytes)).map { (file.path, $0.bytes) }
+    }
+    evidence.project = composeProject(
+      ProjectLabels(engine.inspections.values), &evidence.inputs, &evidence.notices)
+    let home =
+      evidence.project?.mainFiles.first.flatMap(folders.project)
+      ?? HomeProject.name(engine.inspections.values, evidence.project)
+    evidence.engine = engine.separatingProjects(home: home)
+    let names = StackFacts.serviceNames(evidence.engine.inspections.values, evidence.project)
+    let files = responseFiles(&evidence.inputs, &evidence.problems)
+    let read = evidence.product.read(responses: files) { name, path in
+      folders.service(name, in: path) { names[$0] }
+    }
+    evidence.inputs += read.inputs
+    evidence.problems += read.problems
+    return (evidence, folders)
+  }
+
+  /// The files that hold saved API responses; that of a readiness request is empty.
+  package func responseFiles(_ inputs: inout [TriageReport.Input], _ problems: inout [String])
+    -> [(path: String, bytes: [UInt8])]
+  {
+    let empty = intake.files(.empty).filter { file in
+      file.path.split(separator: "/").dropLast().contains("api")
+    }
+    return (intake.files(.apiResponse) + empty).compactMap { file in
+      contents(file, &inputs, &problems).map { (file.path, $0) }
+    }
+  }
+
+  private func contents(
+    _ file: EvidenceFile, _ inputs: inout [TriageReport.Input], _ problems: inout [String]
+  ) -> [UInt8]? {
+    do {
+      let (bytes, isCut) = try file.contents(limit: Self.maxFileBytes)
+      guard !isCut else {
+        let why = "larger than \(Self.maxFileBytes) bytes, so it was not read"
+        problems.append("\(file.path): \(why)")
+        inputs.append(
+          EvidenceIntake.unused(file.path, file.kind.format, why, bytes: file.entry.size))
+        return nil
+      }
+      return bytes
+    } catch {
+      // Each line is an event of its own, so those before the damage count.
+      if file.kind == .events, let source = try? file.tree.open(file.entry) {
+        problems.append(EvidenceIntake.damaged(file.path, EvidenceIntake.words(error)))
+        return source.readableBytes(limit: Self.maxFileBytes).bytes
+      }
+      problems.append("\(file.path): \(EvidenceIntake.words(error))")
+      inputs.append(
+        EvidenceIntake.unused(file.path, file.kind.format, EvidenceIntake.words(error)))
+      return nil
+    }
+  }
+
+  private func used(_ file: EvidenceFile, _ bytes: Int) -> TriageReport.Input {
+    TriageReport.Input(path: file.path, format: file.kind.format, bytes: bytes)
+  }
+
+  package func engineRecords(
+    _ inputs: inout [TriageReport.Input], _ problems: inout [String]
+  ) -> (records: EngineRecords, folders: ProjectFolders) {
+    var folders = ProjectFolders()
+    var records = EngineRecords()
+    for file in intake.files {
+      switch file.kind {
+      case .inspect, .events, .containerList, .composeOutput, .checks: break
+      default: continue
+      }
+      guard let bytes = contents(file, &inputs, &problems) else { continue }
+      do {
+        let known = records.inspections.values.count
+        let ignored = try take(bytes, file, into: &records)
+        folders.add(Array(records.inspections.values[known...]), at: file.path)
+        var input = used(file, bytes.count)
+        if let line = ignored.first {
+          let more = ignored.count > 1 ? " and \(ignored.count - 1) more" : ""
+          input.note = "left out as no JSON: line \(line)\(more)"
+        }
+        inputs.append(input)
+      } catch {
+        let reason =
+          error as? EngineInputError == .notJSON ? "its JSON is damaged or cut off" : "\(error)"
+        let why = "cannot be read as \(file.kind.format): \(reason)"
+        problems.append("\(file.path): \(why); the rest is analysed without it")
+        inputs.append(EvidenceIntake.unused(file.path, file.kind.format, why, bytes: bytes.count))
+      }
+    }
+    return (records, folders)
+  }
+
+  /// Adds what the engine or compose said, and returns the numbers of the lines that were left out.
+  private func take(
+    _ bytes: [UInt8], _ file: EvidenceFile, into records: inout EngineRecords
+  ) throws -> [Int] {
+    let response = file.kind.isEngineResponse ? EngineResponse(bytes) : nil
+    let bytes = response?.bytes ?? bytes
+    switch file.kind {
+    case .inspect:
+      let values = response?.values ?? []
+      guard !values.isEmpty else { throw EngineInputError.notJSON }
+      let list = try values.flatMap { try ContainerInspection.list(json: Array(bytes[$0])) }
+      records.inspections.values += list
+      records.inspections.source = file.path
+    case .events:
+      records.events.values += ContainerEvent.list(lines: bytes).events
+      records.events.source = file.path
+    case .checks:
+      let checks = try ChecksFile(json: bytes).containers
+      records.checks = .init(records.checks.values + checks, source: file.path)
+    case .containerList:
+      records.listed = .init(ListedContainer.list(bytes), source: file.path)
+    default:
+      records.messages = .init(EngineMessage.list(output: bytes), source: file.path)
+    }
+    return response?.ignoredLines ?? []
+  }
+
+  /// Reads a file beside the compose file, for env files, includes and mounted scripts.
+  private func fileReader(_ path: String) -> [UInt8]? {
+    guard let file = intake.files.first(where: { $0.path == path }) else { return nil }
+    return try? file.contents(limit: 4 << 20).bytes
+  }
+
+  package func composeProject(
+    _ labels: ProjectLabels, _ inputs: inout [TriageReport.Input], _ problems: inout [String]
+  ) -> ComposeProject? {
+    let files = intake.files(.composeFile)
+    guard !files.isEmpty else { return nil }
+    let chosen = Self.projectFiles(files.map(\.path))
+    let folder = chosen.first?.lastIndex(of: "/").map { String(chosen[0][...$0]) } ?? ""
+    let project = ComposeProject(
+      files: chosen,
+      environmentFiles: labels.environmentFiles(in: folder) { fileReader($0) != nil },
+      folder: labels.name ?? folder.split(separator: "/").last.map(String.init),
+      readFile: fileReader)
+    for file in files {
+      let isUsed = project.files.contains(file.path)
+      inputs.append(
+        TriageReport.Input(
+          path: file.path, format: file.kind.format, bytes: file.entry.size, used: isUsed,
+          note: isUsed
+            ? nil
+            : "another compose file is taken for the stack's: \(chosen.joined(separator: ", "))"))
+    }
+    for file in intake.files(.environmentFile) { inputs.append(used(file, file.entry.size)) }
+    for warning in project.warnings.prefix(20) { problems.append("\(warning)") }
+    return project.services.isEmpty ? nil : project
+  }
+
+  /// The file that compose itself would take, with its override; else the first one.
+  private static func projectFiles(_ paths: [String]) -> [String] {
+    let standard = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"]
+    let shallow = paths.sorted { left, right in
+      let (one, other) = (left.split(separator: "/").count, right.split(separator: "/").count)
+      return one == other ? left < right : one < other
+    }
+    func name(_ path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
+    let base = shallow.first { standard.contains(name($0)) } ?? shallow.first
+    guard let base else { return [] }
+    let folder = base.dropLast(name(base).count)
+    let overrides = shallow.filter { path in
+      path.hasPrefix(folder) && name(path).contains(".override.")
+        && path.dropLast(name(path).count) == folder
+    }
+    return [base] + overrides.prefix(1)
+  }
+}

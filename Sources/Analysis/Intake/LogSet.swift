@@ -1,0 +1,60 @@
+import EvidenceFiles
+
+/// One log of the evidence: a file, or the parts of a rotated set, oldest first.
+package struct LogSet {
+  var files: [EvidenceFile]
+  /// Whether each line names its own service.
+  var isCombined: Bool
+
+  /// The paths by which a log is chosen and told apart from others.
+  var name: LogName {
+    LogName(
+      paths: files.map(\.path), isCombined: isCombined, container: files.first?.container,
+      piece: files.first?.piece)
+  }
+
+  /// All logs among the files, in the order of their paths, and the files that are none of their
+  /// parts because the same part lies there unpacked.
+  package static func all(of files: [EvidenceFile]) -> (sets: [LogSet], doubled: [EvidenceFile]) {
+    var sets: [LogSet] = []
+    var doubled: [EvidenceFile] = []
+    for kind in [EvidenceKind.log, .composeLog] {
+      let logs = files.filter { $0.kind == kind && $0.piece == nil }
+      let byPath = Dictionary(logs.map { ($0.path, $0) }) { first, _ in first }
+      let groups = RotatedSet.groups(of: logs.map(\.entry)).map {
+        $0.compactMap { byPath[$0.path] }
+      }
+      let pieces = files.filter { $0.kind == kind && $0.piece != nil }.map { [$0] }
+      sets += (groups + pieces).map { LogSet(files: $0, isCombined: kind == .composeLog) }
+      let taken = Set(groups.joined().map(\.path))
+      doubled += logs.filter { !taken.contains($0.path) }
+    }
+    return (sets, doubled)
+  }
+}
+
+/// What a log is known by.
+package struct LogName: Hashable, Comparable, Codable {
+  package var paths: [String]
+  package var isCombined: Bool
+  /// The container that its place in a bundle names.
+  var container: String?
+  /// Its position among the pieces of a paste, which share one path.
+  var piece: Int?
+
+  package init(paths: [String], isCombined: Bool, container: String? = nil, piece: Int? = nil) {
+    self.paths = paths
+    self.isCombined = isCombined
+    self.container = container
+    self.piece = piece
+  }
+
+  /// The path of its oldest part, which stands for the log.
+  var first: String { paths.first ?? "" }
+  /// The name of its newest file, after which its service is called.
+  var fileName: String { paths.last?.split(separator: "/").last.map(String.init) ?? "" }
+
+  package static func < (left: LogName, right: LogName) -> Bool {
+    (left.first, left.piece ?? 0) < (right.first, right.piece ?? 0)
+  }
+}

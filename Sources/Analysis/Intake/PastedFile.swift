@@ -1,0 +1,95 @@
+import EvidenceFiles
+import LogImport
+import LogStream
+
+/// The pieces of a paste as inputs: logs, engine responses, compose's messages and a compose file.
+///
+/// All keep the path and the line numbers of the paste, except the compose file: a patch for it must
+/// not name the paste.
+struct PastedFile {
+  private(set) var files: [EvidenceFile] = []
+  /// The bytes of prompts, prose, progress lines and the output of other commands.
+  private(set) var skippedBytes = 0
+  private let tree: EvidenceTree
+  private let path: String
+
+  /// Takes a paste apart; nil where it is better read as the one file of `kind` that it seems to be.
+  init?(_ start: EvidenceStart, style: PasteStyle, kind: EvidenceKind, of tree: EvidenceTree) {
+    self.tree = tree
+    path = start.entry.path
+    guard start.isComplete || !kind.isEngineResponse || kind == .containerList else { return nil }
+    let paste = Paste(start.text, style: style)
+    guard kind != .composeOutput || path == "-" || paste.pieces.contains(where: isMoreThanOutput)
+    else { return nil }
+    let holdsAll = start.isComplete && !paste.isOverfull
+    // The log of an earlier run comes before that of the current one.
+    let pieces = paste.pieces.filter(\.isPrevious) + paste.pieces.filter { !$0.isPrevious }
+    var usedBytes = 0
+    for piece in pieces {
+      guard let file = file(of: piece), holdsAll || !file.kind.isLog else { continue }
+      files.append(file)
+      usedBytes += piece.bytes.count
+    }
+    if holdsAll {
+      skippedBytes = max(0, start.text.count - usedBytes)
+    } else if paste.pieces.contains(where: { $0.content != .log(container: nil) }) {
+      files.append(streamedLog(start, style))
+    } else {
+      return nil
+    }
+    guard !files.isEmpty || style.isMarkdown else { return nil }
+  }
+
+  /// Whether a piece shows that a file is more than what `compose up --detach` printed.
+  private func isMoreThanOutput(_ piece: PastePiece) -> Bool {
+    switch piece.content {
+    case .combinedLog, .log(container: .some): true
+    case .log: piece.hasRecords && !path.contains("compose-up")
+    case .document: EvidenceKind(engineResponse: piece.bytes) != nil
+    case .messages: false
+    }
+  }
+
+  private func file(of piece: PastePiece) -> EvidenceFile? {
+    let head = Array(piece.bytes.prefix(EvidenceKind.headBytes))
+    func whole(_ kind: EvidenceKind) -> EvidenceFile {
+      EvidenceFile(tree: tree, entry: EvidenceEntry(path: path, bytes: piece.padded), kind: kind)
+    }
+    func log(_ kind: EvidenceKind, container: String? = nil) -> EvidenceFile {
+      let known = RecognisedFile(EvidenceEntry(path: path, piece: piece), head: head, kind: kind)
+      return EvidenceFile(
+        tree: tree, entry: known.entry, kind: kind == .composeLog ? kind : known.kind,
+        container: container, piece: files.count)
+    }
+    switch piece.content {
+    case .messages: return whole(.composeOutput)
+    case .combinedLog: return log(.composeLog)
+    case .log(let container?): return log(.log, container: container)
+    case .log:
+      return EvidenceKind(engineResponse: head).map(whole) ?? log(EvidenceKind(linesOf: head))
+    case .document: return EvidenceKind(engineResponse: head).map(whole) ?? composeFile(piece, head)
+    }
+  }
+
+  /// The first compose file of the paste; later ones are mostly variants of it.
+  private func composeFile(_ piece: PastePiece, _ head: [UInt8]) -> EvidenceFile? {
+    let name = (path == "-" ? "stdin" : path) + "#compose.yaml"
+    guard !files.contains(where: { $0.kind == .composeFile }),
+      EvidenceKind(path: "compose.yaml", head: head, isNamed: false) == .composeFile
+    else { return nil }
+    let entry = EvidenceEntry(path: name, bytes: piece.bytes)
+    return EvidenceFile(tree: tree, entry: entry, kind: .composeFile)
+  }
+
+  /// All logs of a paste that is too large for memory, as one.
+  private func streamedLog(_ start: EvidenceStart, _ style: PasteStyle) -> EvidenceFile {
+    // Compose's output is read as it is, so that several threads can share it.
+    let head = Array(start.text.prefix(EvidenceKind.headBytes))
+    let isPlain = style.isComposeOutput && LogReader.division(head: head)?.namesContainers == true
+    let name =
+      path == "-" ? "stdin" : LogChoice.stem(of: String(path.split(separator: "/").last ?? ""))
+    let entry =
+      isPlain ? start.entry : start.entry.saved(as: SavedForm(logsOf: style, container: name))
+    return EvidenceFile(tree: tree, entry: entry, kind: .composeLog)
+  }
+}

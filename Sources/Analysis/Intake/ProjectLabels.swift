@@ -1,0 +1,56 @@
+import Diagnosis
+package import Docker
+
+/// What the labels of its containers say about how a compose project was started
+/// (`docker/compose pkg/api/labels.go`).
+package struct ProjectLabels {
+  /// The project's name; nil without containers, and where they are of several projects.
+  package let name: String?
+  /// What `--env-file` named; nil for `.env`.
+  package let environmentFiles: [String]?
+  /// The compose files, in order; empty where the labels name none.
+  let files: [String]
+  /// The folder that the project was started in; empty where the labels name none.
+  package let folder: String
+
+  package init(_ inspections: [ContainerInspection]) {
+    let names = Set(inspections.compactMap(\.project))
+    name = names.count == 1 ? names.first : nil
+    func label(_ key: String) -> String? {
+      let full = "com.docker.compose.project." + key
+      return inspections.lazy.compactMap { $0.labels[full] }.first { !$0.isEmpty }
+    }
+    folder = label("working_dir") ?? ""
+    files = label("config_files")?.split(separator: ",").map(String.init) ?? []
+    environmentFiles =
+      names.count == 1
+      ? label("environment_file")?.split(separator: ",").map(String.init) : nil
+  }
+
+  /// The options that make compose, run in the project's folder, read the files that it read at
+  /// the start; nil where the labels do not tell.
+  var composeOptions: [String]? {
+    guard name != nil, !files.isEmpty else { return nil }
+    func relative(_ file: String) -> String {
+      file.hasPrefix(folder + "/") ? String(file.dropFirst(folder.count + 1)) : file
+    }
+    let names = files.map(relative)
+    let isFound =
+      KnownStack.standardFiles.contains(names[0]) && names.count <= 2
+      && names.dropFirst().allSatisfy {
+        KnownStack.standardFiles.contains($0.replacing(".override.", with: "."))
+          && $0.contains(".override.")
+      }
+    let variables = (environmentFiles ?? []).map(relative)
+    return (isFound ? [] : names.flatMap { ["-f", $0] })
+      + (variables == [".env"] ? [] : variables.flatMap { ["--env-file", $0] })
+  }
+
+  /// The environment files in a copy of the project's folder; nil where it does not have them all.
+  func environmentFiles(in copy: String, exists: (String) -> Bool) -> [String]? {
+    let files = environmentFiles?.map { file in
+      copy + (file.hasPrefix(folder + "/") ? String(file.dropFirst(folder.count + 1)) : file)
+    }
+    return files.flatMap { $0.allSatisfy(exists) ? $0 : nil }
+  }
+}

@@ -1,0 +1,74 @@
+package import EvidenceFiles
+package import LogStream
+
+#if canImport(Glibc)
+import Glibc
+#elseif canImport(Musl)
+import Musl
+#else
+import Darwin
+#endif
+
+/// A text that can be read twice, also from standard input, in little memory.
+package enum ReplayedText {
+  case file(String)
+  case held([UInt8])
+  case spooled(UnnamedFile)
+
+  /// So much of standard input is held; what is longer goes to a file in TMPDIR.
+  private static let maxHeld = 32 << 20  // bytes
+
+  /// - Parameters:
+  ///   - path: A file, or `-` for standard input.
+  ///   - folder: Where a long standard input may be kept.
+  /// - Throws: Why it cannot be read or kept.
+  package init(path: String, folder: String) throws(LogStreamError) {
+    var status = stat()
+    if path != "-", stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG {
+      self = .file(path)
+      return
+    }
+    let source =
+      path == "-"
+      ? DescriptorSource(descriptor: STDIN_FILENO, path: "-", owned: false)
+      : try DescriptorSource(path: path)
+    var start = try EvidenceFile.start(of: source, Self.maxHeld)
+    guard start.count >= Self.maxHeld else {
+      self = .held(start)
+      return
+    }
+    let file = try UnnamedFile(in: folder) { () throws(LogStreamError) -> [UInt8] in
+      guard !start.isEmpty else { return try EvidenceFile.start(of: source, 1 << 20) }
+      defer { start = [] }
+      return start
+    }
+    self = .spooled(file)
+  }
+
+  func open() throws(LogStreamError) -> any ByteSource {
+    switch self {
+    case .file(let path): return try DescriptorSource(path: path)
+    case .held(let bytes): return HeldSource(bytes)
+    case .spooled(let file): return file.source()
+    }
+  }
+
+  /// The length in bytes; 0 where it cannot be told.
+  var size: Int {
+    var status = stat()
+    switch self {
+    case .file(let path): return stat(path, &status) == 0 ? Int(status.st_size) : 0
+    case .held(let bytes): return bytes.count
+    case .spooled(let file): return file.size
+    }
+  }
+
+  /// The same as evidence; nil for a file.
+  var tree: EvidenceTree? {
+    switch self {
+    case .file: nil
+    case .held(let bytes): EvidenceTree(standardInput: bytes)
+    case .spooled(let file): EvidenceTree(standardInput: file)
+    }
+  }
+}

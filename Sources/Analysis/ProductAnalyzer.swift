@@ -1,0 +1,45 @@
+package import ComposeChecks
+package import Diagnosis
+package import Findings
+package import ReportModel
+
+/// Knowledge of one clustered product that patterns cannot hold: its API, members and settings.
+///
+/// The analysis calls the requirements in the order in which they stand here, on a copy of its own.
+/// `WeaviateAnalyzer` is the only implementation.
+package protocol ProductAnalyzer {
+  /// The product's name in the ids of findings.
+  var name: String { get }
+  /// The checks to run on the compose file: the product's and the general ones.
+  var composeChecks: CheckList { get }
+  /// For each finding of the API, the ids of the log findings that it resolves.
+  var resolutionRules: [String: [String]] { get }
+
+  /// Parses saved responses; `service` gives the service of a name that stands in a path.
+  mutating func read(
+    responses: [(path: String, bytes: [UInt8])],
+    service: (_ name: String, _ path: String) -> String?
+  ) -> (inputs: [TriageReport.Input], problems: [String])
+  /// The services whose readiness request succeeded.
+  var readyServices: [String] { get }
+
+  /// Chooses the cluster, and returns all findings: those of logs, of engine and compose file, and its own.
+  mutating func examine(
+    _ evidence: StackEvidence, logs: [ServiceLog], logged: FindingSet, stated: FindingSet
+  ) -> FindingSet
+  /// The services that are meant to be one cluster.
+  var nodes: [ServiceIdentity] { get }
+  /// The services of that cluster for which there are responses.
+  var respondingServices: [String] { get }
+  /// Whether the API of each node could be observed.
+  var coverage: [Coverage] { get }
+
+  /// The facts of schema and settings that belong to logged errors.
+  func findings(linkedTo findings: [Finding], _ evidence: StackEvidence) -> [Finding]
+  /// Adds the names that the product's causes and remedies use.
+  func complete(_ base: inout EvidenceBase, _ findings: FindingSet, _ evidence: StackEvidence)
+  /// Adds effects, withholds remedies that lack evidence, and returns notices for the user.
+  func complete(_ assessment: inout Assessment) -> [String]
+  /// The cluster as its nodes describe it; nil without responses.
+  var clusterMap: ClusterMap? { get }
+}

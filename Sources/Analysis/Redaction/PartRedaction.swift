@@ -1,0 +1,108 @@
+import Redaction
+
+/// Takes secrets out of a part file's JSON, whatever parts it comes to have: every text in it is
+/// hidden, but for names and paths, by which parts are put together.
+///
+/// Pseudonyms have no numbers there (`<password>`), because another part counts anew.
+package struct PartRedaction {
+  private var redactor = Redactor(isNumbered: false)
+
+  package init(_ intake: EvidenceIntake? = nil) {
+    intake?.learn(into: &redactor)
+  }
+
+  /// The same JSON without secrets; it is read twice, so that a password which one text names is
+  /// hidden where another repeats it bare.
+  mutating func redacted(_ json: [UInt8]) -> [UInt8] {
+    _ = hidden(json)
+    return hidden(json)
+  }
+
+  /// Keys whose values are names, paths and words of the program.
+  private static let kept: Set<String> = [
+    "path", "paths", "source", "sources", "service", "container", "name", "id", "ids", "signatures",
+    "products", "stated", "severity", "patterns", "format", "formats", "level", "levels",
+    "versions",
+  ]
+
+  private mutating func hidden(_ json: [UInt8]) -> [UInt8] {
+    var result: [UInt8] = []
+    result.reserveCapacity(json.count)
+    // The last key is that of a value, also of each text of a list.
+    var key = ""
+    // What a capture is called whose value comes next.
+    var name = ""
+    var index = 0
+    while index < json.count {
+      guard json[index] == UInt8(ascii: "\"") else {
+        let isBytes = json[index] == UInt8(ascii: "[") && (key == "text" || key == "sample")
+        let end = isBytes ? Self.endOfNumbers(json, index + 1) : nil
+        if let end {
+          result += hidden(numbers: json[(index + 1)..<end])
+          index = end + 1
+        } else {
+          result.append(json[index])
+          index += 1
+        }
+        continue
+      }
+      let end = Self.endOfText(json, index + 1)
+      let raw = json[(index + 1)..<end]
+      index = min(end + 1, json.count)
+      if index < json.count, json[index] == UInt8(ascii: ":") {
+        key = String(decoding: raw, as: UTF8.self)
+        result += [UInt8(ascii: "\"")] + raw + [UInt8(ascii: "\"")]
+        continue
+      }
+      if key == "name" { name = String(decoding: raw, as: UTF8.self) }
+      let isKept = Self.kept.contains(key) || raw.isEmpty
+      let text = isKept ? Array(raw) : hidden(raw, named: key == "value" ? name : key)
+      result += [UInt8(ascii: "\"")] + text + [UInt8(ascii: "\"")]
+    }
+    return result
+  }
+
+  /// A text as it stands in JSON.
+  ///
+  /// Pseudonyms hold nothing that would have to be escaped, and an
+  /// escaped quote is read as one.
+  private mutating func hidden(_ raw: ArraySlice<UInt8>, named name: String) -> [UInt8] {
+    let text = String(decoding: raw, as: UTF8.self)
+    let shown = redactor.redact(text)
+    guard shown == text else { return Array(shown.utf8) }
+    let marked = redactor.redact("\(name)=\(text)")
+    return Array(marked.utf8.dropFirst(name.utf8.count + 1))
+  }
+
+  /// `99,97,110`: bytes of a text, because a cut may go through a character.
+  private mutating func hidden(numbers: ArraySlice<UInt8>) -> [UInt8] {
+    let bytes = numbers.split(separator: UInt8(ascii: ",")).compactMap {
+      UInt8(String(decoding: $0, as: UTF8.self))
+    }
+    let text = String(decoding: bytes, as: UTF8.self)
+    let shown = redactor.redact(text)
+    let list =
+      shown == text
+      ? Array(numbers) : Array(shown.utf8.map(String.init).joined(separator: ",").utf8)
+    return [UInt8(ascii: "[")] + list + [UInt8(ascii: "]")]
+  }
+
+  private static func endOfText(_ json: [UInt8], _ start: Int) -> Int {
+    var index = start
+    while index < json.count, json[index] != UInt8(ascii: "\"") {
+      index += json[index] == UInt8(ascii: "\\") ? 2 : 1
+    }
+    return min(index, json.count)
+  }
+
+  /// Where a list that holds nothing but numbers ends; nil for others and for an empty one.
+  private static func endOfNumbers(_ json: [UInt8], _ start: Int) -> Int? {
+    var index = start
+    while index < json.count,
+      (0x30...0x39).contains(json[index]) || json[index] == UInt8(ascii: ",")
+    {
+      index += 1
+    }
+    return index > start && index < json.count && json[index] == UInt8(ascii: "]") ? index : nil
+  }
+}

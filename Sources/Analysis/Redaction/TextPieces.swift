@@ -1,0 +1,91 @@
+package import LogStream
+
+/// Cuts a text into pieces of whole lines, so that a long one is worked through in little memory.
+package struct TextPieces {
+  /// A piece has about so many bytes.
+  static let size = 1 << 20
+  private static let begin = Array("-----BEGIN ".utf8)
+  private static let end = Array("-----END ".utf8)
+
+  private let source: any ByteSource
+  private let size: Int
+  private var held: [UInt8] = []
+  private var isOver = false
+
+  package init(_ source: any ByteSource, size: Int = Self.size) {
+    self.source = source
+    self.size = size
+  }
+
+  /// The next piece; nil at the end.
+  ///
+  /// A key between its PEM lines (RFC 7468) stays in one piece.
+  package mutating func next() throws(LogStreamError) -> [UInt8]? {
+    while true {
+      if held.count >= size || isOver, let cut = cut() {
+        let piece = Array(held[..<cut])
+        held.removeFirst(cut)
+        return piece
+      }
+      if isOver { return nil }
+      try fill()
+    }
+  }
+
+  private mutating func fill() throws(LogStreamError) {
+    var chunk = [UInt8](repeating: 0, count: min(size, 1 << 18))
+    var failure: LogStreamError?
+    let count = chunk.withUnsafeMutableBytes { buffer -> Int in
+      do throws(LogStreamError) {
+        return try source.read(into: buffer)
+      } catch {
+        failure = error
+        return 0
+      }
+    }
+    if let failure { throw failure }
+    held += chunk[..<count]
+    isOver = count == 0
+  }
+
+  /// Where the piece ends; nil when more has to be read first.
+  private func cut() -> Int? {
+    if isOver { return held.isEmpty ? nil : held.count }
+    // What never ends must not hold everything together.
+    let isLong = held.count >= 4 * size
+    guard let line = held.lastIndex(of: UInt8(ascii: "\n")) else {
+      return isLong ? held.count : nil
+    }
+    guard let open = Self.last(Self.begin, in: held[...line]),
+      Self.last(Self.end, in: held[open...line]) == nil
+    else { return line + 1 }
+    let before = held[..<open].lastIndex(of: UInt8(ascii: "\n"))
+    return isLong ? line + 1 : before.map { $0 + 1 }
+  }
+
+  private static func last(_ mark: [UInt8], in bytes: ArraySlice<UInt8>) -> Int? {
+    var rest = bytes
+    while let place = rest.lastIndex(of: mark[mark.count - 2]) {
+      let start = place - mark.count + 2
+      if start >= bytes.startIndex, bytes[start...].starts(with: mark) { return start }
+      rest = rest[..<place]
+    }
+    return nil
+  }
+}
+
+/// Bytes that are held already, read like a file.
+package final class HeldSource: ByteSource {
+  private var rest: ArraySlice<UInt8>
+
+  package init(_ bytes: [UInt8]) {
+    rest = bytes[...]
+  }
+
+  package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
+    let count = min(buffer.count, rest.count)
+    buffer.copyBytes(from: rest.prefix(count))
+    rest = rest.dropFirst(count)
+    return count
+  }
+}

@@ -1,0 +1,75 @@
+package import Failures
+import Findings
+package import LogStream
+import Signatures
+
+extension LogPart {
+  /// The fields in which structured records give their reason.
+  private static let reasonFields: [StaticString] = [
+    "error", "err", "exception", "reason", "cause", "errors", "attr", "details",
+  ]
+
+  /// Keeps what a record may tell of why its container is broken.
+  mutating func keepFailure(_ record: Record, path: String, container: String) {
+    let isError = record.level.map { $0 >= .warning } ?? false
+    let reasons =
+      record.fields.isEmpty
+      ? []
+      : Self.reasonFields.compactMap { field -> String? in
+        // Quiet records have many attributes that are no reasons.
+        guard let value = record.fields[field], value.count > 2,
+          isError || !value.hasPrefix("{") || value.contains("\"error\"")
+        else { return nil }
+        return value.string(limit: 600)
+      }
+    let isHarmless = matcher.isKnownHarmless
+    let isOneOfMany = failures.count >= Self.manyContainers
+    record.text.withBytes { text in
+      record.message.withBytes { message in
+        let spoken = FailureTally.Spoken(
+          text: text, message: message, loudness: Self.loudness(record.level),
+          isHarmless: isHarmless, source: path, line: record.line, lineOffsets: record.lineOffsets,
+          time: record.time.map(Timestamp.init(nanoseconds:)))
+        failures[container, default: FailureTally(isOneOfMany: isOneOfMany)]
+          .take(spoken, reasons: reasons, known: phrases, signatures: matcher.matchedIDs)
+      }
+    }
+  }
+
+  /// From so many containers on, each keeps only little.
+  private static let manyContainers = 64
+
+  private static func loudness(_ level: Level?) -> LineLevel {
+    switch level {
+    case nil: .unknown
+    case .fatal?: .fatal
+    case .error?: .error
+    case .warning?: .warning
+    default: .quiet
+    }
+  }
+
+  /// Takes a line that compose itself wrote between those of the containers; false for any other.
+  mutating func takeEnd(_ record: Record, path: String) -> Bool {
+    guard let (container, end) = Self.end(in: record, path: path) else { return false }
+    failures[container, default: FailureTally()].end(end)
+    return true
+  }
+
+  /// The container whose end compose tells of, and that; nil for any other line.
+  package static func end(
+    in record: Record, path: String
+  ) -> (container: String, end: FailureTally.End)? {
+    guard record.container == nil, record.text.contains(" exited with code ") else { return nil }
+    // Compose first goes back to the start of the line, to erase its menu.
+    let text = String(record.text.string(limit: 300).drop(while: \.isWhitespace))
+    let words = text.split(separator: " ")
+    guard words.count >= 5, words[1] == "exited", words[2] == "with", words[3] == "code",
+      let status = Int(words[4].prefix(while: \.isNumber))
+    else { return nil }
+    var end = FailureTally.End(
+      status: status, time: record.time.map(Timestamp.init(nanoseconds:)))
+    (end.text, end.source, end.line) = (text, path, record.line)
+    return (String(words[0]), end)
+  }
+}

@@ -1,0 +1,139 @@
+import EvidenceFiles
+import LogStream
+package import Signatures
+
+extension LogPart {
+  /// Reads a log whole: a file, or the parts of a rotated set from the oldest to the newest.
+  ///
+  /// Behind so many bytes, lines in which nothing may matter are only counted. Mining, the templates of
+  /// all records are kept, and all lines are read; so they are where only some records are wanted.
+  package static func read(
+    _ set: LogSet, _ index: SignatureIndex, progress: ReadingProgress? = nil,
+    wholeBytes: Int = LogReader.Options().wholeBytes, isMining: Bool = false,
+    choice: RecordChoice? = nil
+  ) -> LogPart {
+    var part = LogPart(set.name, index, isMining: isMining)
+    var options = LogReader.Options(container: set.isCombined ? nil : unnamed)
+    options.wholeBytes = wholeBytes
+    var choice = choice
+    let reader = LogReader(
+      options: options,
+      prefilter: isMining || choice != nil ? nil : index.prefilter)
+    var before = SourceStatistics()
+    let earlierRuns = RotatedSet.earlierRuns(in: set.name.paths)
+    for (place, file) in set.files.enumerated() {
+      if file.entry.plainFile != nil { part.files[place].size = file.entry.size }
+      do throws(LogStreamError) {
+        let opened = try file.tree.open(file.entry)
+        let source = progress?.watching(opened, path: file.path) ?? opened
+        try part.read(
+          source, reader, isLast: place == set.files.count - 1, endsRun: place < earlierRuns,
+          choice: &choice)
+      } catch {
+        part.files[place].failure = EvidenceIntake.words(error)
+      }
+      let after = reader.statistics
+      part.files[place].statistics = after.since(before)
+      before = after
+    }
+    return part
+  }
+
+  /// Reads a range of a log of one file; it begins and ends where records do.
+  ///
+  /// What of it is given up meanwhile is not read.
+  ///
+  /// In a log of several containers, records may go over the range's start; the edges tell. With
+  /// `stopsWhereUnsure`, nothing is read behind a line that may be part of such a record.
+  static func read(
+    _ set: LogSet, _ range: SharedRange, _ index: SignatureIndex, progress: ReadingProgress? = nil,
+    isMining: Bool = false, stopsWhereUnsure: Bool = false
+  ) -> (part: LogPart, edges: PartEdges) {
+    var part = LogPart(set.name, offset: range.start, index, isMining: isMining)
+    guard let file = set.files.first, let path = file.entry.plainFile else {
+      return (part, PartEdges())
+    }
+    part.files[0].size = file.entry.size
+    var options = LogReader.Options(container: set.isCombined ? nil : unnamed)
+    options.isPart = set.isCombined
+    options.isLaterPart = set.isCombined && range.start > 0
+    options.stopsWhereUnsure = stopsWhereUnsure
+    var edges = PartEdges()
+    do throws(LogStreamError) {
+      options.head = try file.contents(limit: EvidenceKind.headBytes).bytes
+      let reader = LogReader(
+        options: options, prefilter: isMining ? nil : index.prefilter)
+      defer {
+        part.files[0].statistics = reader.statistics
+        edges = reader.edges
+      }
+      let opened = try RangeSource(path: path, range)
+      let source = progress?.watching(opened, path: file.path) ?? opened
+      var all: RecordChoice?
+      try part.read(source, reader, isLast: true, choice: &all)
+    } catch {
+      part.files[0].failure = EvidenceIntake.words(error)
+    }
+    return (part, edges)
+  }
+
+  /// A log that is not read because the same lies there in a better form; its sizes are those of
+  /// its files.
+  static func unread(_ set: LogSet, _ index: SignatureIndex) -> LogPart {
+    var part = LogPart(set.name, index)
+    for (place, file) in set.files.enumerated() {
+      part.files[place].statistics.bytes = file.entry.size
+    }
+    return part
+  }
+
+  /// Reads one source with a reader; lines of a log of one container belong to that one whatever
+  /// they say.
+  ///
+  /// A record goes on in the next file of a rotated set, unless this file `endsRun`.
+  mutating func read(
+    _ source: any ByteSource, _ reader: LogReader, isLast: Bool, endsRun: Bool = false,
+    choice: inout RecordChoice?
+  ) throws(LogStreamError) {
+    let isCombined = name.isCombined
+    let paths = files.map(\.path)
+    func path(_ file: Int) -> String { paths[min(file, paths.count - 1)] }
+    func receive(_ record: Record) {
+      if isCombined, takeEnd(record, path: path(record.file)) { return }
+      let container = isCombined ? record.container ?? "unknown" : Self.unnamed
+      if let answer = choice?.answer(record, container: container) {
+        guard answer == .isAnalysed else {
+          leftOut[container, default: 0] += 1
+          // How much a program says between two lines matters, whatever it is.
+          if answer == .hasOtherWords { count(1, path(record.file), container: container) }
+          return
+        }
+        chosen[container, default: 0] += 1
+      }
+      take(record, path: path(record.file), container: container)
+    }
+    try reader.read(
+      from: source, isLast: isLast,
+      quiet: { lines in
+        count(
+          lines.count, path(lines.file),
+          container: isCombined ? lines.container ?? "unknown" : Self.unnamed)
+      }, receive)
+    if endsRun { reader.flush(receive) }
+  }
+}
+
+extension SourceStatistics {
+  /// What came after an earlier look at the same reader.
+  fileprivate func since(_ earlier: SourceStatistics) -> SourceStatistics {
+    var part = self
+    part.bytes -= earlier.bytes
+    part.lines -= earlier.lines
+    part.records -= earlier.records
+    part.cutLines -= earlier.cutLines
+    part.cutBytes -= earlier.cutBytes
+    part.cutRecordBytes -= earlier.cutRecordBytes
+    part.damage = Array(damage.dropFirst(earlier.damage.count))
+    return part
+  }
+}

@@ -1,0 +1,37 @@
+import Redaction
+import Signatures
+package import Templates
+
+/// The templates of all records of the logs at some paths.
+package struct MinedLogs {
+  package let lines: MinedLines
+  package let problems: [String]
+  /// Knows the secrets of settings that lie beside the logs.
+  private(set) var redactor: Redactor
+
+  /// Reads all logs at some paths; what could not be read is told in `problems`.
+  package init(_ paths: [String]) {
+    let intake = EvidenceIntake(paths: paths)
+    let index = SignatureIndex([])
+    let (sets, _) = LogSet.all(of: intake.files)
+    let choice = LogChoice(sets.map(\.name)) { _ in nil }
+    let chosen = Set(choice.singles.map(\.log) + choice.combined)
+    let parts = sets.filter { chosen.contains($0.name) }.map {
+      LogPart.read($0, index, isMining: true)
+    }
+    let pass = LogPass(parts, index)
+    var all = MinedLines()
+    for lines in pass.mined.values { all.merge(lines) }
+    lines = all
+    var problems = intake.problems + pass.problems
+    if parts.isEmpty { problems.append("\(paths.joined(separator: ", ")): no logs found") }
+    self.problems = problems
+    redactor = Redactor()
+    intake.learn(into: &redactor)
+  }
+
+  /// A text without the secrets in it.
+  package mutating func redacted(_ text: String) -> String { redactor.redact(text) }
+
+  package var warnings: String { problems.map { "warning: \($0)\n" }.joined() }
+}

@@ -1,0 +1,57 @@
+import LogStream
+import Synchronization
+
+/// Counts the bytes of logs that all threads have read, and ends the reading once it is cancelled.
+package final class ReadingProgress: Sendable {
+  /// How far the reading is.
+  package struct Step: Sendable {
+    package var read: Int
+    /// The sum of the files' sizes; compressed files unpack to more.
+    package var total: Int
+    package var path: String
+  }
+
+  private let total: Int
+  private let read = Atomic(0)
+  private let report: (@Sendable (Step) -> Void)?
+  let isCancelled: @Sendable () -> Bool
+
+  init(total: Int, report: (@Sendable (Step) -> Void)?, isCancelled: @escaping @Sendable () -> Bool)
+  {
+    self.total = total
+    self.report = report
+    self.isCancelled = isCancelled
+  }
+
+  func add(_ bytes: Int, of path: String) {
+    report?(Step(read: read.add(bytes, ordering: .relaxed).newValue, total: total, path: path))
+  }
+
+  /// The source, counted as it is read.
+  func watching(_ source: any ByteSource, path: String) -> any ByteSource {
+    WatchedSource(source, path: path, progress: self)
+  }
+}
+
+/// A source that tells how many bytes were read of it.
+private final class WatchedSource: ByteSource {
+  private let source: any ByteSource
+  private let path: String
+  private let progress: ReadingProgress
+
+  init(_ source: any ByteSource, path: String, progress: ReadingProgress) {
+    self.source = source
+    self.path = path
+    self.progress = progress
+  }
+
+  var rewritten: (any RewrittenText)? { source.rewritten }
+  var fileBytes: Int? { source.fileBytes }
+
+  func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
+    guard !progress.isCancelled() else { return 0 }
+    let count = try source.read(into: buffer)
+    progress.add(count, of: path)
+    return count
+  }
+}

@@ -1,0 +1,149 @@
+import EvidenceFiles
+import Findings
+import LogStream
+import Redaction
+import ReportModel
+
+/// Reads once more, up to the last line that is needed, the logs that a report quotes, and adds what
+/// stands around each quoted line.
+package struct SurroundingLines {
+  let files: [EvidenceFile]
+  /// Lines before, and as many after.
+  let count: Int
+
+  package static let most = 50
+  /// Of all quotes together; what broken services say comes first, then findings.
+  private static let maxLines = 3000
+
+  func add(to report: inout TriageReport) {
+    var places: [Place] = report.decisive.compactMap { Place($0.evidence) }
+    let findings = report.findings.filter { $0.kind == .log }.sorted { $0.severity > $1.severity }
+    places += findings.flatMap(\.samples).compactMap(Place.init)
+    places += report.unexplained.compactMap { Place($0.sample) }
+    var seen: Set<Place> = []
+    places = places.filter { seen.insert($0).inserted }
+    var found: [Place: LinesAround] = [:]
+    for (source, places) in Dictionary(
+      grouping: places.prefix(Self.maxLines / (2 * count)), by: \.source)
+    {
+      // The logs of a paste share its path.
+      for file in files where file.path == source && file.kind.isLog {
+        for (line, around) in lines(of: file, around: places.map(\.line).sorted()) {
+          found[Place(source: source, line: line)] = around
+        }
+      }
+    }
+    func add(to evidence: inout Evidence) {
+      evidence.around = Place(evidence).flatMap { found[$0] }
+    }
+    for index in report.decisive.indices { add(to: &report.decisive[index].evidence) }
+    for index in report.unexplained.indices { add(to: &report.unexplained[index].sample) }
+    for index in report.findings.indices {
+      for sample in report.findings[index].samples.indices {
+        add(to: &report.findings[index].samples[sample])
+      }
+    }
+  }
+
+  private struct Place: Hashable {
+    var source: String
+    var line: Int
+
+    init(source: String, line: Int) {
+      self.source = source
+      self.line = line
+    }
+
+    init?(_ evidence: Evidence) {
+      guard let line = evidence.line else { return nil }
+      self.init(source: evidence.source, line: line)
+    }
+  }
+
+  private func lines(of file: EvidenceFile, around wanted: [Int]) -> [Int: LinesAround] {
+    // What was read of the log the first time is all there is; a failure was told then.
+    guard let opened = try? file.tree.open(file.entry) else { return [:] }
+    let source = EndableSource(opened)
+    var options = LogReader.Options(container: file.kind == .composeLog ? nil : LogPart.unnamed)
+    options.keepsLinesApart = true
+    let isRewritten = opened.rewritten != nil
+    var walk = LineWalk(wanted, count)
+    try? LogReader(options: options).read(from: source) { record in
+      guard !source.isEnded, isRewritten || walk.isNear(record.line) else { return }
+      let name = record.container.map { $0.isEmpty ? "" : $0 + " | " } ?? ""
+      walk.take(
+        LinesAround.Line(
+          number: record.line,
+          text: name
+            + record.text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.maxTextLength) }))
+      source.isEnded = walk.isOver
+    }
+    return walk.found
+  }
+}
+
+/// Goes along the lines of a log and keeps those around some of them.
+private struct LineWalk {
+  private var wanted: ArraySlice<Int>
+  private let count: Int
+  private(set) var found: [Int: LinesAround] = [:]
+  private var before: [LinesAround.Line] = []
+  /// Lines that still lack some behind them.
+  private var open: [Int] = []
+  /// How many lines of a key may still come.
+  private var keyLines = 0
+
+  private static let maxKeyLength = 200
+
+  init(_ wanted: [Int], _ count: Int) {
+    self.wanted = wanted[...]
+    self.count = count
+  }
+
+  var isOver: Bool { wanted.isEmpty && open.isEmpty }
+
+  /// Whether a line may stand around one that is wanted.
+  func isNear(_ line: Int) -> Bool {
+    !open.isEmpty || wanted.first.map { line + count + Self.maxKeyLength >= $0 } ?? false
+  }
+
+  mutating func take(_ line: LinesAround.Line) {
+    let line = withoutKey(line)
+    for target in open { found[target]?.after.append(line) }
+    open.removeAll { (found[$0]?.after.count ?? count) >= count }
+    while let next = wanted.first, next <= line.number {
+      wanted.removeFirst()
+      guard next == line.number else { continue }
+      found[next] = LinesAround(before: before)
+      open.append(next)
+    }
+    before.append(line)
+    if before.count > count { before.removeFirst() }
+  }
+
+  /// A private key is known by its first line, which may stand too far above to be shown.
+  private mutating func withoutKey(_ line: LinesAround.Line) -> LinesAround.Line {
+    let isEnd = line.text.contains("-----END ")
+    defer {
+      if isEnd { keyLines = 0 } else if keyLines > 0 { keyLines -= 1 }
+      if !isEnd, line.text.contains("-----BEGIN "), line.text.contains("PRIVATE KEY") {
+        keyLines = Self.maxKeyLength
+      }
+    }
+    return keyLines > 0 && !isEnd ? LinesAround.Line(number: line.number, text: "(a key)") : line
+  }
+}
+
+/// A source that ends when nobody needs more of it.
+private final class EndableSource: ByteSource {
+  var isEnded = false
+  private let base: any ByteSource
+
+  init(_ base: any ByteSource) { self.base = base }
+
+  var rewritten: (any RewrittenText)? { base.rewritten }
+
+  func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
+    isEnded ? 0 : try base.read(into: buffer)
+  }
+}

@@ -1,0 +1,81 @@
+import ComposeFile
+import Findings
+
+/// What the compose file says of the things that a decisive line names.
+struct FailureContext {
+  let project: ComposeProject?
+
+  private static let maxSentences = 3
+
+  /// Faults of which the reason may lie in what is mounted.
+  private static let ofFiles: Set<FailureClass> = [
+    .pathNotPermitted, .fileMissing, .diskFull, .dataVersion, .dataDamaged, .dataLocked,
+  ]
+  /// Faults of which the reason may lie in where a program connects.
+  private static let ofAddresses: Set<FailureClass> = [
+    .connectionRefused, .nameNotResolved, .peerUnreachable, .wrongCredentials, .protocolMismatch,
+  ]
+
+  /// Faults that may go with another version of the image.
+  private static let ofVersions: Set<FailureClass> = [
+    .dataVersion, .programBug, .protocolMismatch, .wrongPlatform, .moduleMissing,
+    .startCommandBroken,
+  ]
+
+  /// One sentence for each place in the file.
+  func sentences(for line: DecisiveLine) -> [String] {
+    guard let service = project?.services.first(where: { $0.name == line.service }) else {
+      return []
+    }
+    let words = Set(line.objects + Self.words(in: line.evidence.text)).filter { $0.count > 2 }
+    var sentences = service.environment.filter { Self.isMeant($0, by: words) }
+      .map { "\($0.name) is set in \($0.origin)." }
+    if let image = service.image, line.failureClass.map(Self.ofVersions.contains) ?? false {
+      sentences.append("The image is \(image.value), \(image.origin).")
+    }
+    let mounts = service.volumes.filter { mount in
+      words.contains { $0 == mount.target || $0.hasPrefix(mount.target + "/") }
+    }
+    let isOfFiles = line.failureClass.map(Self.ofFiles.contains) ?? false
+    sentences += (mounts.isEmpty && isOfFiles ? service.volumes : mounts).map { mount in
+      "\(mount.target) is \(mount.source ?? "a volume without a name"), \(mount.origin)."
+    }
+    sentences += service.ports.compactMap { port in
+      guard let published = port.published?.lowerBound,
+        words.contains(where: { $0 == "\(published)" || $0.hasSuffix(":\(published)") })
+      else { return nil }
+      return "Port \(published) is published in \(port.origin)."
+    }
+    if sentences.isEmpty, line.failureClass.map(Self.ofAddresses.contains) ?? false {
+      let others = (project?.services ?? []).filter { $0.name != service.name }
+      sentences = others.flatMap { other in
+        other.environment.filter { Self.isMeant($0, by: words) }
+          .map { "\($0.name) of \(other.name) is set in \($0.origin)." }
+      }
+      sentences += service.environment.filter { $0.value.contains("://") }
+        .map { "\($0.name) says where it connects, \($0.origin)." }
+    }
+    return Array(sentences.prefix(Self.maxSentences))
+  }
+
+  /// Whether a line names a variable, or holds an address or another telling part of its value.
+  private static func isMeant(_ variable: EnvironmentVariable, by words: Set<String>) -> Bool {
+    words.contains(variable.name)
+      || words.contains { word in
+        word.contains { !$0.isLetter && !$0.isNumber } && variable.value.contains(word)
+      }
+  }
+
+  private static func words(in text: String) -> [String] {
+    let marks: Set<Character> = ["\"", "'", "`", ",", ";", "(", ")", "[", "]", "{", "}", "="]
+    let words = text.split { $0.isWhitespace || marks.contains($0) }
+    return words.flatMap { word -> [String] in
+      let isSentenceEnd = word.last == "." || word.last == ":"
+      let whole = String(isSentenceEnd ? word.dropLast() : word)
+      let parts = [whole] + whole.split(separator: "/").map(String.init)
+      // The same address by its other name.
+      return parts
+        + parts.filter { $0.hasPrefix("127.0.0.1:") }.map { "localhost:" + $0.dropFirst(10) }
+    }
+  }
+}

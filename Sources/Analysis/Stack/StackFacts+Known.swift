@@ -1,0 +1,163 @@
+import ComposeChecks
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+
+extension StackFacts {
+  /// What commands can name: the compose file first, then inspect, then logs and API.
+  func known(_ findings: FindingSet) -> KnownStack {
+    let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
+    let written = Dictionary((project?.services ?? []).map { ($0.name, $0) }) { first, _ in first }
+    // Clients repeat the words of a server; where an image says who that is, lines need not.
+    let images = written.values.compactMap { $0.image?.value } + inspections.map(\.ownImage)
+    let named = Set(images.compactMap(ImageProduct.of))
+    let products = LoggedProducts.of(findings).filter { !named.contains($0.value) }
+    var stack = KnownStack(
+      services: services.map { identity in
+        let name = identity.service
+        var service = Self.service(
+          name, written[name], containers[name], logged: products[name])
+        service.keepsDataInMemory =
+          written[name].flatMap { project?.keepsDataInMemory($0) } ?? false
+        service.names["node"] = identity.node.map { [$0] }
+        if let endpoint = identity.endpoint { service.names["endpoint"] = [endpoint] }
+        return service
+      })
+    stack.composeFile = project?.mainFiles.first.map { path in
+      path.split(separator: "/").last.map(String.init) ?? path
+    }
+    let labels = ProjectLabels(inspections.filter { !$0.service.contains("/") })
+    stack.project = labels.name ?? project?.name?.value
+    stack.composeOptions = labels.composeOptions
+    stack.names["services"] = services.map(\.service)
+    return stack
+  }
+
+  private static func service(
+    _ name: String, _ written: ComposeService?, _ container: ContainerInspection?, logged: String?
+  ) -> KnownService {
+    var service = KnownService(name)
+    service.container = container?.name ?? written?.containerName?.value
+    // `docker compose` in this folder does not know the services of other projects.
+    service.isComposed = (written != nil || container?.project != nil) && !name.contains("/")
+    service.image = written?.image?.value ?? container?.image
+    let named = written?.image?.value ?? container?.ownImage
+    service.product = named.flatMap(ImageProduct.of) ?? logged
+    service.environment =
+      written.map { written in
+        Dictionary(written.environment.map { ($0.name, $0.value) }) { $1 }
+      } ?? container.map(Self.environment)
+    service.command = written?.command?.value ?? container?.command ?? []
+    service.names = names(written, container).merging(limits(written, container)) { $1 }
+    service.mounts = mounts(written, container)
+    service.hasReadOnlyRoot = written?.isReadOnly?.value ?? container?.hasReadOnlyRoot ?? false
+    service.ports = (written?.ports ?? []).compactMap { port in
+      guard let published = port.published, port.target.count == 1 else { return nil }
+      return KnownService.Port(
+        address: port.hostAddress, published: "\(published.lowerBound)",
+        inner: "\(port.target.lowerBound)", networkProtocol: port.networkProtocol)
+    }
+    if let folder = service.product.flatMap({ folders[$0] }) {
+      service.names["data-path"] = [folder]
+      service.names["product-data-path"] = [folder]
+    }
+    service.names["written-user"] = written?.user.map { [$0.value] }
+    if let user = written?.user?.value ?? container?.user, !user.isEmpty {
+      service.names["user"] = [user]
+    } else if let user = service.product.flatMap({ accounts[$0] }) {
+      service.names["user"] = [user]
+    }
+    return service
+  }
+
+  private static func names(
+    _ written: ComposeService?, _ container: ContainerInspection?
+  ) -> [String: [String]] {
+    var names: [String: [String]] = [:]
+    let published =
+      written.map { $0.ports.compactMap { $0.published.map { "\($0.lowerBound)" } } }
+      ?? container?.publishedPorts.map(\.hostPort) ?? []
+    let inner =
+      written.map { $0.ports.map { "\($0.target.lowerBound)" } }
+      ?? container?.publishedPorts.map { String($0.containerPort.prefix { $0 != "/" }) } ?? []
+    names["port"] = published.first.map { [$0] }
+    names["endpoint"] = published.first.map { ["localhost:\($0)"] }
+    names["inner-port"] = inner.first.map { [$0] }
+    names["network"] = container?.networks.first.map { [$0.name] }
+    names["network-key"] = written.map { [$0.networks.first?.name ?? "default"] }
+    names["volume"] = container?.mounts.compactMap(\.name).first.map { [$0] }
+    let folders =
+      written.map { $0.volumes.filter { !$0.isReadOnly }.map(\.target) }
+      ?? container?.mounts.filter(\.isWritable).map(\.destination) ?? []
+    names["data-path"] = folders.first { !$0.hasSuffix(".sock") }.map { [$0] }
+    return names
+  }
+
+  /// Where the compose file has, or would have, the limits of a service, and twice its memory.
+  private static func limits(
+    _ written: ComposeService?, _ container: ContainerInspection?
+  ) -> [String: [String]] {
+    let below = written?.node[path: ["deploy", "resources", "limits"]]
+    func place(_ key: String, _ short: String) -> [String] {
+      [below?[key] == nil ? short : "deploy.resources.limits.\(key)"]
+    }
+    var names = [
+      "memory-setting": place("memory", "mem_limit"), "pids-setting": place("pids", "pids_limit"),
+      "cpu-setting": place("cpus", "cpus"),
+    ]
+    if let limit = written?.memoryLimit?.value ?? container?.limits.memory, limit > 0,
+      limit < 1 << 50
+    {
+      names["heap"] = ["\(max(1, (limit / 4 * 3) >> 20))"]
+      names["memory-doubled"] = ["\(max(1, limit >> 19))m"]
+    }
+    return names
+  }
+
+  /// The mounts that belong to the service: not the sockets and folders of the host's system.
+  private static func mounts(
+    _ written: ComposeService?, _ container: ContainerInspection?
+  ) -> [KnownService.Mount] {
+    let all =
+      written.map { written in
+        written.volumes.compactMap { mount in
+          mount.source.map {
+            KnownService.Mount(source: $0, target: mount.target, isReadOnly: mount.isReadOnly)
+          }
+        }
+      }
+      ?? container?.mounts.map {
+        KnownService.Mount(source: $0.identity, target: $0.destination, isReadOnly: !$0.isWritable)
+      } ?? []
+    let system = ["run", "var/run", "etc", "usr", "bin", "lib", "proc", "sys", "dev", "boot"]
+    return all.filter { mount in
+      mount.source != "/" && !mount.source.hasSuffix(".sock")
+        && !system.contains { mount.source == "/\($0)" || mount.source.hasPrefix("/\($0)/") }
+    }
+  }
+
+  /// Where the official image of a product keeps its data.
+  private static let folders = [
+    "postgres": "/var/lib/postgresql/data", "redis": "/data", "mariadb": "/var/lib/mysql",
+    "rabbitmq": "/var/lib/rabbitmq", "mongodb": "/data/db", "prometheus": "/prometheus",
+    "elasticsearch": "/usr/share/elasticsearch/data", "mosquitto": "/mosquitto/data",
+  ]
+
+  /// The account that the official image of a product runs it as.
+  private static let accounts = [
+    "postgres": "postgres", "redis": "redis", "mariadb": "mysql", "rabbitmq": "rabbitmq",
+    "mongodb": "mongodb", "elasticsearch": "1000:0", "prometheus": "nobody",
+    "mosquitto": "mosquitto", "kafka": "appuser",
+  ]
+
+  private static func environment(_ container: ContainerInspection) -> [String: String] {
+    Dictionary(
+      container.environment.compactMap { entry in
+        entry.firstIndex(of: "=").map {
+          (String(entry[..<$0]), String(entry[entry.index(after: $0)...]))
+        }
+      }
+    ) { $1 }
+  }
+}

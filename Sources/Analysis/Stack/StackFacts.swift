@@ -1,0 +1,63 @@
+package import ComposeFile
+package import Docker
+package import Findings
+
+/// What compose, inspect and logs say about which services there are and what they run.
+package struct StackFacts {
+  /// The compose project, where there is a file.
+  package let project: ComposeProject?
+  package let inspections: [ContainerInspection]
+  /// The services of the stack with the names that they have elsewhere.
+  package let services: [ServiceIdentity]
+
+  init(
+    project: ComposeProject?, inspections: [ContainerInspection], logs: [ServiceLog],
+    nodes: [ServiceIdentity], responding: [String]
+  ) {
+    self.project = project
+    self.inspections = inspections
+    var byName: [String: ServiceIdentity] = [:]
+    func note(_ service: String, _ knownBy: String) {
+      var identity = byName[service] ?? ServiceIdentity(service: service)
+      if !identity.knownBy.contains(knownBy) {
+        identity.knownBy = (identity.knownBy + [knownBy]).sorted()
+      }
+      byName[service] = identity
+    }
+    for service in project?.services ?? [] { note(service.name, "compose") }
+    for container in inspections {
+      note(container.service, "inspect")
+      byName[container.service]?.container = container.name
+    }
+    for log in logs { note(log.service, "log") }
+    for service in responding { note(service, "api") }
+    for node in nodes {
+      byName[node.service]?.node = node.node
+      byName[node.service]?.endpoint = node.endpoint
+    }
+    services = byName.values.sorted { $0.service < $1.service }
+  }
+
+  /// The service of each name that a container may go by: its own, compose's, and the service's.
+  static func serviceNames(
+    _ inspections: [ContainerInspection], _ project: ComposeProject?
+  ) -> [String: String] {
+    var names = Dictionary(inspections.map { ($0.name, $0.service) }) { first, _ in first }
+    for container in inspections {
+      names[container.service] = container.service
+      // As a bundle of several projects names its files.
+      if let project = container.project {
+        let own = container.service.split(separator: "/").last.map(String.init) ?? ""
+        names["\(project)-\(own)"] = container.service
+      }
+      // Files are named after ids, whole or as `docker ps` shows them.
+      guard container.id.utf8.count >= 12 else { continue }
+      for id in [container.id, String(container.id.prefix(12))] { names[id] = container.service }
+    }
+    for service in project?.services ?? [] {
+      if let name = service.containerName?.value { names[name] = service.name }
+      names[service.name] = service.name
+    }
+    return names
+  }
+}

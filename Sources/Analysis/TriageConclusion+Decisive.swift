@@ -1,0 +1,66 @@
+import ComposeFile
+import Diagnosis
+import Findings
+import Health
+
+extension TriageConclusion {
+  /// The lines to show first, in the order of the incidents, with what the compose file says of them.
+  static func decisive(
+    _ judged: JudgedFindings, for assessment: Assessment, _ project: ComposeProject?
+  ) -> [DecisiveLine] {
+    var remaining = judged.decisive
+    var lines: [DecisiveLine] = []
+    let members = Dictionary(grouping: remaining.keys.sorted()) {
+      judged.health.services[$0]?.incident
+    }
+    for incident in assessment.incidents {
+      let names = [incident.root] + (members[incident.root] ?? [])
+      let own = names.compactMap { remaining.removeValue(forKey: $0) }
+      let cause = assessment.causes.first { $0.incident == incident.root }
+      lines += withProof(of: cause, own, judged)
+    }
+    let unplaced = assessment.causes.first.flatMap { $0.incident == nil ? $0 : nil }
+    lines += withProof(of: unplaced, remaining.sorted { $0.key < $1.key }.map(\.value), judged)
+    let context = FailureContext(project: project)
+    return lines.map { line in
+      var line = line
+      // Other lines are for whoever has to judge himself.
+      if assessment.causes.first?.confidence == .confirmed { line.also = [] }
+      line.context = context.sentences(for: line)
+      return line
+    }
+  }
+
+  /// The line that proves a cause says more than a complaint about peers, or a line of no class.
+  private static func withProof(
+    of cause: CauseScore?, _ lines: [DecisiveLine], _ judged: JudgedFindings
+  ) -> [DecisiveLine] {
+    let isWeak = lines.first.map { line in
+      line.failureClass.map { $0.isAboutPeer || $0 == .clusterMembership }
+        ?? (judged.health.services[line.service]?.isDown == false)
+    }
+    guard let cause, cause.confidence > .possible, isWeak ?? true,
+      var proof = proof(of: cause, judged)
+    else { return lines }
+    let isDownRoot = lines.first.map { judged.health.services[$0.service]?.isDown == true } ?? false
+    guard !lines.contains(where: { $0.evidence.location == proof.evidence.location }),
+      !isDownRoot || judged.health.services[proof.service]?.status.state != .blocked
+    else { return lines }
+    proof.also = lines.filter { $0.service == proof.service }.map(\.evidence)
+    return [proof] + lines.filter { $0.service != proof.service }
+  }
+
+  /// The strongest warning or error in the log of one service that speaks for a cause.
+  private static func proof(of cause: CauseScore, _ judged: JudgedFindings) -> DecisiveLine? {
+    let findings = cause.supporting.lazy.flatMap { judged.all.all($0) }
+    let finding = findings.first { finding in
+      finding.kind == .log && finding.severity >= .warning && !judged.ended.contains(finding)
+        && finding.subject.map(cause.subjects.contains) == true
+        && Set(finding.samples.map(\.source)).count == 1
+    }
+    guard let service = finding?.subject?.name, let sample = finding?.samples.last else {
+      return nil
+    }
+    return DecisiveLine(service: service, evidence: sample, failureClass: cause.failureClass)
+  }
+}

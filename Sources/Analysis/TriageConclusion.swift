@@ -1,0 +1,225 @@
+import ComposeChecks
+import ComposeFile
+import Diagnosis
+import Docker
+import Failures
+import Findings
+import ReportModel
+import Signatures
+import Templates
+import YAML
+
+/// From evidence to a report: everything that is decided, nothing that is read.
+package struct TriageConclusion {
+  private let library: SignatureLibrary
+  private let causes: Lazy<CauseLibrary>
+  private let failures: Lazy<FailureKnowledge>
+  /// The cause or service whose judgement `--explain` asks for.
+  private let explained: String?
+  /// What `--ignore` names.
+  private let ignored: [String]
+
+  package init(_ knowledge: TriageKnowledge, explained: String? = nil) {
+    (library, causes, failures) = (knowledge.library, knowledge.causes, knowledge.failures)
+    ignored = knowledge.ignored
+    self.explained = explained
+  }
+
+  /// Concludes from a stack's evidence and its logs so far.
+  ///
+  /// The novelty is what the logs say that a good run did not, where one is known.
+  package func outcome(
+    of evidence: StackEvidence, _ pass: LogPass, _ novelty: LogNovelty? = nil
+  ) -> TriageRun.Outcome {
+    var evidence = evidence
+    evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
+    let engine = evidence.engine
+    var product = evidence.product
+    var findings = product.examine(
+      evidence, logs: pass.logs, logged: pass.matcher.findings, stated: stateFindings(evidence))
+    let stack = StackFacts(
+      project: evidence.project, inspections: engine.inspections.values, logs: pass.logs,
+      nodes: product.nodes, responding: product.respondingServices)
+    let nodes = Set(product.nodes.map(\.service))
+    let ignored = IgnoreList(ignored, evidence.project, causes.value)
+    var judged = judge(findings, evidence, pass, clusterNodes: nodes, ignored)
+    judged.addDerived { product.findings(linkedTo: $0, evidence) }
+    findings = judged.all
+    let causes = ignored.remaining(of: causes.value)
+    var base = base(judged.weighed, evidence, pass, stack, product, causes)
+    (base.health, base.ended, base.incidental) = (judged.health, judged.ended, judged.incidental)
+    (base.clusterNodes, base.isStopExpected) = (nodes, evidence.isStopExpected)
+    let unchecked = engine.checks.isEmpty ? [] : engine.checkCoverage(for: judged.current)
+    base.coverage += unchecked
+    base.hasWholeLogs = evidence.selection == nil
+    base.novel = novelty?.new ?? []
+    base.stack = stack.known(findings)
+    product.complete(&base, findings, evidence)
+
+    var assessment = Diagnostician(causes).assess(base)
+    var notices = evidence.notices
+    notices += unchecked.prefix(4).map { "\($0.what) was not observable; --exec may decide" }
+    notices += product.complete(&assessment)
+    notices += completeRemedies(of: &assessment, evidence, base, causes)
+    var report = TriageReport(
+      toolVersion: Release.version, patternsDigest: library.digest,
+      assessment: assessment, findings: findings.all,
+      unexplained: pass.unmatched.groups.prefix(20).map { group in
+        TriageReport.Unexplained(
+          template: group.template, count: group.count, severity: group.severity,
+          sample: group.sample)
+      }, topology: stack.services, coverage: base.coverage,
+      inputs: (evidence.inputs + pass.inputs).sorted { $0.path < $1.path })
+    report.decisive = Self.decisive(judged, for: assessment, evidence.project)
+    report.assessment.precise(by: Array(judged.decisive.values))
+    report.troubles = pass.logs.compactMap { log in
+      log.troubles.map { TriageReport.Troubles(service: log.service, histogram: $0) }
+    }
+    report.novelty = novelty?.summary
+    report.notes += [judged.ignoredNote].compactMap { $0 }
+    if let selection = evidence.selection { report.restrict(to: selection) }
+    report.cluster = product.clusterMap
+    var outcome = TriageRun.Outcome(
+      report: report, problems: evidence.problems + pass.problems, notices: notices,
+      explanation: explained.map { name in
+        judged.explanation(of: name, in: assessment)
+          ?? Diagnostician(causes).explanation(of: name, in: base)
+      } ?? [],
+      logs: pass.logs, kinds: base.inputs,
+      composeSettings: evidence.project.map(StackSettings.written),
+      runningSettings: engine.inspections.isEmpty
+        ? nil : StackSettings.running(engine.inspections.values))
+    outcome.ended = judged.ended
+    return outcome
+  }
+
+  /// Decides what is failing now, and which findings still count.
+  private func judge(
+    _ findings: FindingSet, _ evidence: StackEvidence, _ pass: LogPass, clusterNodes: Set<String>,
+    _ ignored: IgnoreList
+  ) -> JudgedFindings {
+    let rules = library.endings.merging(evidence.product.resolutionRules, uniquingKeysWith: +)
+    let signatures = FindingSymptoms(findings, rules: rules, causes: causes.value, ignored: ignored)
+    let timelines = StackTimelines(
+      evidence, pass, findings, clusterNodes: clusterNodes, analyzer: LogAnalyzer(failures.value),
+      signatures: signatures)
+    let engine = evidence.engine
+    var judged = JudgedFindings(findings, timelines, signatures)
+    let services = evidence.project?.services.map(\.name) ?? []
+    judged.addDerived { findings in
+      let matched = findings.filter { !$0.id.hasPrefix(ServiceFailure.findingPrefix) }
+      let related =
+        engine.pathFindings(for: matched)
+        + engine.connectionFindings(
+          for: matched, services: services, speakers: pass.logs.map(\.service))
+      return related + (engine.checks.isEmpty ? [] : engine.checkFindings(for: findings + related))
+    }
+    return judged
+  }
+
+  /// What the engine and the compose file say.
+  private func stateFindings(_ evidence: StackEvidence) -> FindingSet {
+    let engine = evidence.engine
+    var findings = FindingSet(engine.findings())
+    guard let project = evidence.project else { return findings }
+    findings.merge(
+      evidence.product.composeChecks.findings(in: project, readFile: evidence.readFile))
+    findings.merge(
+      FindingSet(
+        DataBesideVolume.findings(
+          in: project, failures.value, inspections: engine.inspections.values,
+          readFile: evidence.readFile)))
+    findings.merge(
+      FindingSet(
+        ContainerDifferences.findings(
+          project: project, inspections: engine.inspections.values)))
+    return findings
+  }
+
+  private func base(
+    _ findings: FindingSet, _ evidence: StackEvidence, _ pass: LogPass, _ stack: StackFacts,
+    _ product: any ProductAnalyzer, _ causes: CauseLibrary
+  ) -> EvidenceBase {
+    let products = products(stack, pass, findings, loggingVersions: product.name)
+    return EvidenceBase(
+      findings: findings,
+      coverage: coverage(product.coverage, stack, pass.logs, isPart: evidence.selection != nil),
+      services: stack.services, logs: pass.logs, products: products,
+      inputs: kinds(evidence, pass.logs),
+      lineIDs: Set(library.ids),
+      lineLevels: lineLevels(findings, products.keys, causes))
+  }
+
+  // MARK: What was there
+
+  /// The levels of the lines that causes look for and that are not there.
+  ///
+  /// Those of the products that the stack runs are all asked for, so they are found out at once on
+  /// all processors; those of others hardly ever.
+  private func lineLevels(
+    _ findings: FindingSet, _ products: some Sequence<String>, _ causes: CauseLibrary
+  ) -> LineLevels {
+    let present = Set(findings.all.map(\.id))
+    let products = Set(products)
+    let asked = Set(causes.causes.flatMap { $0.evidence.map(\.finding) }).subtracting(present)
+      .filter { products.contains(String($0.prefix { $0 != "/" })) }
+    let levels = library.lineLevels(of: asked)
+    return LineLevels { [library] finding in
+      if present.contains(finding) { return nil }
+      return asked.contains(finding) ? levels[finding] : library.lineLevel(of: finding)
+    }
+  }
+
+  private func kinds(_ evidence: StackEvidence, _ logs: [ServiceLog]) -> Set<String> {
+    var kinds: Set<String> = []
+    if evidence.project != nil { kinds.insert("compose") }
+    if !evidence.engine.inspections.isEmpty { kinds.insert("inspect") }
+    if !evidence.engine.events.isEmpty { kinds.insert("events") }
+    if !logs.isEmpty { kinds.insert("logs") }
+    return kinds
+  }
+
+  private func products(
+    _ stack: StackFacts, _ pass: LogPass, _ findings: FindingSet, loggingVersions logger: String
+  ) -> [String: [SoftwareVersion]] {
+    var result: [String: Set<String>] = [:]
+    for container in stack.inspections {
+      guard let product = ImageProduct.of(image: container.ownImage) else { continue }
+      result[product, default: []].formUnion(
+        [ImageProduct.version(inImage: container.image)].compactMap { $0 })
+    }
+    for service in stack.project?.services ?? [] {
+      guard let image = service.image?.value, let product = ImageProduct.of(image: image) else {
+        continue
+      }
+      result[product, default: []].formUnion(
+        [ImageProduct.version(inImage: image)].compactMap { $0 })
+    }
+    for log in pass.logs {
+      if let version = log.versions.last { result[logger, default: []].insert(version) }
+    }
+    for finding in findings.all where finding.kind == .log {
+      let product = String(finding.id.prefix { $0 != "/" })
+      result[product] = result[product] ?? []
+    }
+    return result.mapValues { $0.sorted().compactMap(SoftwareVersion.init) }
+  }
+
+  private func coverage(
+    _ ofAPI: [Coverage], _ stack: StackFacts, _ logs: [ServiceLog], isPart: Bool
+  ) -> [Coverage] {
+    let logged = Set(logs.map(\.service))
+    let missing =
+      isPart ? Coverage.State.notObservable(why: "no line of it was chosen") : .absent
+    var result = stack.services.map { service in
+      Coverage("logs/\(service.service)", logged.contains(service.service) ? .present : missing)
+    }
+    result += ofAPI
+    result.append(
+      Coverage("compose", stack.project == nil ? .notObservable(why: "no compose file") : .present))
+    result.append(
+      Coverage(
+        "inspect", stack.inspections.isEmpty ? .notObservable(why: "no docker inspect") : .present))
+    return result
+  }
+}

@@ -1,0 +1,44 @@
+import Diagnosis
+import EvidenceFiles
+import LogStream
+import Signatures
+import YAML
+
+extension TriageKnowledge {
+  /// From so many bytes of logs on, causes and index are prepared at once: something will be found.
+  private static let largeInput = 1 << 16
+
+  /// Analyses the files, folders and bundles at some paths; `-` is standard input.
+  package func analyze(_ paths: [String], _ options: AnalysisOptions, product: any ProductAnalyzer)
+    throws(AnalysisError) -> BundleReading
+  {
+    var input: ReplayedText?
+    // Both ends of the log, and lines of it once more, are read beside the analysis.
+    if paths.contains("-"), options.selection?.hasTimes == true || options.linesAround > 0 {
+      do throws(LogStreamError) {
+        input = try ReplayedText(path: "-", folder: options.temporaryFolder ?? "/tmp")
+      } catch {
+        throw .noEvidence(["standard input cannot be kept: \(EvidenceIntake.words(error))"])
+      }
+    }
+    let intake = EvidenceIntake(
+      paths: paths, input: input, temporaryFolder: options.temporaryFolder)
+    guard intake.hasEvidence else {
+      let list = paths.joined(separator: ", ")
+      throw .noEvidence(
+        intake.problems.isEmpty
+          ? ["\(list): nothing in it is a log, a compose file or a saved answer"] : intake.problems)
+    }
+    if intake.logBytes >= Self.largeInput {
+      _ = Parallel.both({ [causes] in causes.value.causes.count }, { [index] in index.prepare() })
+    }
+    let outcome = TriageRun(intake, self, options, product: product).run()
+    if options.isCancelled() { throw .cancelled }
+    if let error = outcome.error { throw error }
+    return BundleReading(intake: intake, outcome: outcome)
+  }
+}
+
+extension EvidenceIntake {
+  var logBytes: Int { files(.log).reduce(0) { $0 + $1.entry.size } }
+}

@@ -1,0 +1,119 @@
+import ComposeFile
+import Diagnosis
+import Docker
+import EvidenceFiles
+import Failures
+package import Findings
+import LogStream
+package import Rendering
+package import ReportModel
+import Signatures
+import Templates
+import Weaviate
+import YAML
+
+/// One analysis from inputs to report: the whole data flow in one place.
+package struct TriageRun {
+  package let intake: EvidenceIntake
+  private let knowledge: TriageKnowledge
+  private let options: AnalysisOptions
+  private let product: any ProductAnalyzer
+  /// What was lost before this run, such as a part that cannot be read; one message each.
+  package var earlierProblems: [String] = []
+
+  package init(
+    _ intake: EvidenceIntake, _ knowledge: TriageKnowledge,
+    _ options: AnalysisOptions = AnalysisOptions(), product: any ProductAnalyzer
+  ) {
+    self.intake = intake
+    self.knowledge = knowledge
+    self.options = options
+    self.product = product
+  }
+
+  /// What a run gives: the report, and messages for standard error.
+  package struct Outcome {
+    package var report: TriageReport
+    /// Missing, unreadable or damaged input: the answer may be incomplete.
+    package var problems: [String]
+    /// Worth knowing, without harm to the answer.
+    package var notices: [String]
+    /// The arithmetic of the cause that was asked for, as lines.
+    package var explanation: [String] = []
+    /// Why the lines that were asked for are none.
+    var error: AnalysisError?
+    package var logs: [ServiceLog] = []
+    /// The findings that are over.
+    package var ended = FindingSet()
+    /// The kinds of evidence that were there.
+    package var kinds: Set<String> = []
+    /// What the compose file sets; nil without one.
+    package var composeSettings: [ComparedRun.Setting]?
+    /// What the containers run with; nil without `docker inspect`.
+    package var runningSettings: [ComparedRun.Setting]?
+  }
+
+  /// Reads and concludes; where the logs were read before, their parts are given and the logs of the
+  /// intake are left alone.
+  package func run(_ parts: [LogPart]? = nil) -> Outcome {
+    var (evidence, folders) = EvidenceReader(intake).evidence(product: product)
+    let inspections = evidence.engine.inspections.values
+    let (pass, chosen) = logs(parts, inspections, evidence.project, folders)
+    let novelty = options.baseline.map { LogNovelty(pass, against: $0) }
+    evidence.selection = chosen?.selection(in: pass)
+    evidence.notices += chosen?.notices ?? []
+    var outcome = TriageConclusion(knowledge, explained: options.explained)
+      .outcome(of: evidence, pass, novelty)
+    outcome.error = chosen?.refusal(pass)
+    outcome.problems += earlierProblems
+    outcome.report.markIncomplete(by: outcome.problems)
+    intake.noteSkippedText(in: &outcome.report.inputs)
+    if options.linesAround > 0 {
+      SurroundingLines(files: intake.files, count: options.linesAround).add(to: &outcome.report)
+    }
+    return outcome
+  }
+
+  private func logs(
+    _ parts: [LogPart]?, _ inspections: [ContainerInspection], _ project: ComposeProject?,
+    _ folders: ProjectFolders
+  ) -> (pass: LogPass, chosen: ChosenLogs?) {
+    let index = knowledge.index
+    var names = Self.names(inspections, project)
+    names.projects = folders
+    let (sets, doubled) = LogSet.all(of: intake.files)
+    names.services = ContainerServices.joined(
+      names.services, logs: parts.map { $0.map(\.name) } ?? sets.map(\.name))
+    if let parts { return (LogPass(parts, index, names: names), nil) }
+    let choice = LogChoice(sets.map(\.name), projects: folders) { names.services[$0] }
+    let best = Set(choice.singles.map(\.log) + choice.combined)
+    let selected = options.selection.map { selection in
+      ChosenLogs(selection, sets.filter { best.contains($0.name) }, names: names.services)
+    }
+    let wanted = Set(
+      choice.singles.filter { selected?.isWanted($0.service) ?? true }.map(\.log)
+        + choice.combined)
+    let progress = ReadingProgress(
+      total: intake.logBytes, report: options.progress, isCancelled: options.isCancelled)
+    var reading = LogReading(
+      index: index, progress: progress, isMining: options.baseline != nil, threads: options.threads)
+    if let selected { reading.choice = { selected.records(of: $0) } }
+    let read = reading.parts(of: sets.filter { wanted.contains($0.name) })
+    let unread = sets.filter { !wanted.contains($0.name) }.map { LogPart.unread($0, index) }
+    let pass = LogPass(
+      read + unread, index, names: names, doubled: doubled, selection: selected)
+    return (pass, selected)
+  }
+
+  /// What compose file and inspect tell of the names and images of services.
+  static func names(
+    _ inspections: [ContainerInspection], _ project: ComposeProject?
+  ) -> LogPass.Names {
+    var names = LogPass.Names(services: StackFacts.serviceNames(inspections, project))
+    for service in project?.services ?? [] {
+      if let image = service.image?.value { names.images.append((service.name, image)) }
+    }
+    names.images += inspections.map { ($0.service, $0.ownImage) }
+    return names
+  }
+}

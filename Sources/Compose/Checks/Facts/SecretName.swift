@@ -1,9 +1,0 @@
-import Findings
-
-/// Which settings hold secrets, told by their names.
-package enum SecretName {
-  /// Whether the value of such a variable must not be shown.
-  package static func isSecret(_ name: String) -> Bool {
-    SecretNames.kind(of: Array(name.utf8)) != nil
-  }
-}

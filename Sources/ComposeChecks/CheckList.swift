@@ -1,0 +1,39 @@
+package import ComposeFile
+package import Findings
+
+/// Checks of compose files that run together.
+package struct CheckList: Sendable {
+  package let checks: [any ComposeCheck]
+
+  package init(_ checks: [any ComposeCheck]) { self.checks = checks }
+
+  /// The checks that apply to any stack.
+  package static let general: CheckList = CheckList([
+    RefusedText(), UndeclaredNames(), SettingConflicts(),
+    PeerHosts(), PeerPorts(), Credentials(), PostgresSettings(), ClusterMembers(),
+    ProductSettings(), SharedVolumes(), DataPersistence(), HostPorts(), Healthchecks(),
+    StartOrder(), ProjectVariables(), ProjectFilesPresent(), MemoryLimits(), ResourceLimits(),
+    Privileges(), AllowedHosts(), Hygiene(),
+  ])
+
+  /// Every rule of every check, by id.
+  package var rules: [CheckRule] {
+    checks.flatMap { type(of: $0).rules }.sorted { $0.id < $1.id }
+  }
+
+  /// Runs every check.
+  ///
+  /// - Parameters:
+  ///   - project: The resolved project; inactive services are not checked.
+  ///   - readFile: Reads a file relative to the project, for checks of mounted files; nil when
+  ///     the files beside the compose file are not at hand.
+  ///   - hasAllFiles: Whether `readFile` sees the folder itself, so that what it lacks is not there.
+  /// - Returns: One finding per id and service.
+  package func findings(
+    in project: ComposeProject, readFile: ComposeProject.FileReader? = nil,
+    hasAllFiles: Bool = false
+  ) -> FindingSet {
+    let stack = CheckedStack(project, readFile: readFile, hasAllFiles: hasAllFiles)
+    return FindingSet(checks.flatMap { $0.findings(in: stack) })
+  }
+}

@@ -1,0 +1,46 @@
+import ComposeFile
+
+extension ComposeService {
+  private static let taskWords: Set<String> = [
+    "migrate", "migration", "migrations", "db:migrate", "seed", "db:seed", "createsuperuser",
+    "initdb", "collectstatic", "createbuckets", "pg_dump", "mysqldump", "alembic", "flyway",
+    "liquibase",
+  ]
+
+  /// Whether the command only does a task: nothing follows that could stay.
+  var looksOneShot: Bool {
+    guard let words = command?.value, !words.isEmpty else { return false }
+    let all = words.flatMap { $0.split(whereSeparator: { " ;&".contains($0) }).map(String.init) }
+    guard let first = all.first else { return false }
+    if ["true", "echo", "date", "ls"].contains(first) { return true }
+    let stays: Set<String> = [
+      "serve", "server", "runserver", "start", "gunicorn", "uvicorn", "exec", "daemon", "worker",
+      "run", "start:prod",
+    ]
+    return !all.allSatisfy { !Self.taskWords.contains($0) } && stays.isDisjoint(with: all)
+  }
+
+  /// Whether the container only offers a shell, or sleeps until somebody uses it.
+  var isPlainShell: Bool {
+    let words = commandWords
+    guard let first = words.first?.split(separator: "/").last else { return false }
+    if ["sleep", "tail"].contains(first) { return true }
+    return ["sh", "bash", "ash", "zsh"].contains(first)
+      && words.dropFirst().allSatisfy { ["-l", "-i", "-li", "-il", "--login"].contains($0) }
+  }
+
+  private static let waiters = [
+    "wait-for", "wait_for", "waitfor", "dockerize", "wait4x", "wait-on", "pg_isready", "nc -z",
+    "mysqladmin ping", "/dev/tcp/", "until ",
+  ]
+
+  /// Whether the command or a variable makes the program wait for its peers.
+  var waitsItself: Bool {
+    let text = commandWords.joined(separator: " ")
+    return Self.waiters.contains { text.contains($0) }
+      || environment.contains { variable in
+        let name = variable.name.uppercased()
+        return name.hasPrefix("WAIT_") || name.contains("WAIT_FOR") || name.contains("WAIT_HOSTS")
+      }
+  }
+}

@@ -1,0 +1,28 @@
+import ComposeFile
+
+/// What the checks know of a service, for those who edit its settings.
+extension ComposeService {
+  /// The host names that lead to it.
+  package var reachableNames: [String] { [name] + hostNames.filter { $0 != name } }
+
+  /// The ports that it listens on, where the file rules out all others.
+  package var certainPorts: Set<Int> {
+    ListeningPorts(self).flatMap { $0.isComplete ? $0.ports : nil } ?? []
+  }
+
+  /// The ports that the file or its image suggest that it listens on.
+  package var likelyPorts: Set<Int> { ListeningPorts(self)?.ports ?? [] }
+
+  /// The family of its product: `postgres`, `mysql`, `redis`, `rabbitmq` and so on.
+  package var productKind: String? { product?.kind }
+
+  /// The option that tells the program how much memory it may use, with the bytes.
+  package var programMemory: (option: String, bytes: Int)? {
+    if let limit = heapLimit { return (limit.name, limit.bytes) }
+    let isMemcached = imageReference?.name == "memcached" || commandWords.first == "memcached"
+    guard isMemcached, let megabytes = option("-m", "--memory-limit").flatMap({ Int($0) }),
+      (1..<(1 << 24)).contains(megabytes)
+    else { return nil }
+    return ("-m", megabytes << 20)
+  }
+}

@@ -1,0 +1,97 @@
+import ComposeFile
+import Findings
+
+/// Settings of one service that compose refuses together, or the lack of one that it needs.
+struct SettingConflicts: ComposeCheck {
+  static let image = CheckRule(
+    "compose/image-unset", "A service has neither an image nor a build, so nothing can be started.")
+  static let together = CheckRule(
+    "compose/settings-contradict", "Two settings of a service contradict each other.")
+  static let restart = CheckRule(
+    "compose/restart-unknown", "The restart policy is none that the engine knows.")
+  static let source = CheckRule(
+    "compose/secret-without-source", "A secret or config does not say where its content is.")
+  static let rules = [image, together, restart, source]
+
+  func findings(in stack: CheckedStack) -> [Finding] {
+    stack.services.flatMap { service in
+      [image(service), modes(service), restart(service)].compactMap { $0 } + limits(service)
+    } + sources(stack.project)
+  }
+
+  private func image(_ service: ComposeService) -> Finding? {
+    // What a variable leaves empty may be set where compose runs.
+    let isUnset = service.image.map { $0.value.isEmpty && service.node["image"]?.written == nil }
+    guard isUnset ?? true, service.build == nil, service.node["provider"] == nil,
+      !service.node.entries.isEmpty
+    else { return nil }
+    return Self.image.finding(
+      .error, service, "\(service.name) has neither image nor build",
+      proves:
+        "Compose refuses the whole file. Add `image:` with a name, or `build:` with a folder.",
+      at: [service.origin.place("\(service.name):")])
+  }
+
+  private func modes(_ service: ComposeService) -> Finding? {
+    guard let mode = service.networkMode, let networks = service.node["networks"],
+      !networks.entries.isEmpty
+    else { return nil }
+    return Self.together.finding(
+      .error, service, "network_mode and networks exclude each other",
+      proves: "Compose refuses the whole file. Keep one of them.",
+      at: [mode.origin.place("network_mode"), networks.origin.place("networks")])
+  }
+
+  /// Limits that are written in both styles with different numbers.
+  private func limits(_ service: ComposeService) -> [Finding] {
+    let pairs = [
+      ("mem_limit", ["limits", "memory"]), ("cpus", ["limits", "cpus"]),
+      ("pids_limit", ["limits", "pids"]), ("mem_reservation", ["reservations", "memory"]),
+    ]
+    return pairs.compactMap { key, path in
+      guard let short = service.node[key],
+        let long = service.node[path: ["deploy", "resources"] + path],
+        let one = short.text.flatMap(Self.amount), let other = long.text.flatMap(Self.amount),
+        one != other
+      else { return nil }
+      let full = "deploy.resources." + path.joined(separator: ".")
+      return Self.together.finding(
+        .error, service, "\(key) and \(full) are different",
+        proves: "Compose refuses the whole file. Write one number in both, or remove one.",
+        at: [short.origin.place("\(key): \(short.text ?? "")"), long.origin.place(full)])
+    }
+  }
+
+  /// A number of cores or processes, or a size in bytes.
+  private static func amount(_ text: String) -> Double? {
+    Double(text) ?? ByteSize.bytes(text).map(Double.init)
+  }
+
+  private static let policies = ["no", "always", "on-failure", "unless-stopped"]
+
+  private func restart(_ service: ComposeService) -> Finding? {
+    guard let restart = service.restart, !restart.value.isEmpty else { return nil }
+    let name = String(restart.value.prefix { $0 != ":" })
+    guard !Self.policies.contains(name) else { return nil }
+    let near = Spelling.nearest(name, in: Self.policies)
+    return Self.restart.finding(
+      .error, service,
+      "restart is \(name.prefix(40))" + (near.map { "; did you mean \($0)?" } ?? ""),
+      proves: "The engine refuses to make the container: it knows "
+        + Self.policies.joined(separator: ", ") + ".",
+      at: [restart.origin.place("restart: \(name.prefix(40))")],
+      fixes: near.map { [SettingChange(service: service.name, path: "restart", value: $0)] } ?? [])
+  }
+
+  private func sources(_ project: ComposeProject) -> [Finding] {
+    let keys = ["file", "environment", "content", "driver", "external"]
+    return (project.secrets + project.configs).compactMap { resource in
+      guard !keys.contains(where: { resource.node[$0] != nil }) else { return nil }
+      return Finding(
+        id: Self.source.id, kind: .compose, severity: .error,
+        title: "\(resource.name) does not say where its content is",
+        proves: "Compose refuses the whole file. Add `file:` or `environment:`, or "
+          + "`external: true`.", samples: [resource.origin.place("\(resource.name):")])
+    }
+  }
+}

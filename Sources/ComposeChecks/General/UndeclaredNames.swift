@@ -1,0 +1,106 @@
+import ComposeFile
+import Findings
+
+/// Names that services use and that must be declared at the top level of the files.
+struct UndeclaredNames: ComposeCheck {
+  static let volume = CheckRule(
+    "compose/volume-undeclared", "A service mounts a named volume that the files do not declare.")
+  static let network = CheckRule(
+    "compose/network-undeclared", "A service joins a network that the files do not declare.")
+  static let grant = CheckRule(
+    "compose/secret-undeclared",
+    "A service uses a secret, config or model that the files do not declare.")
+  static let drive = CheckRule(
+    "compose/volume-name-letter",
+    "A volume's name is one letter, which compose takes for a drive of Windows.")
+  static let rules = [volume, network, grant, drive]
+
+  func findings(in stack: CheckedStack) -> [Finding] {
+    let project = stack.project
+    let volumes = project.volumes.map(\.name)
+    let networks = project.networks.map(\.name) + ["default"]
+    return stack.services.flatMap { service in
+      service.volumes.compactMap { mount($0, service, volumes) }
+        + service.networks.filter { !networks.contains($0.name) }.map { joined in
+          missing(
+            Self.network, "network", joined.name, below: "networks", networks, service,
+            joined.origin)
+        }
+        + grants(service, project)
+    }
+  }
+
+  private func mount(
+    _ mount: VolumeMount, _ service: ComposeService, _ declared: [String]
+  ) -> Finding? {
+    if mount.kind == .anonymous, let letter = mount.target.first, letter.isLetter,
+      mount.target.dropFirst().hasPrefix(":/")
+    {
+      return Self.drive.finding(
+        .error, service, "compose takes \(letter): for a drive of Windows, not for a volume",
+        proves: "The mount goes to \(mount.target), which is no path in the container. Give the "
+          + "volume a longer name.",
+        at: [mount.origin.place(mount.target)], values: ["volume": [String(letter)]])
+    }
+    guard mount.kind == .volume, let name = mount.source, !declared.contains(name) else {
+      return nil
+    }
+    var finding = missing(
+      Self.volume, "volume", name, below: "volumes", declared, service, mount.origin)
+    if let near = Spelling.nearest(name, in: declared) {
+      let ending = mount.isReadOnly ? ":ro" : ""
+      finding.fixes = [
+        SettingChange(
+          service: service.name, path: "volumes", value: "\(near):\(mount.target)\(ending)")
+      ]
+    }
+    return finding
+  }
+
+  private func grants(_ service: ComposeService, _ project: ComposeProject) -> [Finding] {
+    let models = project.root["models"]?.entries.map(\.key) ?? []
+    let used: [(String, String, [String], [(String, SettingOrigin)])] = [
+      (
+        "secret", "secrets", project.secrets.map(\.name),
+        service.secrets.map { ($0.source, $0.origin) }
+      ),
+      (
+        "config", "configs", project.configs.map(\.name),
+        service.configs.map { ($0.source, $0.origin) }
+      ),
+      (
+        "model", "models", models,
+        (service.node["models"]?.entries.map { ($0.key, $0.value.origin) } ?? [])
+          + (service.node["models"]?.texts.map { ($0.value, $0.origin) } ?? [])
+      ),
+    ]
+    return used.flatMap { kind, section, declared, names in
+      names.filter { !declared.contains($0.0) }.map { name, place in
+        missing(Self.grant, kind, name, below: section, declared, service, place)
+      }
+    }
+  }
+
+  private func missing(
+    _ rule: CheckRule, _ kind: String, _ name: String, below section: String,
+    _ declared: [String], _ service: ComposeService, _ place: SettingOrigin
+  ) -> Finding {
+    let near = Spelling.nearest(name, in: declared.filter { $0 != "default" })
+    return rule.finding(
+      .error, service,
+      "The \(kind) \(name) is not declared" + (near.map { "; did you mean \($0)?" } ?? ""),
+      proves: "Compose refuses the whole file. "
+        + (near.map { "Write \($0), or add" } ?? "Add") + " `\(name):` below `\(section):` at the "
+        + "left margin.",
+      at: [place.place(name)], values: [kind: [name], "wanted": near.map { [$0] } ?? []])
+  }
+}
+
+extension SettingOrigin {
+  /// The place with its column, for what compose refuses.
+  func place(_ text: String) -> Evidence {
+    var evidence = evidence(text: text)
+    evidence.column = column
+    return evidence
+  }
+}

@@ -1,0 +1,60 @@
+import ComposeFile
+import Findings
+
+/// Lists of allowed host names that lack the names by which the stack reaches the service.
+struct AllowedHosts: ComposeCheck {
+  static let missing = CheckRule(
+    "compose/host-not-allowed",
+    "ALLOWED_HOSTS lacks a name by which a client, a proxy or a published port reaches the service."
+  )
+  static let rules = [missing]
+
+  private static let loopback = ["localhost", "127.0.0.1"]
+
+  func findings(in stack: CheckedStack) -> [Finding] {
+    stack.services.compactMap { service in
+      guard let list = service.environment.first(where: { $0.name.hasSuffix("ALLOWED_HOSTS") })
+      else { return nil }
+      let allowed = list.value.lowercased().split { ", \"'[]".contains($0) }.map(String.init)
+      guard !allowed.isEmpty, !allowed.contains("*") else { return nil }
+      let hasLoopback = Self.loopback.contains(where: allowed.contains)
+      let names = Set(requestedNames(of: service, stack)).filter { name in
+        !(hasLoopback && Self.loopback.contains(name))
+          && !allowed.contains { $0 == name || $0.hasPrefix(".") && ("." + name).hasSuffix($0) }
+      }.sorted()
+      guard !names.isEmpty else { return nil }
+      return Self.missing.finding(
+        .info, service, "\(list.name) lacks \(names.joined(separator: ", "))",
+        proves: "A request whose Host header has such a name is refused.", at: [list.evidence],
+        values: ["variable": [list.name], "missing-host": names])
+    }
+  }
+
+  /// The Host headers that a service gets, directly or through one proxy.
+  private func requestedNames(of service: ComposeService, _ stack: CheckedStack) -> [String] {
+    func published(_ service: ComposeService) -> [String] {
+      service.ports.isEmpty ? [] : Self.loopback
+    }
+    func names(of server: ComposeService, usedBy client: ComposeService) -> [String] {
+      stack.connections(of: client).map(\.endpoint.host).filter { server.answers(to: $0) }
+        .map { $0.lowercased() }
+    }
+    return published(service)
+      + stack.clients(of: service).flatMap { client -> [String] in
+        guard forwardsHost(client, stack) else { return names(of: service, usedBy: client) }
+        return published(client)
+          + stack.clients(of: client).flatMap { names(of: client, usedBy: $0) }
+      }
+  }
+
+  /// Whether a proxy passes its clients' Host header on; only nginx has to be told to.
+  private func forwardsHost(_ client: ComposeService, _ stack: CheckedStack) -> Bool {
+    guard !stack.proxyConnections(of: client).isEmpty else { return false }
+    guard client.product?.kind == "nginx" else { return true }
+    return stack.mountedFiles(of: client).flatMap(\.lines).contains { _, text in
+      let words = text.lowercased().split(whereSeparator: \.isWhitespace)
+      return words.starts(with: ["proxy_set_header", "host"]) || words.first == "uwsgi_pass"
+        || words.first == "include" && text.contains("proxy_params")
+    }
+  }
+}

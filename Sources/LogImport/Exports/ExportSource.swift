@@ -1,0 +1,135 @@
+import LogStream
+
+/// A log server's export as the lines that `docker compose logs -t` would have printed.
+///
+/// It is read whole, since most exports begin with the newest entry.
+final class ExportSource: ByteSource, RewrittenText {
+  private let base: any ByteSource
+  private var output: RewrittenLines?
+  private var position = 0
+  /// Why the export ended early; thrown when its entries are read.
+  private var failure: LogStreamError?
+  private var taken = 0
+
+  /// A server gives far less at once.
+  private static let longest = 64 << 20
+
+  init(_ base: any ByteSource) { self.base = base }
+
+  func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
+    if output == nil { output = try rewrite() }
+    guard let output else { return 0 }
+    let text = output.bytes.text.dropping(position)
+    let length = min(buffer.count, text.count)
+    if length == 0, let failure = failure.take() { throw failure }
+    text[0..<length].withBytes { buffer.copyMemory(from: $0) }
+    position += length
+    return length
+  }
+
+  var rewritten: (any RewrittenText)? { self }
+  var fileBytes: Int? { base.fileBytes ?? taken }
+
+  func fileLine(of line: Int) -> Int {
+    let line = output?.numbers.original(of: line) ?? line
+    return base.rewritten?.fileLine(of: line) ?? line
+  }
+
+  private func rewrite() throws(LogStreamError) -> RewrittenLines {
+    let (bytes, damage) = base.readableBytes(limit: Self.longest + 1)
+    taken = bytes.count
+    guard bytes.count <= Self.longest else {
+      throw .refused(
+        path: "export",
+        reason: "an export of more than \(Self.longest >> 20) MiB: export a shorter time")
+    }
+    let output = RewrittenLines()
+    let found = bytes.withUnsafeBytes { Self.entries(ByteText($0)) }
+    failure = damage
+    if damage == nil, found?.isCut == true {
+      failure = .unreadable(path: "export", reason: "the export is cut off within an entry")
+    }
+    for entry in Self.ordered(found?.entries ?? []) { Self.write(entry, to: output) }
+    return output
+  }
+
+  /// Whether a text, or the first part of one, is an export.
+  static func isOne(_ head: ByteText) -> Bool {
+    let start = head.afterSpace(from: head.hasPrefix("\u{FEFF}") ? 3 : 0)
+    if head.byte(start) == UInt8(ascii: "{"), isRecord(head, at: start) { return false }
+    guard let found = entries(head, most: 3), !found.entries.isEmpty else { return false }
+    // What is neither timed nor loud may be any list.
+    return found.entries.contains { entry in
+      entry.time != nil && !entry.text.isEmpty
+        || entry.text.withUnsafeBytes { LogStart.isOne(ByteText($0)) }
+    }
+  }
+
+  /// Whether a program's own record stands on one line, so that the text is a log as it is.
+  private static func isRecord(_ head: ByteText, at start: Int) -> Bool {
+    let line = head[start..<(head.firstIndex(of: UInt8(ascii: "\n"), from: start) ?? head.count)]
+    var fields: [FieldRange] = []
+    guard JSONObjectScanner.scan(line, into: &fields) else {
+      // A spread object has its brace alone; an answer in one line is longer than what is looked at.
+      return line.skippingBlanks(from: 1) < line.count && line.count < head.count - start
+    }
+    return JSONExport.lists(of: line, fields).isEmpty
+      && !LoggedObject(JSONText.line(of: line), line, fields).isMarked
+  }
+
+  private typealias Found = (entries: [ExportedEntry], isCut: Bool)
+
+  private static func entries(_ text: ByteText, most: Int = .max) -> Found? {
+    let start = text.hasPrefix("\u{FEFF}") ? 3 : 0
+    let open = text.afterSpace(from: start)
+    let first = text.byte(open)
+    let second = text.byte(text.afterSpace(from: open + 1))
+    if first == UInt8(ascii: "{")
+      || first == UInt8(ascii: "[") && (second == 0x7B || second == 0x5B)
+    {
+      let export = JSONExport(text.dropping(start), most: most)
+      return (export.entries, export.isCut)
+    }
+    if let table = TableExport(text, most: most) { return (table.entries, false) }
+    return TextExport(text, most: most).map { ($0.entries, false) }
+  }
+
+  /// The entries from the oldest to the newest; those without a time stay where they are.
+  private static func ordered(_ entries: [ExportedEntry]) -> [ExportedEntry] {
+    let times = entries.compactMap(\.time)
+    guard times.count == entries.count, let first = times.first, let last = times.last else {
+      return entries
+    }
+    // Of entries of one moment, too, the first was written first.
+    let forward = first > last ? entries.reversed() : entries
+    return forward.enumerated().sorted {
+      ($0.element.time ?? 0, $0.offset) < ($1.element.time ?? 0, $1.offset)
+    }.map(\.element)
+  }
+
+  private static func write(_ entry: ExportedEntry, to output: RewrittenLines) {
+    entry.text.withUnsafeBytes { bytes in
+      let text = ByteText(bytes)
+      var at = 0
+      repeat {
+        let end = text.firstIndex(of: UInt8(ascii: "\n"), from: at) ?? text.count
+        if let container = entry.container { ComposePrefix.write(container, to: output.bytes) }
+        if !entry.isTimed, let time = entry.time, EngineStamp.parse(text, at: at) == nil {
+          EngineStamp.write(time, to: output.bytes)
+          output.bytes.append(UInt8(ascii: " "))
+        }
+        output.add(text[at..<end], from: entry.line)
+        at = end + 1
+      } while at < text.count
+    }
+  }
+}
+
+extension ByteText {
+  /// The first offset at or after `start` that is neither a blank nor a line's end.
+  fileprivate func afterSpace(from start: Int) -> Int {
+    var at = start
+    while [0x20, 0x09, 0x0A, 0x0D].contains(byte(at)), at < count { at += 1 }
+    return at
+  }
+}

@@ -1,0 +1,97 @@
+import LogStream
+
+/// One entry of an export: what the program wrote, and what the log server knows of it.
+struct ExportedEntry {
+  /// Nanoseconds since 1970.
+  var time: Int64?
+  var container: String?
+  /// Whether the time stands in the text, too.
+  var isTimed = false
+  /// One line or several, as the program wrote them.
+  var text: [UInt8] = []
+  /// The 1-based line of the file where it begins.
+  var line = 1
+}
+
+/// The named values of an entry, whatever depth or column they stand in.
+struct ExportedFields {
+  /// Names in small letters, those of nested values joined by points.
+  private(set) var values: [(name: String, value: String)] = []
+
+  private static let maxFields = 400
+  private static let maxDepth = 5
+
+  mutating func add(_ name: String, _ value: String) {
+    guard values.count < Self.maxFields else { return }
+    values.append((name.lowercased(), value))
+  }
+
+  /// Adds the fields of an object; those of objects in it, too.
+  mutating func add(_ object: ByteText, below parent: String = "", depth: Int = 0) {
+    var fields: [FieldRange] = []
+    guard depth < Self.maxDepth, JSONObjectScanner.scan(object, into: &fields) else { return }
+    for field in fields {
+      let name = parent + field.name(in: object).string
+      let value = field.value(in: object)
+      if field.kind == .nested, value.byte(0) == UInt8(ascii: "{") {
+        add(value, below: name + ".", depth: depth + 1)
+      } else if field.valueIsEscaped {
+        let store = ByteStore(capacity: value.count + 16)
+        Unescaping.append(value, to: store)
+        add(name, store.text.string)
+      } else {
+        add(name, value.string)
+      }
+    }
+  }
+
+  /// The value of the first of some names that is there; the least deep one, where there are several.
+  func first(_ names: [String]) -> String? {
+    for name in names {
+      let found = values.filter { field in
+        field.name == name || field.name.hasSuffix("." + name)
+      }.min { $0.name.utf8.count < $1.name.utf8.count }
+      if let found, !found.value.isEmpty, found.value != "null" { return found.value }
+    }
+    return nil
+  }
+
+  /// What log servers call the line that the program wrote.
+  static let textNames = [
+    "line", "@message", "textpayload", "_raw", "logmessage", "logentry", "content", "message",
+    "log", "msg", "body",
+  ]
+  static let timeNames = [
+    "tsns", "timestamp", "@timestamp", "_time", "timegenerated", "timegenerated [utc]", "date",
+    "time", "datetime", "ts",
+  ]
+  private static let containerNames = [
+    "compose_service", "container_name", "kubernetes.container.name", "container.name",
+    "containername", "container", "service_name", "service", "pod",
+  ]
+
+  /// The line that the program wrote; names deeper down are of its own fields.
+  var text: String? {
+    for name in Self.textNames {
+      let names = [name, "attributes." + name, "result." + name, "_source." + name]
+      let found = values.first { names.contains($0.name) }
+      if let found { return found.value }
+    }
+    return nil
+  }
+
+  /// When the entry was written, in nanoseconds since 1970.
+  var time: Int64? {
+    first(Self.timeNames).flatMap { value in
+      Array(value.utf8).withUnsafeBytes { FieldRole.instant(ByteText($0)) }
+    }
+  }
+
+  var container: String? {
+    if let name = first(Self.containerNames) { return name }
+    // Amazon ECS names its streams `prefix/container/task`.
+    guard let stream = first(["logstreamname", "@logstream"]) else { return nil }
+    let parts = stream.split(separator: "/")
+    return parts.count == 3 ? String(parts[1]) : parts.count == 1 ? stream : nil
+  }
+}

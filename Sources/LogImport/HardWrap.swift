@@ -1,0 +1,52 @@
+import LogStream
+
+/// Where lines were broken that were too long for a terminal or a mail.
+struct HardWrap: Sendable, Equatable {
+  /// The most characters of a line.
+  var width: Int
+  /// Whether lines were broken at the very edge, as terminals do, and not between words.
+  var isAtEdge: Bool
+
+  private static let usualWidth = 80
+  private static let widths = [72, 76, 78, usualWidth, 100, 120, 132, 160]
+
+  /// Nil for lines that are whole.
+  init?(of lines: [ByteText]) {
+    let longest = lines.map(\.characters).max() ?? 0
+    guard (40...400).contains(longest), lines.contains(where: { LogStart.isOne($0) }) else {
+      return nil
+    }
+    let isFull = lines.count { $0.characters == longest } >= 3
+    let likely = isFull ? [longest] : Self.widths.filter { $0 >= longest }
+    for width in likely {
+      guard let wrapping = HardWrap(width, of: lines) else { continue }
+      self = wrapping
+      return
+    }
+    return nil
+  }
+
+  /// Nil unless most lines that begin nothing are there because of the width.
+  private init?(_ width: Int, of lines: [ByteText]) {
+    var (broken, others, atEdge) = (0, 0, 0)
+    var goesOnSmall = false
+    var ends: Set<[UInt8]> = []
+    for (before, line) in zip(lines, lines.dropFirst()) where !LogStart.isOne(line) {
+      let length = before.characters
+      guard UnwrappedLines.isBroken(after: length, line, width) else {
+        others += 1
+        continue
+      }
+      broken += 1
+      if length == width { atEdge += 1 }
+      if ends.count < 3 { ends.insert(line.withBytes { Array($0) }) }
+      goesOnSmall = goesOnSmall || !line.byte(0).isUpper && TraceRules.opening(line) == .none
+    }
+    // A few lines may be as long as that by chance, and so may one that is printed again and again.
+    guard broken > others, goesOnSmall, ends.count >= 3 || width == Self.usualWidth else {
+      return nil
+    }
+    self.width = width
+    isAtEdge = atEdge == broken
+  }
+}

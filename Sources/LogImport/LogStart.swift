@@ -1,0 +1,26 @@
+import LogStream
+
+/// Whether a program's own output surely begins at a place of a line.
+enum LogStart {
+  /// A time with its date, a level, an object of JSON, or compose's prefix.
+  static func isOne(_ line: ByteText, at start: Int = 0) -> Bool {
+    let text = line.dropping(start)
+    let first = text.byte(0)
+    if first == UInt8(ascii: "{") { return beginsObject(text) }
+    if first.isDigit, InstantParser.dateTime(text, at: 0) != nil { return true }
+    if ComposePrefix.parse(text, blanks: 2) != nil || text.contains(" exited with code ") {
+      return true
+    }
+    guard first.isDigit || first.isLetter || first == UInt8(ascii: "[") else { return false }
+    let header = TextHeader.parse(text)
+    return header.isPresent && (header.time != nil || header.level != nil)
+  }
+
+  /// `{"` and a name, or `{ "`.
+  static func beginsObject(_ text: ByteText) -> Bool {
+    guard text.byte(0) == UInt8(ascii: "{") else { return false }
+    let name = text.skippingBlanks(from: 1)
+    return text.byte(name) == UInt8(ascii: "\"")
+      && text.firstIndex(of: UInt8(ascii: ":"), from: name) != nil
+  }
+}

@@ -1,0 +1,96 @@
+import LogStream
+
+/// Tests of a single line that the detection and the splitting of pastes share.
+enum PasteLine {
+  /// The line without colours and non-breaking spaces, and without the `^C` and carriage returns
+  /// that a terminal leaves.
+  static func cleaned(_ line: ByteText, in store: ByteStore) -> ByteText {
+    var text = line.dropping(line.hasPrefix("\u{FEFF}") ? 3 : 0)
+    if text.contains("\u{A0}") {
+      store.removeAll()
+      Array(text.string.replacing("\u{A0}", with: " ").utf8).withUnsafeBytes {
+        TerminalCodes.append(ByteText($0), without: store)
+      }
+      text = store.text
+    } else if text.firstIndex(of: 0x1B) != nil {
+      store.removeAll()
+      TerminalCodes.append(text, without: store)
+      text = store.text
+    }
+    while text.byte(text.count - 1) == UInt8(ascii: "\r") { text = text[0..<(text.count - 1)] }
+    return withoutEcho(text)
+  }
+
+  private static func withoutEcho(_ line: ByteText) -> ByteText {
+    var text = line
+    while text.byte(0) == UInt8(ascii: "\r") || text.hasPrefix("^C") {
+      text = text.dropping(text.hasPrefix("^C") ? 2 : 1)
+    }
+    return text
+  }
+
+  /// The line without the `> ` of a quoted mail or comment.
+  static func unquoted(_ line: ByteText) -> ByteText {
+    withoutEcho(line.dropping(line.hasPrefix("> ") ? 2 : line.hasPrefix(">") ? 1 : 0))
+  }
+
+  static func isBlank(_ line: ByteText) -> Bool { line.skippingBlanks(from: 0) >= line.count }
+
+  /// Whether a program surely wrote the line: it has a time or a level, or opens a stack trace.
+  static func isLog(_ line: ByteText) -> Bool {
+    let text = line.dropping(line.skippingBlanks(from: 0))
+    return LogStart.isOne(text) || TraceRules.opening(text) != .none
+  }
+
+  /// Compose's prefix, also behind the time that Docker Desktop puts in front.
+  ///
+  /// Unless prefixes are expected, the name must end in the number of a replica: tables and some
+  /// log formats have a word before a bar, too.
+  static func prefix(_ line: ByteText, isExpected: Bool) -> ComposePrefix? {
+    let start = line.byte(0).isDigit ? LinePrefix.time.end(in: line) ?? 0 : 0
+    let text = line.dropping(start)
+    guard var prefix = ComposePrefix.parse(text, blanks: 1) else { return nil }
+    let name = text[prefix.name]
+    guard isExpected ? LevelWord.level(name) == nil : isReplica(name) else { return nil }
+    prefix.name = (start + prefix.name.lowerBound)..<(start + prefix.name.upperBound)
+    prefix.payload += start
+    return prefix
+  }
+
+  /// Whether a name is one that compose or swarm gives a container: `web-1`, `shop_web_1`.
+  static func isReplica(_ name: ByteText) -> Bool {
+    var end = name.count
+    while name.byte(end - 1).isDigit { end -= 1 }
+    let isNumbered =
+      (1...3).contains(name.count - end)
+      && [UInt8(ascii: "-"), UInt8(ascii: "_")].contains(name.byte(end - 1))
+    return name.byte(0).isLetter && (isNumbered || name.contains("@"))
+  }
+
+  /// Whether it is compose's `web-1 exited with code 1`.
+  static func isExit(_ line: ByteText) -> Bool {
+    let start = line.skippingBlanks(from: 0)
+    guard let end = line.firstIndex(of: UInt8(ascii: " "), from: start) else { return false }
+    return line.hasPrefix(" exited with code ", at: end)
+  }
+
+  /// Whether it is the header of `docker ps` or `docker compose ps`.
+  static func isListingHeader(_ line: ByteText) -> Bool {
+    (line.hasPrefix("CONTAINER ID ") || line.hasPrefix("NAME  ") || line.hasPrefix("NAMES  "))
+      && line.contains("STATUS")
+  }
+
+  /// Whether it can be a row below that header.
+  static func isListingRow(_ line: ByteText) -> Bool {
+    guard line.byte(0).isAlphanumeric, let gap = line.firstIndex(of: "  "),
+      ComposePrefix.parse(line, blanks: 1) == nil, InstantParser.dateTime(line, at: 0) == nil
+    else { return false }
+    // A level is padded, too, but a row has more columns.
+    return line.dropping(line.skippingBlanks(from: gap)).contains("  ") || !isLog(line)
+  }
+
+  /// The container that wrote a line of the journal through the engine's journald driver.
+  static func journalContainer(_ line: ByteText, _ tag: SyslogHeader.Tag) -> ByteText? {
+    tag.isFromEngine || isReplica(line[tag.name]) ? line[tag.name] : nil
+  }
+}

@@ -1,0 +1,109 @@
+import LogStream
+
+/// A line that compose or the engine's client prints between the lines of containers.
+enum StatusLine {
+  /// What is being created, pulled, started or stopped; it says nothing about a fault.
+  case progress
+  /// An error or a warning that may say why a container does not start.
+  case message
+  /// A step of an image build.
+  case build
+
+  private static let maxLineBytes = 4000
+
+  private static let objects: Set<Substring> = [
+    "Container", "Image", "Network", "Service", "Volume",
+  ]
+  private static let states: Set<Substring> = [
+    "Building", "Built", "Created", "Creating", "Exited", "Healthy", "Interrupted", "Killed",
+    "Killing", "Pulled", "Pulling", "Recreate", "Recreated", "Removed", "Removing", "Restarting",
+    "Running", "Skipped", "Started", "Starting", "Stopped", "Stopping", "Waiting",
+  ]
+  private static let progressStarts: [String] = [
+    "Attaching to ", "Aborting on container exit", "Gracefully stopping", "Gracefully Stopping",
+    "Creating network \"", "Creating volume \"", "Unable to find image '", "Digest: sha256:",
+    "Status: Downloaded newer image", "Status: Image is up to date",
+  ]
+  private static let harmlessWarnings: [String] = [
+    "`version` is obsolete", "Found orphan containers", " Enable Watch",
+  ]
+  private static let messageStarts: [String] = [
+    "Error response from daemon", "docker: Error response from daemon", "failed to solve",
+    "dependency failed to start", "ERROR: for ", "ERROR: failed to solve", "no matching manifest",
+    "external volume \"", "failed to resolve reference \"",
+  ]
+  private static let layerStates: [String] = [
+    "Already exists", "Download", "Extracting", "Pull complete", "Pulling fs layer",
+    "Verifying Checksum", "Waiting",
+  ]
+
+  /// Classifies a line without a prefix.
+  ///
+  /// Forms that programs print as well (`Starting web ...`, `ERROR: …`) count only if `isExpected`.
+  init?(_ line: ByteText, isExpected: Bool) {
+    guard line.count <= Self.maxLineBytes, line.byte(0) != UInt8(ascii: "{"),
+      InstantParser.dateTime(line, at: 0) == nil
+    else { return nil }
+    // Spinners and check marks stand before the words.
+    let text = line.string.drop { $0 == " " || !$0.isASCII }
+    let words = text.split(separator: " ", maxSplits: 4)
+    guard let status = Self.sure(text, words) ?? (isExpected ? Self.likely(text, words) : nil)
+    else { return nil }
+    self = status
+  }
+
+  private static func sure(_ text: Substring, _ words: [Substring]) -> StatusLine? {
+    guard words.count >= 2 else { return nil }
+    if words.count >= 3, objects.contains(words[0]) {
+      if words[2] == "Error" { return .message }
+      if states.contains(words[2]) { return .progress }
+    }
+    if words[0] == "[+]", words.count >= 3, words[2].first?.isNumber == true { return .progress }
+    if progressStarts.contains(where: text.hasPrefix) { return .progress }
+    // A pull is the first thing that compose 2 and 1 print: ` web Pulling`, `Pulling web (nginx)...`.
+    if words.count == 2 && words[1] == "Pulling" && words[0].first?.isUppercase == false
+      || words.count == 3 && words[0] == "Pulling" && words[2].hasSuffix(")...")
+    {
+      return .progress
+    }
+    if messageStarts.contains(where: text.hasPrefix)
+      || text.hasPrefix("service \"") && text.contains("\" didn't complete successfully")
+    {
+      return .message
+    }
+    if ["WARN", "time=", "w ", "v "].contains(where: text.hasPrefix) {
+      if harmlessWarnings.contains(where: text.contains) { return .progress }
+      if text.contains("variable is not set. Defaulting to") { return .message }
+    }
+    return isOfFirstVersion(words) && words[1].contains("_") && words[1].last?.isNumber == true
+      ? .progress : nil
+  }
+
+  /// `Creating shop_db_1 ... done` of docker-compose 1.
+  private static func isOfFirstVersion(_ words: [Substring]) -> Bool {
+    (3...4).contains(words.count) && words[2] == "..."
+      && (states.contains(words[0]) || words[0] == "Recreating")
+  }
+
+  private static func likely(_ text: Substring, _ words: [Substring]) -> StatusLine? {
+    guard let first = words.first else { return nil }
+    if first == "canceled" { return .progress }
+    guard words.count >= 2 else { return nil }
+    let rest = text[words[1].startIndex...]
+    if first.first == "#" && first.dropFirst().first?.isNumber == true || first == "=>"
+      || first == "Step" && words[1].contains("/") || text.hasPrefix("Sending build context")
+    {
+      return .build
+    }
+    if first.prefix(while: \.isHexDigit).count == 12, layerStates.contains(where: rest.hasPrefix) {
+      return .progress
+    }
+    let isPull =
+      ["Pulling", "Pulled", "Built", "Skipped", "Interrupted"].contains(words[1])
+      || words.count >= 3 && words[2] == "layers"
+      || first == "Pulling" && text.hasSuffix("...") || first == "Building" && words.count == 2
+    if isPull || isOfFirstVersion(words) || rest == "is up-to-date" { return .progress }
+    return words[1] == "Error" && first.first?.isLowercase == true || first.hasPrefix("WARN[")
+      ? .message : nil
+  }
+}

@@ -1,0 +1,99 @@
+import LogStream
+
+/// Turns the lines of a file into others, one after the other.
+protocol LineRewriter {
+  /// Takes the next line of the file, without its newline, and its 1-based number.
+  mutating func take(_ line: ByteText, _ number: Int, to output: RewrittenLines)
+  /// Gives what is still held at the end of the file.
+  mutating func finish(to output: RewrittenLines)
+}
+
+extension LineRewriter {
+  mutating func finish(to output: RewrittenLines) {}
+}
+
+/// The lines that a rewriter gave and that nobody has read yet.
+final class RewrittenLines {
+  let bytes = ByteStore(capacity: 1 << 16)
+  private(set) var numbers = LineNumbers()
+
+  /// Ends the line whose bytes were appended last; it came from a 1-based line of the file.
+  func endLine(from number: Int) {
+    bytes.append(UInt8(ascii: "\n"))
+    numbers.append(number)
+  }
+
+  /// Adds a whole line.
+  func add(_ line: ByteText, from number: Int) {
+    bytes.append(line)
+    endLine(from: number)
+  }
+}
+
+/// A source of which every line is rewritten.
+final class RewrittenSource: ByteSource, RewrittenText {
+  private let base: any ByteSource
+  private var rewriter: any LineRewriter
+  private var framer = LineFramer(lineLimit: 2 * LineFramer.lineLimit)
+  private let output = RewrittenLines()
+  /// How much of the output was read.
+  private var position = 0
+  private var isAtEnd = false
+  private var taken = 0
+  /// Why the base ended early; thrown when the lines before that are read.
+  private var failure: LogStreamError?
+
+  private static let chunk = 1 << 16
+
+  init(_ base: any ByteSource, _ rewriter: any LineRewriter) {
+    self.base = base
+    self.rewriter = rewriter
+  }
+
+  func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
+    while position == output.bytes.count {
+      if let failure { throw failure }
+      guard !isAtEnd else { return 0 }
+      output.bytes.removeAll()
+      position = 0
+      rewriteNext()
+    }
+    let text = output.bytes.text.dropping(position)
+    let length = min(buffer.count, text.count)
+    text[0..<length].withBytes { buffer.copyMemory(from: $0) }
+    position += length
+    return length
+  }
+
+  var rewritten: (any RewrittenText)? { self }
+  var fileBytes: Int? { base.fileBytes ?? taken }
+
+  func fileLine(of line: Int) -> Int {
+    let line = output.numbers.original(of: line)
+    return base.rewritten?.fileLine(of: line) ?? line
+  }
+
+  private func rewriteNext() {
+    framer.compact()
+    var length = 0
+    var failure: LogStreamError?
+    framer.buffer.fill(minimum: Self.chunk) { free in
+      do throws(LogStreamError) {
+        length = try base.read(
+          into: UnsafeMutableRawBufferPointer(rebasing: free.prefix(Self.chunk)))
+      } catch {
+        failure = error
+      }
+      return length
+    }
+    self.failure = failure
+    isAtEnd = length == 0
+    taken += length
+    while let line = framer.next(atEnd: isAtEnd) {
+      let isReturned = line.text.byte(line.text.count - 1) == UInt8(ascii: "\r")
+      rewriter.take(
+        isReturned ? line.text[0..<(line.text.count - 1)] : line.text, line.number, to: output)
+    }
+    if isAtEnd { rewriter.finish(to: output) }
+  }
+}

@@ -1,0 +1,153 @@
+package import LogStream
+
+/// How a log was saved, where that is not line by line as the program and the engine wrote it: quoted,
+/// numbered, wrapped, copied through a word processor, or exported by a log server.
+///
+/// It is told by the first 64 KiB; `lines(of:)` then gives the log's own lines.
+package struct SavedForm: Sendable, Equatable {
+  /// What was done to the lines, the last first.
+  enum Change: Sendable, Equatable {
+    case characters(PlainCharacters)
+    case colours
+    case fences
+    case prefix(LinePrefix)
+    case wrapping(HardWrap)
+    case export
+    /// Messages in another language than English.
+    case language
+    case carriageReturns
+    /// Lines in UTF-16.
+    case wideLines
+    /// The logs of a large paste; `container` names those that no command names.
+    case paste(PasteStyle, container: String)
+  }
+
+  let changes: [Change]
+
+  private static let maxChanges = 6
+  /// So many lines show what was done to all.
+  private static let maxLines = 200
+  /// Words of a longer log are left as they are: whole logs are not copied through word processors.
+  private static let maxCopyBytes = 4 << 20
+
+  /// Nil for a log that stands there as it was written, which most do.
+  ///
+  /// - Parameters:
+  ///   - head: The first 64 KiB, or all there is.
+  ///   - size: The bytes of the file, as far as known.
+  package init?(head: [UInt8], size: Int) {
+    guard !head.isEmpty else { return nil }
+    var format = Self.format(of: head)
+    guard format.binary == nil, format.refusal == nil else { return nil }
+    var head = head
+    var changes: [Change] = []
+    while format.wrapper == nil, changes.count < Self.maxChanges,
+      let change = Self.lastChange(head, format, changes)
+    {
+      changes.append(change)
+      let source = Self.source(MemorySource(head), change)
+      // An entry that is cut off here is whole in the file.
+      head = source.readableBytes(limit: FormatSniffer.window).bytes
+      format = Self.format(of: head)
+    }
+    while changes.last == .colours { changes.removeLast() }
+    if head.withUnsafeBytes({ TranslatedLines.isNeeded(for: ByteText($0)) }) {
+      changes.append(.language)
+    } else if size > Self.maxCopyBytes {
+      changes.removeAll {
+        if case .characters(let changed) = $0 { changed.isSlight } else { false }
+      }
+    }
+    guard !changes.isEmpty else { return nil }
+    self.changes = changes
+  }
+
+  /// The encoding of a text of any kind; nil for UTF-8 with line feeds.
+  package init?(encodingOf head: [UInt8]) {
+    let change = head.withUnsafeBytes { bytes -> Change? in
+      let text = ByteText(bytes)
+      let isWide = WideLines.isNeeded(for: text)
+      guard isWide || CarriageReturnSource.isNeeded(for: text) else { return nil }
+      return isWide ? .wideLines : .carriageReturns
+    }
+    guard let change, Self.format(of: head).binary == nil else { return nil }
+    changes = [change]
+  }
+
+  /// The form that gives all logs of a paste as one, with compose's prefixes.
+  package init(logsOf style: PasteStyle, container: String) {
+    changes = [.paste(style, container: container)]
+  }
+
+  private static func format(of head: [UInt8]) -> SniffedFormat {
+    head.withUnsafeBytes { FormatSniffer.sniff(ByteText($0)) }
+  }
+
+  /// Whether a log server exported it, whatever the file is called.
+  package var isExport: Bool { changes.contains(.export) }
+
+  /// The log's own lines of a source that has this form.
+  package func lines(of source: any ByteSource) -> any ByteSource {
+    changes.reduce(source) { Self.source($0, $1) }
+  }
+
+  private static func source(_ source: any ByteSource, _ change: Change) -> any ByteSource {
+    switch change {
+    case .characters(let characters): RewrittenSource(source, characters)
+    case .colours: RewrittenSource(source, UncolouredLines())
+    case .fences: RewrittenSource(source, FencedLines())
+    case .prefix(let prefix): RewrittenSource(source, UnprefixedLines(prefix: prefix))
+    case .wrapping(let wrapping): RewrittenSource(source, UnwrappedLines(wrapping))
+    case .export: ExportSource(source)
+    case .language: RewrittenSource(source, TranslatedLines())
+    case .carriageReturns: CarriageReturnSource(source)
+    case .wideLines: RewrittenSource(source, WideLines())
+    case .paste(let style, let container):
+      RewrittenSource(source, PasteLogLines(style, container: container))
+    }
+  }
+
+  /// What was done to a text last, beside what was undone already.
+  private static func lastChange(
+    _ head: [UInt8], _ format: SniffedFormat, _ undone: [Change]
+  ) -> Change? {
+    guard !undone.contains(.export),
+      !undone.contains(where: { if case .wrapping = $0 { true } else { false } })
+    else { return nil }
+    return head.withUnsafeBytes { bytes -> Change? in
+      let text = ByteText(bytes)
+      let lines = lines(text)
+      let isCopied = undone.contains { if case .characters = $0 { true } else { false } }
+      if !isCopied, let characters = PlainCharacters(of: text) { return .characters(characters) }
+      if !undone.contains(.fences), lines.contains(where: { FencedLines.isFence($0) }) {
+        return .fences
+      }
+      if ExportSource.isOne(text) { return .export }
+      if format.hasComposePrefix {
+        return format.prefixBlanks > 1 ? HardWrap(of: lines).map { .wrapping($0) } : nil
+      }
+      if !undone.contains(.colours), lines.count(where: { $0.byte(0) == 0x1B }) * 2 > lines.count {
+        return .colours
+      }
+      if let prefix = LinePrefix.find(in: lines) { return .prefix(prefix) }
+      return HardWrap(of: lines).map { .wrapping($0) }
+    }
+  }
+
+  /// The first whole lines that are not blank.
+  private static func lines(_ text: ByteText) -> [ByteText] {
+    var lines: [ByteText] = []
+    var at = text.hasPrefix("\u{FEFF}") ? 3 : 0
+    while at < text.count, lines.count < maxLines {
+      let newline = text.firstIndex(of: UInt8(ascii: "\n"), from: at)
+      // What the window cuts off is no line.
+      if newline == nil, text.count >= FormatSniffer.window, !lines.isEmpty { break }
+      let end = newline ?? text.count
+      let line =
+        text.byte(end - 1) == UInt8(ascii: "\r") ? text[at..<max(at, end - 1)] : text[at..<end]
+      if line.skippingBlanks(from: 0) < line.count { lines.append(line) }
+      at = end + 1
+    }
+    return lines
+  }
+}

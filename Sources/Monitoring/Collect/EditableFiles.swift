@@ -1,0 +1,86 @@
+import ComposeFile
+import Remedies
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// The files of a project's folder in which a remedy may find a wrong value, beside compose files.
+struct EditableFiles {
+  let project: ComposeProject
+  /// The folder of the compose file on this machine.
+  let folder: String
+
+  private static let maxPerMount = 32
+  private static let maxEntries = 256
+  private static let maxDepth = 2
+
+  /// The configuration files and start scripts in mounted folders, each with its mounted path.
+  ///
+  /// For a source that is missing or empty, they are those of the path that was probably meant.
+  var all: [(path: String, target: String)] {
+    let sources = Set(project.services.flatMap(\.volumes).compactMap(Self.source))
+    var unused: Set<String>?
+    return project.services.flatMap { service in
+      let start = (service.entrypoint?.value ?? []) + (service.command?.value ?? [])
+      let named = Set(start.compactMap { $0.split(separator: "/").last.map(String.init) })
+      return service.volumes.flatMap { mount -> [(path: String, target: String)] in
+        guard var source = Self.source(of: mount) else { return [] }
+        let isVacant = self.isVacant(source)
+        if isVacant {
+          let paths = unused ?? Set(entries(below: nil).map(\.path)).subtracting(sources)
+          unused = paths
+          guard let meant = MountSource.meant(by: source, among: paths) else { return [] }
+          if kind(of: meant) == .typeRegular { return [(meant, mount.target)] }
+          source = meant
+        }
+        return entries(below: source).filter { entry in
+          entry.isFile
+            && (Self.isWanted(entry.name, named) || isVacant && named.contains(entry.name))
+        }.prefix(Self.maxPerMount).map { ($0.path, mount.target + $0.path.dropFirst(source.count)) }
+      }
+    }
+  }
+
+  private static func source(of mount: VolumeMount) -> String? {
+    mount.kind == .bind ? mount.source.flatMap { ProjectPath.joined("", $0) } : nil
+  }
+
+  private static func isWanted(_ name: String, _ named: Set<String>) -> Bool {
+    // In a folder, JSON and XML are mostly data.
+    ConfigurationFile.isOne(name) && !name.hasSuffix(".json") && !name.hasSuffix(".xml")
+      || name.hasSuffix(".sh") && (named.contains(name) || name.contains("entrypoint"))
+  }
+
+  private func kind(of path: String) -> FileAttributeType? {
+    let attributes = try? FileManager.default.attributesOfItem(atPath: "\(folder)/\(path)")
+    return attributes?[.type] as? FileAttributeType
+  }
+
+  /// Whether a path is missing, or is the empty folder that Docker makes of a missing one.
+  private func isVacant(_ path: String) -> Bool {
+    kind(of: path) == nil
+      || (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/\(path)")) == []
+  }
+
+  /// The files and folders below a path, or below the project; links are not followed.
+  private func entries(below path: String?, depth: Int = 0)
+    -> [(path: String, name: String, isFile: Bool)]
+  {
+    let prefix = path.map { $0 + "/" } ?? ""
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/\(prefix)")) ?? []
+    // A folder with that many entries holds data.
+    guard names.count <= Self.maxEntries else { return [] }
+    return names.sorted().filter { !$0.hasPrefix(".") && $0 != "node_modules" }.flatMap {
+      name -> [(path: String, name: String, isFile: Bool)] in
+      let place = prefix + name
+      let type = kind(of: place)
+      if type == .typeRegular { return [(place, name, true)] }
+      guard type == .typeDirectory else { return [] }
+      return [(place, name, false)]
+        + (depth + 1 < Self.maxDepth ? entries(below: place, depth: depth + 1) : [])
+    }
+  }
+}

@@ -1,0 +1,172 @@
+import WeaviateTriage
+import Analysis
+import ComposeChecks
+import ComposeFile
+import Docker
+import EvidenceFiles
+package import Live
+import LogStream
+import Weaviate
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// What a running engine and running nodes say about a stack, beside its logs.
+package struct LiveEvidence {
+  package let program: DockerProgram
+  package let environment: [String: String]
+  /// Compose files that the user named; else those that the containers' labels name.
+  package var composeFiles: [String] = []
+  /// The key for nodes; nil for none.
+  package var bearer: String?
+  /// Whether a node that refuses a request gets the key from its own container.
+  package var usesContainerKeys = true
+
+  package init(
+    program: DockerProgram, environment: [String: String], composeFiles: [String] = [],
+    bearer: String? = nil, usesContainerKeys: Bool = true
+  ) {
+    self.program = program
+    self.environment = environment
+    self.composeFiles = composeFiles
+    self.bearer = bearer
+    self.usesContainerKeys = usesContainerKeys
+  }
+
+  /// What engine and nodes answered at one time.
+  struct Reading: Sendable {
+    var inspections: [ContainerInspection] = []
+    var answers: [SavedResponse] = []
+    var problems: [String] = []
+  }
+
+  /// Asks the engine about containers, and Weaviate nodes about their cluster.
+  ///
+  /// Blocks up to the time-outs of what it asks; never throws: what is missing is a problem.
+  func read(_ containers: [String], asksNodes: Bool) -> Reading {
+    var reading = Reading()
+    if !containers.isEmpty {
+      do {
+        reading.inspections = Self.separatingProjects(
+          try ContainerInspection.list(json: try program.ask(.inspect(containers))))
+      } catch let failure as DockerProgram.Failure {
+        reading.problems.append("docker inspect: \(failure.reason)")
+      } catch {
+        reading.problems.append("docker inspect: its output cannot be read: \(error)")
+      }
+    }
+    if asksNodes { reading.answers = answers(of: reading.inspections, timeout: 8) }
+    return reading
+  }
+
+  /// Containers whose services have names of their own, whatever project they are of.
+  static func separatingProjects(_ list: [ContainerInspection]) -> [ContainerInspection] {
+    EngineRecords(inspections: .init(list)).separatingProjects(home: nil).inspections.values
+  }
+
+  /// Puts a reading together with the compose files on this machine.
+  func evidence(of reading: Reading) -> StackEvidence {
+    var evidence = StackEvidence(product: WeaviateAnalyzer(responses: reading.answers))
+    evidence.engine.inspections = .init(reading.inspections, source: "docker inspect")
+    evidence.problems = reading.problems
+    readCompose(reading.inspections, into: &evidence)
+    return evidence
+  }
+
+  // MARK: Compose
+
+  /// The labels that compose puts on its containers (`docker/compose pkg/api/labels.go`).
+  private static let filesLabel = "com.docker.compose.project.config_files"
+  private static let folderLabel = "com.docker.compose.project.working_dir"
+
+  /// The compose files of the containers, as far as they are on this machine.
+  static func composeFiles(_ inspections: [ContainerInspection]) -> [String] {
+    for container in inspections {
+      guard let list = container.labels[filesLabel] else { continue }
+      let folder = container.labels[folderLabel] ?? ""
+      // Compose 2 writes absolute paths, in which a comma may stand.
+      let names =
+        list.hasPrefix("/")
+        ? list.dropFirst().split(separator: ",/").map { "/\($0)" }
+        : list.split(separator: ",").map(String.init)
+      let files = names.map { file in
+        file.hasPrefix("/") || folder.isEmpty ? file : "\(folder)/\(file)"
+      }
+      let found = files.filter { FileManager.default.isReadableFile(atPath: $0) }
+      if !found.isEmpty, found.count == files.count { return found }
+    }
+    return []
+  }
+
+  private func readCompose(
+    _ inspections: [ContainerInspection], into evidence: inout StackEvidence
+  ) {
+    let files = composeFiles.isEmpty ? Self.composeFiles(inspections) : composeFiles
+    guard let first = files.first else { return }
+    let folder = first.lastIndex(of: "/").map { String(first[...$0]) } ?? ""
+    let names = files.map { $0.hasPrefix(folder) ? String($0.dropFirst(folder.count)) : $0 }
+    let read: ComposeProject.FileReader = { path in
+      let place = path.hasPrefix("/") ? path : folder + path
+      return (try? DescriptorSource(path: place).bytes(limit: 4 << 20)).map(PlainText.utf8)
+    }
+    let project = ComposeProject(
+      files: names, environment: environment,
+      environmentFiles: ProjectLabels(inspections).environmentFiles,
+      folder: ProjectLabels(inspections).name ?? folder.split(separator: "/").last.map(String.init),
+      readFile: read)
+    evidence.notices += project.warnings.prefix(20).map { "\($0)" }
+    guard !project.services.isEmpty else { return }
+    evidence.project = project
+    evidence.readFile = read
+  }
+
+  // MARK: Nodes
+
+  /// The running nodes, each with its address from this machine or nil.
+  ///
+  /// They are the containers of a known image, and the services that the compose file has as
+  /// Weaviate, whatever their image is called.
+  func nodes(_ inspections: [ContainerInspection]) -> [(service: String, endpoint: NodeEndpoint?)] {
+    var evidence = StackEvidence(product: WeaviateAnalyzer())
+    readCompose(inspections, into: &evidence)
+    let members = evidence.project?.weaviateClusters.max { $0.count < $1.count } ?? []
+    let containers = inspections.filter { container in
+      container.state.isRunning
+        && (container.isWeaviate
+          || members.contains { $0.service == container.service })
+    }
+    guard !containers.isEmpty else { return [] }
+    let routes = NodeRoutes(program, environment)
+    return containers.map { container in
+      let member = members.first { $0.service == container.service }
+      let node = container.variable("CLUSTER_HOSTNAME") ?? member?.node
+      let endpoint = routes.base(of: container, declared: member?.restPort).map {
+        NodeEndpoint(service: container.service, node: node, base: $0)
+      }
+      return (container.service, endpoint)
+    }
+  }
+
+  /// The running nodes that this machine reaches.
+  func endpoints(_ inspections: [ContainerInspection]) -> [NodeEndpoint] {
+    nodes(inspections).compactMap(\.endpoint)
+  }
+
+  /// The responses of the running nodes, with a timeout in seconds for each.
+  func answers(of inspections: [ContainerInspection], timeout: Double) -> [SavedResponse] {
+    let endpoints = endpoints(inspections)
+    guard !endpoints.isEmpty else { return [] }
+    var inquiry = NodeQuery(
+      endpoints, transport: WebTransport(environment: environment), bearer: bearer)
+    inquiry.timeout = timeout
+    if usesContainerKeys {
+      inquiry.ownKeys = { [environment] in
+        ClusterContainerKeys.keys(for: $0, inspections, environment)
+      }
+    }
+    return inquiry.run().answers
+  }
+}

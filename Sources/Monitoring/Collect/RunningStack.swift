@@ -1,0 +1,103 @@
+import Docker
+package import Live
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// Containers as `analyze` reads them where the user names no file: collected into a bundle that is
+/// gone when the analysis is done.
+package struct RunningStack {
+  private var source: LiveEvidence
+  private let folder: String?
+  private let names: [String]
+  /// Whether checks may run read-only programs inside containers.
+  package var allowsExec = false
+
+  /// Each log is read up to so many bytes, the newest.
+  private static let logLimit = 64 << 20
+
+  /// The stack of the compose file in a folder.
+  package init(folder: String, _ environment: [String: String]) {
+    source = Self.source(environment)
+    self.folder = folder
+    names = []
+  }
+
+  /// The containers that a word stands for: a container's name or id, a compose service or project.
+  ///
+  /// - Throws: Why the engine does not say.
+  package init?(named word: String, _ environment: [String: String]) throws(DockerProgram.Failure) {
+    source = Self.source(environment)
+    folder = nil
+    let listed = ListedContainer.list(try source.program.ask(.list(ContainerChoice())))
+    names = listed.filter { container in
+      [container.name, container.service, container.project].contains(word)
+        || word.utf8.count >= 12 && container.id.hasPrefix(word)
+    }.map(\.name)
+    guard !names.isEmpty else { return nil }
+  }
+
+  /// The same stack, with the API keys that the options choose.
+  package func using(key: String?, usesContainerKeys: Bool) -> RunningStack {
+    var stack = self
+    (stack.source.bearer, stack.source.usesContainerKeys) = (key, usesContainerKeys)
+    return stack
+  }
+
+  /// What a file says of the containers that were asked for: the engine's lists speak of all.
+  private static func lines(of member: SupportBundle.Member, about ids: [[UInt8]]) -> [UInt8] {
+    guard !ids.isEmpty, ["ps.jsonl", "events.jsonl"].contains(member.name) else {
+      return member.bytes
+    }
+    let lines = member.bytes.split(separator: UInt8(ascii: "\n"))
+    let own = lines.filter { line in ids.contains { !line.ranges(of: $0).isEmpty } }
+    return own.flatMap { $0 + [UInt8(ascii: "\n")] }
+  }
+
+  private static func source(_ environment: [String: String]) -> LiveEvidence {
+    LiveEvidence(
+      program: DockerProgram(environment: environment), environment: environment,
+      bearer: environment["WEAVIATE_API_KEY"] ?? environment["WEAVIATE_TOKEN"])
+  }
+
+  /// Collects what the engine and the nodes say, and calls `body` with the path of the bundle.
+  ///
+  /// - Parameters:
+  ///   - progress: Is told what is read.
+  ///   - body: Also takes what could not be read.
+  /// - Returns: What `body` gives.
+  /// - Throws: Why nothing can be collected.
+  package func withBundle<Value>(
+    progress: (String) -> Void, _ body: (String, [String]) -> Value
+  ) throws(DockerProgram.Failure) -> Value {
+    // The report hides secrets; the bundle is for this process alone.
+    var collection = SupportBundle(
+      source, choice: ContainerChoice(), folder: folder, names: names, since: nil,
+      logLimit: Self.logLimit, isRedacted: false)
+    collection.allowsExec = allowsExec
+    try collection.read(progress: progress)
+    let place = source.environment["TMPDIR"] ?? "/tmp"
+    let path = "\(place)/logtriage-\(UUID().uuidString).tar"
+    TemporaryFiles.add(path)
+    defer {
+      try? FileManager.default.removeItem(atPath: path)
+      TemporaryFiles.forget(path)
+    }
+    do {
+      let archive = try TarWriter(path: path, time: Int(Date().timeIntervalSince1970))
+      let ids = names.isEmpty ? [] : collection.inspections.map { Array($0.id.utf8.prefix(12)) }
+      for member in collection.members {
+        try archive.add(member.name, Self.lines(of: member, about: ids))
+      }
+      try archive.finish()
+    } catch {
+      throw DockerProgram.Failure(reason: "\(error.reason); TMPDIR names another folder")
+    }
+    return body(
+      path,
+      collection.members.compactMap { member in member.problem.map { "\(member.name): \($0)" } })
+  }
+}

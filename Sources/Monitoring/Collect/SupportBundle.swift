@@ -1,0 +1,260 @@
+import Analysis
+import Docker
+import Findings
+package import Live
+import Redaction
+import Weaviate
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// Everything of a stack that a diagnosis needs, redacted, as the members of an archive.
+///
+/// Each part is read by itself: what fails is a line of the manifest, and the rest goes on.
+package struct SupportBundle {
+  /// One file of the archive.
+  package struct Member {
+    package var name: String
+    package var bytes: [UInt8]
+    /// What is missing of it, or why it is not there.
+    package var problem: String?
+    /// Bytes of the source before older ones were left out; nil where it is whole.
+    var total: Int?
+    /// Whether all of it is a secret, such as a password file.
+    var isSecret = false
+  }
+
+  let source: LiveEvidence
+  /// Narrowed to the folder's project where there is a folder.
+  private(set) var choice: ContainerChoice
+  /// The folder whose compose project is meant; nil for the containers of all projects.
+  let folder: String?
+  /// Containers that run beside the folder's project, by project; empty for those of none.
+  package private(set) var leftOut: [String: Int] = [:]
+  let names: [String]
+  let since: String?
+  /// Bytes of each log at most, the newest kept.
+  let logLimit: Int
+  let isRedacted: Bool
+  /// Whether checks may run read-only programs inside containers.
+  package var allowsExec = false
+
+  package private(set) var members: [Member] = []
+  private(set) var inspections: [ContainerInspection] = []
+  private var redactor = Redactor()
+
+  /// Seconds for one log.
+  private static let logSeconds = 60.0
+  /// Bytes of all logs together, at most.
+  private static let allLogsLimit = 512 << 20
+
+  package init(
+    _ source: LiveEvidence, choice: ContainerChoice, folder: String? = nil, names: [String],
+    since: String?, logLimit: Int, isRedacted: Bool
+  ) {
+    self.source = source
+    self.choice = choice
+    self.folder = folder
+    self.names = names
+    self.since = since
+    self.logLimit = logLimit
+    self.isRedacted = isRedacted
+  }
+
+  /// Reads all parts.
+  ///
+  /// - Throws: Why the engine does not answer: without containers there is nothing to collect.
+  package mutating func read(progress: (String) -> Void) throws(DockerProgram.Failure) {
+    var list = try source.program.ask(.list(choice))
+    if let folder {
+      let all = ListedContainer.list(list)
+      guard let project = FolderProject.name(of: folder, all) else {
+        throw DockerProgram.Failure(
+          reason: "no containers found for this folder's compose file; use --all to include "
+            + "other projects")
+      }
+      for container in all where container.project != project && container.status == "running" {
+        leftOut[container.project ?? "", default: 0] += 1
+      }
+      choice.project = project
+      list = try source.program.ask(.list(choice))
+    }
+    let chosen = ListedContainer.list(list).filter { container in
+      names.isEmpty
+        || names.contains { [container.name, container.service, container.id].contains($0) }
+    }
+    guard !chosen.isEmpty else {
+      throw DockerProgram.Failure(reason: "no such container; see docker ps --all")
+    }
+    var parts: [Member] = [Member(name: "ps.jsonl", bytes: ListedContainer.lines(list))]
+    parts += readInspections(chosen.map(\.id))
+    progress("checking containers")
+    parts += readChecks()
+    let evidence = source.evidence(of: .init(inspections: inspections))
+    let composeFiles = source.composeFiles + LiveEvidence.composeFiles(inspections)
+    parts += ProjectMembers.all(of: evidence, composeFile: composeFiles.first)
+    parts += readEngine()
+    progress("asking nodes")
+    parts += readResponses() + unreachedNodes()
+    // All logs together are held in memory.
+    let limit = min(logLimit, Self.allLogsLimit / max(1, chosen.count))
+    for container in chosen {
+      progress("reading the log of \(container.name)")
+      parts.append(readLog(container, limit))
+    }
+    parts.append(readHost(info: parts.first { $0.name == "engine-info.json" }?.bytes ?? []))
+    members = redacted(parts)
+    members.append(Member(name: "manifest.json", bytes: manifest()))
+  }
+
+  // MARK: Parts
+
+  private mutating func readInspections(_ ids: [String]) -> [Member] {
+    let name = "inspect.json"
+    do {
+      let bytes = try source.program.ask(.inspect(ids))
+      inspections = LiveEvidence.separatingProjects(
+        (try? ContainerInspection.list(json: bytes)) ?? [])
+      let problem = inspections.isEmpty ? "the response cannot be read" : nil
+      return [Member(name: name, bytes: bytes, problem: problem)]
+    } catch {
+      return [Member(name: name, bytes: [], problem: error.reason)]
+    }
+  }
+
+  private func readChecks() -> [Member] {
+    let now = Timestamp(nanoseconds: Int64(Date().timeIntervalSince1970 * 1e9))
+    let checks = StackChecker(source.program, allowsExec: allowsExec).check(inspections, now: now)
+    return checks.isEmpty ? [] : [Member(name: ChecksFile.name, bytes: ChecksFile(checks).json)]
+  }
+
+  private func readEngine() -> [Member] {
+    let questions: [(String, DockerInvocation)] = [
+      // Podman gives nothing until "0s".
+      ("events.jsonl", .events(choice, since: since ?? "24h", until: "1s")),
+      ("engine-info.json", .info), ("engine-version.json", .version),
+    ]
+    return questions.map { name, question in
+      do throws(DockerProgram.Failure) {
+        return Member(name: name, bytes: try source.program.ask(question))
+      } catch {
+        return Member(name: name, bytes: [], problem: error.reason)
+      }
+    }
+  }
+
+  private func readLog(_ container: ListedContainer, _ limit: Int) -> Member {
+    let driver = inspections.first { $0.id == container.id }?.logDriver ?? ""
+    let part = LogTail.read(
+      container.id, source.program, driver: driver, since: since, limit: limit,
+      seconds: Self.logSeconds)
+    let service = inspections.first { $0.id == container.id }?.service ?? container.service
+    let isAlone = inspections.count { $0.service == service } <= 1
+    let name = service.isEmpty || !isAlone ? container.name : service
+    return Member(
+      name: "logs/\(Self.fileName(name)).log", bytes: part.bytes, problem: part.problem,
+      total: part.total > part.bytes.count ? part.total : nil)
+  }
+
+  private func readResponses() -> [Member] {
+    source.answers(of: inspections, timeout: 10).flatMap { answer -> [Member] in
+      let stem = "api/\(Self.fileName(answer.service))/\(Self.fileName(answer.question.name))"
+      let kind = (200..<300).contains(answer.status) ? "json" : "txt"
+      return [
+        Member(
+          name: "\(stem).\(kind)", bytes: answer.body,
+          problem: answer.status == 0 ? String(decoding: answer.body, as: UTF8.self) : nil),
+        Member(name: "\(stem).status", bytes: Array("\(answer.status)\n".utf8)),
+      ]
+    }
+  }
+
+  private func unreachedNodes() -> [Member] {
+    source.nodes(inspections).filter { $0.endpoint == nil }.map { node in
+      Member(
+        name: "api/\(Self.fileName(node.service))/not-asked", bytes: [],
+        problem: "this machine has no route to its API; publish its port, or use `logtriage "
+          + "cluster --node URL`")
+    }
+  }
+
+  private func readHost(info: [UInt8]) -> Member {
+    let facts = HostFacts.read(
+      of: EngineInfo(json: info), at: EngineLocation(environment: source.environment))
+    let note = ["note": "the engine runs on another machine; see engine-info.json"]
+    return Member(name: "host.json", bytes: facts.map { Self.json($0) } ?? Self.json(note))
+  }
+
+  // MARK: Redaction
+
+  private mutating func redacted(_ parts: [Member]) -> [Member] {
+    guard isRedacted else { return parts }
+    redactor.keep(inspections.flatMap { [$0.service, $0.name] })
+    // Settings first: they name the passwords that logs repeat bare.
+    for part in parts where !part.name.hasPrefix("logs/") {
+      let text = String(decoding: part.bytes, as: UTF8.self)
+      redactor.learn(text)
+      guard part.isSecret else { continue }
+      for line in text.split(whereSeparator: \.isNewline) { redactor.learn(secret: String(line)) }
+    }
+    return parts.map { part in
+      var part = part
+      guard !part.isSecret else {
+        part.bytes = Array(redactor.hide(lines: String(decoding: part.bytes, as: UTF8.self)).utf8)
+        return part
+      }
+      var pieces = TextPieces(HeldSource(part.bytes))
+      part.bytes = []
+      while let piece = try? pieces.next() { part.bytes += redactor.redact(piece) }
+      part.problem = part.problem.map { redactor.redact($0) }
+      return part
+    }
+  }
+
+  // MARK: Manifest
+
+  private struct Manifest: Encodable {
+    struct File: Encodable {
+      var name: String
+      var bytes: Int
+      var problem: String?
+      var leftOutBytes: Int?
+    }
+
+    var schema = "logtriage.collection/1"
+    var version = Release.version
+    var made = Date().ISO8601Format()
+    var redacted: [String: Int]?
+    var containers: [String]
+    var files: [File]
+  }
+
+  private func manifest() -> [UInt8] {
+    Self.json(
+      Manifest(
+        redacted: isRedacted ? redactor.counts : nil, containers: inspections.map(\.name).sorted(),
+        files: members.map { member in
+          Manifest.File(
+            name: member.name, bytes: member.bytes.count, problem: member.problem,
+            leftOutBytes: member.total.map { max(0, $0 - member.bytes.count) })
+        }))
+  }
+
+  private static func json(_ value: some Encodable) -> [UInt8] {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
+    return (try? encoder.encode(value)).map { Array($0) + [0x0a] } ?? []
+  }
+
+  /// A name that stays in its folder.
+  private static func fileName(_ text: String) -> String {
+    let safe = text.map {
+      $0.isASCII && ($0.isLetter || $0.isNumber || "_.-".contains($0)) ? $0 : "-"
+    }
+    let name = String(safe.prefix(120))
+    return name.allSatisfy { $0 == "." } ? "-" : name
+  }
+}

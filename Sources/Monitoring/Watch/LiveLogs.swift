@@ -1,0 +1,202 @@
+import Analysis
+import Failures
+import Findings
+import LogImport
+import LogStream
+import ReportModel
+import Signatures
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// The logs of followed containers on their way into the analysis.
+struct LiveLogs {
+  private let index: SignatureIndex
+  private var part: LogPart
+  private var images: [(service: String, image: String)] = []
+  private var readers: [String: LogReader] = [:]
+  private var services: [String: String] = [:]
+  private var recent: [String: RecentLines] = [:]
+  /// Bytes read so far, by service.
+  private var bytes: [String: Int] = [:]
+  private var paste = PasteStream()
+  private var namesContainers = false
+  /// When bytes of a container came last, to hand out what waits for a next line.
+  private var touched: [String: ContinuousClock.Instant] = [:]
+  /// Records so far.
+  private(set) var records = 0
+  /// Changes whenever a record matches a signature or is an error that none matches.
+  private(set) var loud = 0
+  /// Ends that compose told between the lines, since the last look: service and status.
+  private(set) var ends: [(service: String, status: Int)] = []
+
+  /// After so long without another line a record is whole.
+  private static let silence = Duration.milliseconds(250)
+  /// The name of what is piped in and names no container.
+  private static let unnamed = "input"
+
+  init(_ index: SignatureIndex) {
+    self.index = index
+    part = LogPart(LogName(paths: [], isCombined: true), index)
+  }
+
+  /// What the logs say so far.
+  var pass: LogPass {
+    let services = part.spans.map { ($0.service, $0.service) }
+    let names = LogPass.Names(
+      services: Dictionary(services) { first, _ in first }, images: images)
+    return LogPass([part], index, names: names)
+  }
+
+  /// What was read, one input for each service.
+  var inputs: [TriageReport.Input] {
+    part.spans.map { span in
+      TriageReport.Input(
+        path: "logs/\(span.service).log", format: "docker logs", bytes: bytes[span.service] ?? 0,
+        lines: span.records, records: span.records)
+    }
+  }
+
+  /// What compose itself said.
+  var composeWords: [UInt8] { paste.messages }
+
+  /// The services that said something.
+  var speakers: [String] { part.spans.map(\.service).sorted() }
+
+  /// Records of a service so far.
+  func records(of service: String) -> Int {
+    part.spans.first { $0.service == service }?.records ?? 0
+  }
+
+  /// Errors so far, by service.
+  var errors: [String: Int] {
+    Dictionary(part.spans.map { ($0.service, Self.errors($0)) }) { $0 + $1 }
+  }
+
+  private static func errors(_ span: ServiceLog) -> Int {
+    (span.levels["error"] ?? 0) + (span.levels["fatal"] ?? 0)
+  }
+
+  /// Tells which service a container belongs to, and which image it runs.
+  mutating func note(_ id: String, service: String, image: String) {
+    if !service.isEmpty { services[id] = service }
+    guard !service.isEmpty, !image.isEmpty,
+      !images.contains(where: { $0.service == service && $0.image == image })
+    else { return }
+    images.append((service, image))
+  }
+
+  /// The service of a container, or the start of its id.
+  func service(of id: String) -> String { services[id] ?? String(id.prefix(12)) }
+
+  // MARK: What a service said
+
+  /// The last lines of a service as they came, the oldest first.
+  func lastLines(of service: String) -> [String] { recent[service]?.lines ?? [] }
+
+  /// Forgets the symptoms of a service whose new container has not written yet.
+  ///
+  /// Findings stay, with their times.
+  mutating func forgetSymptoms(of service: String, before container: String) {
+    if readers[container] == nil { part.failures[service] = nil }
+  }
+
+  // MARK: Reading
+
+  /// Takes whole lines of a container.
+  mutating func take(_ bytes: UnsafeRawBufferPointer, of id: String) {
+    let service = service(of: id)
+    let reader = readers[id] ?? LogReader(options: Self.options(service))
+    readers[id] = reader
+    touched[id] = .now
+    recent[service, default: RecentLines()].add(bytes)
+    self.bytes[service, default: 0] += bytes.count
+    reader.consume(ByteText(bytes)) { accept($0, service) }
+  }
+
+  /// Takes bytes of a stream that names its containers itself, such as compose's output.
+  mutating func takeCombined(_ bytes: UnsafeRawBufferPointer) {
+    paste.pass(ByteText(bytes)).withUnsafeBytes { if !$0.isEmpty { readCombined($0) } }
+  }
+
+  private mutating func readCombined(_ bytes: UnsafeRawBufferPointer) {
+    let reader = readers["-"] ?? LogReader(options: Self.options(nil))
+    readers["-"] = reader
+    touched["-"] = .now
+    if paste.hasPrefixes { reader.expectComposePrefixes() }
+    reader.consume(ByteText(bytes)) { acceptCombined($0) }
+  }
+
+  /// Hands out what a container said last, because its run has ended.
+  mutating func endRun(of id: String) {
+    let service = service(of: id)
+    readers[id]?.flush { accept($0, service) }
+    touched[id] = nil
+  }
+
+  /// Lets go of a container that is gone; what it said stays in the analysis.
+  mutating func forget(_ id: String) {
+    endRun(of: id)
+    readers[id] = nil
+  }
+
+  /// Hands out records that nothing followed for a while.
+  mutating func settle(_ now: ContinuousClock.Instant = .now) {
+    for (id, time) in touched where now - time > Self.silence {
+      touched[id] = nil
+      let service = service(of: id)
+      readers[id]?.flush { record in
+        if id == "-" { acceptCombined(record) } else { accept(record, service) }
+      }
+    }
+  }
+
+  /// Ends a stream: its last line needs no line feed.
+  mutating func finishCombined() {
+    paste.finish().withUnsafeBytes { if !$0.isEmpty { readCombined($0) } }
+    readers["-"]?.finish { acceptCombined($0) }
+  }
+
+  /// The ends that compose told since the last call.
+  mutating func takeEnds() -> [(service: String, status: Int)] {
+    defer { ends = [] }
+    return ends
+  }
+
+  private static func options(_ service: String?) -> LogReader.Options {
+    var options = LogReader.Options(container: service)
+    options.isLive = true
+    return options
+  }
+
+  private mutating func acceptCombined(_ record: Record) {
+    if let (name, end) = LogPart.end(in: record, path: "-") {
+      let service = ContainerName.service(from: name)
+      part.failures[service, default: FailureTally()].end(end)
+      ends.append((service, end.status))
+      return
+    }
+    guard record.container != nil || !namesContainers else {
+      // Between the lines of containers only compose itself speaks without a name.
+      return paste.note(record.text)
+    }
+    namesContainers = record.container != nil
+    let service = record.container.map(ContainerName.service) ?? Self.unnamed
+    record.text.withBytes { text in
+      recent[service, default: RecentLines()].add(line: text)
+      bytes[service, default: 0] += text.count
+    }
+    // What says no time is said now.
+    var record = record
+    record.time = record.time ?? Int64(Date().timeIntervalSince1970 * 1e9)
+    accept(record, service)
+  }
+
+  private mutating func accept(_ record: Record, _ service: String) {
+    records += 1
+    if part.take(record, path: "logs/\(service).log", container: service) { loud += 1 }
+  }
+}

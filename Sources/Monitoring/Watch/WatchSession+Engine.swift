@@ -1,0 +1,249 @@
+import WeaviateTriage
+import Analysis
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Live
+import Redaction
+import Rendering
+
+/// What the engine tells: containers, their events, what they use.
+extension WatchSession {
+  /// Containers are asked about this often at most.
+  private static let inspectEvery = Duration.seconds(1)
+  /// A start that fails is no event; so long behind the last one all is asked again.
+  private static let inspectBehind = Duration.seconds(3)
+  /// Nodes this often, after something happened and while something is wrong.
+  private static let nodesEvery = Duration.seconds(10)
+  private static let loadEvery = Duration.seconds(5)
+
+  /// Learns what there is before the first line is read; why it cannot begin, else nil.
+  func begin(_ listed: [ListedContainer], _ follower: StackFollower) -> String? {
+    let unknown = follower.unknownNames(listed)
+    if !unknown.isEmpty {
+      let there = Set(listed.map { $0.service.isEmpty ? $0.name : $0.service }).sorted()
+      let names = there.prefix(20).joined(separator: ", ")
+      let rest = there.count > 20 ? " and \(there.count - 20) more" : ""
+      let found = there.isEmpty ? "there are no containers" : "available: \(names)\(rest)"
+      let text = "no container or service is called \(unknown.joined(separator: ", ")); \(found)"
+      // Without a name, those that are made later join in.
+      guard unknown.count < options.names.count else { return text }
+      display.note(text)
+    } else if listed.isEmpty {
+      display.note("no containers yet; new ones will be added automatically")
+    }
+    // Containers that were removed before the watch began are no part of this stack.
+    let there = Set(listed.map(\.id))
+    for event in follower.history() where there.contains(event.container) { keep(event) }
+    let asked = now
+    take(source.read(follower.containers, asksNodes: false), asked: asked)
+    wantsInspection = true
+    return nil
+  }
+
+  private func keep(_ event: ContainerEvent) {
+    if events.count >= ContainerEvent.maxEvents { events.removeFirst(1000) }
+    events.append(event)
+    stack.take(event)
+  }
+
+  // MARK: Asking
+
+  /// Takes what was asked on other threads, and asks again where it is time.
+  func readEngine(_ moment: ContinuousClock.Instant) {
+    guard !options.readsInput else { return }
+    if let read = inspecting.take() {
+      stack.drop(read.gone)
+      take(read.reading, asked: read.asked)
+    }
+    if let read = askingNodes.take() {
+      evidence.product = WeaviateAnalyzer(responses: read.answers)
+      changes()
+    }
+    if let list = measuring.take() {
+      loads = Dictionary(list.map { ($0.id, $0) }) { first, _ in first }
+    }
+    let containers = stack.containers
+    guard !containers.isEmpty else { return }
+    if let time = happened, moment - time >= Self.inspectBehind {
+      (happened, wantsInspection) = (nil, true)
+    }
+    if wantsInspection, moment - inspected >= Self.inspectEvery {
+      let asked = now
+      let isBegun = inspecting.begin { [source] in
+        let reading = source.read(containers, asksNodes: false)
+        guard reading.inspections.isEmpty,
+          let listed = try? source.program.ask(.list(ContainerChoice()))
+        else { return (reading, asked, []) }
+        // One that is gone makes the engine refuse the whole question.
+        let there = Set(ListedContainer.list(listed).map(\.id))
+        let left = containers.filter(there.contains)
+        return (
+          source.read(left, asksNodes: false), asked, containers.filter { !there.contains($0) }
+        )
+      }
+      if isBegun { (inspected, wantsInspection) = (moment, false) }
+    }
+    let isWell = present?.assessment.verdict == .healthy
+    if options.asksNodes, wantsNodes || !isWell,
+      nodesAsked.map({ moment - $0 >= Self.nodesEvery }) ?? true,
+      askingNodes.begin({ [source] in source.read(containers, asksNodes: true) })
+    {
+      (nodesAsked, wantsNodes) = (moment, false)
+    }
+    if display.showsLoad, measured.map({ moment - $0 >= Self.loadEvery }) ?? true {
+      let running = stack.inspections.filter(\.state.isUp).map(\.id)
+      let isBegun = measuring.begin { [source] in
+        (try? source.program.ask(.load(running), seconds: 8)).map { ContainerLoad.list($0) } ?? []
+      }
+      if isBegun { measured = moment }
+    }
+  }
+
+  /// Takes an answer about containers.
+  func take(_ reading: LiveEvidence.Reading, asked: Timestamp) {
+    guard !reading.inspections.isEmpty else {
+      evidence.problems = reading.problems
+      return
+    }
+    let product = evidence.product
+    evidence = source.evidence(of: reading)
+    evidence.product = product
+    learnSecrets(reading.inspections)
+    for container in reading.inspections {
+      logs.note(container.id, service: container.service, image: container.image)
+    }
+    stack.take(reading.inspections, askedAt: asked)
+    changes()
+  }
+
+  /// Learns the passwords of settings, which a log may repeat bare.
+  private func learnSecrets(_ containers: [ContainerInspection]) {
+    for container in containers {
+      redactor?.keep([container.service, container.name])
+      redactor?.learn(container.environment.joined(separator: "\n"))
+    }
+    for file in evidence.project?.files ?? [] {
+      guard let bytes = evidence.readFile(file) else { continue }
+      redactor?.learn(String(decoding: bytes, as: UTF8.self))
+    }
+  }
+
+  // MARK: News
+
+  func take(_ news: StackEvent) {
+    switch news {
+    case .lines(let id, let bytes): logs.take(bytes, of: id)
+    case .runEnded(let id): logs.endRun(of: id)
+    case .logBroken(let id, let why, let losesLines):
+      let reason = redactor?.redact(why) ?? why
+      let name = logs.service(of: id)
+      if losesLines {
+        let text = "the log of \(name) is damaged (\(reason)); lines are missing, new ones are read"
+        if damagedLogs[id] == nil { display.note(text) }
+        damagedLogs[id] = text
+        problem = text
+        changes()
+      } else {
+        display.note("the log of \(name) broke off (\(reason)); it continues where it stopped")
+      }
+    case .event(let event, _): take(event)
+    case .engineLost(let delay, let why):
+      display.note("the engine does not answer (\(why)); retrying in \(delay) s")
+    case .engineBack(let containers):
+      stack.drop(stack.containers.filter { !containers.contains($0) })
+      display.note("the engine answers again; each log continues where it stopped")
+      (wantsInspection, wantsNodes) = (true, true)
+    }
+  }
+
+  private func take(_ event: ContainerEvent) {
+    if let time = event.time { clock.sees(time, at: Self.ownTime) }
+    let before = stack.container(event.container)
+    keep(event)
+    changes()
+    happened = .now
+    logs.note(event.container, service: event.service, image: event.image)
+    if let change = change(event, before) { display.show(change) }
+    switch event.action {
+    case "start":
+      // The lines of a container that was replaced say nothing of the new one.
+      let isReplacement = !stack.inspections.contains {
+        $0.service == event.service && $0.id != event.container && $0.state.isUp
+      }
+      if before?.inspection.state.started == nil, isReplacement {
+        logs.forgetSymptoms(of: logs.service(of: event.container), before: event.container)
+      }
+      (wantsInspection, wantsNodes) = (true, true)
+    case "destroy":
+      logs.forget(event.container)
+      wantsInspection = true
+    case "create", "die", "oom", "health_status": (wantsInspection, wantsNodes) = (true, true)
+    default: break
+    }
+  }
+
+  /// What an event changes for a reader; nil for events that change nothing.
+  private func change(_ event: ContainerEvent, _ before: WatchedContainer?) -> WatchChange? {
+    let service = logs.service(of: event.container)
+    let restarts = stack.container(event.container)?.inspection.restartCount
+    func change(_ word: String, _ text: String) -> WatchChange {
+      WatchChange(
+        time: event.time, service: service, container: event.name, change: word,
+        exitCode: event.exitCode, restarts: restarts, text: "\(service): \(text)")
+    }
+    switch event.action {
+    case "start":
+      let isNew = before?.inspection.state.started == nil
+      return change("started", isNew ? "started (\(event.name))" : "started again")
+    case "die":
+      let code = event.exitCode.map { "exit \($0)" } ?? "ended"
+      return before?.wasAskedToEnd == true
+        ? change("stopped", "stopped by somebody, \(code)") : change("ended", code)
+    case "oom": return change("oom", "the kernel killed a process for its memory limit")
+    case "destroy": return change("removed", "removed (\(event.name))")
+    case "health_status" where ["healthy", "unhealthy"].contains(event.detail):
+      return change(event.detail, event.detail)
+    case "pause", "unpause": return change(event.action + "d", event.action + "d")
+    default: return nil
+    }
+  }
+
+  /// Takes what a piped log tells of runs: compose says when one ends, and who speaks again runs
+  /// again.
+  func takeRunsOfInput() {
+    for (service, records) in silent where logs.records(of: service) > records {
+      silent[service] = nil
+      keep(.told("start", of: service, at: now))
+      changes()
+    }
+    for end in logs.takeEnds() { take(end: end.status, of: end.service) }
+  }
+
+  private func take(end status: Int, of service: String) {
+    // Nobody knows who sent a signal, and compose sends them when it is told to stop.
+    guard ![130, 137, 143].contains(status) else { return }
+    silent[service] = logs.records(of: service)
+    var event = ContainerEvent.told("die", of: service, at: now)
+    event.exitCode = status
+    keep(event)
+    display.show(
+      WatchChange(
+        time: now, service: service, container: service, change: "ended", exitCode: status,
+        text: "\(service): exit \(status)"))
+    changes()
+  }
+}
+
+extension ContainerEvent {
+  /// An event that a log tells of, whose container goes by the service's name.
+  fileprivate static func told(
+    _ action: String, of service: String, at time: Timestamp
+  ) -> ContainerEvent {
+    var event = ContainerEvent()
+    (event.type, event.action, event.time) = ("container", action, time)
+    (event.container, event.service, event.name) = (service, service, service)
+    return event
+  }
+}

@@ -1,0 +1,190 @@
+import Analysis
+import Diagnosis
+import Docker
+import Failures
+import Findings
+import Health
+import Live
+import Redaction
+import Rendering
+
+/// What is told to the user: findings, the diagnosis, the moment, the report.
+extension WatchSession {
+  /// So many findings and past diagnoses are kept to be shown.
+  private static let maxShown = 200
+  private static let maxHistory = 50
+  /// Seconds for which a diagnosis has to hold to be remembered.
+  private static let minEpisodeSeconds = 5.0
+
+  // MARK: Findings
+
+  /// Tells the findings that are new; those that are over will be told again when they come back.
+  func tell(_ findings: [Finding]) {
+    let ended = self.present?.outcome.ended
+    var present: [Finding] = []
+    for finding in findings {
+      if ended?.finding(finding.id, about: finding.subject)?.count == finding.count {
+        told.forget(finding)
+      } else {
+        present.append(finding)
+      }
+    }
+    // What the words of a line only hint at is weighed, and is no news.
+    present.removeAll { $0.id.hasPrefix(ServiceFailure.hintPrefix) }
+    let time = now
+    let new = told.new(of: present, least: options.least)
+    for finding in new.sorted(by: { ($0.first ?? time) < ($1.first ?? time) }) {
+      var news = WatchFinding(finding, &redactor)
+      news.first = news.first ?? time
+      newest.insert(news, at: 0)
+      if newest.count > Self.maxShown { newest.removeLast() }
+      display.show(news)
+      notifications?.announce(WatchJSON.line(news))
+    }
+  }
+
+  // MARK: Diagnosis
+
+  /// Tells which services were in trouble at the last diagnosis and work now.
+  func reportRecoveries(_ diagnosis: PresentDiagnosis) {
+    let before = present?.assessment.services ?? []
+    let troubled = Set(before.filter { $0.state.isTrouble && $0.state != .stopped }.map(\.name))
+    for service in diagnosis.assessment.services
+    where troubled.contains(service.name) && [.healthy, .recovered].contains(service.state) {
+      display.show(
+        WatchChange(
+          time: now, service: service.name, container: "", change: "recovered",
+          text: "\(service.name): well again"))
+    }
+  }
+
+  /// Tells a diagnosis if it is another than the one before.
+  func tell(_ diagnosis: PresentDiagnosis) {
+    let isNew = diagnosis.mark != shownMark
+    var next = WatchDiagnosis(
+      diagnosis.assessment, complaints: diagnosis.complaints, isTakenDown: diagnosis.isTakenDown,
+      time: now, since: shown?.since, &redactor)
+    if isNew { next.since = beginning(of: next, diagnosis) }
+    let before = shown
+    shown = next
+    if next.isFault, !diagnosis.isRecovering || worst == nil { worst = next }
+    guard isNew else { return }
+    let isFirst = shownMark.isEmpty
+    // That one of several troubles is over was told already.
+    let isLess =
+      before.map { $0.verdict == next.verdict && $0.causes.map(\.id) == next.causes.map(\.id) }
+      ?? false && !next.isTakenDown && shownTroubles.isSuperset(of: diagnosis.troubled)
+    (shownMark, shownTroubles) = (diagnosis.mark, Set(diagnosis.troubled))
+    if let before { remember(before, next) }
+    // That nothing is wrong at the start is no news.
+    if isFirst, next.verdict == .healthy, next.causes.isEmpty, !options.showsObjects { return }
+    if !isLess || options.showsObjects { display.show(next) }
+  }
+
+  /// When what holds now began, as far as it is known.
+  private func beginning(of next: WatchDiagnosis, _ diagnosis: PresentDiagnosis) -> Timestamp {
+    if let well = diagnosis.wellSince { return well }
+    // A fault that is only understood better is the same one.
+    if let shown, let since = shown.since, shown.isFault, next.isFault {
+      return since
+    }
+    guard next.isFault else { return now }
+    let services = diagnosis.assessment.incidents.compactMap(\.since)
+    let causes = diagnosis.assessment.causes.filter { $0.confidence > .possible }
+      .compactMap(\.first)
+    let first = (services + causes).min() ?? now
+    // It was well until then.
+    return max(first, shown?.since ?? first)
+  }
+
+  private func remember(_ before: WatchDiagnosis, _ next: WatchDiagnosis) {
+    guard let since = before.since, now.seconds(since: since) >= Self.minEpisodeSeconds,
+      before.isFault || before.isTakenDown, !next.isFault || next.isTakenDown
+    else { return }
+    var past = before.isFault ? worst ?? before : before
+    (past.since, worst) = (before.since, nil)
+    history.insert(WatchEpisode(past, to: next.since ?? now), at: 0)
+    if history.count > Self.maxHistory { history.removeLast() }
+  }
+
+  // MARK: The moment
+
+  func showMoment(_ moment: ContinuousClock.Instant) {
+    let seconds = (moment - traffic.at) / .seconds(1)
+    if seconds >= 0.9 {
+      traffic = (logs.records, moment, Int(Double(logs.records - traffic.records) / seconds))
+    }
+    rates.take(logs.errors, minute: Int(now.nanoseconds / 60_000_000_000))
+    var scene = WatchSnapshot()
+    scene.services = services
+    let running = scene.services.count { $0.mood != .gone }
+    scene.title =
+      (options.choice.project.map { "\($0): " } ?? "")
+      + "\(running) of \(scene.services.count) services, \(traffic.rate) lines/s, "
+      + "\(logs.records) lines"
+    scene.clock = "\(now.clock) UTC"
+    scene.diagnosis = shown
+    scene.history = history
+    scene.findings = newest
+    display.show(scene) { service in
+      self.logs.lastLines(of: service).map { self.redactor?.redact($0) ?? $0 }
+    }
+  }
+
+  private var services: [WatchSnapshot.Service] {
+    let containers = Dictionary(grouping: stack.inspections, by: \.service)
+    let statuses = Dictionary((present?.assessment.services ?? []).map { ($0.name, $0) }) { $1 }
+    let names = options.readsInput ? logs.speakers : containers.keys.sorted()
+    return names.map { name in
+      let own = containers[name] ?? []
+      let load = own.compactMap { loads[$0.id] ?? loads[String($0.id.prefix(12))] }.first
+      let state = statuses[name]?.state ?? .unknown
+      return WatchSnapshot.Service(
+        name: name, state: state.rawValue, mood: state.mood,
+        restarts: own.map(\.restartCount).max() ?? 0, errors: rates.errors(of: name),
+        processor: load?.processor ?? "", memory: load?.memory ?? "")
+    }
+  }
+
+  // MARK: The report
+
+  /// Writes the report that a key asked for.
+  func writeRequestedReport() {
+    let stamp = now.description.prefix(19).filter { $0 != ":" }
+    writeReport(to: options.report ?? "logtriage-\(stamp).html")
+  }
+
+  /// Writes the report's file, if one is wanted.
+  func writeReport() { if let path = options.report { writeReport(to: path) } }
+
+  private func writeReport(to path: String) {
+    conclude()
+    guard let report = present?.outcome.report else { return }
+    do {
+      try WatchReport.text(report, for: path, redactor).writeDefused(to: path)
+      display.note("the report is in \(path)")
+    } catch {
+      problem = "\(path): the report cannot be written"
+      display.note("\(path): the report cannot be written")
+    }
+  }
+
+  func reportNotificationProblem() {
+    guard let notifications else { return }
+    if let problem = notifications.problem { display.note("--on-finding: \(problem)") }
+    if notifications.dropped > 0 {
+      display.note("--on-finding: too many findings; skipped \(notifications.dropped)")
+    }
+  }
+}
+
+extension ServiceStatus.State {
+  fileprivate var mood: WatchSnapshot.Service.Status {
+    switch self {
+    case .failing, .blocked: .bad
+    case .suspect, .recovering, .starting: .odd
+    case .stopped, .completed: .gone
+    case .recovered, .healthy, .unknown: .well
+    }
+  }
+}

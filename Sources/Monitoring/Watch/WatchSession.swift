@@ -1,0 +1,229 @@
+import WeaviateTriage
+package import Analysis
+import Diagnosis
+import Docker
+import Findings
+import Live
+package import Redaction
+package import Rendering
+import ReportModel
+import Signatures
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+#if canImport(Glibc)
+import Glibc
+#elseif canImport(Musl)
+import Musl
+#else
+import Darwin
+#endif
+
+/// One watch: containers followed, findings told within a second, the diagnosis kept up to date.
+///
+/// What the engine tells is in `WatchSession+Engine`, what is told to the user in
+/// `WatchSession+Telling`.
+package final class WatchSession {
+  package let options: WatchOptions
+  let source: LiveEvidence
+  package let display: any WatchDisplay
+  let notifications: NotificationRunner?
+  /// Hides secrets in all that is told; nil where they are left in.
+  package var redactor: Redactor?
+  private let conclusion: TriageConclusion
+
+  var logs: LiveLogs
+  var stack = WatchedStack()
+  var clock = EngineClock()
+  var evidence = StackEvidence(product: WeaviateAnalyzer())
+  var events: [ContainerEvent] = []
+  /// Records of services whose end compose told and that have not spoken since.
+  var silent: [String: Int] = [:]
+
+  let inspecting = BackgroundReading<
+    (reading: LiveEvidence.Reading, asked: Timestamp, gone: [String])
+  >()
+  let askingNodes = BackgroundReading<LiveEvidence.Reading>()
+  let measuring = BackgroundReading<[ContainerLoad]>()
+  var inspected = ContinuousClock.now
+  /// When the last event came, until all was asked again behind it.
+  var happened: ContinuousClock.Instant?
+  var nodesAsked: ContinuousClock.Instant?
+  var measured: ContinuousClock.Instant?
+  var loads: [String: ContainerLoad] = [:]
+  /// What is lost of each container's log, by id.
+  var damagedLogs: [String: String] = [:]
+  var wantsInspection = false
+  var wantsNodes = true
+
+  /// What was told.
+  var told = ReportedFindings()
+  var newest: [WatchFinding] = []
+  package var present: PresentDiagnosis?
+  var shown: WatchDiagnosis?
+  var shownMark = ""
+  var shownTroubles: Set<String> = []
+  /// The last one in which a service was in trouble, not only on trial behind it.
+  var worst: WatchDiagnosis?
+  package var history: [WatchEpisode] = []
+  var rates = ErrorRates()
+  var traffic = (records: 0, at: ContinuousClock.now, rate: 0)
+  /// What kept the watch from doing all that it was asked for.
+  package var problem: String?
+
+  private let began = ContinuousClock.now
+  private var looked = ContinuousClock.now
+  private var concluded = ContinuousClock.now
+  /// The records that the last diagnosis saw: requests may fail without any loud line.
+  private var concludedRecords = 0
+  private var reportedErrors = -1
+  private var isStale = true
+  private var inputEnded = false
+
+  /// Findings are looked for this often at most; a finding is told within a second of its line.
+  private static let findingsEvery = Duration.milliseconds(200)
+  private static let diagnosisEvery = Duration.seconds(2)
+  /// While something is wrong, time alone may change what holds.
+  private static let againEvery = Duration.seconds(5)
+
+  package init(
+    _ options: WatchOptions, _ knowledge: TriageKnowledge, source: LiveEvidence,
+    display: any WatchDisplay, redactor: Redactor?
+  ) {
+    self.options = options
+    self.source = source
+    self.display = display
+    self.redactor = redactor
+    notifications = options.findingCommand.map {
+      NotificationRunner($0, environment: source.environment)
+    }
+    conclusion = TriageConclusion(knowledge)
+    logs = LiveLogs(knowledge.index)
+  }
+
+  /// The engine's time.
+  var now: Timestamp { clock.time(Self.ownTime) }
+
+  static var ownTime: Timestamp {
+    Timestamp(nanoseconds: Int64(Date().timeIntervalSince1970 * 1e9))
+  }
+
+  // MARK: The loop
+
+  /// Follows until it is told to end; nil for a good end, else why it could not begin.
+  package func run(takeReportRequest: () -> Bool, isEnded: () -> Bool) -> String? {
+    let follower = StackFollower(
+      program: source.program, choice: options.choice, names: options.names, tail: options.tail,
+      since: options.since)
+    if !options.readsInput {
+      defer { follower.stop() }
+      do {
+        if let refusal = begin(try follower.start(), follower) { return refusal }
+      } catch {
+        return "\(error.reason); for a saved log: logtriage analyze FILE"
+      }
+      loop(follower, takeReportRequest, isEnded)
+    } else {
+      loop(follower, takeReportRequest, isEnded)
+    }
+    finish()
+    return nil
+  }
+
+  private func loop(
+    _ follower: StackFollower, _ takeReportRequest: () -> Bool, _ isEnded: () -> Bool
+  ) {
+    let input = options.readsInput ? [STDIN_FILENO] : []
+    while !isEnded(), !display.isExitRequested, !isOver {
+      let ready = follower.turn(100, others: input + [display.keys].compactMap { $0 }) { take($0) }
+      if options.readsInput, ready.contains(STDIN_FILENO) { readInput() }
+      if let keys = display.keys, ready.contains(keys), display.readKeys() {
+        writeRequestedReport()
+      }
+      logs.settle()
+      if options.readsInput { takeRunsOfInput() }
+      update()
+      if takeReportRequest() { writeReport() }
+      if inputEnded { return }
+    }
+  }
+
+  private var isOver: Bool {
+    if let duration = options.duration, ContinuousClock.now - began >= .seconds(duration) {
+      return true
+    }
+    if let until = options.until, Self.ownTime >= until { return true }
+    guard let wanted = options.exitConfidence else { return false }
+    return present?.assessment.causes.contains { $0.confidence >= wanted } == true
+  }
+
+  private func readInput() {
+    var chunk = [UInt8](repeating: 0, count: 1 << 17)
+    let count = chunk.withUnsafeMutableBytes { read(STDIN_FILENO, $0.baseAddress, $0.count) }
+    if count > 0 {
+      chunk[..<count].withUnsafeBytes { logs.takeCombined($0) }
+    } else if count == 0 || errno != EINTR && errno != EAGAIN {
+      logs.finishCombined()
+      inputEnded = true
+    }
+  }
+
+  private func update() {
+    let now = ContinuousClock.now
+    readEngine(now)
+    notifications?.turn(now)
+    if logs.loud != reportedErrors, now - looked >= Self.findingsEvery {
+      reportedErrors = logs.loud
+      looked = now
+      isStale = true
+      tell(logs.pass.matcher.findings.all)
+    }
+    if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
+    if display.isDue { showMoment(now) }
+  }
+
+  /// How long after the last diagnosis the next one is due; nil while nothing can change.
+  private var pauseToDiagnosis: Duration? {
+    if isStale { return Self.diagnosisEvery }
+    return present?.assessment.verdict == .healthy && logs.records == concludedRecords
+      ? nil : Self.againEvery
+  }
+
+  /// Something changed that the next diagnosis has to know.
+  func changes() { isStale = true }
+
+  /// Diagnoses what holds now, exactly as `analyze` would.
+  func conclude() {
+    (concluded, concludedRecords) = (.now, logs.records)
+    isStale = false
+    evidence.engine.events = .init(events, source: "docker events")
+    evidence.now = now
+    if !options.readsInput {
+      evidence.engine.inspections = .init(stack.inspections, source: "docker inspect")
+    } else if !logs.composeWords.isEmpty {
+      evidence.engine.messages = .init(
+        EngineMessage.list(output: logs.composeWords), source: "docker compose")
+    }
+    evidence.isStopExpected = true
+    evidence.inputs = logs.inputs
+    evidence.problems += damagedLogs.values.filter { !evidence.problems.contains($0) }.sorted()
+    let diagnosis = PresentDiagnosis(outcome: conclusion.outcome(of: evidence, logs.pass))
+    reportRecoveries(diagnosis)
+    present = diagnosis
+    tell(diagnosis.outcome.report.findings)
+    if stack.isBetweenRuns(at: now) { changes() } else { tell(diagnosis) }
+  }
+
+  private func finish() {
+    if let read = inspecting.take() { take(read.reading, asked: read.asked) }
+    conclude()
+    display.close()
+    notifications?.finish()
+    reportNotificationProblem()
+    writeReport()
+  }
+}

@@ -1,0 +1,245 @@
+/// Hides secrets behind stable names: the same secret is `<password-1>` wherever it stands.
+///
+/// What was recognised once by its name or shape is also hidden where it stands bare, in base64 or
+/// percent-encoded, so that a text is best read twice: `learn` over all, then `redact`.
+/// Time grows linearly with the text; memory with the number of different secrets.
+package struct Redactor: Sendable {
+  /// Words that stay wherever they stand: names of services, nodes and collections.
+  private var names: Set<String>
+  private let hidesAddresses: Bool
+  /// Whether the pseudonyms tell secrets of one kind apart.
+  private let isNumbered: Bool
+  /// The kind of every secret that was recognised, whether it was hidden yet or not.
+  private var kinds: [[UInt8]: SecretKind] = [:]
+  /// The pseudonyms of the secrets that were hidden, given in the order of first use.
+  private var pseudonyms: [[UInt8]: String] = [:]
+  private var numbers: [String: Int] = [:]
+  private var known = KnownSecrets()
+  private var fragments = SecretFragments()
+  /// The secrets of texts that were read: a report is read twice, and says much more than once.
+  private var spans: [String: [SecretSpan]] = [:]
+  private static let maxSpans = 1 << 14
+  /// Longer texts are pieces of a file, which come once.
+  private static let maxSpanLength = 4096  // bytes
+
+  /// - Parameters:
+  ///   - names: Names that carry meaning; a password that equals one of them is only hidden
+  ///     where it stands as a password.
+  ///   - hidesAddresses: Whether public IP addresses are hidden too.
+  ///   - isNumbered: Whether pseudonyms have numbers. Texts that are redacted apart and put together
+  ///     later have none (`<password>`): a number would mean another secret in each.
+  package init(
+    keeping names: some Sequence<String> = [], hidesAddresses: Bool = false, isNumbered: Bool = true
+  ) {
+    self.names = Set(names)
+    self.hidesAddresses = hidesAddresses
+    self.isNumbered = isNumbered
+  }
+
+  /// Lets more names stay.
+  package mutating func keep(_ more: some Sequence<String>) {
+    names.formUnion(more)
+    spans.removeAll()
+  }
+
+  /// Lets the names of users stay that stand in a text: what somebody typed is no news to them.
+  package mutating func keepUsers(of text: String) {
+    let bytes = Array(text.utf8)
+    for span in SecretScanner.spans(in: bytes) where span.kind == .user {
+      keep([String(decoding: bytes[span.range], as: UTF8.self)])
+    }
+  }
+
+  /// Goes on counting behind the pseudonyms that stand in a text, so that a number is given once.
+  package mutating func goOn(after text: String) {
+    for part in text.split(separator: "<").dropFirst() {
+      guard let end = part.firstIndex(of: ">"), let dash = part[..<end].lastIndex(of: "-"),
+        let number = Int(part[part.index(after: dash)..<end]),
+        let kind = SecretKind(rawValue: String(part[..<dash]))
+      else { continue }
+      numbers[kind.rawValue] = max(numbers[kind.rawValue] ?? 0, min(number, 1 << 20))
+    }
+  }
+
+  /// How many different secrets of each kind were hidden.
+  package var counts: [String: Int] { numbers }
+
+  /// What each pseudonym that was given stands for: the way back from a redacted report.
+  ///
+  /// Holds the secrets themselves: only for a file that its owner alone may read. Bytes that are
+  /// no valid UTF-8 are replaced by U+FFFD. An encoded form maps back to what it encodes.
+  package var originals: [String: String] {
+    var originals: [String: String] = [:]
+    for (secret, name) in pseudonyms { originals[name] = String(decoding: secret, as: UTF8.self) }
+    return originals
+  }
+
+  /// Remembers the secrets of a text, such as a compose file, to find them in other texts.
+  package mutating func learn(_ text: String) { learn(Array(text.utf8)) }
+
+  /// Remembers the secrets of a piece of a text.
+  package mutating func learn(_ bytes: [UInt8]) {
+    for span in spans(in: bytes) { remember(bytes[span.range], span.kind) }
+  }
+
+  /// Remembers a text that is a secret as a whole, such as the content of a password file.
+  package mutating func learn(secret text: String) {
+    remember(Array(text.utf8)[...], .secret)
+  }
+
+  /// Returns a pseudonym for each line of a text that holds nothing but secrets.
+  package mutating func hide(lines text: String) -> String {
+    text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+      let bytes = Array(line.utf8)
+      let isBlank = bytes.allSatisfy(\.isSpace)
+      return isBlank ? String(line) : pseudonym(of: bytes[...], .secret)
+    }.joined(separator: "\n")
+  }
+
+  /// Returns the text with every secret replaced by its pseudonym.
+  package mutating func redact(_ text: String) -> String {
+    let bytes = Array(text.utf8)
+    return replaced(bytes, spans(in: bytes, of: text)).map { String(decoding: $0, as: UTF8.self) }
+      ?? text
+  }
+
+  /// Returns a piece of a text with every secret replaced; all other bytes stay what they are.
+  package mutating func redact(_ bytes: [UInt8]) -> [UInt8] {
+    replaced(bytes, spans(in: bytes)) ?? bytes
+  }
+
+  /// The bytes with pseudonyms at some places and for known secrets; nil where there are none.
+  private mutating func replaced(_ bytes: [UInt8], _ found: [SecretSpan]) -> [UInt8]? {
+    let replacements = places(in: bytes, found).map { place in
+      (place.range, pseudonym(of: place.secret, place.kind))
+    }
+    guard !replacements.isEmpty else { return nil }
+    var result: [UInt8] = []
+    result.reserveCapacity(bytes.count)
+    var copied = 0
+    for (range, name) in replacements {
+      result += bytes[copied..<range.lowerBound]
+      result += Self.isBareMember(range.lowerBound, of: bytes) ? "\"\(name)\"".utf8 : name.utf8
+      copied = range.upperBound
+    }
+    result += bytes[copied...]
+    return result
+  }
+
+  /// A stretch of a text to replace, and the secret that it stands for.
+  private typealias Place = (range: Range<Int>, secret: ArraySlice<UInt8>, kind: SecretKind)
+
+  /// The spans that were found and the known secrets, in order; those that overlap become one.
+  private func places(in bytes: [UInt8], _ found: [SecretSpan]) -> [Place] {
+    let repeated = (known.occurrences(in: bytes) + fragments.occurrences(in: bytes)).map {
+      (range, secret) -> Place in (range, secret[...], kinds[secret] ?? .secret)
+    }
+    let all = found.map { span -> Place in (span.range, bytes[span.range], span.kind) } + repeated
+    var places: [Place] = []
+    for place in all.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
+      guard var last = places.last, place.range.lowerBound < last.range.upperBound else {
+        places.append(place)
+        continue
+      }
+      // A long random word may be the encoded form of a known secret, which then names it.
+      if last.kind == .secret || place.range.count > last.range.count {
+        (last.secret, last.kind) = (place.secret, place.kind)
+      }
+      last.range = last.range.lowerBound..<max(last.range.upperBound, place.range.upperBound)
+      places[places.count - 1] = last
+    }
+    return places
+  }
+
+  /// Whether a value stands without quotes behind a quoted name: a number, whose pseudonym is a text.
+  private static func isBareMember(_ start: Int, of bytes: [UInt8]) -> Bool {
+    let isBlank: (UInt8) -> Bool = { $0 == 0x20 || $0 == 0x09 }
+    let before = bytes[..<start].suffix(64)
+    guard let colon = before.lastIndex(where: { !isBlank($0) }), bytes[colon] == UInt8(ascii: ":"),
+      let quote = before[..<colon].lastIndex(where: { !isBlank($0) })
+    else { return false }
+    // A text that holds JSON must not end in the middle.
+    return bytes[quote] == UInt8(ascii: "\"") && quote > 0 && bytes[quote - 1] != UInt8(ascii: "\\")
+  }
+
+  /// Whether `redact` would change the text.
+  package func holdsSecret(_ text: String) -> Bool {
+    let bytes = Array(text.utf8)
+    return !places(in: bytes, spans(in: bytes)).isEmpty
+  }
+
+  /// The same of a text that may come again.
+  private mutating func spans(in bytes: [UInt8], of text: String) -> [SecretSpan] {
+    guard bytes.count <= Self.maxSpanLength else { return spans(in: bytes) }
+    if let known = spans[text] { return known }
+    let found = spans(in: bytes)
+    if spans.count == Self.maxSpans { spans.removeAll() }
+    spans[text] = found
+    return found
+  }
+
+  private func spans(in bytes: [UInt8]) -> [SecretSpan] {
+    let secrets = SecretScanner.spans(in: bytes).filter { span in
+      guard span.kind == .user else { return !isCount(span.range, in: bytes) }
+      return !names.contains(String(decoding: bytes[span.range], as: UTF8.self))
+    }
+    return hidesAddresses ? SecretSpan.merged(secrets + PublicAddress.spans(in: bytes)) : secrets
+  }
+
+  /// Whether a text is the line of counts of a collection that is named like a secret: `Token: 12`.
+  private func isCount(_ range: Range<Int>, in bytes: [UInt8]) -> Bool {
+    let name = bytes[..<range.lowerBound].dropLast(2)
+    guard name.count < 256, let first = name.first, (0x41...0x5a).contains(first),
+      bytes.has(": ", at: name.count), names.contains(String(decoding: name, as: UTF8.self))
+    else { return false }
+    return bytes[range].split(separator: 0x20).contains { $0.allSatisfy(\.isDigit) }
+  }
+
+  private mutating func pseudonym(of secret: ArraySlice<UInt8>, _ kind: SecretKind) -> String {
+    remember(secret, kind)
+    // An encoded form has the pseudonym of what it encodes.
+    let key = known.secret(of: Array(secret)) ?? Array(secret)
+    if let name = pseudonyms[key] { return name }
+    let kind = (kinds[key] ?? kind).rawValue
+    guard isNumbered else {
+      pseudonyms[key] = "<\(kind)>"
+      return "<\(kind)>"
+    }
+    let number = (numbers[kind] ?? 0) + 1
+    numbers[kind] = number
+    let name = "<\(kind)-\(number)>"
+    pseudonyms[key] = name
+    return name
+  }
+
+  private mutating func remember(_ secret: ArraySlice<UInt8>, _ kind: SecretKind) {
+    let key = Array(secret)
+    guard kinds[key] == nil, known.secret(of: key) == nil else { return }
+    kinds[key] = kind
+    if kind == .privateKey { rememberLines(of: key) }
+    guard kind != .user, kind != .email, kind != .address else { return }
+    fragments.add(key)
+    if isDistinct(secret) { known.add(key) }
+    // Where a value without quotes ends is a guess; its first word may be all of the secret.
+    let word = secret.prefix { !$0.isSpace }
+    if word.count < secret.count, isDistinct(word), SecretValues.looksRandom(word),
+      kind != .privateKey
+    {
+      known.add(Array(word), of: key)
+    }
+  }
+
+  /// Whether a secret can be looked for everywhere; short and plain words would hide ordinary text.
+  private func isDistinct(_ secret: ArraySlice<UInt8>) -> Bool {
+    (secret.count >= 12 || secret.count >= 8 && SecretValues.looksRandom(secret))
+      && !names.contains(String(decoding: secret, as: UTF8.self))
+  }
+
+  /// A message may show one line of a key.
+  private mutating func rememberLines(of key: [UInt8]) {
+    for line in key.split(whereSeparator: { $0.isSpace || $0 == UInt8(ascii: "\\") })
+    where line.count >= 32 && line.allSatisfy({ $0.isTokenByte || "+/=".utf8.contains($0) }) {
+      known.add(Array(line), of: key)
+    }
+  }
+}

@@ -1,0 +1,35 @@
+/// Tells which files hold nothing but a secret, and so have no name or shape that marks it.
+package enum SecretFiles {
+  /// Whether a file beside a compose file is a password, a token or a key as a whole.
+  ///
+  /// `secrets/db_password.txt` is; `secrets/app.yaml` has names and is read like other settings.
+  package static func isSecret(_ path: String) -> Bool {
+    let parts = path.split(separator: "/")
+    guard let name = parts.last else { return false }
+    let pieces = name.split(separator: ".")
+    let kind = pieces.count > 1 ? pieces.last?.lowercased() ?? "" : ""
+    if structured.contains(kind) { return false }
+    if keyKinds.contains(kind) { return true }
+    let stem = kind.isEmpty ? name : name.dropLast(kind.count + 1)
+    return parts.dropLast().contains { $0 == "secrets" || $0 == ".secrets" }
+      || SecretNames.kind(of: Array(stem.utf8)) != nil
+  }
+
+  /// Files whose own names tell which of their values are secrets.
+  private static let structured: Set<String> = [
+    "yaml", "yml", "json", "toml", "ini", "conf", "cfg", "cnf", "env", "properties", "xml", "sh",
+    "sql", "py", "js", "ts", "rb", "go", "log", "md", "crt", "cer", "lua", "acl", "template",
+    "tmpl",
+  ]
+
+  private static let keyKinds: Set<String> = ["key", "p12", "pfx", "jks", "keytab", "htpasswd"]
+}
+
+extension Redactor {
+  /// Remembers the secrets of a settings file; of one that is a secret as a whole, every line.
+  package mutating func learn(file path: String, _ text: String) {
+    learn(text)
+    guard SecretFiles.isSecret(path) else { return }
+    for line in text.split(whereSeparator: \.isNewline) { learn(secret: String(line)) }
+  }
+}

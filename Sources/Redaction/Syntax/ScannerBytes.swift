@@ -1,0 +1,71 @@
+/// The ASCII classes that the scanner distinguishes.
+extension UInt8 {
+  package var isDigit: Bool { self &- 0x30 < 10 }
+  var isLower: Bool { self &- 0x61 < 26 }
+  var isUpper: Bool { self &- 0x41 < 26 }
+  var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }
+  package var isAlphanumeric: Bool { isDigit || isLetter }
+  package var isHexDigit: Bool { isDigit || (self | 0x20) &- 0x61 < 6 }
+  /// Letters, digits, `_` and `-`: what keys are made of.
+  package var isTokenByte: Bool { isAlphanumeric || self == 0x5f || self == 0x2d }
+  /// The same with `.`: what names of settings and hosts are made of.
+  var isNameByte: Bool { isTokenByte || self == 0x2e }
+  var isBase64Byte: Bool { isTokenByte || self == 0x2b || self == 0x2f }
+  var isBlank: Bool { self == 0x20 || self == 0x09 }
+  package var isSpace: Bool { self == 0x20 || self &- 0x09 < 5 }
+  /// A line break, or the 0 that stands for the end of the text.
+  var isLineEnd: Bool { self == 0x0a || self == 0x0d || self == 0 }
+  var isQuote: Bool { self == 0x22 || self == 0x27 || self == 0x60 }
+  var isBackslash: Bool { self == 0x5c }
+
+  /// Whether the byte is among some ASCII characters.
+  func isOne(of characters: StaticString) -> Bool {
+    var index = 0
+    while index < characters.utf8CodeUnitCount {
+      if characters.utf8Start[index] == self { return true }
+      index += 1
+    }
+    return false
+  }
+}
+
+extension [UInt8] {
+  /// The byte at an index, or 0 outside the bounds, so that rules can look around freely.
+  func at(_ index: Int) -> UInt8 { index >= 0 && index < count ? self[index] : 0 }
+
+  /// The end of the longest run from `start` whose bytes all pass, at most `limit` bytes long.
+  package func run(from start: Int, limit: Int = .max, while passes: (UInt8) -> Bool) -> Int {
+    var end = start
+    let bound = Swift.min(count, limit == .max ? count : start + limit)
+    while end < bound, passes(self[end]) { end += 1 }
+    return end
+  }
+
+  /// The start of the longest run up to `end` whose bytes all pass, at most `limit` bytes long.
+  func run(before end: Int, limit: Int, while passes: (UInt8) -> Bool) -> Int {
+    var start = end
+    while start > 0, end - start < limit, passes(at(start - 1)) { start -= 1 }
+    return start
+  }
+
+  /// Whether a text stands at a position, letters of either case.
+  package func has(_ text: StaticString, at start: Int) -> Bool {
+    guard start >= 0, start + text.utf8CodeUnitCount <= count else { return false }
+    var index = 0
+    while index < text.utf8CodeUnitCount {
+      let (byte, wanted) = (self[start + index], text.utf8Start[index])
+      guard byte == wanted || wanted.isLetter && byte | 0x20 == wanted | 0x20 else { return false }
+      index += 1
+    }
+    return true
+  }
+
+  /// Whether one of some texts ends right before a position, letters of either case.
+  func has(oneOf texts: [StaticString], before end: Int) -> Bool {
+    texts.contains { has($0, at: end - $0.utf8CodeUnitCount) }
+  }
+}
+
+extension ArraySlice<UInt8> {
+  var lowercased: String { String(decoding: self, as: UTF8.self).lowercased() }
+}

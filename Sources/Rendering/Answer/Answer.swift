@@ -1,0 +1,119 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+/// The short answer with which the terminal report, Markdown and HTML all begin.
+///
+/// It selects from a report and words it. The renderers only lay it out.
+struct Answer {
+  /// One labelled sentence beside the verdict.
+  struct Remark: Equatable {
+    enum Label: String {
+      case note, risk, help
+    }
+
+    var label: Label
+    var text: String
+  }
+
+  let verdict: Assessment.Verdict
+  /// The faults that are going on, the most important first; empty for a stack that works.
+  let faults: [Fault]
+  /// The sentence after the verdict.
+  let headline: String
+  /// What limits the verdict, such as a filter or damaged input.
+  let caveats: [String]
+  let remarks: [Remark]
+
+  /// How many background errors and risks are listed before the rest is counted.
+  private static let maxRemarks = 2
+
+  init(_ report: TriageReport) {
+    let assessment = report.assessment
+    verdict = assessment.verdict
+    faults = FaultSelection(report).faults
+    headline = faults.first?.headline ?? assessment.sentence
+    let rest = headline == assessment.sentence ? nil : Self.restOfSummary(report)
+    caveats = [report.selection?.sentence, rest].compactMap { $0 } + report.notes
+    remarks = faults.isEmpty ? Self.withoutFault(report) : Self.beside(faults, report)
+  }
+
+  /// The caveats for a terminal, where `logtriage fix` says why a diff is left out.
+  var shortCaveats: [String] { caveats.filter { !$0.hasPrefix(TriageReport.diffNotePrefix) } }
+
+  /// `FAULTY`, `RECOVERED`, `HEALTHY` or `UNKNOWN`.
+  var verdictWord: String { verdict.rawValue.uppercased() }
+
+  /// The sentences of the summary that no fault's block says, such as that an API refused access.
+  private static func restOfSummary(_ report: TriageReport) -> String? {
+    let assessment = report.assessment
+    let said =
+      assessment.causes.map(\.title) + report.notes
+      + assessment.services.map { "\($0.name) \($0.reason)" }
+    // The first sentence is what the headline says.
+    let later = Prose.sentences(assessment.summary).dropFirst().joined(separator: " ")
+    let rest = said.filter { !$0.isEmpty }.reduce(later) { $0.replacing($1, with: "") }
+    // What is left of "Not confirmed: TITLE." is no sentence.
+    let sentences = Prose.sentences(rest).filter { $0.split(separator: " ").count > 4 }
+    return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+  }
+
+  private static func withoutFault(_ report: TriageReport) -> [Remark] {
+    let assessment = report.assessment
+    let unsettled = assessment.services
+      .filter { [.starting, .recovering, .stopped, .suspect].contains($0.state) }.map(\.sentence)
+    let background = assessment.services.flatMap { service in
+      service.notes.map { Wrapping.cut("\(service.name) \($0)", width: 130) }
+    }
+    let risks = assessment.risks.map {
+      Remark(label: .risk, text: "\(Prose.sentences($0.explanation, fitting: 110)) [\($0.id)]")
+    }
+    let episodes = assessment.recovered.prefix(1).compactMap { episode in
+      Phrase.period(episode.first, episode.last).map { "last seen \($0) [\(episode.id)]" }
+    }
+    let notes = (unsettled + (assessment.verdict == .recovered ? episodes : []) + background)
+      .filter { !assessment.summary.contains($0) }.map { Remark(label: .note, text: $0) }
+    return capped(risks.prefix(1) + notes + risks.dropFirst())
+  }
+
+  private static func beside(_ faults: [Fault], _ report: TriageReport) -> [Remark] {
+    let named = Set(faults.flatMap(\.services))
+    let others = report.assessment.services.filter {
+      [.failing, .suspect, .stopped].contains($0.state) && !named.contains($0.name)
+        && !report.assessment.summary.contains("\($0.name) \($0.reason)")
+    }
+    var remarks = capped(others.map { Remark(label: .note, text: $0.sentence) })
+    if faults.allSatisfy({ $0.cause == nil && $0.check == nil }), LookedAt(report).isLogsOnly {
+      remarks.append(
+        Remark(
+          label: .help,
+          text: "for exit statuses and settings, run logtriage in the compose folder"))
+    }
+    return remarks
+  }
+
+  private static func capped(_ remarks: [Remark]) -> [Remark] {
+    guard remarks.count > maxRemarks else { return remarks }
+    var shown = Array(remarks.prefix(maxRemarks))
+    shown[maxRemarks - 1].text += " (and \(remarks.count - maxRemarks) more)"
+    return shown
+  }
+}
+
+extension Assessment {
+  /// The summary, or the meaning of the verdict where there is none.
+  var sentence: String { summary.isEmpty ? verdict.meaning : summary }
+}
+
+extension ServiceStatus {
+  /// `api keeps crashing: 3 restarts, exit status 1`.
+  var sentence: String {
+    faultTitle.map { Prose.naming([name], in: $0) }
+      ?? "\(name) \(reason.isEmpty ? "is " + state.rawValue : reason)"
+  }
+
+  /// The title of the finding or cause for which the service fails, where that is its reason.
+  var faultTitle: String? {
+    reason.hasPrefix(Self.faultPrefix) ? String(reason.dropFirst(Self.faultPrefix.count)) : nil
+  }
+}

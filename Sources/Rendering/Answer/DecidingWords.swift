@@ -1,0 +1,118 @@
+import ReportModel
+
+/// Cuts a log line to the clauses that say what went wrong.
+enum DecidingWords {
+  /// Beginnings of words that give a reason, as in `connection refused`.
+  private static let reasonStems = [
+    "refus", "denied", "invalid", "unknown", "missing", "timed", "timeout", "exceed",
+    "unreachable", "incompatible", "corrupt", "reject", "unsupported", "required", "wrong",
+    "mismatch",
+  ]
+  private static let negations: Set<String> = ["no", "not", "too"]
+  /// Beginnings of words that only say that something went wrong.
+  private static let failureStems = [
+    "fail", "cannot", "unable", "fatal", "panic", "unexpected", "error", "exception",
+  ]
+
+  /// Words up to a colon, a comma or a field, with what they contribute to the reason.
+  private struct Clause {
+    var words: [String] = []
+    var hits: Set<Hit> = []
+    var width: Int { words.reduce(0) { $0 + DisplayWidth.of($1) + 1 } }
+  }
+
+  private struct Hit: Hashable {
+    let word: String
+    let weight: Int
+  }
+
+  /// Returns the line without its leading time, or its best part where that is wider than `width`.
+  ///
+  /// - Parameters:
+  ///   - line: A log line; of a JSON record the message and fields are taken.
+  ///   - keywords: Words of the titles of the cause and the finding.
+  ///   - objects: The names, paths and addresses that the fault is about.
+  ///   - width: The most cells, the `…` at either end included.
+  /// - Returns: Inert text with single blanks.
+  static func of(_ line: String, keywords: [String], objects: [String] = [], width: Int) -> String {
+    let all = SanitizedText.line(LogExcerpt.of(line)).split(separator: " ")
+    let message = all.drop(while: isTime)
+    let words = message.isEmpty ? all[...] : message
+    let whole = words.joined(separator: " ")
+    guard DisplayWidth.of(whole) > width else { return whole }
+    let keywords =
+      ((failureStems + keywords).map { Hit(word: $0.lowercased(), weight: 1) }
+      + objects.map { Hit(word: $0.lowercased(), weight: 3) }).filter { $0.word.count > 1 }
+    let clauses = Self.clauses(words.map(shortened), keywords, maxWidth: width / 2)
+    var kept = bestRange(of: clauses, width: width - 1)
+    // What follows the last telling clause is detail: `DETAIL: Connection matched line 99`.
+    if let last = kept.last(where: { !clauses[$0].hits.isEmpty }) {
+      let isLabelNext = clauses[(last + 1)...].first?.words.first.map(isLabel) ?? false
+      kept = kept.lowerBound..<min(kept.upperBound, last + (isLabelNext ? 1 : 2))
+    }
+    let text = clauses[kept].flatMap(\.words).joined(separator: " ")
+    let (before, after) = (kept.lowerBound > 0, kept.upperBound < clauses.count)
+    return Wrapping.cut(
+      (before && text.first != "…" ? "…" : "") + text + (after && text.last != "…" ? "…" : ""),
+      width: width)
+  }
+
+  /// The consecutive clauses that fit and have the most weight; of equal ones, the first.
+  private static func bestRange(of clauses: [Clause], width: Int) -> Range<Int> {
+    let ranges = clauses.indices.map { start in
+      var used = 0
+      let fitting = clauses[start...].prefix { clause in
+        used += clause.width
+        return used <= width
+      }
+      return start..<(start + max(1, fitting.count))
+    }
+    let weights = ranges.map { Set(clauses[$0].flatMap(\.hits)).reduce(0) { $0 + $1.weight } }
+    return weights.firstIndex(of: weights.max() ?? 0).map { ranges[$0] } ?? 0..<0
+  }
+
+  private static func clauses(_ words: [String], _ keywords: [Hit], maxWidth: Int) -> [Clause] {
+    var clauses: [Clause] = []
+    for word in words {
+      let hasEnded = clauses.last?.words.last?.last.map(":,;.".contains) ?? true
+      let isFull = (clauses.last?.width ?? 0) + DisplayWidth.of(word) > maxWidth
+      if hasEnded || isFull || isLabel(word) { clauses.append(Clause()) }
+      clauses[clauses.count - 1].words.append(word)
+      clauses[clauses.count - 1].hits.formUnion(hits(in: word.lowercased(), keywords))
+    }
+    // Wrapped errors end with their reason: `index failed: dial tcp: connect: connection refused`.
+    if clauses.count > 1, clauses[clauses.count - 2].words.last?.last == ":",
+      let word = words.last, word.last?.isLetter == true, !word.contains("=")
+    {
+      clauses[clauses.count - 1].hits.insert(Hit(word: "", weight: 4))
+    }
+    return clauses
+  }
+
+  /// Whether a word begins a field or a further part of the record: `path=/data`, `DETAIL:`.
+  private static func isLabel(_ word: String) -> Bool {
+    let name = word.prefix { $0.isLetter || $0 == "_" }
+    let next = word.dropFirst(name.count).first
+    return name.count > 1 && (next == "=" || next == ":" && name.allSatisfy(\.isUppercase))
+  }
+
+  /// Leaves out the middle of a very long word, such as a path.
+  private static func shortened(_ word: Substring) -> String {
+    word.count > 80 ? "\(word.prefix(38))…\(word.suffix(32))" : String(word)
+  }
+
+  private static func hits(in word: String, _ keywords: [Hit]) -> [Hit] {
+    let bare = String(word.drop { !$0.isLetter })
+    let reasons = reasonStems.filter(bare.hasPrefix) + (negations.contains(bare) ? [bare] : [])
+    return reasons.map { Hit(word: $0, weight: 3) } + keywords.filter { word.contains($0.word) }
+  }
+
+  /// Whether a word is a date, a time of day or a time zone, also in brackets or as a field.
+  private static func isTime(_ word: Substring) -> Bool {
+    if word == "UTC" { return true }
+    let word = word.trimmingPrefix("time=").trimmingPrefix("ts=")
+    guard word.allSatisfy({ $0.isNumber || "-/:.,+TZ[]\"".contains($0) }) else { return false }
+    let isOffset = word.first == "+" && word.count >= 5
+    return isOffset || word.count { $0 == ":" } >= 2 || word.count { "-/".contains($0) } == 2
+  }
+}

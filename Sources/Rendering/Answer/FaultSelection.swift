@@ -1,0 +1,261 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+/// Pairs incidents with their causes and picks the least evidence that shows each.
+struct FaultSelection {
+  private let report: TriageReport
+  private let groups: [String: FindingGroup]
+  /// By service, since a bundle may have thousands of incidents.
+  private let statuses: [String: ServiceStatus]
+  private let decisive: [String: [DecisiveLine]]
+  private let errors: [String?: [Finding]]
+  private var assessment: Assessment { report.assessment }
+
+  init(_ report: TriageReport) {
+    self.report = report
+    groups = Dictionary(report.groups.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    statuses = Dictionary(report.assessment.services.map { ($0.name, $0) }) { first, _ in first }
+    decisive = Dictionary(grouping: report.decisive, by: \.service)
+    errors = Dictionary(
+      grouping: report.findings.filter { $0.severity == .error }, by: \.subject?.name)
+  }
+
+  /// One fault for each accepted cause and for each incident without one, in the incidents' order.
+  var faults: [Fault] {
+    guard assessment.verdict == .faulty || assessment.verdict == .unknown && assessment.isFaultSeen
+    else { return [] }
+    var waiting = assessment.causes.filter { $0.confidence > .possible }
+    var faults: [Fault] = []
+    var explained: Set<String> = []
+    for incident in assessment.incidents {
+      let own = waiting.filter { Self.explains($0, incident) }
+      waiting.removeAll(where: own.contains)
+      let found = own.map { fault(of: $0, in: incident) }
+      faults += found
+      explained.formUnion(found.flatMap(\.services))
+      // The nodes of a cluster are several roots with one cause.
+      if own.isEmpty, !explained.contains(incident.root) { faults.append(fault(of: incident)) }
+    }
+    faults += waiting.map { fault(of: $0, in: nil) }
+    if faults.isEmpty { faults = [faultOfSummary] }
+    if faults[0].cause != nil, let (message, remark) = misleadingMessage {
+      faults[0].quotes.removeAll { $0.evidence.text.contains(message) }
+      faults[0].facts.append(remark)
+    }
+    faults[0].effects = assessment.effects
+    faults[0].check = assessment.nextCheck.flatMap { Self.decides($0, faults[0]) ? $0 : nil }
+    return Self.withoutRepeats(faults)
+  }
+
+  private static func explains(_ cause: CauseScore, _ incident: Incident) -> Bool {
+    cause.incident.map { $0 == incident.root }
+      ?? cause.subjects.contains { $0.name == incident.root }
+  }
+
+  private static func decides(_ check: NextCheck, _ fault: Fault) -> Bool {
+    guard ShellText.isPlain(check.command) else { return false }
+    guard let cause = fault.cause else { return true }
+    // `fix --apply` checks an edit by its result.
+    guard fault.remedy?.edits.isEmpty ?? true else { return false }
+    return cause.confidence < .confirmed && check.separates.count > 1
+      && check.separates.contains(cause.id)
+  }
+
+  /// Two causes may rest on the same lines and concern the same service.
+  private static func withoutRepeats(_ faults: [Fault]) -> [Fault] {
+    var seen: Set<String> = []
+    return faults.map { fault in
+      var fault = fault
+      fault.quotes = fault.quotes.filter { seen.insert(Prose.letters($0.evidence.text)).inserted }
+      // The reason of a service that cannot start ends with the engine's message.
+      let said = Prose.letters(fault.headline + fault.facts.joined())
+      fault.quotes.removeAll {
+        $0.evidence.line == nil && said.contains(Prose.letters($0.evidence.text).suffix(60))
+      }
+      fault.excerpts = fault.excerpts.filter {
+        seen.insert("\($0.file) \($0.lines.map { "\($0.number) \($0.note)" })").inserted
+      }
+      fault.facts = fault.facts.filter { seen.insert($0).inserted }
+      return fault
+    }
+  }
+
+  // MARK: With a cause
+
+  private func fault(of cause: CauseScore, in incident: Incident?) -> Fault {
+    let supporting = cause.supporting.compactMap { groups[$0] }
+    let subjects = cause.subjects.filter { $0.kind == .service || $0.kind == .container }
+      .map(\.name)
+    let services = [cause.service, incident?.root].compactMap { $0 } + subjects
+    let remedy = assessment.remedies.first { $0.cause == cause.id }
+    let name = name(of: cause, in: incident, subjects, supporting)
+    var fault = Fault(
+      headline: headline(of: cause, name: name), services: services + (incident?.affected ?? []),
+      cause: cause, remedy: remedy)
+    fault.quotes = quotes(for: cause, services, supporting)
+    fault.excerpts = FileExcerpt.of(remedy, supporting)
+    // A marked line or the engine's own words need no explanation.
+    let isPlain = !fault.excerpts.isEmpty || fault.quotes.contains { $0.evidence.line == nil }
+    let answered = supporting.first { $0.kind == .api }?.title
+    let reason = answered ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
+    let states =
+      incident.map { incident in
+        let facts = IncidentFacts(incident, name: name, statuses: statuses)
+        return [
+          facts.state(isQuoted: !fault.quotes.isEmpty, isAnswered: answered != nil), facts.spread,
+        ]
+        .compactMap { $0 }
+      } ?? state(of: name, in: supporting, besides: fault.quotes)
+    let said = ([cause.title] + states).joined(separator: " ")
+    fault.facts = (Prose.repeats(reason, said) ? [] : [reason]) + states
+    return fault
+  }
+
+  /// The service that the headline names.
+  private func name(
+    of cause: CauseScore, in incident: Incident?, _ subjects: [String],
+    _ supporting: [FindingGroup]
+  ) -> String? {
+    if let known = cause.service ?? incident?.root { return known }
+    let configured = supporting.first { $0.kind == .compose }?.subjects.map(\.name) ?? []
+    if configured.count == 1 { return configured[0] }
+    if subjects.count > 2 { return "\(subjects[0]) +\(subjects.count - 1)" }
+    return report.decisive.map(\.service).first(where: subjects.contains) ?? subjects.first
+  }
+
+  private func headline(of cause: CauseScore, name: String?) -> String {
+    let isSure = cause.confidence == .confirmed
+    guard let name else {
+      return isSure ? cause.title : "Probably \(Prose.continuing(cause.title))"
+    }
+    if isSure, cause.title.lowercased().hasPrefix(name + " ") { return cause.title }
+    return "\(name): \(isSure ? "" : "probably ")\(Prose.continuing(cause.title))"
+  }
+
+  /// One or two log lines, and the engine's message where that is the strongest evidence.
+  private func quotes(
+    for cause: CauseScore, _ services: [String], _ supporting: [FindingGroup]
+  ) -> [Fault.Quote] {
+    let logs = supporting.filter { $0.kind == .log }
+    let keywords = Prose.words([cause.title] + logs.prefix(1).map(\.title))
+    let proofs = Set(logs.flatMap(\.samples).map(\.location))
+    let own = report.decisive.filter { services.contains($0.service) }
+    // What a check has seen in the running stack proves more than any line.
+    let check = supporting.first { $0.id.hasPrefix("check/") }
+    let engine = (check ?? supporting.first { $0.kind != .compose }).flatMap { group in
+      // `nobody` or `exit code 127` says no more than the state of the service.
+      group.kind == .container
+        ? group.samples.first { $0.text.split(separator: " ").count > 3 } : nil
+    }
+    let loud = logs.filter { $0.severity >= .warning }
+    var candidates = own.filter { proofs.contains($0.evidence.location) }.map(\.evidence)
+    candidates += own.filter { $0.failureClass != nil && $0.failureClass == cause.failureClass }
+      .map(\.evidence)
+    candidates += loud.compactMap(\.quotable)
+    if let engine, check == nil {
+      if engine.line != nil { candidates.append(engine) }
+    } else if !supporting.contains(where: { $0.kind == .api }) {
+      // A routine line is quoted only where nothing better shows the cause.
+      candidates +=
+        logs.compactMap(\.quotable) + own.filter { $0.failureClass != nil }.map(\.evidence)
+    }
+    // Where the cause is not confirmed, the next best line may be the reason.
+    let next = (own.prefix(1).map(\.evidence) + own.prefix(1).flatMap(\.also)).first {
+      cause.confidence != .confirmed && $0.location != candidates.first?.location
+        && $0.text != engine?.text && (engine == nil || own.first?.failureClass != nil)
+    }
+    return [engine?.line == nil ? engine : nil, candidates.first, next].compactMap { $0 }
+      .map { Fault.Quote(evidence: $0, keywords: keywords, objects: cause.objects) }
+  }
+
+  /// What the engine says of a container, where no incident tells its state.
+  private func state(
+    of service: String?, in supporting: [FindingGroup], besides quotes: [Fault.Quote]
+  ) -> [String] {
+    let quoted = quotes.map(\.evidence)
+    return supporting.flatMap(\.findings).filter {
+      $0.kind == .container && $0.severity >= .warning && $0.subject?.name == service
+        && !$0.samples.contains(where: quoted.contains)
+    }.prefix(1).map { Prose.naming([service].compactMap { $0 }, in: $0.title) }
+  }
+
+  /// What a log message means that people take for the cause, where the report quotes it as such.
+  private var misleadingMessage: (message: String, remark: String)? {
+    for entry in assessment.ruledOut where entry.because.hasPrefix("\"") {
+      let message = String(entry.because.dropFirst().prefix { $0 != "\"" })
+      let lines = entry.evidence.compactMap { groups[$0]?.quotable }
+      guard lines.contains(where: { $0.text.contains(message) }) else { continue }
+      return (message, "Not the cause: " + Prose.sentences(entry.because, fitting: 70))
+    }
+    return nil
+  }
+
+  // MARK: Without a cause
+
+  private func fault(of incident: Incident) -> Fault {
+    let status = statuses[incident.root]
+    var fault = Fault(
+      headline: status?.sentence ?? "\(incident.root) fails",
+      services: [incident.root] + incident.affected)
+    let lines = (decisive[incident.root] ?? []).prefix(1)
+    fault.quotes = lines.isEmpty ? loudest(of: incident.root) : quotes(of: Array(lines))
+    fault.facts =
+      lines.flatMap(\.context)
+      + [IncidentFacts(incident, name: nil, statuses: statuses).spread].compactMap { $0 }
+    fault.facts += guess(among: assessment.causes.filter { Self.explains($0, incident) })
+    return fault
+  }
+
+  /// Something is wrong, and neither an incident nor an accepted cause says what.
+  private var faultOfSummary: Fault {
+    let lines = Array(report.decisive.prefix(3))
+    let possible = assessment.causes.prefix(1).flatMap(\.supporting).compactMap { groups[$0] }
+    var fault = Fault(headline: assessment.sentence, services: lines.map(\.service))
+    fault.quotes = lines.isEmpty ? loudest(of: nil) : quotes(of: lines)
+    fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
+    fault.facts = lines.prefix(1).flatMap(\.context) + guess(among: assessment.causes)
+    return fault
+  }
+
+  /// The decisive lines and, as no cause vouches for the first, the next best line of its log.
+  private func quotes(of lines: [DecisiveLine]) -> [Fault.Quote] {
+    lines.enumerated().flatMap { index, line in
+      ([line.evidence] + line.also.prefix(index == 0 ? 1 : 0))
+        .map { Fault.Quote(evidence: $0, keywords: [], objects: line.objects) }
+    }
+  }
+
+  /// An error line of a service, or of any service for nil, where no decisive line was found.
+  private func loudest(of service: String?) -> [Fault.Quote] {
+    let known =
+      service == nil ? report.findings.filter { $0.severity == .error } : errors[service] ?? []
+    let unknown = report.unexplained.filter { $0.severity == .error }.map(\.sample).filter {
+      sample in
+      service.map { sample.source.split(whereSeparator: "/.".contains).contains($0[...]) } ?? true
+    }
+    let samples =
+      known.filter { $0.kind == .log }.flatMap(\.samples) + unknown
+      + known.filter { $0.kind == .container }.flatMap(\.samples)
+    return samples.filter { !$0.text.isEmpty }.prefix(1)
+      .map { Fault.Quote(evidence: $0, keywords: []) }
+  }
+
+  /// The likeliest possible cause.
+  ///
+  /// Mere resemblances are not among the causes.
+  private func guess(among causes: [CauseScore]) -> [String] {
+    causes.filter { $0.confidence == .possible }.prefix(1).map { cause in
+      assessment.incidents.isEmpty && assessment.summary.contains(cause.title)
+        ? "More about it: logtriage explain \(cause.id)"
+        : "Not confirmed: \(Prose.continuing(cause.title)) [\(cause.id)]"
+    }
+  }
+}
+
+extension FindingGroup {
+  /// The line that shows a log finding; other kinds have no line to quote.
+  var quotable: Evidence? {
+    kind == .log ? samples.first { $0.line != nil && !$0.text.isEmpty } : nil
+  }
+}

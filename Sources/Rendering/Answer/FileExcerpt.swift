@@ -1,0 +1,146 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+/// The lines of one compose or configuration file that are at fault, as a compiler shows them.
+struct FileExcerpt: Equatable {
+  struct Line: Equatable {
+    /// 1-based.
+    var number: Int
+    var text: String
+    /// The part of the text to underline, empty for its start; nil for a line that is only shown.
+    var marked: String?
+    /// What is wrong with the marked part.
+    var note = ""
+  }
+
+  var file: String
+  /// In the order of the file.
+  var lines: [Line]
+
+  private static let maxLines = 2
+
+  /// Returns the lines whose values a remedy replaces, or else those of the first compose finding.
+  static func of(_ remedy: Remedy?, _ findings: [FindingGroup]) -> [FileExcerpt] {
+    // Beside added lines, a removed one is replaced.
+    let isWhole = remedy.map(showsAllEdits) ?? false
+    let edits = (remedy?.edits ?? []).filter { !$0.old.isEmpty && (isWhole || !$0.new.isEmpty) }
+      .prefix(maxLines).map(withWholePath)
+    guard edits.isEmpty else {
+      return byFile(
+        edits.enumerated().map { index, edit in
+          let change = change(of: edit)
+          // `api listens on 5000` says already what the value should be.
+          let isSaid = !edit.new.isEmpty && edit.note.hasSuffix(" " + edit.new)
+          let note =
+            index > 0 || edit.note.isEmpty
+            ? change : isSaid ? edit.note : "\(edit.note); \(change)"
+          return (edit.file, Line(number: edit.line, text: edit.text, marked: edit.old, note: note))
+        })
+    }
+    // A setting that is right is shown only where no API has answered.
+    let isAnswered = findings.contains { $0.kind == .api }
+    for group in findings where group.kind == .compose && (group.severity != .info || !isAnswered) {
+      let samples = (group.findings.first?.samples ?? []).prefix(maxLines)
+      let lines = samples.enumerated().compactMap { index, sample -> (String, Line)? in
+        guard let number = sample.line, !sample.text.isEmpty else { return nil }
+        let line = Line(
+          number: number, text: sample.text,
+          marked: index == 0 ? value(in: sample.text, for: group.title) : nil,
+          note: index == 0 ? Prose.continuing(group.title) : "")
+        return (sample.source, line)
+      }
+      if !lines.isEmpty { return byFile(lines) }
+    }
+    return []
+  }
+
+  private static func change(of edit: Remedy.Edit) -> String {
+    guard !edit.new.isEmpty else { return "remove this" }
+    // `./data:/data:ro` without its `:ro` is not said as "should be data".
+    if edit.old.hasPrefix(edit.new + ":") { return "remove " + edit.old.dropFirst(edit.new.count) }
+    return "should be \(edit.new)"
+  }
+
+  /// Adds the first slash of a path to the changed part, which begins with a word.
+  private static func withWholePath(_ edit: Remedy.Edit) -> Remedy.Edit {
+    guard !edit.new.isEmpty, " =".contains(where: { edit.text.contains("\($0)/\(edit.old)") })
+    else { return edit }
+    var edit = edit
+    (edit.old, edit.new) = ("/" + edit.old, "/" + edit.new)
+    return edit
+  }
+
+  /// Whether the marked lines show all that a remedy edits, so that its diff would repeat them.
+  static func showsAllEdits(of remedy: Remedy) -> Bool {
+    (1...maxLines).contains(remedy.edits.count) && remedy.edits.allSatisfy { !$0.old.isEmpty }
+  }
+
+  /// The value of `key: value`; empty where the title is not about it, as for a missing setting.
+  private static func value(in text: String, for title: String) -> String {
+    guard let colon = text.firstRange(of: ": ") else { return "" }
+    let (key, value) = (text[..<colon.lowerBound], String(text[colon.upperBound...]))
+    let isSetting = key.allSatisfy { !$0.isLowercase }
+    return !isSetting || title.contains(key) || title.contains(value) ? value : ""
+  }
+
+  private static func byFile(_ lines: [(file: String, line: Line)]) -> [FileExcerpt] {
+    var excerpts: [FileExcerpt] = []
+    for (file, line) in lines {
+      guard let index = excerpts.firstIndex(where: { $0.file == file }) else {
+        excerpts.append(FileExcerpt(file: file, lines: [line]))
+        continue
+      }
+      if excerpts[index].lines.contains(where: { $0.number == line.number }) { continue }
+      excerpts[index].lines = (excerpts[index].lines + [line]).sorted { $0.number < $1.number }
+    }
+    return excerpts
+  }
+
+  /// `docker-compose.yaml:23`: the file and its marked line.
+  var location: String {
+    (lines.first { $0.marked != nil } ?? lines.first).map { "\(file):\($0.number)" } ?? file
+  }
+
+  /// Returns the numbered lines and their marks, none wider than `width` cells.
+  func rows(width: Int) -> [(gutter: String, text: String, isMark: Bool)] {
+    let digits = lines.map { String($0.number).count }.max() ?? 1
+    let room = max(16, width - digits - 3)
+    let indent = lines.map { $0.text.prefix { $0 == " " }.count }.min() ?? 0
+    let empty = blanks(digits) + " |"
+    return lines.flatMap { line -> [(gutter: String, text: String, isMark: Bool)] in
+      let number = String(line.number)
+      let (text, column, length) = Self.fit(line, indent: indent, room: room)
+      let row = (gutter: blanks(digits - number.count) + number + " |", text: text, isMark: false)
+      guard line.marked != nil else { return [row] }
+      let carets = blanks(column) + String(repeating: "^", count: max(1, length))
+      let note = SanitizedText.line(line.note)
+      let marks =
+        note.isEmpty
+        ? [carets]
+        : carets.count + 1 + DisplayWidth.of(note) <= room
+          ? [carets + " " + note] : [carets] + Wrapping.lines(note, width: room)
+      return [row] + marks.map { (gutter: empty, text: $0, isMark: true) }
+    }
+  }
+
+  /// Cuts a line so that its marked part is in sight, and gives the cells of that part.
+  private static func fit(
+    _ line: Line, indent: Int, room: Int
+  ) -> (text: String, column: Int, length: Int) {
+    let text = SanitizedText.line(String(line.text.dropFirst(indent)))
+    let marked = SanitizedText.line(line.marked ?? "")
+    guard !marked.isEmpty, let range = text.ranges(of: marked).last else {
+      return (Wrapping.cut(text, width: room), 0, 1)
+    }
+    var head = String(text[..<range.lowerBound])
+    if DisplayWidth.of(text) > room, DisplayWidth.of(head) > room / 2 {
+      head = String(Wrapping.cut(String(head.reversed()), width: room / 2).reversed())
+    }
+    let column = DisplayWidth.of(head)
+    return (
+      Wrapping.cut(head + text[range.lowerBound...], width: room), column,
+      min(DisplayWidth.of(marked), room - column)
+    )
+  }
+}

@@ -1,0 +1,53 @@
+import Findings
+import ReportModel
+
+/// The sentences about an incident that stand below the evidence of its cause.
+struct IncidentFacts {
+  private let incident: Incident
+  private let statuses: [String: ServiceStatus]
+  /// The service that the headline names.
+  private let name: String
+
+  /// The rows of the health table whose time is that of one event, not the start of a period.
+  private static let eventRules: Set<String> = ["crashed", "start-failed", "not-running"]
+
+  init(_ incident: Incident, name: String?, statuses: [String: ServiceStatus]) {
+    (self.incident, self.statuses, self.name) = (incident, statuses, name ?? incident.root)
+  }
+
+  /// The service whose state is told: that of the headline if it fails by itself, or else the root.
+  private var subject: String {
+    incident.affected.contains(name) && statuses[name]?.state != .blocked ? name : incident.root
+  }
+
+  /// What the service does, and since when; nil where that would repeat the evidence.
+  ///
+  /// - Parameters:
+  ///   - isQuoted: Whether a line is quoted above.
+  ///   - isAnswered: Whether the answer of an API stands above.
+  /// - Returns: One sentence.
+  func state(isQuoted: Bool, isAnswered: Bool) -> String? {
+    guard let status = statuses[subject], status.rule != "cause-proven",
+      status.faultTitle == nil || !isAnswered && !isQuoted
+    else { return nil }
+    // The reason of a failed start is the engine's message, which the quote has.
+    let isQuote = status.rule == "start-failed" && isQuoted
+    let sentence = isQuote ? "\(subject) cannot be started" : status.sentence
+    guard let time = status.since ?? incident.since, !sentence.contains("since ") else {
+      return sentence
+    }
+    let word = Self.eventRules.contains(status.rule) ? "at" : "since"
+    return "\(sentence) (\(word) \(Phrase.clock(time).dropFirst(11)) UTC)"
+  }
+
+  /// The other services of the incident.
+  var spread: String? {
+    let others = ([incident.root] + incident.affected).filter { $0 != subject && $0 != name }
+    guard !others.isEmpty else { return nil }
+    let list = Phrase.list(others, max: 5)
+    // The nodes of a cluster share one fault, and a service that is to be changed is no victim.
+    let isShared = others.contains { statuses[$0].map { $0.state != .blocked } ?? false }
+    if isShared || incident.affected.contains(name) { return "Also affected: \(list)" }
+    return "\(list) \(others.count == 1 ? "fails" : "fail") because of \(incident.root)"
+  }
+}

@@ -1,0 +1,63 @@
+import ReportModel
+
+/// Small changes to English text that let titles and explanations stand in other sentences.
+enum Prose {
+  /// Words that begin titles and are no names, so that they lose their capital inside a sentence.
+  private static let commonWords: Set<Substring> = [
+    "A", "An", "The", "This", "It", "Its", "Two", "No", "Nothing", "More", "Some", "Several",
+    "One", "Each", "All", "Too", "Client", "Containers", "Services", "Network", "Files", "Data",
+    "Replicas", "Separate", "Memory", "Disk", "Async", "Requests", "Permission", "Another",
+  ]
+
+  /// Returns a title as the continuation of a sentence.
+  static func continuing(_ title: String) -> String {
+    guard commonWords.contains(title.prefix { $0 != " " }) else { return title }
+    return title.prefix(1).lowercased() + title.dropFirst()
+  }
+
+  /// Puts names in the place of a title's `It`, or in front of a title that lacks them.
+  static func naming(_ names: [String], in title: String) -> String {
+    let missing = names.filter { !title.contains($0) }
+    guard !missing.isEmpty else { return title }
+    if missing.count == 1, title.hasPrefix("It ") { return missing[0] + title.dropFirst(2) }
+    return "\(Phrase.list(missing, max: 3)): \(continuing(title))"
+  }
+
+  /// Splits a text after each word that ends with a full stop.
+  static func sentences(_ text: String) -> [String] {
+    var sentences: [[Substring]] = [[]]
+    for word in text.split(whereSeparator: \.isWhitespace) {
+      sentences[sentences.count - 1].append(word)
+      if word.hasSuffix("."), word != "e.g." { sentences.append([]) }
+    }
+    return sentences.filter { !$0.isEmpty }.map { $0.joined(separator: " ") }
+  }
+
+  /// Returns the first sentence, and the next ones while all fit into `limit` characters.
+  static func sentences(_ text: String, fitting limit: Int) -> String {
+    let all = sentences(text)
+    var kept = all.first ?? ""
+    for sentence in all.dropFirst() {
+      guard kept.count + 1 + sentence.count <= limit else { break }
+      kept += " " + sentence
+    }
+    return kept
+  }
+
+  /// The words of some titles that are long enough to carry meaning.
+  static func words(_ titles: [String]) -> [String] {
+    titles.flatMap { $0.split { !$0.isLetter && $0 != "_" } }.filter { $0.count > 4 }
+      .map(String.init)
+  }
+
+  /// Whether a sentence adds hardly a word to a title; true for an empty one.
+  static func repeats(_ sentence: String, _ title: String) -> Bool {
+    let all = words([sentence.lowercased()])
+    return all.count { !title.lowercased().contains($0) } * 4 <= all.count
+  }
+
+  /// Only the letters, so that two messages that differ in times and counts are equal.
+  static func letters(_ text: String) -> String {
+    text.filter(\.isLetter)
+  }
+}

@@ -1,0 +1,27 @@
+import Diagnosis
+import ReportModel
+
+extension MarkdownDocument {
+  private static let maxSteps = 40
+
+  /// How the incident went, as a list by the clock.
+  var timeline: MarkdownSection {
+    let all = IncidentSteps(assessment.timeline)
+    guard assessment.verdict != .healthy, all.steps.count > 1 else {
+      return MarkdownSection(.timeline, "")
+    }
+    func body(_ most: Int) -> String {
+      let shown = all.shown(most)
+      let lines = shown.map { step in
+        "- \(Phrase.clock(step.first)) "
+          + MarkdownText.prose(Wrapping.cut(step.sentence, width: 240))
+          + "\n"
+      }
+      let left = all.steps.count - shown.count
+      return lines.joined() + (left > 0 ? "- _… \(left) more_\n" : "")
+    }
+    return MarkdownSection(
+      .timeline, folded("Timeline (UTC)", body(Self.maxSteps)),
+      folded("Timeline (UTC)", body(6)), "")
+  }
+}

@@ -1,0 +1,157 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+/// Lays out the short answer: one block for each fault, as a compiler prints its errors.
+struct TerminalAnswer {
+  let answer: Answer
+  /// The command that prints every step of a fix; nil where `--verbose` has to.
+  let fixCommand: String?
+  /// Whether that command can also apply a fix.
+  let canApply: Bool
+  /// The URL of each input that a terminal can open.
+  let links: [String: String]
+
+  private static let maxFaults = 5
+  private static let maxTableRows = 4
+
+  func write(on page: inout TerminalPage) {
+    headline(answer.headline, id: answer.faults.first?.cause?.id, on: &page)
+    for caveat in answer.shortCaveats { page.remark("note", .caution, caveat) }
+    for (index, fault) in answer.faults.prefix(Self.maxFaults).enumerated() {
+      if index > 0 {
+        page.blank()
+        headline(fault.headline, id: fault.cause?.id, on: &page)
+      }
+      page.blank()
+      evidence(of: fault, on: &page)
+      page.blank()
+      advice(for: fault, on: &page)
+    }
+    if answer.faults.count > Self.maxFaults {
+      let rest = answer.faults.dropFirst(Self.maxFaults).compactMap(\.services.first)
+      page.remark("note", .note, "--verbose has more faults, of \(Phrase.list(rest, max: 8))")
+    }
+    for remark in answer.remarks {
+      page.remark(remark.label.rawValue, remark.label == .risk ? .caution : .note, remark.text)
+    }
+  }
+
+  private func headline(_ text: String, id: String?, on page: inout TerminalPage) {
+    let word = answer.verdictWord
+    page.labelled(word, answer.verdict.tone, text, hang: word.count + 2, textTone: .strong)
+    if let id { page.tag("[\(id)]") }
+  }
+
+  private func evidence(of fault: Fault, on page: inout TerminalPage) {
+    // Unless the cause is confirmed, the reader has to judge the line, so it gets more room.
+    let width = (page.columns - 12) * (fault.cause?.confidence == .confirmed ? 2 : 5)
+    for quote in fault.quotes {
+      page.location(quote.evidence.location, link: links[quote.evidence.source])
+      page.quote(quote.text(width: width), around: quote.evidence.around)
+    }
+    for excerpt in fault.excerpts {
+      page.location(excerpt.location, link: links[excerpt.file])
+      let digits = excerpt.lines.map { String($0.number).count }.max() ?? 1
+      let indent = max(2, 4 - digits)
+      for row in excerpt.rows(width: page.columns - indent) {
+        page.line(
+          [(row.gutter + " ", .faint), (row.text, row.isMark ? .bad : .plain)], indent: indent)
+      }
+    }
+    for fact in fault.facts { page.prose(fact) }
+    for effect in fault.effects { page.effect(effect, maxRows: Self.maxTableRows) }
+  }
+
+  private func advice(for fault: Fault, on page: inout TerminalPage) {
+    if let check = fault.check {
+      page.remark("check", .note, check.why)
+      page.verbatim(check.command, indent: 7) { _ in .note }
+    }
+    guard let remedy = fault.remedy else { return }
+    let outline = FixOutline(remedy)
+    if let danger = outline.danger { page.remark("danger", .bad, danger) }
+    if let fixCommand, canApply, remedy.isAutomatic {
+      page.remark("fix", .good, remedy.title)
+      page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, tone: TerminalStyle.ofDiff)
+      return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
+    }
+    // The title is often the first step.
+    if outline.isOneChange || outline.steps.first?.action.hasPrefix(remedy.title) == true {
+      change(outline, on: &page)
+    } else {
+      page.remark("fix", .good, remedy.title)
+      for (index, step) in outline.steps.enumerated() {
+        page.prose("\(index + 1). \(step.action)", indent: 2, hang: 5)
+        details(of: step, outline, on: &page)
+      }
+    }
+    guard !outline.showsCommands else { return }
+    let what = outline.steps.isEmpty ? "The steps" : "The commands"
+    if let fixCommand {
+      page.line([("\(what):  ", .plain), (SanitizedText.line(fixCommand), .note)], indent: 2)
+    } else {
+      page.prose("\(what): run again with --verbose")
+    }
+  }
+
+  /// Writes one change and what brings it into effect, in one sentence where nothing stands between.
+  private func change(_ outline: FixOutline, on page: inout TerminalPage) {
+    var (label, actions) = ("fix", [String]())
+    for step in outline.steps {
+      let isFirst = label == "fix" && actions.isEmpty
+      actions.append(
+        isFirst ? step.action : step.action.prefix(1).lowercased() + step.action.dropFirst())
+      guard outline.hasDetails(step) || step == outline.steps.last else { continue }
+      let clauses = actions.dropLast().map {
+        $0.hasSuffix(".") || $0.hasSuffix(":") ? String($0.dropLast()) : $0
+      }
+      page.remark(label, .good, (clauses + actions.suffix(1)).joined(separator: "; then "))
+      details(of: step, outline, on: &page)
+      (label, actions) = ("then", [])
+    }
+  }
+
+  private func details(of step: Remedy.Step, _ outline: FixOutline, on page: inout TerminalPage) {
+    page.verbatim(
+      outline.diff(below: step).joined(separator: "\n"), indent: 2, tone: TerminalStyle.ofDiff)
+    if outline.showsCommands, let command = step.command {
+      page.verbatim(command, indent: 7) { _ in .note }
+    }
+  }
+}
+
+extension TerminalPage {
+  /// Writes `label: text`, the following lines aligned with the text.
+  mutating func remark(_ label: String, _ tone: TerminalStyle, _ text: String) {
+    labelled(label + ":", tone, text, hang: label.count + 2, gap: 1)
+  }
+
+  /// Writes a quoted line behind a bar, with the lines around it where they were asked for.
+  mutating func quote(_ text: String, around: LinesAround?) {
+    func write(_ lines: [LinesAround.Line]?) {
+      for neighbour in lines ?? [] {
+        let number = String(neighbour.number)
+        line("\(blanks(4 - number.count))\(number) | \(LogExcerpt.of(neighbour.text))", .faint)
+      }
+    }
+    write(around?.before)
+    for row in Wrapping.lines(text, width: columns - 7) {
+      line([(around == nil ? "  | " : "> | ", .faint), (row, .plain)], indent: 3)
+    }
+    write(around?.after)
+  }
+
+  /// Writes the table and the sentence of an effect.
+  mutating func effect(_ effect: Effect, maxRows: Int) {
+    if var table = effect.table {
+      let more = table.rows.count - min(table.rows.count, maxRows)
+      table.rows.removeLast(more)
+      let laidOut = TerminalTable(table: table, width: columns - 2).lines()
+      for text in laidOut.header { line(text, .faint, indent: 2) }
+      for text in laidOut.rows { line(text, indent: 2) }
+      if more > 0 { prose("and \(more) more", tone: .faint) }
+    }
+    if !effect.text.isEmpty { prose(effect.text) }
+  }
+}

@@ -1,0 +1,64 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+/// The answer in at most three lines for each fault: the service, its line, and the fix.
+///
+/// The text of a danger does not fit, so the line of the fix says that there is one.
+struct TerminalBrief {
+  let answer: Answer
+
+  private static let maxFaults = 3
+
+  func write(on page: inout TerminalPage) {
+    if answer.faults.isEmpty { headline(answer.headline, on: &page) }
+    for fault in answer.faults.prefix(Self.maxFaults) {
+      headline(fault.headline, on: &page)
+      evidence(of: fault, on: &page)
+      advice(for: fault, on: &page)
+    }
+    if answer.faults.count > Self.maxFaults {
+      page.remark("note", .note, "and \(answer.faults.count - Self.maxFaults) more")
+    }
+    for caveat in answer.shortCaveats { page.remark("note", .caution, caveat) }
+  }
+
+  private func headline(_ text: String, on page: inout TerminalPage) {
+    let word = answer.verdictWord
+    let fitting = Wrapping.cut(text, width: page.columns - word.count - 2)
+    page.line([(word, answer.verdict.tone), ("  " + fitting, .strong)], indent: 0)
+  }
+
+  private func evidence(of fault: Fault, on page: inout TerminalPage) {
+    func write(_ location: String, _ text: (_ width: Int) -> String) {
+      let name = location.split(separator: "/").last.map(String.init) ?? location
+      let place = Wrapping.cut(name, width: page.columns / 2) + " | "
+      page.line(
+        [(place, .faint), (text(page.columns - 2 - DisplayWidth.of(place)), .plain)], indent: 2)
+    }
+    if let quote = fault.quotes.first {
+      write(quote.evidence.location, quote.text)
+    } else if let excerpt = fault.excerpts.first,
+      let line = excerpt.lines.first(where: { $0.marked != nil })
+    {
+      write(excerpt.location) { Wrapping.cut(String(line.text.drop { $0 == " " }), width: $0) }
+    } else if let fact = fault.facts.first {
+      page.line(fact, indent: 2)
+    }
+  }
+
+  private func advice(for fault: Fault, on page: inout TerminalPage) {
+    guard let cause = fault.cause else { return }
+    guard let remedy = fault.remedy else { return page.line("[\(cause.id)]", .faint, indent: 2) }
+    // The danger stands in front, so that a narrow terminal cannot cut it off.
+    let isDangerous = remedy.danger?.isEmpty == false
+    let text = (isDangerous ? "(danger: read the full report) " : "") + remedy.title
+    let id = " [\(SanitizedText.line(cause.id))]"
+    let room = page.columns - 5 - DisplayWidth.of(id)
+    let parts: [(text: String, tone: TerminalStyle)] =
+      room > 32
+      ? [(Wrapping.cut(text, width: room), .plain), (id, .faint)]
+      : [(Wrapping.cut(text, width: page.columns - 5), .plain)]
+    page.line([("fix: ", isDangerous ? .bad : .good)] + parts, indent: 0)
+  }
+}

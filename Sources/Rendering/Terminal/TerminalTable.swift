@@ -1,0 +1,79 @@
+package import Diagnosis
+import ReportModel
+
+/// Lays a small table out in a number of cells.
+package struct TerminalTable {
+  let table: Effect.Table
+  /// The cells that the table may take.
+  let width: Int
+  private static let gap = 2
+
+  package init(table: Effect.Table, width: Int) {
+    self.table = table
+    self.width = width
+  }
+
+  /// The header line and the rows; empty where the table has no column.
+  package func lines() -> (header: [String], rows: [String]) {
+    let count = table.columns.count
+    guard count > 0, let widths = columnWidths() else { return stacked() }
+    return (
+      layout(table.columns, widths),
+      table.rows.flatMap { layout(padded($0, to: count), widths) }
+    )
+  }
+
+  /// Widths that fit, the widest columns giving way first; nil where not even narrow ones fit.
+  private func columnWidths() -> [Int]? {
+    let count = table.columns.count
+    var widths = table.columns.map { DisplayWidth.of(SanitizedText.line($0)) }
+    for row in table.rows {
+      for (index, cell) in padded(row, to: count).enumerated() {
+        widths[index] = max(widths[index], DisplayWidth.of(SanitizedText.line(cell)))
+      }
+    }
+    let room = width - Self.gap * (count - 1)
+    guard room >= count * 6 else { return nil }
+    let words = (0..<count).map { index in
+      ([table.columns] + table.rows).flatMap { padded($0, to: count)[index].split(separator: " ") }
+        .map { DisplayWidth.of(SanitizedText.line(String($0))) }.max() ?? 1
+    }
+    widths = widths.map { min($0, room) }
+    for _ in 0..<max(0, widths.reduce(0, +) - room) {
+      // Lists wrap before a name is broken.
+      let wrapping = widths.indices.filter { widths[$0] > words[$0] }
+      let giving = wrapping.isEmpty || words.reduce(0, +) > room ? Array(widths.indices) : wrapping
+      if let widest = giving.max(by: { widths[$0] < widths[$1] }) { widths[widest] -= 1 }
+    }
+    return widths.map { max(1, $0) }
+  }
+
+  private func layout(_ cells: [String], _ widths: [Int]) -> [String] {
+    let wrapped = zip(cells, widths).map { Wrapping.lines($0, width: $1) }
+    let height = wrapped.map(\.count).max() ?? 0
+    return (0..<height).map { row in
+      var line = ""
+      for (index, lines) in wrapped.enumerated() {
+        let cell = row < lines.count ? lines[row] : ""
+        line += cell
+        if index < wrapped.count - 1 {
+          line += blanks(widths[index] - DisplayWidth.of(cell) + Self.gap)
+        }
+      }
+      while line.last == " " { line.removeLast() }
+      return line
+    }
+  }
+
+  /// One `column: cell` line each, for tables with more columns than the width can hold.
+  private func stacked() -> (header: [String], rows: [String]) {
+    let rows = table.rows.flatMap { row in
+      zip(table.columns, row).flatMap { Wrapping.lines("\($0): \($1)", width: width) }
+    }
+    return ([], rows)
+  }
+
+  private func padded(_ row: [String], to count: Int) -> [String] {
+    Array((row + Array(repeating: "", count: max(0, count - row.count))).prefix(count))
+  }
+}

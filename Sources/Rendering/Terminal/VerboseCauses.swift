@@ -1,0 +1,96 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+extension VerboseReport {
+  /// Every present cause: what, why, how sure, and where it was seen.
+  func causes(on page: inout TerminalPage) {
+    for cause in assessment.causes {
+      let supporting = groups(cause.supporting)
+      page.labelled(
+        cause.confidence.rawValue.uppercased(), tone(cause.confidence), cause.title,
+        textTone: .strong)
+      page.entry(standing(cause, supporting), at: [])
+      page.prose(cause.explanation)
+      page.blank()
+      for group in supporting { observation(group, on: &page) }
+      reservations(cause, on: &page)
+      page.blank()
+    }
+  }
+
+  /// `98 %; log and API agree; node1, node2; 2026-11-23 01:00:32 UTC; [id]`.
+  private func standing(_ cause: CauseScore, _ supporting: [FindingGroup]) -> String {
+    let parts = [
+      Phrase.percent(cause.probability), Phrase.agreement(of: supporting),
+      Phrase.names(cause.subjects), Phrase.period(cause.first, cause.last) ?? "",
+      "[\(cause.id)]",
+    ]
+    return parts.filter { !$0.isEmpty }.joined(separator: "; ")
+  }
+
+  /// A finding with what it proves, its values and all samples.
+  func observation(_ group: FindingGroup, prefix: String = "", on page: inout TerminalPage) {
+    page.entry(prefix + group.title + Phrase.bracket(group), at: ["[\(group.id)]"], bullet: "- ")
+    if !group.proves.isEmpty { page.prose(group.proves, indent: 4) }
+    for (name, values) in group.values.sorted(by: { $0.key < $1.key }) where !values.isEmpty {
+      page.prose("\(name): " + values.joined(separator: ", "), indent: 4, hang: 6, tone: .faint)
+    }
+    for sample in group.samples {
+      page.prose(sample.location, indent: 4, tone: .faint)
+      if !sample.text.isEmpty { page.quote(sample.text, around: sample.around) }
+    }
+  }
+
+  /// What speaks against a cause, what is missing, what else it could be and what follows from it.
+  private func reservations(_ cause: CauseScore, on page: inout TerminalPage) {
+    for group in groups(cause.opposing) {
+      page.entry(
+        "Against it: " + group.title + Phrase.bracket(group),
+        at: EvidencePlaces.words(group.samples), bullet: "- ")
+    }
+    let absent = cause.absentSigns.map { "[\($0)]" }
+    if !absent.isEmpty {
+      page.prose("- Expected but not found: \(absent.joined(separator: ", "))", hang: 4)
+    }
+    for rival in cause.rivals {
+      page.prose("- Or [\(rival.id)]; its check: \(rival.separatedBy)", hang: 4)
+    }
+    for missing in cause.missing { page.prose("- To be sure, add: \(missing)", hang: 4) }
+    if !cause.leadsTo.isEmpty {
+      page.prose("- It leads to: " + cause.leadsTo.map(title).joined(separator: "; "), hang: 4)
+    }
+  }
+
+  /// What the faults do to somebody who uses the stack.
+  func effects(on page: inout TerminalPage) {
+    guard !assessment.effects.isEmpty else { return }
+    page.line("EFFECTS", .strong)
+    for effect in assessment.effects { page.effect(effect, maxRows: .max) }
+    page.blank()
+  }
+
+  /// What looks like a cause here and is none.
+  func ruledOut(on page: inout TerminalPage) {
+    guard !assessment.ruledOut.isEmpty else { return }
+    page.line("RULED OUT", .strong)
+    var shown: [String] = []
+    for cause in assessment.ruledOut {
+      let places = groups(cause.evidence).prefix(1).flatMap { EvidencePlaces.words($0.samples) }
+      // The same place below every entry would only be noise.
+      page.entry(
+        "\(cause.title): \(cause.because)", at: places == shown ? [] : Array(places.prefix(2)),
+        bullet: "- ")
+      shown = places
+    }
+    page.blank()
+  }
+
+  private func tone(_ confidence: Confidence) -> TerminalStyle {
+    switch confidence {
+    case .confirmed: .bad
+    case .likely: .caution
+    case .possible: .note
+    }
+  }
+}

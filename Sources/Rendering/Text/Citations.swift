@@ -1,0 +1,44 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+extension TriageReport {
+  /// The ids of all findings that the assessment already speaks of.
+  var citedFindings: Set<String> {
+    var ids: Set<String> = []
+    for cause in assessment.causes {
+      ids.formUnion(cause.supporting + cause.opposing + cause.leadsTo)
+    }
+    for cause in assessment.ruledOut { ids.formUnion(cause.evidence) }
+    for risk in assessment.risks { ids.formUnion(risk.evidence) }
+    for episode in assessment.recovered { ids.formUnion(episode.evidence) }
+    return ids
+  }
+
+  /// The unexplained lines, without those that are shown as decisive or as evidence of a cause.
+  var stillUnexplained: [Unexplained] {
+    let supporting = Set(assessment.causes.flatMap(\.supporting))
+    let shown =
+      decisive.map(\.evidence) + findings.filter { supporting.contains($0.id) }.flatMap(\.samples)
+    let places = Set(shown.map(\.location))
+    let messages = Set(shown.map { Prose.letters($0.text) })
+    return unexplained.filter {
+      !places.contains($0.sample.location) && !messages.contains(Prose.letters($0.sample.text))
+    }
+  }
+
+  /// The next check, unless all that it would decide is confirmed.
+  var openCheck: NextCheck? {
+    guard let check = assessment.nextCheck else { return nil }
+    let confirmed = assessment.causes.filter { $0.confidence == .confirmed }.map(\.id)
+    return !check.separates.isEmpty && check.separates.allSatisfy(confirmed.contains) ? nil : check
+  }
+
+  /// `redacted: 2 api-key, 1 password`; says so when secrets were not looked for.
+  var redactionPhrase: String {
+    guard isRedacted else { return "NOT redacted: this report may hold secrets" }
+    let kinds = redacted.sorted { $0.key < $1.key }.filter { $0.value > 0 }
+      .map { "\($0.value) \($0.key)" }
+    return kinds.isEmpty ? "secrets are hidden" : "redacted: " + kinds.joined(separator: ", ")
+  }
+}

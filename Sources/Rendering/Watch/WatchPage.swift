@@ -1,0 +1,93 @@
+import Diagnosis
+package import Findings
+import ReportModel
+
+/// Writes what a watch finds as lines, as it finds it.
+package struct WatchPage: Sendable {
+  let columns: Int
+  let usesColor: Bool
+  /// Shows the line with containers and rates at the bottom of a terminal.
+  package let showsStatus: Bool
+  private var hasStatus = false
+
+  private static let erase = "\r\u{1b}[2K"
+
+  package init(columns: Int, usesColor: Bool, showsStatus: Bool) {
+    self.columns = columns
+    self.usesColor = usesColor
+    self.showsStatus = showsStatus
+  }
+
+  /// `10:27:03`, UTC; blanks without a time.
+  package static func clock(_ time: Timestamp?) -> String {
+    time.map { String($0.description.dropFirst(11).prefix(8)) } ?? blanks(8)
+  }
+
+  /// One finding, with the line that shows it.
+  package func finding(_ finding: WatchFinding) -> String {
+    var page = TerminalPage(columns: columns, usesColor: usesColor)
+    page.labelled(
+      "\(Self.clock(finding.first))  \(finding.severity.rawValue)", finding.severity.tone,
+      "\(SanitizedText.line(finding.about)): \(SanitizedText.line(finding.title))", hang: 10)
+    if !finding.text.isEmpty, finding.kind == .log {
+      page.prose(LogExcerpt.of(finding.text), indent: 10, hang: 12, tone: .faint)
+    }
+    return page.text
+  }
+
+  /// A diagnosis that is another than the one before.
+  package func diagnosis(_ diagnosis: WatchDiagnosis) -> String {
+    var page = TerminalPage(columns: columns, usesColor: usesColor)
+    page.labelled(
+      "==> \(diagnosis.word)", diagnosis.tone, diagnosis.summary, hang: 6, textTone: .strong)
+    for cause in diagnosis.causes { page.prose(cause.line, indent: 6, hang: 8) }
+    for complaint in diagnosis.complaints.prefix(5) { page.prose(complaint, indent: 6, hang: 8) }
+    if diagnosis.complaints.count > 5 {
+      page.prose("and \(diagnosis.complaints.count - 5) more services", indent: 6)
+    }
+    return page.text
+  }
+
+  /// Something about the watch itself, or a change of a service.
+  package func note(_ text: String) -> String {
+    var page = TerminalPage(columns: columns, usesColor: usesColor)
+    page.labelled("--", .note, text, hang: 4)
+    return page.text
+  }
+
+  /// What held before, the oldest first; empty where nothing did.
+  package func history(_ episodes: [WatchEpisode]) -> String {
+    guard !episodes.isEmpty else { return "" }
+    var page = TerminalPage(columns: columns, usesColor: usesColor)
+    page.line("BEFORE", .strong)
+    for episode in episodes { page.prose(episode.line, indent: 2, hang: 4) }
+    return page.text
+  }
+
+  /// The status line, which replaces the one before; empty where none is wanted.
+  package mutating func status(_ text: String) -> String {
+    guard showsStatus else { return "" }
+    hasStatus = true
+    return Self.erase + Wrapping.cut(text, width: columns - 1)
+  }
+
+  /// What wipes the status line before something else is printed.
+  package mutating func clearing() -> String {
+    defer { hasStatus = false }
+    return hasStatus ? Self.erase : ""
+  }
+}
+
+extension WatchDiagnosis.Cause {
+  var line: String { "\(confidence.rawValue) \(Phrase.percent(probability)): \(title) [\(id)]" }
+}
+
+extension Severity {
+  var tone: TerminalStyle {
+    switch self {
+    case .error: .bad
+    case .warning: .caution
+    case .info, .neutral: .note
+    }
+  }
+}

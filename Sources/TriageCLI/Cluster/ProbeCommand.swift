@@ -1,0 +1,145 @@
+import ReportModel
+import Weaviate
+import WeaviateAdmin
+import WeaviateTriage
+
+/// `logtriage probe`: one test record, written, watched and taken away again.
+package enum ProbeCommand: Command {
+  package static let syntax = CommandSyntax(
+    "probe", summary: "write, read and delete a test record in a Weaviate cluster",
+    options: [
+      OptionSyntax(
+        "--collection", .text("NAME"), summary: "the collection to write to; it must exist"),
+      OptionSyntax("--yes", summary: "confirm the write (required)"),
+      OptionSyntax(
+        "--consistency", .choice("LEVEL", ["ONE", "QUORUM", "ALL"]),
+        summary: "consistency level of the write (default QUORUM)"),
+      OptionSyntax(
+        "--tenant", .text("NAME"),
+        summary: "an active tenant to write to, for multi-tenant collections"),
+      OptionSyntax(
+        "--allow-vectorizer", summary: "write even if this calls a vectorizer module"),
+      OptionSyntax("--force", summary: "write even if the cluster is split"),
+      OptionSyntax("--via", .text("NAME"), summary: "write through this node"),
+      OptionSyntax(
+        "--wait", .seconds(0...600),
+        summary: "how long to wait for the record to reach the replicas (default 10)"),
+    ] + ClusterArguments.options,
+    discussion: [
+      "Measures how long the cluster takes to acknowledge the write, and when the record "
+        + "appears on each node. Then deletes the record and checks that it is gone from every "
+        + "node.",
+      "The record always has the same ID, so if a run is killed, the next run cleans up. The "
+        + "probe does not run if the cluster is split, there is no leader, or the nodes disagree.",
+    ],
+    examples: ["logtriage probe --collection Article --yes"],
+    statuses: [
+      .init(.nothingFound, "the record reached all replicas and was deleted"),
+      .init(.found, "a step failed, or the probe was refused"),
+      .init(.usage, "usage error"), .init(.incomplete, "no node answers"),
+    ],
+    refused: ClusterArguments.refused)
+
+  package static func run(
+    _ words: CommandWords, _ commandContext: CommandContext
+  ) -> CommandLineProgram.Outcome {
+    var arguments: ClusterArguments
+    do {
+      arguments = try ClusterArguments(words, timeout: 35)
+    } catch {
+      return refusal("\(error)")
+    }
+    guard let collection = words["--collection"] else {
+      let known = collections(arguments, commandContext)
+      return refusal(
+        "--collection NAME is required"
+          + (known.isEmpty ? "" : "; available collections: " + known.joined(separator: ", ")))
+    }
+    guard words.has("--yes") else {
+      return refusal(
+        "this writes one record to `\(collection)` and deletes it again; add --yes to confirm"
+      )
+    }
+    var settings = settings(words, arguments)
+    let terminal = commandContext.terminal
+    let readFile = commandContext.readFile
+    do {
+      settings.bearer = try arguments.key(terminal.environment, readFile: readFile)
+    } catch {
+      return ("", "error: \(arguments.keyFile ?? ""): cannot be read\n", 3)
+    }
+    let files = ClusterCommand.composeFiles(arguments, readFile)
+    guard !files.isEmpty || !arguments.endpoints.isEmpty else {
+      return refusal("no nodes to probe; use --node or --compose")
+    }
+    // From here on the record is taken away even if ctrl-C is pressed.
+    Interruption.hold()
+    var source = ClusterSource(
+      compose: files, named: arguments.endpoints, environment: terminal.environment,
+      readFile: readFile)
+    let transport = WebTransport(
+      environment: terminal.environment, authorityFile: arguments.authorityFile)
+    source.ask(transport, key: settings.bearer, timeout: min(15, arguments.timeout))
+    if !source.takesKey { settings.bearer = nil }
+    arguments.width = arguments.width ?? terminal.width
+    return probe(
+      collection, source, arguments, words["--via"], settings, transport,
+      commandContext.isInterrupted)
+  }
+
+  /// The collections that the first node with an answer names; none where nobody can be asked.
+  private static func collections(
+    _ arguments: ClusterArguments, _ commandContext: CommandContext
+  ) -> [String] {
+    let environment = commandContext.environment
+    let source = ClusterSource(
+      compose: ClusterCommand.composeFiles(arguments, commandContext.readFile),
+      named: arguments.endpoints, environment: environment, readFile: commandContext.readFile)
+    let key = try? arguments.key(environment, readFile: commandContext.readFile)
+    let transport = WebTransport(
+      environment: environment, authorityFile: arguments.authorityFile)
+    let names = CollectionNames.ask(source.endpoints, transport, bearer: key ?? nil)
+    return names.prefix(20).map(SanitizedText.line) + (names.count > 20 ? ["…"] : [])
+  }
+
+  private static func settings(
+    _ words: CommandWords, _ arguments: ClusterArguments
+  ) -> ProbeSettings {
+    var settings = ProbeSettings()
+    settings.timeout = arguments.timeout
+    settings.isForced = words.has("--force")
+    settings.allowsVectorizer = words.has("--allow-vectorizer")
+    settings.tenant = words["--tenant"]
+    if let level = words["--consistency"].flatMap({ ProbeLevel(rawValue: $0.uppercased()) }) {
+      settings.level = level
+    }
+    if let seconds = words["--wait"].flatMap(Double.init) { settings.wait = seconds }
+    return settings
+  }
+
+  private static func probe(
+    _ collection: String, _ source: ClusterSource, _ arguments: ClusterArguments, _ via: String?,
+    _ settings: ProbeSettings, _ transport: any NodeTransport,
+    _ isInterrupted: @escaping @Sendable () -> Bool
+  ) -> CommandLineProgram.Outcome {
+    let notes = (source.problems + source.notices).map { "note: \($0)\n" }.joined()
+    var endpoints = source.endpoints
+    if let via {
+      endpoints = endpoints.filter { $0.service == via || $0.node == via }
+      guard !endpoints.isEmpty else { return refusal("--via \(via): no such node") }
+    }
+    switch ProbePlan(collection, in: source.cluster, endpoints: endpoints, settings) {
+    case .refused(let why):
+      let isUnreachable = source.answers.allSatisfy { $0.status == 0 }
+      let status = isUnreachable ? ExitStatus.incomplete : .found
+      return ("", notes + "not probed: \(SanitizedText.line(why))\n", status.rawValue)
+    case .ready(let record, let through, let nodes, let factor):
+      let probe = Probe(
+        record, through: through, nodes: nodes, factor: factor, settings: settings,
+        transport: transport, isInterrupted: isInterrupted)
+      let report = probe.run()
+      let text = ProbePage(report, width: arguments.width ?? 80).text(arguments.format)
+      return (text, notes, (report.isGood ? ExitStatus.nothingFound : .found).rawValue)
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import Analysis
+import Diagnosis
+import ReportModel
+import Templates
+import WeaviateTriage
+
+extension TriageKnowledge {
+  /// Analyses some paths, with a line of progress where standard error is a terminal.
+  func analyze(
+    _ paths: [String], _ options: AnalysisOptions = AnalysisOptions(), terminal: Terminal
+  )
+    -> Result<BundleReading, AnalysisError>
+  {
+    var options = options
+    options.temporaryFolder = terminal.environment["TMPDIR"]
+    let line = ProgressLine(columns: terminal.width, show: CommandLineProgram.writeError)
+    defer { line.finish() }
+    if terminal.errorsAreTerminal, terminal.environment["TERM"] != "dumb" {
+      options.progress = line.update
+    }
+    return Result { () throws(AnalysisError) in
+      try analyze(paths, options, product: WeaviateAnalyzer())
+    }
+  }
+}
+
+extension AnalysisError {
+  var status: ExitStatus {
+    if case .invalidSelection = self { .usage } else { .incomplete }
+  }
+
+  var outcome: CommandLineProgram.Outcome {
+    ("", messages.map { "error: \($0)\n" }.joined(), status.rawValue)
+  }
+}
+
+extension BundleReading {
+  var status: ExitStatus {
+    guard outcome.problems.isEmpty else { return .incomplete }
+    return outcome.report.assessment.isBroken ? .found : .nothingFound
+  }
+}
+
+extension MinedLogs {
+  /// The error where no record was read: an empty list would look like a result.
+  var nothing: CommandLineProgram.Outcome? {
+    guard lines.messages.isEmpty else { return nil }
+    return AnalysisError.noEvidence(problems.isEmpty ? ["no record in it"] : problems).outcome
+  }
+
+  var status: ExitStatus { problems.isEmpty ? .nothingFound : .incomplete }
+}

@@ -1,0 +1,62 @@
+import Analysis
+import ReportModel
+import Synchronization
+
+/// One line on standard error that tells how far the reading of long input is.
+///
+/// It only exists where standard error is a terminal, appears after half a second, and is wiped
+/// before anything else is printed. Safe to be told from several threads.
+final class ProgressLine: Sendable {
+  /// What is known at one moment.
+  private struct State {
+    var isShown = false
+    var next: ContinuousClock.Instant
+  }
+
+  private let columns: Int
+  private let state: Mutex<State>
+  private let show: @Sendable (String) -> Void
+
+  private static let firstAfter = Duration.milliseconds(500)
+  private static let every = Duration.milliseconds(200)
+  /// Back to the line's start, and the line erased (ECMA-48 EL).
+  private static let erase = "\r\u{1b}[2K"
+
+  /// - Parameters:
+  ///   - columns: The width of the terminal.
+  ///   - show: Writes to standard error.
+  init(columns: Int, show: @escaping @Sendable (String) -> Void) {
+    self.columns = max(20, columns)
+    self.show = show
+    state = Mutex(State(next: .now + Self.firstAfter))
+  }
+
+  /// Shows how far the reading is, if the line is due.
+  func update(_ step: ReadingProgress.Step) {
+    let text = state.withLock { state -> String? in
+      let now = ContinuousClock.now
+      guard now >= state.next else { return nil }
+      state.next = now + Self.every
+      state.isShown = true
+      return line(step.read, of: step.total, step.path)
+    }
+    if let text { show(Self.erase + text) }
+  }
+
+  /// Wipes the line, if there is one.
+  func finish() {
+    let wasShown = state.withLock { state in
+      defer { state.isShown = false }
+      return state.isShown
+    }
+    if wasShown { show(Self.erase) }
+  }
+
+  private func line(_ read: Int, of total: Int, _ path: String) -> String {
+    let size = "\(read / 1_000_000) MB"
+    // A packed log unpacks to more than its size; a share above the whole would be nonsense.
+    let share =
+      total > read ? " of \(total / 1_000_000) MB (\(read * 100 / max(1, total)) %)" : ""
+    return String(SanitizedText.line("reading \(size)\(share): \(path)").prefix(columns - 1))
+  }
+}

@@ -1,0 +1,89 @@
+import WeaviateTriage
+import ComposeChecks
+import ComposeFile
+import Findings
+
+/// `logtriage compose check FILE`: what is wrong or fragile in a compose file.
+package struct ComposeCheckCommand: Command {
+  package static let syntax = CommandSyntax(
+    "compose", "check", summary: "find errors and risks in a compose file and suggest fixes",
+    operands: .paths("FILE", 1...1),
+    options: [
+      OptionSyntax("--format", .choice("FORMAT", ["text", "json"]), summary: "output format"),
+      ComposeFiles.environmentOption,
+      OptionSyntax("--all", summary: "also show neutral notes, such as secrets in plain text"),
+      OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
+    ],
+    discussion: [
+      "Resolves the file as Docker Compose would, then checks it. Also reads the .env file, "
+        + "the env_file entries and the mounted files next to it. Each finding gives its "
+        + "location. Nothing is started or changed."
+    ],
+    examples: ["logtriage compose check docker-compose.yml"],
+    statuses: [
+      .init(.nothingFound, "no warnings or errors"), .init(.found, "warnings or errors found"),
+      .init(.usage, "usage error"),
+      .init(.incomplete, "the file cannot be read"),
+    ])
+
+  package static func run(
+    _ words: CommandWords, _ commandContext: CommandContext
+  ) -> CommandLineProgram.Outcome {
+    let file = words.operands[0]
+    guard (try? commandContext.readFile(file)) != nil else {
+      return ("", "error: \(file): cannot be read\n", ExitStatus.incomplete.rawValue)
+    }
+    let (project, readFile) = ComposeFiles([file]).project(
+      environmentFiles: words.all("--env-file"), commandContext)
+    let findings = CheckList.all.findings(in: project, readFile: readFile, hasAllFiles: true).all
+    let output =
+      words["--format"] == "json"
+      ? ComposeCheckJSON.text(findings) : text(findings, in: project, showsAll: words.has("--all"))
+    let isFound = findings.contains { $0.severity >= .warning }
+    return (output, "", (isFound ? ExitStatus.found : .nothingFound).rawValue)
+  }
+
+  /// The worst first, each with its place, its reason and what would remove it.
+  private static func text(
+    _ findings: [Finding], in project: ComposeProject, showsAll: Bool
+  ) -> String {
+    let ordered = findings.enumerated().sorted {
+      ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset)
+    }.map(\.element)
+    let shown = ordered.filter { showsAll || $0.severity != .neutral }
+    let hidden = ordered.count - shown.count
+    let note = hidden == 0 ? "" : "\(hidden) neutral \(hidden == 1 ? "note" : "notes") (--all)\n"
+    if shown.isEmpty { return "nothing to report\n" + note }
+    return shown.map { entry($0, project) }.joined(separator: "\n")
+      + (note.isEmpty ? "" : "\n" + note)
+  }
+
+  private static func entry(_ finding: Finding, _ project: ComposeProject) -> String {
+    let place = finding.samples.first?.location ?? ""
+    let service = finding.subject.map { " (\($0.name))" } ?? ""
+    var lines = ["\(place): \(finding.severity.rawValue): \(finding.title)\(service)"]
+    lines.append("    \(finding.id)")
+    if !finding.proves.isEmpty { lines.append("    \(finding.proves)") }
+    let says = finding.samples.first?.text ?? ""
+    if finding.samples.count > 1 || !(says.hasSuffix(":") || says == finding.title) {
+      lines += finding.samples.map { "    \($0.location)  \($0.text)" }
+    }
+    for fix in finding.fixes { lines.append("    " + Self.text(fix, project)) }
+    return lines.map { $0 + "\n" }.joined()
+  }
+
+  /// A secret is not printed: it is said where it stands.
+  private static func text(_ fix: SettingChange, _ project: ComposeProject) -> String {
+    let setting = "\(fix.service).\(fix.path)"
+    guard let value = fix.value else { return "remove \(setting)" }
+    let shown = ComposeCheckJSON.shown(value, fix.path)
+    guard shown != value else { return "set \(setting) to \(value)" }
+    for service in project.services {
+      let same = service.settings.first { $0.value == value }
+      if let same {
+        return "set \(setting) to that of \(service.name).\(same.path), in \(same.origin)"
+      }
+    }
+    return "set \(setting) to \(shown)"
+  }
+}

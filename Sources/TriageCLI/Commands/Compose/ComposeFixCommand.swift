@@ -1,0 +1,108 @@
+import Analysis
+import ComposeFile
+import ComposePatch
+import EvidenceFiles
+import Findings
+import Redaction
+import ReportModel
+
+/// `logtriage compose fix`: a diff that makes settings be as wanted; it writes no file.
+package struct ComposeFixCommand: Command {
+  package static let redactsItself = true
+
+  package static let syntax = CommandSyntax(
+    "compose", "fix", summary: "print a unified diff that changes only the given settings",
+    operands: .paths("FILE", 1...Int.max),
+    options: [
+      OptionSyntax(
+        "--set", .text("SERVICE.KEY=VALUE"), isRepeatable: true, summary: "add or edit a setting"),
+      OptionSyntax(
+        "--unset", .text("SERVICE.KEY"), isRepeatable: true, summary: "remove a setting"),
+      OptionSyntax(
+        "--no-redact", summary: "print the diff even if it shows a password or a key"),
+    ],
+    discussion: [
+      "Apply the diff with `patch -p1` or `git apply` in the folder of the compose file. KEY "
+        + "is an environment variable (RAFT_JOIN) or a setting (mem_limit, healthcheck.retries, "
+        + "volumes./data). If a changed line contains a secret, only the setting is named, "
+        + "unless you pass --no-redact."
+    ],
+    examples: ["logtriage compose fix docker-compose.yml --set db.mem_limit=1g | patch -p1"],
+    statuses: [
+      .init(.nothingFound, "the diff was printed, or there is nothing to change"),
+      .init(.usage, "usage error"),
+      .init(.incomplete, "the file cannot be read, or the diff would show a secret"),
+    ])
+
+  package static func run(
+    _ words: CommandWords, _ commandContext: CommandContext
+  ) -> CommandLineProgram.Outcome {
+    let wanted = words.options.filter { $0.name != "--no-redact" }
+    guard !wanted.isEmpty else { return refusal("nothing to change; use --set or --unset") }
+    let environment: [String: String] = [:]
+    let parsed = ComposeFiles(words.operands)
+    let files = SeenFiles(commandContext.readFile)
+    let readFile = files.read
+    let read: ComposeProject.FileReader = { path in
+      guard let bytes = try? readFile(parsed.folder + path) else { return nil }
+      // A diff is for the bytes as they are: the compose files themselves stay so.
+      return parsed.names.contains(path) ? bytes : PlainText.utf8(bytes)
+    }
+    let project = ComposeProject(files: parsed.names, environment: environment, readFile: read)
+    var changes: [SettingChange] = []
+    for option in wanted {
+      guard let change = change(option, in: project) else {
+        return ("", refusal(option, project), project.services.isEmpty ? 3 : 2)
+      }
+      changes.append(change)
+    }
+    do {
+      let patch = try ComposePatch(
+        changes, files: parsed.names, environment: environment, readFile: read)
+      let notes = patch.notes.map { "note: \($0)\n" }.joined()
+      guard !patch.files.isEmpty else { return (patch.diff, "nothing to change\n", 0) }
+      guard !words.has("--no-redact") else { return (patch.diff, notes, 0) }
+      return redacted(patch.diff, notes, changes, files)
+    } catch {
+      return ("", "error: \(error)\n", 3)
+    }
+  }
+
+  /// The diff with its context cut around secrets; one that changes a secret is left out, because
+  /// it could not be applied with a pseudonym in it.
+  private static func redacted(
+    _ diff: String, _ notes: String, _ changes: [SettingChange], _ files: SeenFiles
+  ) -> CommandLineProgram.Outcome {
+    var redactor = Redactor()
+    files.learn(into: &redactor)
+    for change in changes { redactor.learn("\(change.path)=\(change.value ?? "")") }
+    let context = PatchContext(diff, holdsSecret: redactor.holdsSecret)
+    guard context.exposed > 0 else { return (context.patch, notes, 0) }
+    let settings = changes.map { "\($0.service).\($0.path)" }.joined(separator: ", ")
+    let why =
+      "error: the diff of \(settings) changes a line with a secret, so it is not printed; use "
+      + "--no-redact to print it\n"
+    return ("", notes + why, ExitStatus.incomplete.rawValue)
+  }
+
+  private static func change(
+    _ option: (name: String, value: String), in project: ComposeProject
+  ) -> SettingChange? {
+    if option.name == "--unset" { return project.change(of: option.value, to: nil) }
+    guard let equals = option.value.firstIndex(of: "=") else { return nil }
+    return project.change(
+      of: String(option.value[..<equals]),
+      to: String(option.value[option.value.index(after: equals)...]))
+  }
+
+  private static func refusal(
+    _ option: (name: String, value: String), _ project: ComposeProject
+  ) -> String {
+    guard !project.services.isEmpty else {
+      return project.warnings.map { "error: \($0)\n" }.joined()
+    }
+    let names = project.services.map(\.name).joined(separator: ", ")
+    let form = option.name == "--set" ? "SERVICE.KEY=VALUE" : "SERVICE.KEY"
+    return "error: \(option.name) \(option.value): expected \(form); the services are \(names)\n"
+  }
+}

@@ -1,0 +1,82 @@
+import Analysis
+import Rendering
+import ReportModel
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// The last step of a command that makes a report: redacted, written as asked for, delivered.
+struct ReportDelivery {
+  let options: ReportOptions
+  /// The file for the report; standard output without one.
+  let output: String?
+  /// The cause whose arithmetic is asked for instead of the report.
+  var explained: String?
+  /// The files and folders that the user named.
+  var paths: [String] = []
+
+  func outcome(
+    _ reading: BundleReading, _ knowledge: TriageKnowledge, _ terminal: Terminal
+  ) -> CommandLineProgram.Outcome {
+    var status = reading.status
+    var messages = knowledge.problems + reading.outcome.problems + reading.outcome.notices
+    var redaction = options.redaction
+    redaction.learn(from: reading)
+    var report = redaction.redacted(reading.outcome.report)
+    let explanation = redaction.redacted(lines: reading.outcome.explanation)
+    messages = redaction.redacted(lines: messages) + redaction.warnings
+    if !options.isReproducible { report.madeAt = Clock.now(terminal.environment) }
+    // Forms that list problems only have no place for it.
+    if [.sarif, .junit, .github].contains(options.format), let selection = report.selection {
+      messages.append(selection.sentence)
+    }
+    if let refusal = redaction.writeMap() {
+      messages.append(refusal)
+      status = .incomplete
+    }
+    var options = options
+    // A file is passed on, and the paths in the command line are not redacted.
+    if output != nil { options.fix = nil }
+    if terminal.outputIsTerminal { options.links = links(report) }
+    let text =
+      explained == nil
+      ? withClosingLine(options.text(report, terminal, isFile: output != nil), terminal)
+      : explanation.map { $0 + "\n" }.joined()
+    let errors = messages.map { "warning: \($0)\n" }.joined()
+    var outcome = OutputFile.deliver(
+      text, errors: errors, status, to: output,
+      defusing: options.format == .github ? .exceptAnnotations : .all)
+    if outcome.output.isEmpty, terminal.outputIsTerminal, explained == nil {
+      outcome.output = TerminalRenderer(
+        columns: terminal.width, usesColor: terminal.usesColor, detail: .brief
+      ).render(report)
+    }
+    return outcome
+  }
+
+  /// The `file:` URL of each input that is a file below a named folder, or was named itself.
+  private func links(_ report: TriageReport) -> [String: String] {
+    let pairs = report.inputs.filter(\.used).prefix(200).compactMap { input in
+      let candidates =
+        paths.map { "\($0)/\(input.path)" }
+        + paths.filter { $0 == input.path || $0.hasSuffix("/" + input.path) }
+      return candidates.first { FileManager.default.fileExists(atPath: $0) }
+        .map { (input.path, URL(filePath: $0).absoluteURL.absoluteString) }
+    }
+    return Dictionary(pairs, uniquingKeysWith: { first, _ in first })
+  }
+
+  /// The report with its verdict once more at the end, where its beginning leaves the window.
+  private func withClosingLine(_ text: String, _ terminal: Terminal) -> String {
+    guard output == nil, options.format == .terminal, terminal.outputIsTerminal,
+      let rows = terminal.rows
+    else { return text }
+    let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+    guard lines.count >= rows else { return text }
+    let verdict = lines.prefix(1) + lines.dropFirst().prefix { $0.hasPrefix(" ") }
+    return text + "\n" + verdict.joined(separator: "\n") + "\n"
+  }
+}

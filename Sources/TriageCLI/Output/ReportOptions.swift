@@ -1,0 +1,83 @@
+import Analysis
+import Rendering
+import ReportModel
+
+/// How a report is written: the options that every command with a report has.
+package struct ReportOptions: Sendable {
+  /// The forms that a report can be written in.
+  package enum Format: String, CaseIterable, Sendable {
+    case terminal, markdown, json, html, sarif, junit, github
+  }
+
+  static let syntax: [OptionSyntax] = [
+    OptionSyntax(
+      "--format", .choice("FORMAT", Format.allCases.map(\.rawValue)),
+      summary: "report format (default terminal)"),
+    OptionSyntax(
+      "--budget", .integer("BYTES", 2000...Int.max),
+      summary: "maximum size of a Markdown report (default \(MarkdownRenderer.defaultBudget))"),
+    OptionSyntax("--brief", summary: "show three lines for each fault"),
+    OptionSyntax("--verbose", summary: "show all evidence, every step of a fix, and the inputs"),
+    OptionSyntax(
+      "--width", .integer("COLUMNS", 40...1000),
+      summary: "width of the terminal report (default: terminal width, or 80)"),
+    OptionSyntax("--no-redact", summary: "do not hide passwords and keys in the report"),
+    OptionSyntax("--redact-addresses", summary: "hide public IP addresses too"),
+    OptionSyntax(
+      "--redaction-map", .file,
+      summary: "save each placeholder and its real value in a new file only you can read"),
+    OptionSyntax(
+      "--reproducible",
+      summary: "omit the creation time, so the same input gives an identical report"),
+  ]
+
+  var format = Format.terminal
+  var budget = MarkdownRenderer.defaultBudget
+  var detail = TerminalRenderer.Detail.normal
+  var width: Int?
+  var redacts = true
+  var redactionMap: String?
+  var hidesAddresses = false
+  var isReproducible = false
+  /// How `logtriage fix` reads the same input; nil where it cannot.
+  var fix: FixInvocation?
+  /// The URL of each input that the terminal can open.
+  var links: [String: String] = [:]
+
+  init(_ words: CommandWords) {
+    format = words["--format"].flatMap(Format.init) ?? .terminal
+    budget = words["--budget"].flatMap(Int.init) ?? budget
+    for option in words.options {
+      if option.name == "--brief" { detail = .brief }
+      if option.name == "--verbose" { detail = .verbose }
+    }
+    width = words["--width"].flatMap(Int.init)
+    redacts = !words.has("--no-redact")
+    hidesAddresses = words.has("--redact-addresses")
+    redactionMap = words["--redaction-map"]
+    isReproducible = words.has("--reproducible")
+  }
+
+  var redaction: OutputRedaction {
+    OutputRedaction(isOn: redacts, hidesAddresses: hidesAddresses, mapFile: redactionMap)
+  }
+
+  /// The report as text; `isFile` when it goes to a file and not to the terminal.
+  func text(_ report: TriageReport, _ terminal: Terminal, isFile: Bool) -> String {
+    switch format {
+    case .terminal:
+      var renderer = TerminalRenderer(
+        columns: width ?? terminal.width, usesColor: !isFile && terminal.usesColor, detail: detail)
+      renderer.links = links
+      renderer.fixCommand = fix?.commandLine
+      renderer.canApply = fix?.isRunningStack ?? false
+      return renderer.render(report)
+    case .markdown: return MarkdownRenderer(budget: budget).render(report)
+    case .json: return JSONRenderer().render(report)
+    case .html: return HTMLRenderer().render(report)
+    case .sarif: return SARIFRenderer().render(report)
+    case .junit: return JUnitRenderer().render(report)
+    case .github: return AnnotationRenderer().render(report)
+    }
+  }
+}

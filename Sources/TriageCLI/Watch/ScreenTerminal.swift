@@ -1,0 +1,171 @@
+import Live
+
+#if canImport(Glibc)
+import Glibc
+#elseif canImport(Musl)
+import Musl
+#else
+import Darwin
+#endif
+
+/// The terminal while a screen is drawn on it: taken over, drawn on, and given back as it was found,
+/// also when a signal ends the program.
+final class ScreenTerminal {
+  /// What a signal handler may touch: nothing that allocates.
+  nonisolated(unsafe) private static var descriptor: Int32 = -1
+  nonisolated(unsafe) private static var found = termios()
+  nonisolated(unsafe) private static var isTaken: sig_atomic_t = 0
+  nonisolated(unsafe) private static var wasExitRequested: sig_atomic_t = 0
+  nonisolated(unsafe) private static var wasSuspendRequested: sig_atomic_t = 0
+
+  /// Another screen, no cursor, no wrapping at the edge; and back.
+  private static let enter = "\u{1b}[?1049h\u{1b}[?25l\u{1b}[?7l\u{1b}[2J"
+  private static let leave: StaticString = "\u{1b}[?7h\u{1b}[?25h\u{1b}[0m\u{1b}[?1049l"
+
+  private var drawn: [String] = []
+  private var size = (columns: 0, rows: 0)
+
+  /// Where keys are read.
+  var keys: Int32 { Self.descriptor }
+
+  /// Takes the terminal over; nil where there is none, or another program has it.
+  init?() {
+    let descriptor = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY)
+    guard descriptor >= 0 else { return nil }
+    // A program in the background would be stopped for touching it.
+    guard tcgetpgrp(descriptor) == getpgrp(), tcgetattr(descriptor, &Self.found) == 0 else {
+      close(descriptor)
+      return nil
+    }
+    Self.descriptor = descriptor
+    Self.hold()
+    take()
+  }
+
+  deinit {
+    giveBack()
+    close(Self.descriptor)
+    Self.descriptor = -1
+  }
+
+  private func take() {
+    var raw = Self.found
+    raw.c_lflag &= ~tcflag_t(ICANON | ECHO)
+    _ = tcsetattr(Self.descriptor, TCSANOW, &raw)
+    Self.isTaken = 1
+    write(Self.enter)
+    drawn = []
+  }
+
+  /// Gives it back as it was found.
+  func giveBack() { Self.restore() }
+
+  private static func restore() {
+    guard isTaken != 0 else { return }
+    isTaken = 0
+    #if canImport(Glibc)
+    _ = Glibc.write(descriptor, leave.utf8Start, leave.utf8CodeUnitCount)
+    #elseif canImport(Musl)
+    _ = Musl.write(descriptor, leave.utf8Start, leave.utf8CodeUnitCount)
+    #else
+    _ = Darwin.write(descriptor, leave.utf8Start, leave.utf8CodeUnitCount)
+    #endif
+    _ = tcsetattr(descriptor, TCSANOW, &found)
+  }
+
+  // MARK: Signals
+
+  /// Whether a signal asked the program to end.
+  var isExitRequested: Bool { Self.wasExitRequested != 0 }
+
+  /// Whether ctrl-Z was pressed.
+  var isSuspendRequested: Bool { Self.wasSuspendRequested != 0 }
+
+  /// Stops the program where ctrl-Z asked for it, and takes the terminal again when it goes on.
+  func suspendIfRequested() {
+    guard Self.wasSuspendRequested != 0 else { return }
+    Self.wasSuspendRequested = 0
+    giveBack()
+    kill(0, SIGSTOP)
+    take()
+  }
+
+  private static func hold() {
+    for number in [SIGINT, SIGTERM, SIGHUP] {
+      signal(number) { number in
+        // The second one ends the program at once.
+        if ScreenTerminal.wasExitRequested != 0 { ScreenTerminal.end(by: number) }
+        ScreenTerminal.wasExitRequested = 1
+      }
+    }
+    signal(SIGTSTP) { _ in ScreenTerminal.wasSuspendRequested = 1 }
+    for number in [SIGQUIT, SIGABRT, SIGSEGV, SIGBUS, SIGILL, SIGTRAP, SIGFPE] {
+      signal(number) { number in ScreenTerminal.end(by: number) }
+    }
+  }
+
+  private static func end(by number: Int32) {
+    restore()
+    TemporaryFiles.endProcess(by: number)
+  }
+
+  // MARK: Drawing
+
+  /// The size of the window; the usual one where it is not known.
+  static func windowSize() -> (columns: Int, rows: Int) {
+    var size = winsize()
+    guard ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0, size.ws_row > 0 else {
+      return (80, 24)
+    }
+    return (Int(size.ws_col), Int(size.ws_row))
+  }
+
+  /// Whether the window has another size than the last frame.
+  var isResized: Bool { Self.windowSize() != size }
+
+  /// Draws the lines that differ from those of the last frame.
+  func draw(_ frame: (_ columns: Int, _ rows: Int) -> [String]) {
+    let now = Self.windowSize()
+    var text = ""
+    if now != size {
+      (size, drawn) = (now, [])
+      text = "\u{1b}[2J"
+    }
+    let lines = frame(now.columns, now.rows)
+    for (place, line) in lines.enumerated()
+    where !drawn.indices.contains(place) || drawn[place] != line {
+      text += "\u{1b}[\(place + 1);1H\u{1b}[2K\(line)\u{1b}[0m"
+    }
+    drawn = lines
+    if !text.isEmpty { write(text) }
+  }
+
+  private func write(_ text: String) {
+    var bytes = Array(text.utf8)[...]
+    while !bytes.isEmpty {
+      let count = bytes.withUnsafeBytes { buffer in
+        #if canImport(Glibc)
+        Glibc.write(Self.descriptor, buffer.baseAddress, buffer.count)
+        #elseif canImport(Musl)
+        Musl.write(Self.descriptor, buffer.baseAddress, buffer.count)
+        #else
+        Darwin.write(Self.descriptor, buffer.baseAddress, buffer.count)
+        #endif
+      }
+      if count < 0, errno == EINTR { continue }
+      // A terminal that is gone ends the watch.
+      guard count > 0 else { return Self.wasExitRequested = 1 }
+      bytes = bytes.dropFirst(count)
+    }
+  }
+
+  /// The bytes that keys sent.
+  func readKeys() -> [UInt8] {
+    var bytes = [UInt8](repeating: 0, count: 256)
+    let count = bytes.withUnsafeMutableBytes { buffer in
+      read(Self.descriptor, buffer.baseAddress, buffer.count)
+    }
+    if count == 0 || count < 0 && errno != EINTR && errno != EAGAIN { Self.wasExitRequested = 1 }
+    return Array(bytes.prefix(max(0, count)))
+  }
+}

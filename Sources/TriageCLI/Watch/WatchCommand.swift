@@ -1,0 +1,130 @@
+import Analysis
+import Diagnosis
+import Live
+import Monitoring
+import Redaction
+import Rendering
+import ReportModel
+
+/// `logtriage watch`: containers followed as they break.
+package enum WatchCommand: Command {
+  package static let redactsItself = true
+
+  package static let syntax = CommandSyntax(
+    "watch", summary: "follow containers and report problems as they happen",
+    operands: .words("CONTAINER", 0...200), options: WatchOptions.syntax + ClusterKeyOptions.syntax,
+    discussion: [
+      "Follows Docker events and the logs of all containers, or only of the containers or "
+        + "compose services that you name. Containers created or started later are added "
+        + "automatically.",
+      "A finding appears within a second of its log line. The diagnosis describes the current "
+        + "state and is shown whenever it changes. On exit, watch prints the full diagnosis, or "
+        + "writes it to the --report file.",
+      "On a terminal, watch shows a screen with one line per service, the diagnosis and the "
+        + "newest findings. Up and Down select a service, Enter shows its log lines, Esc goes "
+        + "back, r writes the report, ? lists the keys and q quits. With --plain, or if the output is not a "
+        + "terminal, it prints lines instead.",
+      "--on-finding runs a program for each finding, without a shell. Any words after the "
+        + "program name are passed as arguments. The limits are 4 runs at once, 10 seconds per "
+        + "run and 60 runs per minute.",
+      "To read standard input, use: docker compose up | logtriage watch -",
+      "watch sends only read-only commands to the engine.",
+    ],
+    examples: [
+      "logtriage watch", "logtriage watch --project shop --report shop.html",
+      "logtriage watch api --for 10m --exit-on likely",
+      "logtriage watch --format jsonl --on-finding ./notify",
+    ],
+    statuses: [
+      .init(.nothingFound, "nothing is broken at the end"),
+      .init(.found, "something is broken or unexplained"),
+      .init(.usage, "usage error"),
+      .init(
+        .incomplete,
+        "the engine does not answer, the name was not found, or the report cannot be written"),
+    ])
+
+  package static func run(
+    _ words: CommandWords, _ commandContext: CommandContext
+  ) -> CommandLineProgram.Outcome {
+    let options: WatchOptions
+    var knowledge: TriageKnowledge
+    do {
+      options = try WatchOptions(words)
+    } catch {
+      return refusal("\(error)")
+    }
+    do {
+      knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))
+    } catch {
+      return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
+    }
+    let keys: ClusterKeyOptions
+    do {
+      keys = try ClusterKeyOptions(words, commandContext)
+    } catch {
+      return refusal("\(error)")
+    }
+    knowledge.ignored = words.all("--ignore")
+    CommandLineProgram.writeError(SanitizedText.lines(knowledge.warnings))
+    let environment = commandContext.environment
+    let source = LiveEvidence(
+      program: DockerProgram(environment: environment), environment: environment,
+      composeFiles: options.composeFiles
+    ).using(keys)
+    Interruption.holdAll()
+    let session = WatchSession(
+      options, knowledge, source: source,
+      display: words.has("--quiet")
+        ? ObjectDisplay(put: { _ in }) : display(options, commandContext.terminal),
+      redactor: words.has("--no-redact") ? nil : Redactor())
+    if let refusal = session.run(
+      takeReportRequest: Interruption.takeReportRequest, isEnded: commandContext.isInterrupted)
+    {
+      session.display.close()
+      return ("", "error: \(refusal)\n", ExitStatus.incomplete.rawValue)
+    }
+    return outcome(session, commandContext.terminal)
+  }
+
+  private static func display(_ options: WatchOptions, _ terminal: Terminal) -> any WatchDisplay {
+    if options.showsObjects { return ObjectDisplay(put: CommandLineProgram.writeOutput) }
+    let isDumb = terminal.environment["TERM"].map { $0 == "dumb" || $0.isEmpty } ?? true
+    if terminal.outputIsTerminal, !isDumb, !options.isPlain, let screen = ScreenTerminal() {
+      return ScreenDisplay(
+        screen, usesColor: terminal.usesColor, tell: CommandLineProgram.writeError)
+    }
+    let page = WatchPage(
+      columns: terminal.width, usesColor: terminal.usesColor,
+      showsStatus: terminal.errorsAreTerminal && !isDumb)
+    return PlainDisplay(
+      page, put: CommandLineProgram.writeOutput, tell: CommandLineProgram.writeError)
+  }
+
+  private static func outcome(
+    _ session: WatchSession, _ terminal: Terminal
+  ) -> CommandLineProgram.Outcome {
+    guard let last = session.present else { return ("", "", ExitStatus.incomplete.rawValue) }
+    var report = last.outcome.report
+    var redactor = session.redactor ?? Redactor()
+    if session.redactor != nil {
+      redactor.keep(report.meaningfulNames)
+      report = report.redacted(by: &redactor)
+    }
+    let problems = last.outcome.problems.map { "warning: \(redactor.redact($0))\n" }.joined()
+    let status: ExitStatus = report.assessment.isBroken ? .found : .nothingFound
+    let final = session.problem == nil ? status : .incomplete
+    guard !session.options.showsObjects else { return ("", problems, final.rawValue) }
+    // Who has the whole report in a file needs no more than the answer.
+    var renderer = TerminalRenderer(
+      columns: terminal.width, usesColor: terminal.usesColor,
+      detail: session.options.report == nil ? .normal : .brief)
+    let watched = session.options.choice.project.map { [$0] } ?? session.options.names
+    renderer.fixCommand =
+      FixInvocation(operands: watched.count == 1 ? watched : [], patterns: [])?.commandLine
+    let page = WatchPage(
+      columns: terminal.width, usesColor: terminal.usesColor, showsStatus: false)
+    let text = "\n" + renderer.render(report) + page.history(session.history.reversed())
+    return (text, problems, final.rawValue)
+  }
+}

@@ -1,0 +1,128 @@
+import Monitoring
+import Rendering
+
+/// Lines, and a status line below them where somebody sees it.
+final class PlainDisplay: WatchDisplay {
+  private var page: WatchPage
+  private let put: (String) -> Void
+  private let tell: (String) -> Void
+  private var shown = ContinuousClock.now
+
+  init(
+    _ page: WatchPage, put: @escaping (String) -> Void, tell: @escaping (String) -> Void
+  ) {
+    self.page = page
+    self.put = put
+    self.tell = tell
+  }
+
+  var isDue: Bool { page.showsStatus && ContinuousClock.now - shown >= .seconds(1) }
+
+  func show(_ finding: WatchFinding) { print(page.finding(finding)) }
+  func show(_ diagnosis: WatchDiagnosis) { print(page.diagnosis(diagnosis)) }
+  func show(_ change: WatchChange) { print(page.note(change.text)) }
+  func note(_ text: String) { print(page.note(text)) }
+
+  func show(_ scene: WatchSnapshot, lines: (String) -> [String]) {
+    shown = .now
+    let word = scene.diagnosis?.word.lowercased() ?? "…"
+    tell(page.status("\(scene.title), \(scene.findings.count) findings, \(word)"))
+  }
+
+  func close() { clear() }
+
+  private func clear() {
+    let clearing = page.clearing()
+    if !clearing.isEmpty { tell(clearing) }
+  }
+
+  private func print(_ text: String) {
+    clear()
+    put(text)
+  }
+}
+
+/// One JSON object a line.
+final class ObjectDisplay: WatchDisplay {
+  private let put: (String) -> Void
+  let isDue = false
+
+  init(put: @escaping (String) -> Void) { self.put = put }
+
+  func show(_ finding: WatchFinding) { put(WatchJSON.line(finding) + "\n") }
+  func show(_ diagnosis: WatchDiagnosis) { put(WatchJSON.line(diagnosis) + "\n") }
+  func show(_ change: WatchChange) { put(WatchJSON.line(change) + "\n") }
+  func note(_ text: String) { put(WatchJSON.line(note: text) + "\n") }
+  func show(_ scene: WatchSnapshot, lines: (String) -> [String]) {}
+  func close() {}
+}
+
+/// The whole terminal.
+final class ScreenDisplay: WatchDisplay {
+  private let terminal: ScreenTerminal
+  private var screen: WatchScreen
+  private var scene = WatchSnapshot()
+  private var notice: (text: String, until: ContinuousClock.Instant)?
+  private var shown = ContinuousClock.now
+  private var isStale = true
+  private var isQuit = false
+  private var isClosed = false
+  private let tell: (String) -> Void
+
+  /// So long something about the watch itself stands in the last line.
+  private static let noticeTime = Duration.seconds(6)
+
+  init(_ terminal: ScreenTerminal, usesColor: Bool, tell: @escaping (String) -> Void) {
+    self.terminal = terminal
+    self.tell = tell
+    screen = WatchScreen(usesColor: usesColor)
+  }
+
+  var keys: Int32? { terminal.keys }
+  let showsLoad = true
+  var isExitRequested: Bool { isQuit || terminal.isExitRequested }
+
+  var isDue: Bool {
+    isStale || terminal.isResized || terminal.isSuspendRequested
+      || ContinuousClock.now - shown >= .seconds(1)
+  }
+
+  func show(_ finding: WatchFinding) { isStale = true }
+  func show(_ diagnosis: WatchDiagnosis) { isStale = true }
+  func show(_ change: WatchChange) { note(change.text) }
+
+  func note(_ text: String) {
+    // Behind the screen there is only the terminal as it was.
+    guard !isClosed else { return tell("\(text)\n") }
+    notice = (text, .now + Self.noticeTime)
+    isStale = true
+  }
+
+  func show(_ scene: WatchSnapshot, lines: (String) -> [String]) {
+    terminal.suspendIfRequested()
+    self.scene = scene
+    if let notice, ContinuousClock.now < notice.until { self.scene.notice = notice.text }
+    if screen.isOpen, let picked = screen.picked { self.scene.lines = lines(picked) }
+    terminal.draw { screen.frame(self.scene, columns: $0, rows: $1) }
+    shown = .now
+    isStale = false
+  }
+
+  func readKeys() -> Bool {
+    var wantsReport = false
+    for key in WatchKey.all(in: terminal.readKeys()) {
+      switch screen.press(key, scene) {
+      case .quit: isQuit = true
+      case .report: wantsReport = true
+      case nil: break
+      }
+    }
+    isStale = true
+    return wantsReport
+  }
+
+  func close() {
+    terminal.giveBack()
+    isClosed = true
+  }
+}

@@ -1,0 +1,106 @@
+import Analysis
+import Foundation
+import ReportModel
+import Synchronization
+import WeaviateTriage
+
+/// Analyses logs, compose files and bundles, as `logtriage analyze` does.
+///
+/// One analyzer loads the patterns once and serves any number of analyses, also at the same time.
+public struct Analyzer: Sendable {
+  /// What an analysis is asked for beside its inputs.
+  public struct Options: Sendable {
+    /// Whether passwords, keys and tokens are replaced by placeholders.
+    public var redacts: Bool = true
+    /// Whether public IP addresses are replaced, too.
+    public var redactsAddresses: Bool = false
+    /// Findings and causes to accept, each as `ID` or `ID@SERVICE`.
+    public var ignored: [String] = []
+
+    /// The defaults of the command line.
+    public init() {}
+  }
+
+  /// How far the reading of logs is.
+  public struct Progress: Sendable {
+    /// The bytes of all logs that were read so far.
+    public let bytesRead: Int
+    /// The sum of the log files' sizes; compressed files unpack to more.
+    public let totalBytes: Int
+  }
+
+  private let knowledge: TriageKnowledge
+
+  /// As much as a main thread has: the depth limits of the parsers count on it.
+  private static let stackSize = 8 << 20
+
+  /// Loads the built-in patterns and those of some folders; later folders override earlier ones.
+  public init(patterns folders: [String] = []) throws(TriageError) {
+    do {
+      knowledge = try TriageKnowledge([:], adding: folders)
+    } catch {
+      throw .patternsNotFound(error.message)
+    }
+  }
+
+  /// Analyses the files, folders and archives at some paths as the evidence of one stack.
+  ///
+  /// The work runs on a thread of its own, and ends early when the task is cancelled. It contacts
+  /// neither an engine nor a server.
+  ///
+  /// - Parameters:
+  ///   - paths: Logs, compose files, saved `docker inspect` output, or folders and bundles of them.
+  ///   - options: Redaction, and what to ignore.
+  ///   - progress: Is called from several threads while logs are read.
+  /// - Returns: The report. Inputs that are damaged in part are named in its `problems`.
+  /// - Throws: ``TriageError/noEvidence(_:)`` or ``TriageError/cancelled``.
+  public func analyze(
+    _ paths: [String], options: Options = Options(), progress: (@Sendable (Progress) -> Void)? = nil
+  ) async throws(TriageError) -> Report {
+    let cancellation = Cancellation()
+    let result: Result<Report, TriageError> = await withTaskCancellationHandler {
+      await withCheckedContinuation { continuation in
+        let thread = Thread {
+          continuation.resume(returning: report(on: paths, options, progress, cancellation))
+        }
+        thread.stackSize = Self.stackSize
+        thread.start()
+      }
+    } onCancel: {
+      cancellation.isRequested.store(true, ordering: .relaxed)
+    }
+    return try result.get()
+  }
+
+  private func report(
+    on paths: [String], _ options: Options, _ progress: (@Sendable (Progress) -> Void)?,
+    _ cancellation: Cancellation
+  ) -> Result<Report, TriageError> {
+    var knowledge = knowledge
+    knowledge.ignored = options.ignored
+    var analysis = AnalysisOptions()
+    analysis.temporaryFolder = ProcessInfo.processInfo.environment["TMPDIR"]
+    analysis.isCancelled = { cancellation.isRequested.load(ordering: .relaxed) }
+    analysis.progress = { progress?(Progress(bytesRead: $0.read, totalBytes: $0.total)) }
+    do {
+      let reading = try knowledge.analyze(paths, analysis, product: WeaviateAnalyzer())
+      var redaction = OutputRedaction(
+        isOn: options.redacts, hidesAddresses: options.redactsAddresses)
+      redaction.learn(from: reading)
+      return .success(
+        Report(
+          redaction.redacted(reading.outcome.report),
+          problems: redaction.redacted(lines: reading.outcome.problems),
+          warnings: redaction.redacted(lines: knowledge.problems + reading.outcome.notices)))
+    } catch .cancelled {
+      return .failure(.cancelled)
+    } catch {
+      return .failure(.noEvidence(error.messages))
+    }
+  }
+}
+
+/// A task's cancellation, for threads that are no part of the task.
+private final class Cancellation: Sendable {
+  let isRequested = Atomic(false)
+}

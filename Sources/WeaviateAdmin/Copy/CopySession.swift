@@ -1,0 +1,103 @@
+import Weaviate
+
+/// One run of a copy: both sides, the chosen collections, and the order of the passes.
+struct CopySession {
+  private let target: CopySide
+  /// The nodes of the target that count their objects.
+  private let nodes: [CopyServer]
+  private var copies: [CollectionCopy] = []
+  /// The names that cannot be copied at all, and what no source shows.
+  private var start = CopyReport()
+
+  /// Reads both sides; `collections` is empty for all.
+  init(sources servers: [CopyServer], nodes: [CopyServer], collections: [String]) throws(CopyStop) {
+    guard let first = nodes.first else { throw CopyStop(words: "no target is given") }
+    var sources: [CopySide] = []
+    for server in servers { try sources.append(CopySide(server, isSource: true)) }
+    target = try CopySide(first, isSource: false)
+    self.nodes = nodes
+    for node in nodes.dropFirst() { _ = try node.greet("/v1/schema") }
+    let available = Set(sources.flatMap(\.collections.keys)).sorted()
+    for name in collections.isEmpty ? available : Set(collections).sorted() {
+      if NodeQuery.isPlain(name), let copy = CollectionCopy(name, from: sources, to: target) {
+        copies.append(copy)
+        continue
+      }
+      let names = available.isEmpty ? "none" : available.prefix(20).joined(separator: ", ")
+      start.collections.append(
+        CopyReport.Collection(
+          name: name, refusal: "the source has no collection of this name; it has \(names)"))
+    }
+    start.gaps = sources.flatMap { Self.unseen(on: $0, wantsAll: collections.isEmpty) }
+  }
+
+  private static func unseen(on source: CopySide, wantsAll: Bool) -> [String] {
+    var gaps: [String] = []
+    let base = source.server.base
+    if wantsAll, !source.permissions.readsAll("collections") {
+      gaps.append(
+        "the key may not see all collections on \(base); use one with read_collections on *, or "
+          + "name them with --collection")
+    }
+    if let problem = source.aliases.problem {
+      gaps.append("the aliases of \(base) cannot be read: \(problem)")
+    } else if source.aliases.isSupported, !source.permissions.readsAll("aliases") {
+      gaps.append("the key may not see all aliases on \(base); use one with read_aliases on *")
+    }
+    return gaps
+  }
+
+  /// What has been done and found so far.
+  var report: CopyReport {
+    var report = start
+    report.collections += copies.map(\.report)
+    return report
+  }
+
+  /// Checks and counts, and changes nothing.
+  func plan() throws(CopyStop) {
+    try pass { copy throws(CopyStop) in
+      try copy.check()
+      try copy.countAhead(on: nodes)
+      copy.report.gaps += target.collections[copy.name].map(copy.differences) ?? []
+    }
+  }
+
+  /// Each pass ends for all collections before the next starts, so a reference finds its object.
+  func run(_ tell: (ClusterCopy.News) -> Void) throws(CopyStop) {
+    try pass { copy throws(CopyStop) in
+      try copy.check()
+      for note in copy.report.notes { tell(.notice(collection: copy.name, note)) }
+    }
+    try pass { copy throws(CopyStop) in try copy.planVectors() }
+    try pass { copy throws(CopyStop) in try copy.create() }
+    let created = try target.currentCollections()
+    try pass { copy throws(CopyStop) in try copy.complete(in: created) }
+    try pass { copy throws(CopyStop) in try copy.writeObjects(tell) }
+    try pass { copy throws(CopyStop) in try copy.writeReferences(tell) }
+    try pass { copy throws(CopyStop) in try copy.writeAliases() }
+    try pass { copy throws(CopyStop) in try copy.compare(countingOn: nodes, tell) }
+    try compareSettings()
+  }
+
+  /// Names the settings that differ, and replicas that were away at the start or at the end.
+  private func compareSettings() throws(CopyStop) {
+    let collections = try target.currentCollections()
+    let members = try ClusterMembers(on: target.server)
+    try pass { copy throws(CopyStop) in
+      guard let settings = collections[copy.name] else {
+        throw CopyStop(words: "the target no longer has it", isPartial: true)
+      }
+      let factor = settings.schema.factor
+      let doubt = members.doubt(factor: factor) ?? target.members.doubt(factor: factor)
+      copy.report.gaps += copy.differences(on: settings) + [doubt].compactMap { $0 }
+    }
+  }
+
+  private func pass(_ step: (CollectionCopy) throws(CopyStop) -> Void) throws(CopyStop) {
+    for copy in copies {
+      guard !target.server.timeouts.isInterrupted() else { throw CopyStop(words: "interrupted") }
+      try copy.attempt(step)
+    }
+  }
+}

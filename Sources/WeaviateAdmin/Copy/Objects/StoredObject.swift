@@ -1,0 +1,95 @@
+import JSON
+import Weaviate
+
+/// One object of a collection, as its server lists it with `include=vector`.
+struct StoredObject: Equatable, Sendable {
+  /// In lower case, as servers write it.
+  var id: String
+  /// Milliseconds since 1970.
+  var updated = 0
+  /// The JSON text of each property that is no reference.
+  var values: [String: ArraySlice<UInt8>] = [:]
+  /// The list of each reference property; one that was never written has no entry.
+  var references: [String: [Beacon]] = [:]
+  /// The JSON text of each vector.
+  var vectors: [String: ArraySlice<UInt8>] = [:]
+  /// Whether it still has a vector whose index was dropped; that one is not in `vectors`.
+  var hasDroppedVector = false
+
+  /// The key in `vectors` of the vector without a name.
+  static let unnamedVector = ""
+
+  /// The objects of one page (`/v1/objects?class=…`); nil for an answer of another shape.
+  static func page(_ body: [UInt8], in place: CopyPlace) -> [StoredObject]? {
+    let list = JSONPieces(body).members?.first { $0.name == "objects" }?.value.elements
+    guard let list else { return nil }
+    let objects = list.compactMap { StoredObject($0, in: place) }
+    return objects.count == list.count ? objects : nil
+  }
+
+  /// Nil without an id that may stand in a path.
+  init?(_ text: JSONPieces, in place: CopyPlace) {
+    guard let members = text.members,
+      let id = members.first(where: { $0.name == "id" })?.value.plain, Self.isID(id)
+    else { return nil }
+    self.id = id.lowercased()
+    for (name, value) in members where !value.isNull {
+      switch name {
+      case "lastUpdateTimeUnix": updated = value.plain.flatMap { Int($0) } ?? 0
+      case "properties": readProperties(value, place)
+      case "vector": readVector(Self.unnamedVector, value, place)
+      case "vectors": for (name, vector) in value.members ?? [] { readVector(name, vector, place) }
+      default: break
+      }
+    }
+  }
+
+  private mutating func readProperties(_ text: JSONPieces, _ place: CopyPlace) {
+    for (name, value) in text.members ?? [] where !value.isNull {
+      if place.references[name] == nil {
+        values[name] = value.bytes
+      } else {
+        references[name] = (JSONValue(value.bytes)?.elements ?? [])
+          .compactMap { $0["beacon"]?.string.map(Beacon.init) }
+      }
+    }
+  }
+
+  private mutating func readVector(_ name: String, _ text: JSONPieces, _ place: CopyPlace) {
+    guard !text.isNull, !text.bytes.elementsEqual("[]".utf8) else { return }
+    if place.droppedVectors.contains(name) {
+      hasDroppedVector = true
+    } else {
+      vectors[name] = text.bytes
+    }
+  }
+
+  static func isID(_ text: String) -> Bool {
+    text.utf8.count == 36
+      && text.utf8.allSatisfy { byte in
+        (0x30...0x39).contains(byte) || (0x61...0x66).contains(byte | 0x20) || byte == 0x2d
+      }
+  }
+
+  // MARK: Comparing
+
+  /// The properties and vectors of `original` that this object does not have, as words.
+  ///
+  /// References are not compared. A vector that only this object has is no difference: a
+  /// vectorizer adds it.
+  func differences(from original: StoredObject, ignoring ignored: Set<String> = []) -> [String] {
+    let properties = Set(values.keys).union(original.values.keys)
+      .filter { !Self.isEqual(values[$0], original.values[$0]) }
+    let names = original.vectors.keys
+      .filter { !ignored.contains($0) && !Self.isEqual(vectors[$0], original.vectors[$0]) }
+    return properties.sorted().map { "property \($0)" }
+      + names.sorted().map { $0 == Self.unnamedVector ? "the vector" : "vector \($0)" }
+  }
+
+  /// Texts are parsed only if their bytes differ, as with another order of members.
+  private static func isEqual(_ left: ArraySlice<UInt8>?, _ right: ArraySlice<UInt8>?) -> Bool {
+    if left == right { return true }
+    guard let left, let right, let value = JSONValue(left) else { return false }
+    return value == JSONValue(right)
+  }
+}

@@ -1,0 +1,102 @@
+import Weaviate
+
+extension CollectionCopy {
+  /// Finds what prevents the copy or limits it, before anything is written.
+  func check() throws(CopyStop) {
+    let existing = target.collections[name]
+    let obstacle =
+      settings.obstacle ?? existing.flatMap(settings.conflict) ?? nameConflict
+      ?? target.members.shortage(factor: (existing ?? settings).schema.factor)
+    if let obstacle { throw CopyStop(words: obstacle, isPartial: true) }
+    try readTenants()
+    let unseen = try settings.schema.hasTenants ? unseenTenants() : unseenShards()
+    report.gaps += unseen
+    report.hasUnseenTenants = settings.schema.hasTenants && !unseen.isEmpty
+    if (existing ?? settings).expiresByWriteTime {
+      report.gaps.append(
+        "its objects expire by their creation or update time, which a copy sets anew: they live "
+          + "longer on the target, and expired ones that the source still stores return")
+    }
+    report.notes += [activationNote, vectorizerNote].compactMap { $0 }
+  }
+
+  /// The settings that differ between the sources and a collection of the target.
+  func differences(on existing: CollectionSettings) -> [String] {
+    Set(sources.flatMap { $0.collections[name]?.differences(on: existing) ?? [] }).sorted()
+  }
+
+  private var nameConflict: String? {
+    guard report.isNew else { return nil }
+    let similar = target.collections.keys.first { $0.lowercased() == name.lowercased() }
+    return target.aliases.conflict(with: name)
+      ?? similar.map { "the target has \($0), and names must differ in more than case" }
+  }
+
+  // MARK: What the sources do not show
+
+  private func unseenTenants() throws(CopyStop) -> [String] {
+    var gaps: [String] = []
+    for side in sources {
+      if try !side.tenants(of: name).isComplete {
+        gaps.append(
+          "\(side.server.base) has no leader, so only its active tenants can be seen; start enough "
+            + "nodes for a leader to copy inactive ones")
+      }
+      if !side.permissions.readsAll("tenants", of: name) {
+        gaps.append(
+          "the key may not see all tenants on \(side.server.base); use one with read_tenants on *")
+      }
+    }
+    return gaps
+  }
+
+  /// Some versions list the shards that they reach, and say nothing of the others.
+  private func unseenShards() throws(CopyStop) -> [String] {
+    let expected = sources.compactMap { $0.collections[name]?.shardCount }.max() ?? 0
+    guard expected > 0 else { return [] }
+    var seen: Set<String> = []
+    for side in sources {
+      guard let shards = try ClusterMembers.shards(of: name, on: side.server) else {
+        return ["\(side.server.base) does not say (in /v1/nodes) whether it reaches all shards"]
+      }
+      seen.formUnion(shards)
+    }
+    guard seen.count < expected else { return [] }
+    return [
+      "only \(seen.count) of its \(expected) shards can be read; copy from the nodes that hold the "
+        + "others too"
+    ]
+  }
+
+  /// Fails for a tenant whose shard is on a stopped node, which some versions list as empty.
+  func expectShard(of place: CopyPlace) throws(CopyStop) {
+    let sources = sources(of: place)
+    guard let tenant = place.tenant, sources.allSatisfy({ !$0.members.away.isEmpty }) else {
+      return
+    }
+    for side in sources
+    where try ClusterMembers.shards(of: name, on: side.server)?.contains(tenant) == true {
+      return
+    }
+    throw CopyStop(words: "no running node of the source holds it", isPartial: true)
+  }
+
+  // MARK: Side effects
+
+  private var activationNote: String? {
+    let inactive = tenants.keys.sorted().filter { tenant in
+      (sources + [target]).contains { $0.knownTenants(of: name)?.states[tenant] == .inactive }
+    }
+    guard !inactive.isEmpty else { return nil }
+    let more = inactive.count > 20 ? " and \(inactive.count - 20) more" : ""
+    return "inactive tenants are active while they are copied, and stay so if the copy is killed "
+      + "(\(inactive.prefix(20).joined(separator: ", "))\(more))"
+  }
+
+  private var vectorizerNote: String? {
+    let modules = Set((target.collections[name] ?? settings).vectors.values.compactMap(\.provider))
+    guard !modules.isEmpty else { return nil }
+    return "for an object without its vector the target may call "
+      + "\(modules.sorted().joined(separator: ", ")), which can cost money"
+  }
+}

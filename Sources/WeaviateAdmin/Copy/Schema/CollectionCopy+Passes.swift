@@ -1,0 +1,103 @@
+import Weaviate
+
+extension CollectionCopy {
+  typealias Progress = (ClusterCopy.News) -> Void
+
+  /// Writes the objects without references; each deferred vector is added before those that have it.
+  func writeObjects(_ tell: Progress) throws(CopyStop) {
+    var expected = 0
+    for stage in 0...deferredVectors.count {
+      if stage > 0 { try addVector(deferredVectors[stage - 1]) }
+      try forEachPlace { place throws(CopyStop) in
+        if stage == 0, let source = sources(of: place).first {
+          expected += min(max(0, try OwnCount.ask(source.server, place) ?? 0), 1 << 40)
+        }
+        var reader = reader(place)
+        var writer = ObjectWriter(place, to: target.server)
+        defer { report.tally.add(writer.tally) }
+        while let page = try reader.next() {
+          try writer.write(page.filter { self.stage(of: $0.newest) == stage })
+          let done = report.tally.read + writer.tally.read
+          tell(.progress(.objects, collection: name, done: done, expected: expected))
+        }
+      }
+    }
+  }
+
+  /// How many of the deferred vectors the target needs before it accepts an object.
+  private func stage(of object: StoredObject) -> Int {
+    deferredVectors.lastIndex { object.vectors[$0] != nil }.map { $0 + 1 } ?? 0
+  }
+
+  /// Writes the references, also of objects that an earlier run copied.
+  func writeReferences(_ tell: Progress) throws(CopyStop) {
+    guard !settings.place.references.isEmpty else { return }
+    var done = 0
+    try forEachPlace(followsReferences: true) { place throws(CopyStop) in
+      var reader = reader(place)
+      var writer = ReferenceWriter(resolver(place))
+      defer { report.tally.add(writer.tally) }
+      while let page = try reader.next() {
+        try writer.write(page)
+        done += page.count
+        tell(.progress(.references, collection: name, done: done, expected: report.tally.read))
+      }
+    }
+  }
+
+  /// Reads both sides again and compares every object; each of `nodes` counts what it holds.
+  func compare(countingOn nodes: [CopyServer], _ tell: Progress) throws(CopyStop) {
+    report.targets = nodes.map { CopyReport.Count(server: $0.base) }
+    try forEachPlace(followsReferences: true) { place throws(CopyStop) in
+      var reader = reader(place)
+      var comparison = ObjectComparison(resolver(place))
+      defer { report.tally.add(comparison.tally) }
+      while let page = try reader.next() {
+        try comparison.compare(page)
+        let done = report.tally.compared + comparison.tally.compared
+        tell(.progress(.comparison, collection: name, done: done, expected: report.tally.read))
+      }
+      if comparison.tally.compared == 0 { try expectShard(of: place) }
+      try count(place, on: nodes)
+    }
+  }
+
+  /// Counts both sides for a plan; tenants are not activated for that.
+  func countAhead(on nodes: [CopyServer]) throws(CopyStop) {
+    report.targets = nodes.map { CopyReport.Count(server: $0.base) }
+    guard settings.schema.hasTenants else {
+      return try count(settings.place, on: report.isNew ? [] : nodes)
+    }
+    for index in report.sources.indices { report.sources[index].add(nil) }
+  }
+
+  private func count(_ place: CopyPlace, on nodes: [CopyServer]) throws(CopyStop) {
+    let holders = sources(of: place)
+    for (index, side) in sources.enumerated() where holders.contains(where: { $0 === side }) {
+      let count = try OwnCount.ask(side.server, place)
+      report.sources[index].add(count)
+    }
+    for (index, node) in nodes.enumerated() {
+      let count = try OwnCount.ask(node, place)
+      report.targets[index].add(count)
+    }
+  }
+
+  /// Creates the aliases of this collection; an alias that the target has is never changed.
+  func writeAliases() throws(CopyStop) {
+    let wanted = Set(sources.flatMap { $0.aliases.collections.filter { $0.value == name }.keys })
+    var failures: [String: String] = [:]
+    for alias in wanted where target.aliases.collections[alias] == nil && NodeQuery.isPlain(alias) {
+      failures[alias] = try target.server.sendUntilAnswered(
+        .post, "/v1/aliases", #"{"alias":"\#(alias)","class":"\#(name)"}"#
+      ).message
+    }
+    guard !wanted.isEmpty else { return }
+    let current = try AliasList(on: target.server).collections
+    for alias in wanted.sorted() where current[alias] != name {
+      report.gaps.append(
+        current[alias].map { "its alias \(alias) points to \($0) on the target, and stays so" }
+          ?? "its alias \(alias) is not on the target: \(failures[alias] ?? "not a plain name")")
+    }
+  }
+}

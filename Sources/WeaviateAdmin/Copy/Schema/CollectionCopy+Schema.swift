@@ -1,0 +1,105 @@
+import JSON
+import Weaviate
+
+extension CollectionCopy {
+  // MARK: Vectors that come later
+
+  /// Decides which named vectors the target gets only after the objects that lack them.
+  ///
+  /// A server creates no collection with both an unnamed and a named vector, and it calls a
+  /// vectorizer for each vector that a written object lacks.
+  func planVectors() throws(CopyStop) {
+    let vectors = settings.vectors
+    let named = Set(vectors.keys).subtracting([StoredObject.unnamedVector])
+    let existing = target.collections[name]
+    var deferred = named.count < vectors.count ? named : []
+    if let existing { deferred = named.subtracting(existing.vectors.keys) }
+    let mayLack =
+      existing == nil && vectors.count > 1 && named.contains { vectors[$0]?.provider != nil }
+    guard mayLack || !deferred.isEmpty else { return }
+    let lacking = try countLacking(named, adding: existing == nil ? [] : deferred)
+    if mayLack { deferred.formUnion(lacking.keys.filter { vectors[$0]?.provider != nil }) }
+    // A vector that was added earlier is missing on fewer objects.
+    deferredVectors = deferred.sorted { (lacking[$0] ?? 0, $0) < (lacking[$1] ?? 0, $1) }
+    if existing == nil, deferred.count == vectors.count { deferredVectors.removeFirst() }
+  }
+
+  /// Counts the objects that lack each vector.
+  ///
+  /// A collection of the target gets the `added` vectors only if all its objects are the sources',
+  /// as after an interrupted copy: another vector changes how an application must search.
+  private func countLacking(
+    _ vectors: Set<String>, adding added: Set<String>
+  ) throws(CopyStop) -> [String: Int] {
+    var lacking: [String: Int] = [:]
+    var known = target.knownTenants(of: name).map { Set($0.states.keys) } ?? []
+    var hasOwnObjects = !added.isEmpty && !known.isSubset(of: tenants.keys)
+    if added.isEmpty { known = [] }
+    try forEachPlace { place throws(CopyStop) in
+      let isOnTarget = place.tenant.map { known.contains($0) } ?? !added.isEmpty
+      var reader = reader(place)
+      var shared = 0
+      while let page = try isOnTarget ? reader.next() : reader.nextOfSources() {
+        shared += page.count { $0.target != nil }
+        for object in page {
+          for vector in vectors where object.newest.vectors[vector] == nil {
+            lacking[vector, default: 0] += 1
+          }
+        }
+      }
+      if isOnTarget, try OwnCount.ask(target.server, place) != shared { hasOwnObjects = true }
+    }
+    guard hasOwnObjects else { return lacking }
+    throw CopyStop(
+      words: "the one of its name there has no vectors called "
+        + "\(added.sorted().joined(separator: ", ")); add them there first",
+      isPartial: true)
+  }
+
+  /// Adds one of `deferredVectors` to the target's collection.
+  func addVector(_ vector: String) throws(CopyStop) {
+    let body = try currentSettings().update(adding: vector, of: settings)
+    try change(.put, "/v1/schema/\(name)", body, failure: "its vector \(vector) cannot be added: ")
+  }
+
+  // MARK: Creating
+
+  /// Creates the collection without its references, if the target has none of its name.
+  func create() throws(CopyStop) {
+    guard report.isNew else { return }
+    try change(.post, "/v1/schema", settings.creation(without: deferredVectors), failure: "")
+  }
+
+  /// Adds the missing properties and tenants; a server would guess the settings of a property.
+  ///
+  /// `current` is the target's schema after `create()`. Only a collection in it is written to:
+  /// "already exists" is also the answer for an alias that the key may not list.
+  func complete(in current: [String: CollectionSettings]) throws(CopyStop) {
+    guard let created = current[name] else {
+      throw CopyStop(
+        words: "on the target, an alias or a similar collection has this name", isPartial: true)
+    }
+    for property in settings.properties(missingIn: created) {
+      try change(
+        .post, "/v1/schema/\(name)/properties", String(decoding: property.bytes, as: UTF8.self),
+        failure: "its property \(property["name"]?.string ?? "") cannot be made: ")
+    }
+    if settings.schema.hasTenants { try target.addTenants(tenants, to: name) }
+  }
+
+  private func currentSettings() throws(CopyStop) -> CollectionSettings {
+    guard let current = try target.currentCollections()[name] else {
+      throw CopyStop(words: "\(target.server.base) has lost \(name) while it was copied")
+    }
+    return current
+  }
+
+  private func change(
+    _ method: HTTPRequest.Method, _ path: String, _ body: String, failure: String
+  ) throws(CopyStop) {
+    let reply = try target.server.sendUntilAnswered(method, path, body)
+    // An earlier try may have arrived although its response was lost.
+    guard reply.status != 200, !reply.message.contains("already exists") else { return }
+    throw CopyStop(words: failure + reply.message, isPartial: true)
+  }
+}

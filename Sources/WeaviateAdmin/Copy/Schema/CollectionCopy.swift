@@ -1,0 +1,132 @@
+import Weaviate
+
+/// One collection during a copy: its sources, its tenants, and its part of the report.
+final class CollectionCopy {
+  /// The settings of all sources together.
+  let settings: CollectionSettings
+  /// The sources that have the collection.
+  let sources: [CopySide]
+  let target: CopySide
+  var report: CopyReport.Collection
+  /// The tenants that can be copied, each with its state on the sources.
+  private(set) var tenants: [String: TenantStates.State] = [:]
+  /// The named vectors that are added to the target while objects are written, in that order.
+  var deferredVectors: [String] = []
+
+  var name: String { settings.name }
+
+  /// Tenants that are active at once, so that a server with thousands has enough memory.
+  private static let maxActive = 20
+
+  /// Nil if no source has the collection.
+  init?(_ name: String, from all: [CopySide], to target: CopySide) {
+    sources = all.filter { $0.collections[name] != nil }
+    let versions = sources.compactMap { $0.collections[name] }
+    guard var merged = versions.first else { return nil }
+    for other in versions.dropFirst() { merged.merge(other) }
+    settings = merged
+    self.target = target
+    report = CopyReport.Collection(name: name, isNew: target.collections[name] == nil)
+    report.sources = sources.map { CopyReport.Count(server: $0.server.base) }
+    if Set(versions.map(\.schema.hasTenants)).count > 1 {
+      report.refusal = "it has tenants on some sources only; copy from one source at a time"
+    }
+  }
+
+  /// Runs one step unless an earlier one failed; an error of this collection alone ends only it.
+  func attempt(_ step: (CollectionCopy) throws(CopyStop) -> Void) throws(CopyStop) {
+    guard report.refusal == nil else { return }
+    do {
+      try step(self)
+    } catch {
+      guard error.isPartial else { throw error }
+      report.refusal = error.words
+    }
+  }
+
+  // MARK: Tenants
+
+  /// Reads the tenants of the sources; one that is active on any source counts as active.
+  func readTenants() throws(CopyStop) {
+    guard settings.schema.hasTenants else { return }
+    var offloaded: Set<String> = []
+    for side in sources + (report.isNew ? [] : [target]) {
+      for (tenant, state) in try side.tenants(of: name).states {
+        if state == .offloaded, side !== target || tenants[tenant] != nil {
+          offloaded.insert(tenant)
+        } else if side !== target, tenants[tenant] != .active {
+          tenants[tenant] = state
+        }
+      }
+    }
+    for tenant in offloaded.sorted() {
+      drop(tenant, "is offloaded to a cloud storage, so it is not copied")
+    }
+  }
+
+  private func drop(_ tenant: String, _ reason: String) {
+    tenants[tenant] = nil
+    report.tally.fail("tenant \(tenant)", reason)
+  }
+
+  /// The sources that have a place.
+  func sources(of place: CopyPlace) -> [CopySide] {
+    guard let tenant = place.tenant else { return sources }
+    return sources.filter { $0.knownTenants(of: name)?.states[tenant] != nil }
+  }
+
+  /// The collections with tenants that this one refers to.
+  func referredTenantCollections(on side: CopySide) -> Set<String> {
+    Set(settings.place.references.values.joined()).filter { referred in
+      (side === target ? sources + [target] : [side])
+        .contains { $0.collections[referred]?.schema.hasTenants == true }
+    }
+  }
+
+  // MARK: Places
+
+  func reader(_ place: CopyPlace) -> PlaceReader {
+    PlaceReader(place, from: sources(of: place).map(\.server), to: target.server)
+  }
+
+  func resolver(_ place: CopyPlace) -> ReferenceResolver {
+    ReferenceResolver(
+      place: place, sources: sources(of: place).map(\.server), target: target.server,
+      tenantCollections: referredTenantCollections(on: target))
+  }
+
+  /// Visits the collection, or each of its tenants while that is active.
+  ///
+  /// With `followsReferences` the tenant is active in the referred collections too. A tenant that
+  /// fails keeps no other from being visited, and is left out from then on.
+  func forEachPlace(
+    followsReferences: Bool = false, _ visit: (CopyPlace) throws(CopyStop) -> Void
+  ) throws(CopyStop) {
+    var place = settings.place
+    guard settings.schema.hasTenants else { return try visit(place) }
+    var lists: [TenantStates] = []
+    for side in sources + [target] {
+      if let own = side.knownTenants(of: name) { lists.append(own) }
+      guard followsReferences else { continue }
+      for referred in referredTenantCollections(on: side).subtracting([name]).sorted() {
+        try lists.append(side.tenants(of: referred))
+      }
+    }
+    var rest = tenants.keys.sorted()[...]
+    while !rest.isEmpty {
+      let group = Array(rest.prefix(Self.maxActive))
+      rest = rest.dropFirst(group.count)
+      defer { report.gaps += lists.compactMap { $0.restore(group) } }
+      for list in lists { try list.activate(group) }
+      for tenant in group {
+        place.tenant = tenant
+        do {
+          try visit(place)
+        } catch {
+          guard error.isPartial else { throw error }
+          drop(tenant, error.words)
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,142 @@
+import JSON
+import Weaviate
+
+/// The settings of one collection as a server states them, for creating it again elsewhere.
+struct CollectionSettings {
+  let schema: CollectionSchema
+  private var members: [String: JSONValue]
+
+  var name: String { schema.name }
+
+  /// Reads one element of `classes[]`.
+  init?(_ value: JSONValue) {
+    guard let schema = CollectionSchema(value) else { return nil }
+    self.schema = schema
+    members = value.members
+  }
+
+  /// The collections of an answer of `/v1/schema` by name; nil where it is none.
+  static func all(_ body: [UInt8]) -> [String: CollectionSettings]? {
+    JSONValue(body)?["classes"].map { list in
+      Dictionary(list.elements.compactMap(CollectionSettings.init).map { ($0.name, $0) }) { $1 }
+    }
+  }
+
+  /// Adds the properties and named vectors that only another source has.
+  mutating func merge(_ other: CollectionSettings) {
+    members["properties"] = .array(properties + other.properties(missingIn: self))
+    let vectors = namedVectors.merging(other.namedVectors) { first, _ in first }
+    if !vectors.isEmpty { members["vectorConfig"] = .object(vectors) }
+  }
+
+  /// The number of shards of a collection without tenants.
+  var shardCount: Int { members["shardingConfig"]?["actualCount"]?.integer ?? 0 }
+
+  /// Whether objects expire by a time that every write sets anew.
+  var expiresByWriteTime: Bool {
+    let expiry = members["objectTtlConfig"]
+    return expiry?["enabled"]?.bool == true && expiry?["deleteOn"]?.string?.hasPrefix("_") == true
+  }
+
+  /// Where its objects are, apart from a tenant.
+  var place: CopyPlace {
+    var place = CopyPlace(collection: name)
+    for property in properties where !Self.targets(property).isEmpty {
+      guard let name = property["name"]?.string, NodeQuery.isPlain(name) else { continue }
+      place.references[name] = Self.targets(property).filter(NodeQuery.isPlain)
+    }
+    place.derivedVectors = Set(vectors.filter(\.value.isDerived).keys)
+    place.droppedVectors = Set(namedVectors.keys).subtracting(vectors.keys)
+    return place
+  }
+
+  // MARK: Properties
+
+  var properties: [JSONValue] { members["properties"]?.elements ?? [] }
+
+  /// The data types of a property.
+  static func types(_ property: JSONValue) -> [String] {
+    (property["dataType"]?.elements ?? []).compactMap(\.string)
+  }
+
+  /// The collections that a property refers to; none for a property with a value.
+  private static func targets(_ property: JSONValue) -> [String] {
+    types(property).filter { $0.utf8.first.map { (0x41...0x5a).contains($0) } == true }
+  }
+
+  /// The property of a name; a server does not tell names apart by case.
+  func property(_ name: String?) -> JSONValue? {
+    properties.first { $0["name"]?.string?.lowercased() == name?.lowercased() }
+  }
+
+  /// The properties that another collection lacks.
+  func properties(missingIn other: CollectionSettings) -> [JSONValue] {
+    properties.filter { other.property($0["name"]?.string) == nil }
+  }
+
+  // MARK: Vectors
+
+  /// The settings of one vector.
+  struct Vector {
+    /// The module that computes it; nil where the client brings it.
+    var module: String?
+    var model: String?
+    var distance: String?
+
+    /// Whether it is computed from references.
+    var isDerived: Bool { module?.hasPrefix("ref2vec") == true }
+    /// The module that is called for an object that is written without this vector.
+    var provider: String? { isDerived ? nil : module }
+  }
+
+  private var namedVectors: [String: JSONValue] { members["vectorConfig"]?.members ?? [:] }
+
+  /// The vectors that have an index, by their key in `StoredObject.vectors`.
+  var vectors: [String: Vector] {
+    func vector(_ settings: JSONValue, _ module: String?, _ options: JSONValue?) -> Vector {
+      Vector(
+        module: module == "none" || module == "" ? nil : module,
+        model: module.flatMap { options?[$0]?["model"]?.string },
+        distance: settings["vectorIndexConfig"]?["distance"]?.string)
+    }
+    var result = namedVectors.filter { $0.value["vectorIndexType"]?.string != "none" }
+      .mapValues { vector($0, $0["vectorizer"]?.members.keys.min(), $0["vectorizer"]) }
+    if namedVectors.isEmpty || members["vectorIndexType"]?.string?.isEmpty == false {
+      result[StoredObject.unnamedVector] = vector(
+        .object(members), members["vectorizer"]?.string, members["moduleConfig"])
+    }
+    return result
+  }
+
+  // MARK: Requests
+
+  /// The body that creates the collection without references and without some named vectors.
+  func creation(without deferred: [String]) -> String {
+    var members = members
+    // A server that has tenants states sharding and refuses it.
+    if schema.hasTenants { members["shardingConfig"] = nil }
+    let kept = vectors.filter { !deferred.contains($0.key) }
+    let named = namedVectors.filter { kept[$0.key] != nil }
+    members["vectorConfig"] = named.isEmpty ? nil : .object(named)
+    // Without any vector the server's default vectorizer would apply.
+    if kept.isEmpty { members["vectorizer"] = .string("none") }
+    let unused = Set(namedVectors.values.flatMap { ($0["vectorizer"]?.members ?? [:]).keys })
+      .subtracting(kept.values.map { $0.module ?? "none" })
+    members["properties"] = .array(
+      properties.filter { Self.targets($0).isEmpty }.map { property in
+        var property = property.members
+        let modules = (property["moduleConfig"]?.members ?? [:]).filter { !unused.contains($0.key) }
+        property["moduleConfig"] = modules.isEmpty ? nil : .object(modules)
+        return .object(property)
+      })
+    return String(decoding: JSONValue.object(members).bytes, as: UTF8.self)
+  }
+
+  /// The body that updates this collection with a named vector of another one.
+  func update(adding vector: String, of other: CollectionSettings) -> String {
+    var (members, named) = (members, namedVectors)
+    named[vector] = other.namedVectors[vector]
+    members["vectorConfig"] = .object(named)
+    return String(decoding: JSONValue.object(members).bytes, as: UTF8.self)
+  }
+}

@@ -1,0 +1,99 @@
+import JSON
+import Weaviate
+
+/// The tenants of a collection on one server, and their states.
+struct TenantStates {
+  enum State: String {
+    case active = "HOT"
+    case inactive = "COLD"
+    /// In a cloud storage, or on the way from or to it.
+    case offloaded = "FROZEN"
+  }
+
+  let server: CopyServer
+  let collection: String
+  private(set) var states: [String: State] = [:]
+  /// False without a leader: then only the active tenants are known.
+  private(set) var isComplete = true
+  /// The most tenants that servers take in one request.
+  static let maxAtOnce = 100
+
+  /// Reads them.
+  init(of collection: String, on server: CopyServer) throws(CopyStop) {
+    self.server = server
+    self.collection = collection
+    // With the header `consistency: false` this list would always be empty.
+    let reply = try server.optional("/v1/schema/\(collection)/tenants")
+    if reply.message.contains("leader not found"),
+      let shards = try ClusterMembers.shards(of: collection, on: server)
+    {
+      isComplete = false
+      for name in shards where Self.isPlain(name) { states[name] = .active }
+      return
+    }
+    guard reply.status == 200, let list = JSONValue(reply.body) else {
+      throw CopyStop(
+        words: "the tenants cannot be read from \(server.base): \(reply.message)",
+        isPartial: !CopyServer.isAway(reply))
+    }
+    for tenant in list.elements {
+      guard let name = tenant["name"]?.string, Self.isPlain(name) else { continue }
+      states[name] =
+        switch tenant["activityStatus"]?.string {
+        case nil, "HOT", "ACTIVE": .active
+        case "COLD", "INACTIVE": .inactive
+        default: .offloaded
+        }
+    }
+  }
+
+  /// What servers allow for a tenant's name.
+  private static func isPlain(_ name: String) -> Bool {
+    NodeQuery.isPlain(name.replacing("-", with: "_"))
+  }
+
+  /// Creates the tenants that are not there, in the state that is given for each.
+  mutating func add(_ wanted: [String: State]) throws(CopyStop) {
+    let missing = wanted.filter { states[$0.key] == nil }
+    try change(.post, missing)
+    states.merge(missing) { $1 }
+  }
+
+  /// Activates the inactive ones of some tenants; `states` keeps what they were.
+  func activate(_ names: [String]) throws(CopyStop) {
+    try change(.put, inactive(names).mapValues { _ in .active })
+  }
+
+  /// Undoes `activate`, also where its response was lost; returns what went wrong.
+  func restore(_ names: [String]) -> String? {
+    let wanted = inactive(names)
+    do {
+      try change(.put, wanted)
+      return nil
+    } catch {
+      return "tenants of \(collection) that were inactive may still be active on \(server.base) "
+        + "(\(wanted.keys.sorted().joined(separator: ", "))): \(error.words)"
+    }
+  }
+
+  private func inactive(_ names: [String]) -> [String: State] {
+    Dictionary(names.filter { states[$0] == .inactive }.map { ($0, State.inactive) }) { $1 }
+  }
+
+  private func change(_ method: HTTPRequest.Method, _ wanted: [String: State]) throws(CopyStop) {
+    var rest = wanted.sorted { $0.key < $1.key }[...]
+    while !rest.isEmpty {
+      let list = rest.prefix(Self.maxAtOnce).map { name, state in
+        #"{"name":"\#(name)","activityStatus":"\#(state.rawValue)"}"#
+      }
+      // The same state may be asked for twice; a tenant that is there already is passed over.
+      let reply = try server.sendUntilAnswered(
+        method, "/v1/schema/\(collection)/tenants", "[\(list.joined(separator: ","))]")
+      guard reply.status == 200 else {
+        throw CopyStop(
+          words: "\(server.base) does not change the tenants: \(reply.message)", isPartial: true)
+      }
+      rest = rest.dropFirst(list.count)
+    }
+  }
+}

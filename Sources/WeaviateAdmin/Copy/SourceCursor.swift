@@ -1,0 +1,72 @@
+import Weaviate
+
+/// Reads the objects of one place from one source in id order, one page at a time.
+struct SourceCursor {
+  let place: CopyPlace
+  let server: CopyServer
+  /// What was read and not yet taken.
+  private(set) var buffer: ArraySlice<StoredObject> = []
+  private var after = ""
+  private var isAtEnd = false
+  private var limit = 50
+  private var maxLimit = 200
+
+  /// The size of a page that is aimed at.
+  private static let pageBytes = 2 << 20
+
+  init(_ place: CopyPlace, on server: CopyServer) {
+    self.place = place
+    self.server = server
+  }
+
+  /// Reads the next page if the buffer is empty; it stays empty at the end.
+  mutating func fill() throws(CopyStop) {
+    guard buffer.isEmpty, !isAtEnd else { return }
+    let page = try page()
+    let ids = [after] + page.map(\.id)
+    guard zip(ids, ids.dropFirst()).allSatisfy({ $0 < $1 }) else {
+      throw CopyStop(
+        words: "\(server.base) lists \(place.words) in no order behind \(after)", isPartial: true)
+    }
+    isAtEnd = page.isEmpty
+    after = page.last?.id ?? after
+    buffer = page[...]
+  }
+
+  /// Removes and returns the buffered objects up to an id.
+  mutating func take(through id: String) -> ArraySlice<StoredObject> {
+    let taken = buffer.prefix { $0.id <= id }
+    buffer = buffer.dropFirst(taken.count)
+    return taken
+  }
+
+  private mutating func page() throws(CopyStop) -> [StoredObject] {
+    var wait = CopyServer.Wait()
+    var tries = 0
+    while true {
+      let reply = try server.get(place.pagePath(after: after, limit: limit))
+      if reply.status == 200, let page = StoredObject.page(reply.body, in: place) {
+        let size = reply.body.count / max(1, page.count)
+        limit = max(1, min(maxLimit, Self.pageBytes / max(1, size)))
+        return page
+      }
+      if limit > 1, reply.status == 0 {
+        limit = max(1, limit / 8)
+        continue
+      }
+      if limit > 1, reply.message.contains("query maximum results exceeded") {
+        limit /= 2
+        maxLimit = limit
+        continue
+      }
+      // A tenant that was just made active, or a node that has just started, needs a moment.
+      tries += 1
+      guard tries < 5, reply.status >= 500 || BatchResult.mayPass(reply.message) else {
+        let position = after.isEmpty ? "" : " behind \(after)"
+        throw CopyStop(
+          words: "cannot be read\(position) from \(server.base): \(reply.message)", isPartial: true)
+      }
+      try server.pause(&wait, reply.message)
+    }
+  }
+}

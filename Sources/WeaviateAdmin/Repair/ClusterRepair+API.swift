@@ -1,0 +1,106 @@
+import JSON
+import Weaviate
+
+/// The requests that repairs share.
+extension ClusterRepair {
+  /// The most tenants of one collection whose replicas are compared or read.
+  static let maxTenants = 100
+
+  func base(of node: RepairNode) throws -> String {
+    guard let base = node.base else {
+      throw RepairStop.failed(
+        "\(node.service) does not publish port \(node.innerPort) on a fixed port of this machine")
+    }
+    return base
+  }
+
+  /// Sends a request with each key that the node may take, and last without one.
+  func ask(
+    _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get, body: String? = nil,
+    headers: [String] = []
+  ) throws -> HTTPReply {
+    guard !host.isInterrupted else { throw RepairStop.interrupted }
+    var request = HTTPRequest(
+      method, try base(of: node) + path, headers: headers, body: body, timeout: 60)
+    var refusal: HTTPReply?
+    for key in options.keys(node).map(Optional.some) + [nil] {
+      request.bearer = key
+      let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no response")
+      guard [401, 403].contains(reply.status), !CopyServer.isAway(reply) else { return reply }
+      refusal = refusal ?? reply
+    }
+    throw RepairStop.failed(
+      "\(node.service) refuses \(path) (\(refusal?.message ?? "")); set WEAVIATE_API_KEY or use "
+        + "--key-file")
+  }
+
+  /// The body of a response that must have status 200.
+  @discardableResult
+  func require(
+    _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get, body: String? = nil
+  ) throws -> JSONValue {
+    let reply = try ask(node, path, method, body: body)
+    guard reply.status == 200 else {
+      throw RepairStop.failed(
+        "\(node.service) answers \(method.rawValue) \(path) with \(reply.status): \(reply.message)")
+    }
+    return JSONValue(reply.body) ?? .null
+  }
+
+  /// Whether `/v1/.well-known/ready`, or `live`, answers with success.
+  func isReady(_ node: RepairNode, _ state: String = "ready") throws -> Bool {
+    let request = HTTPRequest(.get, try base(of: node) + "/v1/.well-known/\(state)", timeout: 5)
+    return transport.send([request]).first.map { (200..<300).contains($0.status) } ?? false
+  }
+
+  /// The members that a node sees; empty where it does not say, as before 1.25.
+  func statistics(of node: RepairNode) throws -> [RaftStatistics] {
+    let list = JSONValue(try ask(node, "/v1/cluster/statistics").body)?["statistics"]
+    return (list?.elements ?? []).compactMap(RaftStatistics.init)
+  }
+
+  /// The leaders that these nodes name, sorted.
+  func leaders(of nodes: [RepairNode]) throws -> [String] {
+    Set(try nodes.flatMap { try statistics(of: $0).map(\.leader) }).subtracting([""]).sorted()
+  }
+
+  /// The collections in the schema, sorted by name.
+  func collections(on node: RepairNode) throws -> [CollectionSchema] {
+    guard let list = try require(node, "/v1/schema")["classes"] else {
+      throw RepairStop.failed("\(node.service) does not send its schema")
+    }
+    return list.elements.compactMap(CollectionSchema.init).filter { NodeQuery.isPlain($0.name) }
+      .sorted { $0.name < $1.name }
+  }
+
+  /// A node that is ready, to ask about the whole cluster.
+  func readyNode() throws -> RepairNode {
+    guard let node = try nodes.first(where: { try isReady($0) }) else {
+      throw RepairStop.failed("no node is ready; start the nodes first")
+    }
+    return node
+  }
+
+  /// A collection, or the first of its active tenants.
+  func places(of collection: CollectionSchema, on node: RepairNode) throws -> [CopyPlace] {
+    guard collection.hasTenants else { return [CopyPlace(collection: collection.name)] }
+    let tenants = try require(node, "/v1/schema/\(collection.name)/tenants").elements
+    return tenants.filter { ["HOT", "ACTIVE"].contains($0["activityStatus"]?.string ?? "HOT") }
+      .compactMap { $0["name"]?.string }
+      .filter { NodeQuery.isPlain($0.replacing("-", with: "_")) }.sorted()
+      .prefix(Self.maxTenants).map { CopyPlace(collection: collection.name, tenant: $0) }
+  }
+
+  /// The objects that a node holds itself; nil if it cannot count them.
+  func count(_ place: CopyPlace, on node: RepairNode) throws -> Int? {
+    OwnCount.read(try ask(node, "/v1/graphql", .post, body: OwnCount.query(place)), place)
+  }
+
+  /// The count of a replicated collection that these nodes agree on; nil unless it is above 0.
+  func agreedCount(_ collection: CollectionSchema, on nodes: [RepairNode]) throws -> Int? {
+    guard collection.factor > 1, !collection.hasTenants else { return nil }
+    let counts = Set(try nodes.map { try count(CopyPlace(collection: collection.name), on: $0) })
+    guard counts.count == 1, let only = counts.first, let only, only > 0 else { return nil }
+    return only
+  }
+}

@@ -1,0 +1,134 @@
+import Weaviate
+
+/// Bringing nodes back whose disk was full.
+extension ClusterRepair {
+  /// What is left to do; it is kept in a file, because a disk that has room again tells nothing.
+  private struct Work {
+    static let path = "full-disk.txt"
+    var services: [String] = []
+    /// The folders of the collections that were hit.
+    var folders: [String] = []
+
+    var text: String {
+      (services.map { "node \($0)\n" } + folders.map { "collection \($0)\n" }).joined()
+    }
+
+    mutating func read(_ text: String) {
+      for words in text.lines.map({ $0.split(separator: " ").map(String.init) })
+      where words.count == 2 {
+        if words[0] == "node" { services.append(words[1]) } else { folders.append(words[1]) }
+      }
+    }
+  }
+
+  /// Notes the full nodes; once they have room, restarts them and replaces what was half written.
+  ///
+  /// `named` are nodes that were full before the first run.
+  package func repairFullDisk(_ named: [RepairNode]) throws {
+    let stillFull = try nodes.filter { try disk(of: $0).isFull }
+    let earlier = host.read(Work.path)
+    var work = Work()
+    work.read(earlier ?? "")
+    if work.services.isEmpty {
+      work.folders = Set(try logs(of: nodes, "--tail", "20000").compactMap(Self.fullFolder))
+        .sorted()
+    }
+    let full = nodes.filter {
+      (stillFull + named).contains($0) || work.services.contains($0.service)
+    }
+    work.services = full.services
+    guard !full.isEmpty else {
+      guard earlier == nil else { return host.tell("\(Work.path) lists nothing that is left") }
+      throw RepairStop.failed("no disk is full now; add the services that were full to the command")
+    }
+    try confirm("restart \(full.list) once there is room, and replace what was half written")
+    try host.write(work.text, to: Work.path)
+    try requireRoom(stillFull, of: full)
+    var inMemory: [RepairNode] = []
+    for node in full {
+      guard try disk(of: node).isInMemory else {
+        try restart(node)
+        continue
+      }
+      inMemory.append(node)
+      try save([node])
+      // A tmpfs is emptied when no container uses it.
+      try withPlaceholders(for: [node], seconds: 600) { try restart(node) }
+    }
+    for node in full { _ = try becomes("ready", node, within: 60) }
+    let hit = try collections(on: readyNode()).filter {
+      work.folders.contains($0.name.lowercased())
+    }
+    // Replicas first: a rebuild can stop for settings that the user has to add.
+    for collection in hit.filter({ $0.factor > 1 }) + hit.filter({ $0.factor == 1 }) {
+      if collection.factor == 1, !collection.hasTenants, inMemory.isEmpty,
+        try canRebuildIndexes(on: full[0])
+      {
+        for node in full { try rebuildIndexes(of: collection.name, [], on: node) }
+      } else if try full.count > 1 || !inMemory.isEmpty || !replace(collection, on: full[0]) {
+        host.tell(
+          "warning: \(collection.name) is not replaced on \(full.list), since that is not safe; "
+            + "vector search there can miss objects that were written while the disk was full")
+      }
+      work.folders.removeAll { $0 == collection.name.lowercased() }
+      try host.write(work.text, to: Work.path)
+    }
+    try rejoin(nodes)
+    try host.write("", to: Work.path)
+  }
+
+  /// Fails while a disk is full, and says how to make room without losing data.
+  private func requireRoom(_ stillFull: [RepairNode], of full: [RepairNode]) throws {
+    guard let first = stillFull.first else { return }
+    try stillFull.filter { try disk(of: $0).isInMemory }.forEach { try save([$0]) }
+    let advice = try stillFull.compactMap(remountAdvice)
+    var text = "the disk of \(stillFull.list) is full. Make room, and run this command again"
+    if !advice.isEmpty, full.count == 1, try canBeRefilled(first) {
+      text +=
+        ". The other nodes hold all its objects, so you can raise the size of the volume in the "
+        + "compose file, run `docker compose up -d \(first.service)` and answer y"
+    }
+    throw RepairStop.failed(([text] + advice).joined(separator: ". "))
+  }
+
+  private func canBeRefilled(_ node: RepairNode) throws -> Bool {
+    try collections(on: readyNode()).allSatisfy { try othersHold($0, of: node) }
+  }
+
+  private func othersHold(_ collection: CollectionSchema, of node: RepairNode) throws -> Bool {
+    let own = try count(CopyPlace(collection: collection.name), on: node) ?? 0
+    return try agreedCount(collection, on: nodes.filter { $0 != node }).map { $0 >= own } ?? false
+  }
+
+  /// Moves a replica aside if the others hold all of it and a second copy has room.
+  private func replace(_ collection: CollectionSchema, on node: RepairNode) throws -> Bool {
+    let folder = collection.name.lowercased()
+    guard try othersHold(collection, of: node),
+      let size = try script(#"du -sk "$1" | cut -f 1"#, on: node, [folder]).first.flatMap({
+        Int($0)
+      }),
+      try size < disk(of: node).available
+    else { return false }
+    host.tell("moving the replica of \(collection.name) on \(node.service) into damaged")
+    try run {
+      try stop([node])
+      try script(Self.moveToDamaged, on: node, [folder])
+    } finally: {
+      try up([node])
+    }
+    _ = try becomes("ready", node, within: 60)
+    return true
+  }
+
+  /// The folder of the collection in a log line about a full disk.
+  static func fullFolder(in line: String) -> String? {
+    guard line.contains("no space left") else { return nil }
+    for parts in line.split(separator: " ").map({ $0.split(separator: "/") }) {
+      let index = parts.indices.dropFirst(2).first {
+        parts[$0] == "lsm" || parts[$0].hasPrefix("proplengths") || parts[$0].contains("hnsw")
+      }
+      if let index { return String(parts[index - 2]) }
+    }
+    return nil
+  }
+}

@@ -1,0 +1,139 @@
+import JSON
+import Weaviate
+
+/// Filling replicas, and letting shards take writes again.
+extension ClusterRepair {
+  /// Makes the replicas of all collections with a factor above 1 catch up.
+  ///
+  /// From 1.38 on a server reports async replication as on, so nothing is sent to it.
+  package func fill() throws {
+    let node = try readyNode()
+    let replicated = try collections(on: node).filter { $0.factor > 1 }
+    if nodes.contains(where: { $0.isOn("ASYNC_REPLICATION_DISABLED") }) {
+      return try readAtAll(replicated.flatMap { try places(of: $0, on: node) })
+    }
+    let off = replicated.filter { !$0.isAsync }.map(\.name)
+    guard !off.isEmpty else { return host.tell("async replication fills all replicas already") }
+    try confirm("enable async replication for \(off.joined(separator: ", "))")
+    for name in off {
+      // The text is sent back as it came, since a parser would round large numbers.
+      let reply = try ask(node, "/v1/schema/\(name)")
+      let before = String(decoding: reply.body, as: UTF8.self)
+      let after = before.replacing(#""asyncEnabled":false"#, with: #""asyncEnabled":true"#)
+      guard reply.status == 200 else {
+        throw RepairStop.failed("\(node.service) does not send the settings of \(name)")
+      }
+      if after == before {
+        // Servers before 1.26 have no such setting.
+        try readAtAll(
+          replicated.filter { $0.name == name }.flatMap { try places(of: $0, on: node) })
+      } else {
+        try require(node, "/v1/schema/\(name)", .put, body: after)
+      }
+    }
+  }
+
+  /// Repairs the collections whose replicas differ in their counts, at once.
+  package func readRepair() throws {
+    try wait(for: nodes)
+    let all = try collections(on: nodes[0]).filter { $0.factor > 1 }
+    let places = try all.flatMap { try self.places(of: $0, on: nodes[0]) }
+    try readAtAll(
+      places.filter { place in try Set(nodes.map { try count(place, on: $0) }).count > 1 })
+  }
+
+  /// Reads every object at consistency ALL through each node, which passes on what it holds.
+  private func readAtAll(_ places: [CopyPlace]) throws {
+    guard !places.isEmpty else { return host.tell("no replica has to be read") }
+    let names = Set(places.map(\.collection)).sorted().joined(separator: ", ")
+    try confirm("read \(names) at consistency ALL through each node, which repairs replicas")
+    for place in places {
+      for node in nodes {
+        var (after, total) = ("", 0)
+        while let page = try ids(of: place, after: after, on: node), let last = page.last {
+          guard last > after, last.allSatisfy({ $0.isHexDigit || $0 == "-" }) else {
+            throw RepairStop.failed("\(node.service) lists \(place.words) out of order")
+          }
+          (after, total) = (last, total + page.count)
+          if total % 20_000 == 0 { host.tell("\(place.words): \(total) objects so far") }
+        }
+        host.tell("\(place.words): read \(total) objects through \(node.service)")
+      }
+    }
+  }
+
+  private func ids(of place: CopyPlace, after: String, on node: RepairNode) throws -> [String]? {
+    let tenant = place.tenant.map { #"tenant:\"\#($0)\","# } ?? ""
+    let page = #"\#(tenant)consistencyLevel:ALL,limit:1000,after:\"\#(after)\""#
+    let query = #"{"query":"{Get{\#(place.collection)(\#(page)){_additional{id}}}}"}"#
+    let reply = try require(node, "/v1/graphql", .post, body: query)
+    guard let rows = reply["data"]?["Get"]?[place.collection], rows.isArray else {
+      let why = reply["errors"]?.elements.first?["message"]?.string ?? "no list came"
+      throw RepairStop.failed("\(node.service) cannot read \(place.words): \(why)")
+    }
+    return rows.elements.compactMap { $0["_additional"]?["id"]?.string }
+  }
+
+  // MARK: Read-only shards
+
+  /// The read-only shards of all nodes, each as `COLLECTION/shards/SHARD`.
+  private func readOnlyShards() throws -> [String] {
+    let list = try require(readyNode(), "/v1/nodes?output=verbose")["nodes"]?.elements ?? []
+    let shards = list.compactMap(NodeStatus.init).flatMap { $0.shards ?? [] }.filter {
+      $0.indexingStatus == "READONLY"
+        && NodeQuery.isPlain(($0.collection + $0.name).replacing("-", with: "_"))
+    }
+    return Set(shards.map { "\($0.collection)/shards/\($0.name)" }).sorted()
+  }
+
+  package func waitUntilWritable() throws {
+    let problem = try poll(for: 120) {
+      let count = try readOnlyShards().count
+      return count == 0 ? nil : "\(count) shards are read-only"
+    }
+    if let problem { throw RepairStop.failed("\(problem); free disk space or memory first") }
+    host.tell("no shard is read-only")
+  }
+
+  /// Sets read-only shards to READY, but only if every disk is below its limit.
+  package func makeWritable() throws {
+    let full = try nodes.filter { node in
+      let limit = node.environment["DISK_USE_READONLY_PERCENTAGE"].flatMap { Int($0) } ?? 90
+      let use = try disk(of: node)
+      return limit != 0 && use.used * 100 / max(1, use.total) >= limit
+    }
+    guard full.isEmpty else {
+      throw RepairStop.failed(
+        "the disk of \(full.list) is still above DISK_USE_READONLY_PERCENTAGE; free space first"
+          + (try full.compactMap(remountAdvice).first.map { ". \($0)" } ?? ""))
+    }
+    let shards = try readOnlyShards()
+    if !shards.isEmpty { try confirm("set \(shards.count) shards to READY") }
+    for shard in shards {
+      try require(readyNode(), "/v1/schema/\(shard)", .put, body: #"{"status":"READY"}"#)
+    }
+    try waitUntilWritable()
+  }
+
+  /// Recreates nodes, which resets their shards; on a tmpfs it only sets the shards to READY.
+  package func recreateWritable(_ wanted: [RepairNode]) throws {
+    let onDisk = try wanted.filter { try !disk(of: $0).isInMemory }
+    if !onDisk.isEmpty { try confirm("apply the compose file to \(onDisk.list)") }
+    for node in onDisk { try up([node], alone: true) }
+    try rejoin(onDisk)
+    try onDisk.count < wanted.count ? makeWritable() : waitUntilWritable()
+  }
+
+  /// How to enlarge a node's tmpfs while it runs; nil for a real disk.
+  func remountAdvice(_ node: RepairNode) throws -> String? {
+    let use = try disk(of: node)
+    guard use.isInMemory else { return nil }
+    let mounts = try docker(["container", "inspect", container(of: node)])
+    let mount = JSONValue(mounts.utf8)?.elements.first?["Mounts"]?.elements
+      .first { $0["Destination"]?.string == use.mountPoint }
+    guard let source = mount?["Source"]?.string, source.hasPrefix("/"), !source.contains("'")
+    else { return "The data of \(node.service) is on a tmpfs, so do not restart it" }
+    return "To double the tmpfs of \(node.service) without emptying it, run as root: "
+      + "mount -o remount,size=\(use.total * 2)k '\(source)'"
+  }
+}

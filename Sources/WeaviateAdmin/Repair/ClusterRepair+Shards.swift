@@ -1,0 +1,210 @@
+import JSON
+import Weaviate
+
+/// Repairing shards whose files are damaged; nothing is deleted.
+extension ClusterRepair {
+  /// One damaged segment file that a node still has.
+  private struct Segment {
+    var node: RepairNode
+    /// Relative to the data path: `FOLDER/SHARD/lsm/BUCKET/FILE`.
+    var path: String
+    var folder: String { String(path.prefix { $0 != "/" }) }
+    var shard: String { path.split(separator: "/").prefix(2).joined(separator: "/") }
+  }
+
+  /// Replaces a replica with a damaged segment; without another copy it moves only that segment.
+  ///
+  /// From 1.37 on one damaged shard closes its collection, which `movesCollection` says.
+  package func repairSegments(
+    _ files: [String], on damaged: [RepairNode], movesCollection: Bool
+  ) throws {
+    let paths: [String] = try files.map { file in
+      let parts: [String] = file.split(separator: "/").suffix(5).map(String.init)
+      guard parts.count == 5, parts[2] == "lsm", !parts.contains("..") else {
+        throw RepairStop.failed("\(file) does not end in FOLDER/SHARD/lsm/BUCKET/FILE")
+      }
+      return parts.joined(separator: "/")
+    }
+    let segments: [Segment] = try damaged.flatMap { node in
+      try script(#"for f; do [ ! -e "$f" ] || echo "$f"; done"#, on: node, paths)
+        .map { Segment(node: node, path: $0) }
+    }
+    guard !segments.isEmpty else { return host.tell("the damaged files are no longer there") }
+    try requireDisks(damaged)
+    let others = nodes.filter { !damaged.contains($0) }
+    let schema = try collections(on: readyNode())
+    var (replicas, lastCopies) = ([Segment](), [Segment]())
+    for segment in segments {
+      guard let collection = schema.first(where: { $0.name.lowercased() == segment.folder }) else {
+        throw RepairStop.failed("no collection has the folder \(segment.folder)")
+      }
+      let holders = Set(segments.filter { $0.shard == segment.shard }.map(\.node.service))
+      if collection.factor > 1, holders.count == 1 {
+        try requireCopy(of: collection, on: others)
+        replicas.append(segment)
+      } else if segment.path.hasPrefix("\(segment.shard)/lsm/objects/") {
+        lastCopies.append(segment)
+      } else {
+        throw RepairStop.failed("\(segment.path) has no other copy; restore a backup")
+      }
+    }
+    let plan =
+      replicas.map { "the replica \($0.shard) of \($0.node.service)" }
+      + lastCopies.map { "\($0.path) of \($0.node.service), whose objects are lost," }
+    try confirm("move \(plan.joined(separator: " and ")) into the folder damaged")
+    for node in damaged {
+      let own = replicas.filter { $0.node == node }
+      let folders = Set(own.map { movesCollection && damaged.count == 1 ? $0.folder : $0.shard })
+      guard !folders.isEmpty else { continue }
+      try script(Self.moveToDamaged, on: node, folders.sorted())
+      try restart(node)
+    }
+    for node in damaged {
+      let own = lastCopies.filter { $0.node == node }.map(\.path)
+      if !own.isEmpty { try whileStopped(node) { try script(Self.moveSegments, on: node, own) } }
+    }
+    try rejoin(damaged)
+  }
+
+  private func requireCopy(of collection: CollectionSchema, on others: [RepairNode]) throws {
+    guard try agreedCount(collection, on: others) == nil else { return }
+    throw RepairStop.failed(
+      "nothing was moved: no complete copy of \(collection.name) is known, because "
+        + (collection.hasTenants ? "it has tenants" : "the other nodes do not agree on a count")
+        + "; see `logtriage cluster`")
+  }
+
+  private func whileStopped(_ node: RepairNode, _ work: () throws -> Void) throws {
+    try run {
+      try stop([node])
+      try work()
+    } finally: {
+      try start([node])
+    }
+  }
+
+  static let moveToDamaged = #"""
+    mkdir -p damaged; for f; do to=damaged/${f##*/}; [ ! -e "$to" ] || to=$to.$(date +%s)
+      mv "./$f" "$to"; done
+    """#
+
+  private static let moveSegments = #"""
+    for f; do shard=${f%/lsm/objects/*}; name=${f##*/}; to=damaged/${shard##*/}
+      [ ! -e "$f" ] || { mkdir -p "$to"; mv "./${f%/*}/${name%%.*}".* "$to/"; }; done
+    """#
+
+  /// Renames the files with property lengths that are empty or cut off; a node makes them anew.
+  package func repairLengths(on damaged: [RepairNode]) throws {
+    try confirm("rename the damaged proplengths files of \(damaged.list)")
+    for node in damaged {
+      let renamed = try script(Self.renameLengths, on: node)
+      host.tell("renamed \(renamed.count) files on \(node.service)")
+      if try !disk(of: node).isInMemory { try restart(node) }
+    }
+    try rejoin(damaged)
+  }
+
+  private static let renameLengths = #"""
+    for f in */*/proplengths; do [ -e "$f" ] || continue
+      [ -s "$f" ] && { [ "$(head -c 1 "$f")$(tail -c 1 "$f")" = "{}" ] ||
+        [ $(($(wc -c < "$f") % 4096)) = 0 ]; } || { mv "$f" "$f.broken"; echo "$f"; }; done
+    """#
+
+  // MARK: Vector indexes
+
+  /// Repairs the shards that stay closed because of their vector index, as the logs name them.
+  package func repairVectorIndexes() throws {
+    let schema = try collections(on: readyNode()).filter { !$0.hasTenants }
+    var repaired: [RepairNode] = []
+    for node in nodes {
+      // A new container has a new log, so a file remembers the shards that lack their index.
+      let note = "\(node.service)-rebuild.txt"
+      let unfinished = host.read(note)?.lines ?? []
+      let lines = try unfinished + logs(of: [node], "--tail", "20000")
+      let named = lines.compactMap(Self.damagedIndex)
+      for collection in schema {
+        let folder = collection.name.lowercased()
+        let shards = Set(named.filter { $0.folder == folder }.map(\.shard)).sorted()
+        guard !shards.isEmpty else { continue }
+        let isClosed = try count(CopyPlace(collection: collection.name), on: node) == nil
+        if collection.factor > 1 {
+          guard isClosed else { continue }
+          try requireCopy(of: collection, on: nodes.filter { $0 != node })
+          try requireDisks([node])
+          try confirm("move the replica of \(collection.name) on \(node.service) into damaged")
+          try whileStopped(node) { try script(Self.moveToDamaged, on: node, [folder]) }
+        } else {
+          let isUnfinished = unfinished.contains { Self.damagedIndex(in: $0)?.folder == folder }
+          guard isClosed || isUnfinished else { continue }
+          let own = Set(lines.filter { Self.damagedIndex(in: $0)?.folder == folder })
+          if options.isConfirmed { try host.write(own.joined(separator: "\n"), to: note) }
+          try rebuildIndexes(of: collection.name, shards, on: node)
+          host.remove(note)
+        }
+        if !repaired.contains(node) { repaired.append(node) }
+      }
+    }
+    guard !repaired.isEmpty else {
+      return host.tell("no log names a closed shard with a damaged vector index")
+    }
+    try rejoin(repaired)
+  }
+
+  /// The shard of a log line that says its vector index cannot be read.
+  static func damagedIndex(in line: String) -> (folder: String, shard: String)? {
+    let isPanic = line.contains("error initializing shard") && line.contains("runtime error")
+    let excuses = [
+      "permission denied", "too many open", "no space", "cannot allocate", "context canceled",
+    ]
+    guard isPanic || line.contains("restore hnsw index"),
+      !excuses.contains(where: { line.contains($0) })
+    else { return nil }
+    let words = line.split { !($0.isASCII && ($0.isLetter || $0.isNumber)) && $0 != "_" }
+    for index in words.indices.dropLast(4) where words[index] == "shard" {
+      let next = words[(index + 1)...(index + 4)].map(String.init)
+      if next[1] == "of", next[2] == "index" { return (next[3], next[0]) }
+      if next[1] == "hnsw", let cut = next[0].lastIndex(of: "_") {
+        return (String(next[0][..<cut]), String(next[0][cut...].dropFirst()))
+      }
+    }
+    return nil
+  }
+
+  /// Builds the vector indexes of some shards again from their objects; all shards if none is named.
+  func rebuildIndexes(of collection: String, _ shards: [String], on node: RepairNode) throws {
+    guard try canRebuildIndexes(on: node) else {
+      throw RepairStop.failed("before 1.32 the vector index of \(collection) needs a backup")
+    }
+    guard node.isOn("ASYNC_INDEXING"), node.isOn("DEBUG_ENDPOINTS_ENABLED") else {
+      throw RepairStop.failed(
+        "to rebuild the vector index of \(collection), set ASYNC_INDEXING and "
+          + "DEBUG_ENDPOINTS_ENABLED to true on \(node.service), and run this command again")
+    }
+    try requireDisks([node])
+    try confirm("rebuild the vector index of \(collection) on \(node.service)")
+    var moved: [String] = []
+    try run {
+      try stop([node])
+      moved = try script(Self.moveIndexes, on: node, in: collection.lowercased(), shards)
+    } finally: {
+      try up([node])
+    }
+    _ = try becomes("ready", node, within: 120)
+    let base = "http://localhost:6060/debug/index/rebuild/vector?collection=\(collection)"
+    for shard in moved { try exec(node, ["wget", "-qO-", "\(base)&shard=\(shard)"]) }
+    host.tell("remove both settings when vectorQueueSize in /v1/nodes has been 0 for a minute")
+  }
+
+  /// False for a version before 1.32, where the rebuild is not known to work.
+  func canRebuildIndexes(on node: RepairNode) throws -> Bool {
+    let version: String = JSONValue(try ask(node, "/v1/meta").body)?["version"]?.string ?? ""
+    let numbers: [Int] = version.split(separator: ".").compactMap { Int($0) }
+    return numbers.isEmpty || !numbers.lexicographicallyPrecedes([1, 32])
+  }
+
+  private static let moveIndexes = #"""
+    [ $# -gt 0 ] || set -- *; for h; do i=$h/main.hnsw.commitlog.d
+      [ ! -d "$i" ] || mv "$i" "$i.broken.$(date +%s).$$"
+      for b in "$i".broken.*; do [ ! -d "$b" ] || { echo "$h"; break; }; done; done
+    """#
+}

@@ -1,0 +1,123 @@
+import Weaviate
+
+/// Waiting for nodes, and starting them in an order that forms one cluster.
+extension ClusterRepair {
+  /// Waits until nodes are ready, or with `state` "live" until they respond.
+  package func wait(for nodes: [RepairNode], state: String = "ready") throws {
+    for node in nodes where try !becomes(state, node) {
+      for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.tell("  \(line)") }
+      throw RepairStop.failed(
+        "\(node.service) is not \(state) after \(Int(options.timeout)) s; its last lines are above. "
+          + "If they repeat \"\(Self.joinAttempt)\", run `logtriage cluster readdress`")
+    }
+  }
+
+  func becomes(_ state: String, _ node: RepairNode, within seconds: Double = .infinity) throws
+    -> Bool
+  {
+    let problem = try poll(for: seconds) {
+      try isReady(node, state) ? nil : "\(node.service) is not \(state)"
+    }
+    if problem == nil { host.tell("\(node.service) is \(state)") }
+    return problem == nil
+  }
+
+  /// Starts the first node, then a majority, then all, so that `kept` becomes the leader's side.
+  ///
+  /// The first node is only waited for until it responds: it is not ready without a majority.
+  package func start(first: RepairNode, majority: [RepairNode], kept: RepairNode) throws {
+    try confirm("start \(first.service), then \(majority.list), then all nodes")
+    try up([first])
+    try wait(for: [first], state: "live")
+    try up(majority)
+    try wait(for: [kept])
+    try up(nodes)
+    try wait(for: nodes)
+  }
+
+  /// Waits for nodes; one without CLUSTER_JOIN that stays alone is fetched by restarting another.
+  package func rejoin(_ wanted: [RepairNode]) throws {
+    for node in wanted where !node.hasJoin && nodes.contains(where: \.hasJoin) {
+      guard try !becomes("ready", node, within: 40),
+        let other = try nodes.first(where: { try $0.hasJoin && !disk(of: $0).isInMemory })
+      else { continue }
+      try confirm("restart \(other.service), so that it contacts \(node.service)")
+      try restart(other)
+    }
+    try wait(for: wanted)
+  }
+
+  /// Applies the compose file to one node after the other, each when the last one is back.
+  package func restartInTurn() throws {
+    try requireDisks(nodes)
+    for node in nodes { _ = try base(of: node) }
+    try confirm("apply the compose file to \(nodes.list), one at a time")
+    for node in nodes {
+      try up([node], alone: true)
+      try wait(for: [node])
+      // A node is ready even where the others refuse it.
+      let problem = try poll(for: 180) {
+        let seen = try statistics(of: node).count { $0.status == "HEALTHY" }
+        return (1..<nodes.count).contains(seen)
+          ? "\(node.service) sees only \(seen) of \(nodes.count) nodes" : nil
+      }
+      if let problem {
+        throw RepairStop.failed("\(problem); the other nodes were left as they are")
+      }
+    }
+  }
+
+  // MARK: Addresses
+
+  private static let joinAttempt = "attempting to join"
+
+  private func isJoining() throws -> Bool {
+    try logs(of: nodes, "--since", "5s").contains { $0.contains(Self.joinAttempt) }
+  }
+
+  /// Gives all nodes addresses that they never had, if they still try to join after a minute.
+  ///
+  /// With `isCertain` the swap is already known, and nothing is waited for.
+  package func readdress(isCertain: Bool) throws {
+    if !isCertain {
+      let problem = try poll(for: 60) {
+        if try isJoining() { return "nodes are still trying to join" }
+        return try nodes.first { try $0.base != nil && !isReady($0) }
+          .map { "\($0.service) is not ready" }
+      }
+      guard problem != nil, try isJoining() else {
+        return host.tell("no node is trying to join; the addresses stay as they are")
+      }
+    }
+    try requireDisks(nodes)
+    try confirm("stop \(nodes.list), and start them with new IP addresses")
+    var isStarted = false
+    try run {
+      try stop(nodes)
+      try withPlaceholders(for: nodes, seconds: 120) {
+        try start(nodes)
+        isStarted = true
+        try waitOrRestartLeader()
+      }
+    } finally: {
+      if !isStarted { try start(nodes) }
+    }
+    if let problem = try poll(for: 60, { try isJoining() ? "nodes are still trying to join" : nil })
+    {
+      throw RepairStop.failed("\(problem) with their new addresses; run `logtriage` to see why")
+    }
+  }
+
+  /// A node that stays outside waits for a leader that is still connected to its old address.
+  private func waitOrRestartLeader() throws {
+    let published = nodes.filter { $0.base != nil }
+    for node in published where try !becomes("ready", node, within: 90) {
+      let name = try leaders(of: published).first
+      if let leader = nodes.first(where: { name != nil && $0.name == name }) {
+        host.tell("restarting the leader, \(leader.service)")
+        try restart(leader)
+      }
+      try wait(for: [node])
+    }
+  }
+}

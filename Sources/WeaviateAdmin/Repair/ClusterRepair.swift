@@ -1,0 +1,113 @@
+import JSON
+package import Weaviate
+
+/// The operations that the remedies for Weaviate are made of.
+///
+/// Each one examines first and asks for confirmation before its first change. It can be run again,
+/// and it throws if it does not reach its goal.
+package struct ClusterRepair: Sendable {
+  /// Which stack is repaired, and how.
+  package struct Options: Sendable {
+    /// What stands between `docker compose` and its verb.
+    package var compose: [String] = []
+    /// The services that are nodes; empty for all with an image of Weaviate.
+    package var services: [String] = []
+    /// The containers that are nodes, where there is no compose project.
+    package var containers: [String] = []
+    package var isConfirmed = false
+    /// The most seconds that any one wait takes.
+    package var timeout = 600.0
+    /// The API keys to try for a node, in order.
+    package var keys: @Sendable (RepairNode) -> [String] = { _ in [] }
+
+    package init() {}
+  }
+
+  let host: any RepairHost
+  let transport: any NodeTransport
+  let options: Options
+  package private(set) var nodes: [RepairNode] = []
+  /// The name of the compose project.
+  private(set) var project = "weaviate"
+
+  /// Asks the engine for the nodes.
+  package init(_ options: Options, host: any RepairHost, transport: any NodeTransport) throws {
+    (self.options, self.host, self.transport) = (options, host, transport)
+    guard isComposed else {
+      let list = try docker(["container", "inspect"] + options.containers)
+      nodes = zip(options.containers, JSONValue(list.utf8)?.elements ?? []).map {
+        RepairNode(container: $0, inspection: $1)
+      }
+      return
+    }
+    let config = JSONValue(try compose(["config", "--format", "json"]).utf8)
+    let services = (config?["services"]?.members ?? [:]).sorted { $0.key < $1.key }
+    project = config?["name"]?.string ?? project
+    nodes = services.map { RepairNode(service: $0.key, config: $0.value) }
+    nodes =
+      options.services.isEmpty
+      ? nodes.filter { RepairNode.isWeaviate(image: $0.image) } : try nodes(options.services)
+    guard !nodes.isEmpty else {
+      throw RepairStop.failed("the project has no Weaviate service; name them with --services")
+    }
+  }
+
+  /// The nodes with these service names; all nodes for no names.
+  package func nodes(_ services: [String]) throws -> [RepairNode] {
+    services.isEmpty ? nodes : try services.map(node)
+  }
+
+  package func node(_ service: String) throws -> RepairNode {
+    guard let node = nodes.first(where: { $0.service == service }) else {
+      throw RepairStop.failed("\(service) is not one of the nodes (\(nodes.list))")
+    }
+    return node
+  }
+
+  /// Says what happens next; without confirmation the command ends here.
+  func confirm(_ plan: String) throws {
+    guard options.isConfirmed else { throw RepairStop.notConfirmed(plan) }
+    host.tell("going to \(plan)")
+  }
+
+  /// Repeats a test until it finds no problem; returns the last problem when the time is up.
+  func poll(for seconds: Double = .infinity, _ problem: () throws -> String?) throws -> String? {
+    let end = host.now + min(seconds, options.timeout)
+    var nextMessage = host.now
+    while let found = try problem() {
+      guard !host.isInterrupted else { throw RepairStop.interrupted }
+      guard host.now < end else { return found }
+      if host.now >= nextMessage {
+        host.tell("waiting: \(found)")
+        nextMessage = host.now + 20
+      }
+      host.pause(min(2, options.timeout / 4))
+    }
+    return nil
+  }
+
+  /// Runs some work and then a cleanup, also after a failure or a signal.
+  func run(_ work: () throws -> Void, finally cleanup: () throws -> Void) throws {
+    do {
+      try work()
+    } catch {
+      do { try cleanup() } catch RepairStop.failed(let why) { host.tell("cleanup failed: \(why)") }
+      throw error
+    }
+    try cleanup()
+  }
+
+  /// Gives an existing file a name with the time in it, so that it is not overwritten.
+  func keepOlder(_ path: String) throws {
+    guard host.size(of: path) ?? 0 > 0 else { return }
+    var time = Int(host.now)
+    while host.size(of: "\(path).\(time)") != nil { time += 1 }
+    try host.rename(path, to: "\(path).\(time)")
+  }
+}
+
+extension [RepairNode] {
+  var services: [String] { map(\.service) }
+  /// The services, for a message.
+  var list: String { services.joined(separator: ", ") }
+}

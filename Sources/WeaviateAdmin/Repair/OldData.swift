@@ -1,0 +1,139 @@
+import JSON
+import Weaviate
+
+/// The folder `before-repair` of one node, opened by a temporary node that joins nobody.
+struct OldData {
+  let repair: ClusterRepair
+  let owner: RepairNode
+  let port: Int
+
+  private static let folder = ClusterRepair.asideFolder
+  private var container: String { "\(repair.project)-\(Self.folder)-\(owner.service)" }
+
+  /// The temporary node, for requests.
+  var node: RepairNode {
+    var node = owner
+    node.service = "the old data of \(owner.service)"
+    node.base = "http://127.0.0.1:\(port)"
+    return node
+  }
+
+  /// Starts the node twice: the start under another name makes the shards of others readable.
+  func open() throws {
+    guard let name = owner.name else {
+      throw RepairStop.failed("\(owner.service) has no CLUSTER_HOSTNAME; set it to its old name")
+    }
+    repair.host.tell("opening \(node.service)")
+    for name in ["old", name] {
+      close()
+      let settings = [
+        "PERSISTENCE_DATA_PATH=\(owner.dataPath)/\(Self.folder)", "CLUSTER_HOSTNAME=\(name)",
+        "CLUSTER_JOIN=", "RAFT_JOIN=", "RAFT_BOOTSTRAP_EXPECT=1",
+        "RAFT_ENABLE_ONE_NODE_RECOVERY=true", "RAFT_FORCE_ONE_NODE_RECOVERY=true",
+      ]
+      let start = ["run", "-d", "--no-deps", "--name", container]
+      let publish = "--publish=127.0.0.1:\(port):\(owner.innerPort)"
+      try repair.compose(start + [publish] + settings.flatMap { ["-e", $0] } + [owner.service])
+      try waitUntilOpen()
+    }
+  }
+
+  private func waitUntilOpen() throws {
+    var isReady = false
+    _ = try repair.poll {
+      isReady = try repair.isReady(node)
+      guard !isReady else { return nil }
+      let running = try repair.docker(["ps", "--quiet", "--filter", "name=\(container)"])
+      return running.lines.isEmpty ? nil : "\(node.service) is not open"
+    }
+    guard !isReady else { return }
+    let logs = EngineCall(arguments: ["logs", "--tail", "10", container], joinsErrors: true)
+    for line in (try? repair.host.docker(logs))?.lines ?? [] { repair.host.tell("  \(line)") }
+    throw RepairStop.failed("\(node.service) does not open; its last lines are above")
+  }
+
+  /// Removes the temporary container, if there is one.
+  func close() { _ = try? repair.docker(["rm", "-f", container], isCleanup: true) }
+
+  @discardableResult
+  private func inside(_ script: String, _ arguments: String...) throws -> [String] {
+    let words = ClusterRepair.shell(script, in: "\(owner.dataPath)/\(Self.folder)", arguments)
+    return try repair.docker(["exec", container, "sh"] + words).lines
+  }
+
+  // MARK: Collections that cannot be listed
+
+  /// Makes collections readable that lack replicas, and with `orphans` those that no schema names.
+  ///
+  /// The shards are kept in `FOLDER.lost`, and copied into a new collection with factor 1.
+  /// `FOLDER.pending` marks the work, so that an interrupted run is finished by the next one.
+  func makeReadable(orphans: Bool, target: RepairNode) throws {
+    let reply = try repair.ask(node, "/v1/schema")
+    guard let known = CollectionSettings.all(reply.body) else {
+      throw RepairStop.failed("\(node.service) does not send its schema: \(reply.message)")
+    }
+    let pending = try inside("ls").filter { $0.hasSuffix(".pending") }.map {
+      String($0.dropLast(8))
+    }
+    let folders = try inside(ClusterRepair.listCollections) + pending
+    for folder in Set(folders).sorted() where NodeQuery.isPlain(folder) {
+      if let settings = known.values.first(where: { $0.name.lowercased() == folder }) {
+        guard try pending.contains(folder) || lacksReplicas(settings) else { continue }
+        // The cluster gets the collection with its real factor, not with that of the copy.
+        if try !repair.collections(on: target).contains(where: { $0.name == settings.name }) {
+          try repair.require(target, "/v1/schema", .post, body: settings.creation(without: []))
+        }
+        let shards = try inside(Self.keepCopy, folder).count
+        try repair.require(node, "/v1/schema/\(settings.name)", .delete)
+        try rebuild(settings.name, shards: shards, settings: settings.creation(without: []))
+      } else if orphans || pending.contains(folder) {
+        guard let name = try inside(Self.findName, folder).first, NodeQuery.isPlain(name) else {
+          throw RepairStop.failed(
+            "no schema and no RAFT log names the collection of the folder \(folder) in "
+              + "\(node.service); rename it to \(folder).lost to go on without it")
+        }
+        let shards = try inside(Self.keepOriginal, folder).count
+        try rebuild(name, shards: shards, settings: #"{"class":"\#(name)","vectorizer":"none"}"#)
+      }
+    }
+  }
+
+  private func lacksReplicas(_ settings: CollectionSettings) throws -> Bool {
+    guard settings.schema.factor > 1, !settings.schema.hasTenants else { return false }
+    let reply = try repair.ask(node, "/v1/objects?class=\(settings.name)&limit=1")
+    return reply.status != 200 && reply.message.contains("resolve node name")
+  }
+
+  private func rebuild(_ name: String, shards: Int, settings: String) throws {
+    repair.host.tell("rebuilding \(name) in \(node.service) from \(shards) shard folders")
+    var members = JSONValue(settings.utf8)?.members ?? [:]
+    members["replicationConfig"] = .object(["factor": .number(1)])
+    members["shardingConfig"] = .object(["desiredCount": .number(Double(shards))])
+    let body = String(decoding: JSONValue.object(members).bytes, as: UTF8.self)
+    try repair.require(node, "/v1/schema", .post, body: body)
+    // The first read creates the shard folders.
+    try repair.require(node, "/v1/objects?class=\(name)&limit=1")
+    close()
+    try repair.script(Self.fillShards, on: owner, in: Self.folder, [name.lowercased()])
+    try open()
+  }
+
+  private static let keepCopy = #"""
+    [ -e $1.lost ] || { rm -rf $1.part; cp -a $1 $1.part; mv $1.part $1.lost; }
+    touch $1.pending; ls -d $1.lost/*/
+    """#
+
+  private static let keepOriginal = #"""
+    touch $1.pending; [ -e $1.lost ] || mv $1 $1.lost; ls -d $1.lost/*/
+    """#
+
+  /// Folders are in lower case, so the spelling of a name comes from the RAFT log.
+  private static let findName = #"""
+    grep -aoi "\"class\":\"$1\"" raft/raft.db | head -n 1 | cut -d '"' -f 4
+    """#
+
+  private static let fillShards = #"""
+    f=$1; set -- $f/*/; for old in $f.lost/*/; do
+      [ -d "$1" ]; rm -r "$1"; cp -a "${old%/}" "${1%/}"; shift; done; rm $f.pending
+    """#
+}

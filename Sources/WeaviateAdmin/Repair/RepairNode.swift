@@ -1,0 +1,74 @@
+import JSON
+import Weaviate
+
+/// One Weaviate node of the stack that is repaired.
+package struct RepairNode: Equatable, Sendable {
+  /// Its compose service, or its container where there is no compose project.
+  package var service: String
+  package var environment: [String: String]
+  var image: String
+  /// The port of the REST API inside the container.
+  var innerPort: Int
+  /// `http://HOST:PORT`; nil if the REST API is not published.
+  var base: String?
+  /// The named volume at the data path, as the compose file calls it.
+  var volume: String?
+
+  var name: String? { environment["CLUSTER_HOSTNAME"] }
+  var dataPath: String { environment["PERSISTENCE_DATA_PATH"] ?? "./data" }
+  var hasJoin: Bool { environment["CLUSTER_JOIN"]?.isEmpty == false }
+  var port: String? { base?.split(separator: ":").last.map(String.init) }
+
+  /// Whether a variable has a value that the server takes for true.
+  func isOn(_ variable: String) -> Bool {
+    ["true", "on", "enabled", "1"].contains(environment[variable]?.lowercased() ?? "")
+  }
+
+  /// Whether an image is one of Weaviate, from any registry.
+  package static func isWeaviate(image: String) -> Bool {
+    image.split(separator: "/").last?.prefix { $0 != ":" && $0 != "@" } == "weaviate"
+  }
+}
+
+extension RepairNode {
+  /// Reads one service of `docker compose config --format json`.
+  init(service: String, config: JSONValue) {
+    self.service = service
+    // Compose prints a dollar sign as it has to be written in a compose file.
+    environment = (config["environment"]?.members ?? [:]).compactMapValues {
+      $0.string?.replacing("$$", with: "$")
+    }
+    image = config["image"]?.string ?? ""
+    innerPort = Self.port(in: config["command"])
+    let published = config["ports"]?.elements.first { $0["target"]?.integer == innerPort }
+    base = Self.base(published?["host_ip"], published?["published"])
+    volume =
+      config["volumes"]?.elements.first { $0["target"]?.string == dataPath }?["source"]?.string
+  }
+
+  /// Reads one element of `docker inspect`.
+  init(container: String, inspection: JSONValue) {
+    service = container
+    environment = [:]
+    for entry in (inspection["Config"]?["Env"]?.elements ?? []).compactMap(\.string) {
+      let name = entry.prefix { $0 != "=" }
+      environment[String(name)] = String(entry.dropFirst(name.count + 1))
+    }
+    image = inspection["Config"]?["Image"]?.string ?? ""
+    innerPort = Self.port(in: inspection["Config"]?["Cmd"])
+    let binding = inspection["HostConfig"]?["PortBindings"]?["\(innerPort)/tcp"]?.elements.first
+    base = Self.base(binding?["HostIp"], binding?["HostPort"])
+  }
+
+  private static func port(in command: JSONValue?) -> Int {
+    let words = (command?.elements ?? []).compactMap(\.string).flatMap { $0.split(separator: "=") }
+    return words.drop { $0 != "--port" }.dropFirst().first.flatMap { Int($0) } ?? 8080
+  }
+
+  private static func base(_ address: JSONValue?, _ port: JSONValue?) -> String? {
+    guard let port = port?.integer, port > 0 else { return nil }
+    let bound = address?.string ?? ""
+    let host = ["", "0.0.0.0", "::"].contains(bound) ? "localhost" : bound
+    return host.contains(":") ? "http://[\(host)]:\(port)" : "http://\(host):\(port)"
+  }
+}

@@ -1,0 +1,71 @@
+import ComposeChecks
+import ComposeFile
+import Findings
+
+/// Networks that a node is on and its peers are not.
+///
+/// A node advertises the address of its first interface. With a network that the peers lack, that
+/// may be an address which none of them can reach.
+struct NodeNetworks: ComposeCheck {
+  static let notShared = CheckRule(
+    "compose/weaviate/network-not-shared",
+    "A node is on a network that its peers are not on, and may advertise its address there.")
+  static let publicSubnet = CheckRule(
+    "compose/weaviate/subnet-not-private",
+    "All networks of a node have public subnets, so gossip finds no address to advertise.")
+  static let rules = [publicSubnet, notShared]
+
+  func findings(in stack: CheckedStack) -> [Finding] {
+    stack.weaviateNodes.compactMap { publicSubnet($0, stack) } + unshared(stack)
+  }
+
+  private func publicSubnet(_ node: WeaviateNode, _ stack: CheckedStack) -> Finding? {
+    let subnets = node.service.networks.map { attachment in
+      stack.project.networks.first { $0.name == attachment.name }?
+        .node[path: ["ipam", "config"]]?.items.first?["subnet"]
+    }
+    guard node.setting("CLUSTER_ADVERTISE_ADDR") == nil, let first = subnets.first ?? nil,
+      let text = first.text, subnets.allSatisfy({ $0?.text.map(Self.isPublic) ?? false })
+    else { return nil }
+    return Self.publicSubnet.finding(
+      .warning, node.service, "The subnet \(text) is not a private range",
+      proves: "Gossip advertises only a private address, and the node exits without one.",
+      at: [first.origin.evidence(text: "subnet: \(text)")], values: ["object": [text]])
+  }
+
+  /// Whether an IPv4 subnet is outside the private and the reserved ranges that gossip accepts.
+  private static func isPublic(_ subnet: String) -> Bool {
+    let parts = subnet.split(separator: ".").prefix(2).compactMap { Int($0) }
+    guard parts.count == 2 else { return false }
+    switch (parts[0], parts[1]) {
+    case (10, _), (172, 16...31), (192, 168), (100, 64...127), (192, 0), (198, 18...19):
+      return false
+    default: return true
+    }
+  }
+
+  private func unshared(_ stack: CheckedStack) -> [Finding] {
+    stack.clusters.filter(\.isMultiNode).flatMap(findings)
+  }
+
+  private func findings(_ cluster: WeaviateCluster) -> [Finding] {
+    let services = cluster.nodes.map(\.service)
+    guard services.allSatisfy({ $0.networkMode == nil }) else { return [] }
+    let names = services.map { Set($0.networks.map(\.name)) }
+    let shared = names.dropFirst().reduce(names[0]) { $0.intersection($1) }
+    guard !shared.isEmpty else { return [] }
+    return cluster.nodes.compactMap { node in
+      let others = node.service.networks.filter { !shared.contains($0.name) }
+      guard !others.isEmpty, node.setting("CLUSTER_ADVERTISE_ADDR") == nil else { return nil }
+      return Self.notShared.finding(
+        .neutral, node.service,
+        "It is on \(others.map(\.name).joined(separator: ", ")), where not all its peers are",
+        proves: "The node advertises the address of its first interface, which may be that one.",
+        at: others.map { $0.origin.evidence(text: "networks: \($0.name)") },
+        values: ["networks": others.map(\.name), "shared": shared.sorted()],
+        fixes: others.map {
+          SettingChange(service: node.service.name, path: "networks.\($0.name)", value: nil)
+        })
+    }
+  }
+}

@@ -1,0 +1,92 @@
+import ComposeChecks
+import ComposeFile
+import Findings
+
+/// The releases that the nodes of a cluster run.
+struct NodeVersions: ComposeCheck {
+  static let mixed = CheckRule(
+    "compose/weaviate/mixed-versions", "The nodes of a cluster run different releases.")
+  static let knownBad = CheckRule(
+    "compose/weaviate/known-bad-release",
+    "The release has a fault in cluster formation or replication that a later patch repairs.")
+  static let wipes = CheckRule(
+    "compose/weaviate/release-wipes-data",
+    "A restart of this release can delete the objects of a collection that was made again.")
+  static let rules = [mixed, knownBad, wipes]
+
+  func findings(in stack: CheckedStack) -> [Finding] {
+    stack.clusters.filter(\.isMultiNode).flatMap { cluster in
+      mixed(cluster) + cluster.nodes.compactMap(knownBad)
+    } + stack.clusters.filter { !$0.isMultiNode }.flatMap(\.nodes).compactMap(wipes)
+  }
+
+  /// 1.25.12 to 1.25.19 and 1.26.2 to 1.26.5, on a single node (weaviate/weaviate #5971).
+  private func wipes(_ node: WeaviateNode) -> Finding? {
+    guard let version = node.version, let patch = version.patch, version.major == 1,
+      let image = node.service.image?.value
+    else { return nil }
+    let repaired: String
+    switch (version.minor, patch) {
+    case (25, 12...19): repaired = "1.25.20"
+    case (26, 2...5): repaired = "1.26.6"
+    default: return nil
+    }
+    let wanted = image.replacingLast(version.description, repaired)
+    return Self.wipes.finding(
+      .warning, node.service, "Release \(version) can delete data at a restart",
+      proves: "A collection that was deleted and made again under the same name loses its objects "
+        + "when the node starts again. \(repaired) does not do this, its first start included.",
+      at: [node.service.evidence(of: "image")], values: ["fixed": [repaired]],
+      fixes: wanted.map { [SettingChange(service: node.service.name, path: "image", value: $0)] }
+        ?? [])
+  }
+
+  private func mixed(_ cluster: WeaviateCluster) -> [Finding] {
+    let versions = cluster.nodes.compactMap(\.version)
+    guard Set(versions).count > 1, let newest = versions.max(),
+      let model = cluster.nodes.first(where: { $0.version == newest }),
+      let image = model.service.image?.value
+    else { return [] }
+    return cluster.nodes.compactMap { node in
+      guard let version = node.version, version != newest else { return nil }
+      let isPatch = version.major == newest.major && version.minor == newest.minor
+      return Self.mixed.finding(
+        isPatch ? .warning : .error, node.service,
+        "\(node.service.name) runs \(version), \(model.service.name) runs \(newest)",
+        proves: "An older node does not know the commands and queries of newer ones and skips "
+          + "them; a mix is meant for the minutes of a rolling upgrade. Downgrading the newer "
+          + "nodes would lose data.",
+        at: [node.service.evidence(of: "image"), model.service.evidence(of: "image")],
+        values: ["version": versions.map(\.description), "wanted": [image]],
+        fixes: [SettingChange(service: node.service.name, path: "image", value: image)])
+    }
+  }
+
+  private func knownBad(_ node: WeaviateNode) -> Finding? {
+    guard let version = node.version, let patch = version.patch, version.major == 1 else {
+      return nil
+    }
+    let fixed: String? =
+      switch (version.minor, patch) {
+      case (33, 0...4): "1.33.5"
+      case (34, 0): "1.34.1"
+      case (25, 0): "1.25.1"
+      default: nil
+      }
+    guard let fixed else { return nil }
+    return Self.knownBad.finding(
+      .info, node.service, "Release \(version) has known faults that \(fixed) repairs",
+      proves: version.minor == 25
+        ? "It is the first release with RAFT; bootstrap and recovery were repaired soon after."
+        : "The replication factor of a collection can be taken wrongly.",
+      at: [node.service.evidence(of: "image")], values: ["fixed": [fixed]])
+  }
+}
+
+extension String {
+  /// The text with the last occurrence of a part replaced; nil when it has none.
+  fileprivate func replacingLast(_ part: String, _ other: String) -> String? {
+    guard let start = indices.last(where: { self[$0...].hasPrefix(part) }) else { return nil }
+    return self[..<start] + other + self[index(start, offsetBy: part.count)...]
+  }
+}

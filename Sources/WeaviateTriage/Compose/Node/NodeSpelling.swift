@@ -1,0 +1,60 @@
+import ComposeChecks
+import ComposeFile
+import ComposePatch
+import Findings
+
+/// Variables that the server ignores because their names are slightly wrong.
+struct NodeSpelling: ComposeCheck {
+  static let misspelled = CheckRule(
+    "compose/weaviate/variable-misspelled",
+    "A variable is unknown to the server and resembles one that it reads and that is not set.")
+  static let rules = [misspelled]
+
+  func findings(in stack: CheckedStack) -> [Finding] {
+    stack.weaviateNodes.flatMap { node in
+      node.misspellings.map { variable, intended in
+        // An env_file is often shared with the application, which has its own names.
+        Self.misspelled.finding(
+          variable.origin.kind == .compose ? .warning : .info, node.service,
+          "Weaviate does not read \(variable.name); its variable is \(intended)",
+          proves: "The server ignores unknown variables without a message.",
+          at: [variable.evidence], values: ["variable": [variable.name], "wanted": [intended]],
+          fixes: node.rename(variable, to: intended))
+      }
+    }
+  }
+}
+
+extension WeaviateNode {
+  /// The unknown variables that resemble a known one which is not set.
+  var misspellings: [(variable: EnvironmentVariable, intended: String)] {
+    service.environment.prefix(256).compactMap { variable in
+      guard !variable.value.isEmpty,
+        let intended = WeaviateVariables.intended(by: variable.name, minor: version?.minor),
+        setting(intended) == nil
+      else { return nil }
+      return (variable, intended)
+    }
+  }
+
+  /// The changes that give a variable its right name; a shared env_file keeps the old one.
+  func rename(_ variable: EnvironmentVariable, to name: String) -> [SettingChange] {
+    guard let copy = variable.copy(to: service, as: name) else { return [] }
+    guard variable.origin.kind == .compose else { return [copy] }
+    return [copy, .environment(service.name, variable.name, nil)]
+  }
+}
+
+extension EnvironmentVariable {
+  /// The change that gives a service this value; nil if it would move a secret into the compose file.
+  func copy(to service: ComposeService, as name: String) -> SettingChange? {
+    if origin.kind == .compose, variables.count == 1, let source = variables.first?.name,
+      written == "${\(source)}" || written == "$\(source)"
+    {
+      return .reference(service.name, name, to: source)
+    }
+    let isWrittenOut = origin.kind == .compose && variables.isEmpty
+    return isWrittenOut || !SecretName.isSecret(self.name)
+      ? .environment(service.name, name, value) : nil
+  }
+}

@@ -1,0 +1,102 @@
+import ComposeChecks
+import ComposeFile
+import Findings
+
+/// Errors of authentication and authorization.
+extension WeaviateErrorSettings {
+  private static let enabled = "AUTHENTICATION_APIKEY_ENABLED"
+  private static let keys = "AUTHENTICATION_APIKEY_ALLOWED_KEYS"
+  private static let users = "AUTHENTICATION_APIKEY_USERS"
+
+  var accessFindings: [Finding] {
+    nodes(errors("auth/keys-invalid")).compactMap(keyLists) + keysOff + clientKeys
+      + nodes(errors("auth/forbidden", "auth/denied")).compactMap(permissions)
+  }
+
+  private func keyLists(_ node: WeaviateNode) -> Finding? {
+    guard node.isOn(Self.enabled) else { return nil }
+    guard let keys = node.setting(Self.keys) else {
+      return missing("key-lists", Self.keys, on: node)
+    }
+    guard node.setting(Self.users) == nil else { return nil }
+    // With roles, the user's name decides what a key may do, so only a listed name can be right.
+    let listed = ["ADMINLIST_USERS", "RBAC_ROOT_USERS", "ADMIN_USERS"]
+      .flatMap { node.setting("AUTHORIZATION_\($0)")?.list ?? [] }
+    let isUnambiguous = listed.count == 1 && keys.list.count == 1
+    let user: String? = listed.isEmpty ? "user" : isUnambiguous ? listed[0] : nil
+    return missing(
+      "key-lists", Self.users, on: node, fixes: [user.flatMap { node.change(Self.users, to: $0) }])
+  }
+
+  /// A client sends a key to a node without keys: the node gets that key.
+  private var keysOff: [Finding] {
+    let errors = errors("auth/credentials-not-expected")
+    let sent = clients(errors).compactMap(Self.key).filter { !$0.value.isEmpty }
+    return nodes(errors).filter { !$0.isOn(Self.enabled) }.map { node in
+      var fixes = [node.change(Self.enabled, to: "true")]
+      if node.setting(Self.keys) == nil {
+        let key = Set(sent.map(\.value)).count == 1 ? sent.first : nil
+        fixes.append(key?.copy(to: node.service, as: Self.keys))
+      }
+      if node.setting(Self.users) == nil { fixes.append(node.change(Self.users, to: "user")) }
+      // Anonymous access is the default only while no other method is on; other clients rely on it.
+      let anonymous = "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"
+      if node.isOpen, node.setting(anonymous) == nil {
+        fixes.append(node.change(anonymous, to: "true"))
+      }
+      return missing("keys-off", Self.enabled, on: node, fixes: fixes.contains(nil) ? [] : fixes)
+    }
+  }
+
+  /// A client sends no key, or one that the node does not list.
+  private var clientKeys: [Finding] {
+    let errors = errors("auth/key-refused", "auth/anonymous-refused")
+    guard let node = nodes(errors).first, let allowed = node.setting(Self.keys)?.list,
+      let list = node.service[environment: Self.keys]
+    else { return [] }
+    let trimmed = allowed.map { $0.filter { $0 != " " } }
+    return clients(errors).flatMap { client -> [Finding] in
+      guard let key = Self.key(of: client), !allowed.contains(key.value) else { return [] }
+      if !key.value.isEmpty, trimmed.contains(key.value) {
+        return nodes(errors).map { node in
+          finding(
+            "client-key", node.service, "\(Self.keys) has blanks, which become part of the keys",
+            objects: [Self.keys],
+            fixes: [node.change(Self.keys, to: trimmed.joined(separator: ","))])
+        }
+      }
+      // Of several keys, or with users in the database, the right one cannot be known.
+      let isOnlyKey = allowed.count == 1 && !node.isOn("AUTHENTICATION_DB_USERS_ENABLED")
+      return [
+        finding(
+          "client-key", client,
+          "\(key.name) of \(client.name) is "
+            + (key.value.isEmpty ? "empty" : "not in \(Self.keys) of \(node.service.name)"),
+          objects: [key.name], fixes: [isOnlyKey ? list.copy(to: client, as: key.name) : nil])
+      ]
+    }
+  }
+
+  /// The variable that holds a client's key for Weaviate, if exactly one looks like it.
+  private static func key(of client: ComposeService) -> EnvironmentVariable? {
+    let keys = client.environment.filter { variable in
+      let name = variable.name.uppercased()
+      return ["WEAVIATE", "WCD_", "WCS_"].contains { name.contains($0) }
+        && ["KEY", "TOKEN"].contains(where: name.hasSuffix)
+    }
+    return keys.count == 1 ? keys[0] : nil
+  }
+
+  /// Only a misspelled list is corrected: to grant a right is the owner's decision.
+  private func permissions(_ node: WeaviateNode) -> Finding? {
+    if let wrong = node.misspellings.first(where: { $0.intended.hasPrefix("AUTHORIZATION_") }) {
+      return missing("permissions", wrong.intended, on: node)
+    }
+    guard node.isOn("AUTHORIZATION_ADMINLIST_ENABLED") else { return nil }
+    let lists = ["AUTHORIZATION_ADMINLIST_USERS", "AUTHORIZATION_ADMINLIST_READONLY_USERS"]
+    return finding(
+      "permissions", node.service,
+      "\(node.service.name) lets only \(lists[0]) write, and only \(lists[1]) read besides",
+      objects: lists)
+  }
+}

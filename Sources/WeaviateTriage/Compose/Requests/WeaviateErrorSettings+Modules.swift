@@ -1,0 +1,164 @@
+import ComposeChecks
+import ComposeFile
+import ComposePatch
+import Findings
+
+/// Errors of modules, their providers, and features that are switched off.
+extension WeaviateErrorSettings {
+  var moduleFindings: [Finding] {
+    providerKeys + refusedProviderKeys + modulesOff + backupModules + dockerHost + featuresOff
+      + vectorLengths
+  }
+
+  private var providerKeys: [Finding] {
+    let errors = errors("module/api-key-missing")
+    return nodes(errors).flatMap { node in
+      errors.names("variable").filter { node.setting($0) == nil }.map { variable in
+        missing("provider-key", variable, on: node, fixes: [source(of: variable, for: node)])
+      }
+    }
+  }
+
+  /// The change that passes on a key which `.env` or another service has, in any spelling.
+  private func source(of variable: String, for node: WeaviateNode) -> SettingChange? {
+    func isSame(_ name: String) -> Bool {
+      name == variable || WeaviateVariables.intended(by: name) == variable
+    }
+    let bytes = stack.readFile?(".env") ?? []
+    let dotEnv = DotEnvFile(bytes, file: ".env", scope: VariableScope(shell: [:])).variables
+    if let entry = dotEnv.first(where: { isSame($0.name) && $0.value?.isEmpty == false }) {
+      return .reference(node.service.name, variable, to: entry.name)
+    }
+    return stack.services.flatMap(\.environment).first { isSame($0.name) && !$0.value.isEmpty }?
+      .copy(to: node.service, as: variable)
+  }
+
+  private var refusedProviderKeys: [Finding] {
+    nodes(errors("request/provider-unauthorized")).compactMap { node in
+      let keys = node.service.environment.filter { $0.name.hasSuffix("_APIKEY") && $0.value != "" }
+      guard !keys.isEmpty else { return nil }
+      let names = keys.map(\.name)
+      return finding(
+        "provider-key-refused", node.service,
+        "\(node.service.name) sends \(names.joined(separator: ", ")) unless a request has its own key",
+        objects: names)
+    }
+  }
+
+  private var modulesOff: [Finding] {
+    let errors = errors("request/module-not-enabled")
+    let named = errors.names("module")
+    let wanted = named.isEmpty ? self.errors("api/module-not-loaded").names("module") : named
+    return nodes(errors).compactMap { enabling(wanted, on: $0, "module-off") }
+  }
+
+  private var backupModules: [Finding] {
+    let errors = errors("backup/backend-missing")
+    let wanted = errors.names("backend").map { $0.hasPrefix("backup-") ? $0 : "backup-\($0)" }
+      .filter { name in WeaviateModule.all.contains { $0.name == name } }
+    return nodes(errors).compactMap { enabling(wanted, on: $0, "backup-module-off") }
+  }
+
+  private func enabling(_ modules: [String], on node: WeaviateNode, _ name: String) -> Finding? {
+    let off = modules.filter { !node.enabledModules.contains($0) && !node.hasVendorModule($0) }
+    guard !off.isEmpty else { return nil }
+    if node.misspellings.contains(where: { $0.intended == "ENABLE_MODULES" }) {
+      return missing(name, "ENABLE_MODULES", on: node)
+    }
+    var fixes = [
+      node.change("ENABLE_MODULES", to: (node.enabledModules + off).joined(separator: ","))
+    ]
+    // A node does not start with a module that lacks the address of its service or its bucket.
+    let needed = WeaviateModule.all.filter { module in
+      off.contains(module.name) && module.variables.allSatisfy { node.setting($0) == nil }
+    }
+    fixes += needed.map { module in
+      place(of: module, for: node).flatMap { node.change(module.variables[0], to: $0) }
+    }
+    return finding(
+      name, node.service,
+      "ENABLE_MODULES of \(node.service.name) lacks \(off.joined(separator: ", "))",
+      objects: ["ENABLE_MODULES"] + needed.map { $0.variables[0] },
+      fixes: fixes.contains(nil) ? [] : fixes)
+  }
+
+  /// The URL of the service that runs a module's image, or a folder for backups.
+  private func place(of module: WeaviateModule, for node: WeaviateNode) -> String? {
+    if module.name == "backup-filesystem" {
+      return node.service.volumes.first { $0.target.contains("backup") && !$0.isReadOnly }?.target
+        ?? node.dataPath + "/backups"
+    }
+    let hosts = stack.services.filter {
+      $0.imageReference.flatMap(WeaviateModule.served)?.name == module.name
+    }
+    return hosts.count == 1 && module.ports == [8080] ? "http://\(hosts[0].name):8080" : nil
+  }
+
+  private var dockerHost: [Finding] {
+    let errors = errors("request/provider-not-resolved")
+    let host = "host.docker.internal"
+    guard errors.contains(where: { $0.values["host"]?.contains(host) == true }) else { return [] }
+    return nodes(errors).filter { !$0.service.extraHosts.contains { $0.name == host } }.map {
+      node in
+      finding(
+        "docker-host", node.service, "\(node.service.name) has no extra_hosts entry for \(host)",
+        objects: [host],
+        fixes: [
+          SettingChange(
+            service: node.service.name, path: "extra_hosts.\(host)", value: "host-gateway")
+        ])
+    }
+  }
+
+  private var featuresOff: [Finding] {
+    let tokenizers = errors("request/tokenizer-off")
+    var switches: [(errors: [Finding], variable: String, wanted: Bool)] = [
+      (errors("api/dynamic-index-refused"), "ASYNC_INDEXING", true),
+      (errors("request/db-users-off"), "AUTHENTICATION_DB_USERS_ENABLED", true),
+      (errors("request/graphql-off"), "DISABLE_GRAPHQL", false),
+    ]
+    for name in tokenizers.names("tokenizer") {
+      switches.append((tokenizers, "ENABLE_TOKENIZER_\(name)", true))
+    }
+    return switches.flatMap { errors, variable, wanted in
+      nodes(errors).filter { $0.isOn(variable) != wanted }.map { node -> Finding in
+        let fixes = [node.change(variable, to: "\(wanted)")]
+        guard let setting = node.setting(variable) else {
+          return missing("feature-off", variable, on: node, fixes: fixes)
+        }
+        return finding(
+          "feature-off", node.service, "\(variable) is \(setting.text) on \(node.service.name)",
+          objects: [variable], fixes: fixes)
+      }
+    }
+  }
+
+  /// A client that is set to one of the two lengths in the error gets the other: that of the data.
+  private var vectorLengths: [Finding] {
+    let errors = errors("api/vector-length")
+    let lengths = Set(errors.numbers("got") + errors.numbers("want")).map { "\($0)" }
+    // Without the client's own line, the client with that length may be the one that is right.
+    let speakers = Set(errors.compactMap(\.subject?.name))
+    return clients(errors).compactMap { client -> Finding? in
+      let sizes = client.environment.filter { variable in
+        ["DIM", "VECTOR_SIZE", "VECTOR_LENGTH"].contains { variable.name.uppercased().contains($0) }
+      }
+      if lengths.count == 2, speakers.contains(client.name),
+        let size = sizes.first(where: { lengths.contains($0.value) }),
+        let stored = lengths.first(where: { $0 != size.value })
+      {
+        return finding(
+          "vector-length", client, "\(size.name) of \(client.name) is \(size.value), not \(stored)",
+          objects: [size.name], fixes: [.environment(client.name, size.name, stored)])
+      }
+      let model = client.environment.first {
+        $0.name.contains("EMBED") && $0.name.contains("MODEL")
+      }
+      return model.map {
+        finding(
+          "vector-length", client, "\($0.name) of \(client.name) is \($0.value)", objects: [$0.name]
+        )
+      }
+    }
+  }
+}

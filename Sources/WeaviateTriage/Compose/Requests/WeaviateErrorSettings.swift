@@ -1,0 +1,100 @@
+import ComposeChecks
+package import ComposeFile
+package import Findings
+
+/// Links errors that Weaviate returned or logged to the settings that cause them.
+///
+/// Each finding is about the service whose setting has to change, and carries the change where one
+/// is known. Most of these settings are right until a request needs more, so they are checked only
+/// when their error was logged, by a node or by a client.
+package struct WeaviateErrorSettings {
+  let stack: CheckedStack
+  private let logged: FindingSet
+
+  package init(
+    _ project: ComposeProject, logged: FindingSet, readFile: @escaping ComposeProject.FileReader
+  ) {
+    stack = CheckedStack(project, readFile: readFile)
+    self.logged = logged
+  }
+
+  /// The findings, with ids below `compose/weaviate/for-error/`.
+  package var findings: [Finding] {
+    stack.clusters.isEmpty ? [] : accessFindings + moduleFindings + limitFindings
+  }
+
+  // MARK: Errors
+
+  /// The findings of some rules, by their ids below `weaviate/`.
+  func errors(_ names: String...) -> [Finding] { names.flatMap { logged.all("weaviate/\($0)") } }
+
+  func errors(id: String) -> [Finding] { logged.all(id) }
+
+  /// The nodes that errors came from: the cluster of each node that logged one, or that a client
+  /// which logged one connects to.
+  func nodes(_ errors: [Finding]) -> [WeaviateNode] {
+    guard !errors.isEmpty else { return [] }
+    guard stack.clusters.count > 1 else { return stack.weaviateNodes }
+    let speakers = Set(errors.compactMap(\.subject?.name))
+    return stack.clusters.filter { cluster in
+      cluster.nodes.contains { node in
+        ([node.service] + stack.clients(of: node.service)).contains { speakers.contains($0.name) }
+      }
+    }.flatMap(\.nodes)
+  }
+
+  /// The services that logged the errors and are no nodes; if only nodes did, their clients.
+  func clients(_ errors: [Finding]) -> [ComposeService] {
+    let speakers = Set(errors.compactMap(\.subject?.name))
+    let own = stack.services.filter { speakers.contains($0.name) && WeaviateNode($0) == nil }
+    guard own.isEmpty else { return own }
+    return nodes(errors).flatMap { stack.clients(of: $0.service) }.filter {
+      WeaviateNode($0) == nil
+    }
+  }
+
+  // MARK: Findings
+
+  /// A finding about settings of a service; `objects` are the names that a reader has to look at.
+  func finding(
+    _ name: String, _ service: ComposeService, _ title: String, objects: [String],
+    fixes: [SettingChange?] = []
+  ) -> Finding {
+    CheckRule("compose/weaviate/for-error/\(name)", "").finding(
+      .info, service, title, proves: "", at: objects.map { service.evidence(ofVariable: $0) },
+      values: ["object": objects], fixes: fixes.compactMap { $0 })
+  }
+
+  /// A finding about a variable that a node lacks; if it is only misspelled, the fix renames it.
+  func missing(
+    _ name: String, _ variable: String, on node: WeaviateNode, fixes: [SettingChange?] = []
+  ) -> Finding {
+    guard let wrong = node.misspellings.first(where: { $0.intended == variable })?.variable else {
+      return finding(
+        name, node.service, "\(variable) is not set on \(node.service.name)", objects: [variable],
+        fixes: fixes)
+    }
+    let renaming = node.rename(wrong, to: variable)
+    return finding(
+      name, node.service, "\(node.service.name) has \(wrong.name), but Weaviate reads \(variable)",
+      objects: [variable, wrong.name], fixes: renaming.isEmpty ? fixes.compactMap { $0 } : renaming)
+  }
+}
+
+extension [Finding] {
+  /// The names captured under a key, without the quotes and brackets that clients put around them.
+  func names(_ key: String) -> [String] {
+    func isInName(_ character: Character) -> Bool {
+      character.isASCII && (character.isLetter || character.isNumber || "_-".contains(character))
+    }
+    let names = flatMap { $0.values[key] ?? [] }.map {
+      String($0.drop { !isInName($0) }.prefix(while: isInName).prefix(128))
+    }
+    return Set(names).filter { !$0.isEmpty }.sorted()
+  }
+
+  /// The numbers captured under a key, small enough to calculate with.
+  func numbers(_ key: String) -> [Int] {
+    flatMap { $0.values[key] ?? [] }.compactMap { Int($0) }.filter { (0..<1 << 40).contains($0) }
+  }
+}

@@ -1,0 +1,72 @@
+import Diagnosis
+import WeaviateAdmin
+
+/// What `{cluster:VERB}` stands for in a step: the repair command with the options of this stack.
+///
+/// A command that cannot work or is not needed stands for a name without a value, so that its step
+/// takes its `otherwise`.
+package struct ClusterCommands {
+  let stack: KnownStack
+  let nodes: [ClusterNode]
+  /// False if the schemas show that no collection has a factor above 1.
+  let mayHaveReplicas: Bool
+
+  private static let withoutAPI: Set<String> = [
+    "save", "load", "readdress", "restore-names", "restore-voters", "copy-credentials",
+  ]
+  private static let withoutCompose: Set<String> = [
+    "wait", "verify", "rejoin", "fill", "writable", "save", "copy-raft", "repair-shards",
+    "repair-disk",
+  ]
+
+  /// The names in steps, without their braces.
+  package static let names: [String] = verbs.map { "cluster:\($0)" }
+  static let verbs: [String] = [
+    "wait", "verify", "start", "restart", "rejoin", "readdress", "fill", "writable", "save", "load",
+    "set-aside", "recover", "copy-raft", "repair-shards", "repair-disk", "restore-names",
+    "restore-voters", "copy-credentials", "shrink",
+  ]
+
+  var texts: [String: String] {
+    Dictionary(uniqueKeysWithValues: zip(Self.names, Self.verbs.map(text)))
+  }
+
+  private func text(_ verb: String) -> String {
+    let services = nodes.compactMap { stack[$0.service] }
+    let isComposed = !services.isEmpty && services.allSatisfy(\.isComposed)
+    let containers = services.compactMap(\.container)
+    let hasContainers = !nodes.isEmpty && containers.count == nodes.count
+    guard isComposed || hasContainers && Self.withoutCompose.contains(verb),
+      let options = isComposed ? composeOptions : option("--containers", containers)
+    else { return "{weaviate.no.compose-file}" }
+    guard Self.withoutAPI.contains(verb) || nodes.allSatisfy({ $0.port != nil }) else {
+      return "{weaviate.ports}"
+    }
+    // Voters that lost their services are back when these commands run.
+    let grows = stack.names["weaviate.lost-voters"] != nil
+    if verb == "readdress", !grows, stack.names["weaviate.together"] == nil {
+      return "{weaviate.together}"
+    }
+    if verb == "fill", nodes.count < 2 && !grows || !mayHaveReplicas {
+      return "{weaviate.no.replicas}"
+    }
+    return (["logtriage", "cluster", verb] + options).joined(separator: " ")
+  }
+
+  /// The project, and the services where the command would not choose these by their images.
+  private var composeOptions: [String]? {
+    let words = stack.compose.dropFirst(2)
+    let quoted = words.compactMap {
+      ["-p", "-f", "--env-file"].contains($0) ? $0 : ShellWord.quoted($0)
+    }
+    guard quoted.count == words.count else { return nil }
+    let byImage = stack.services.filter { RepairNode.isWeaviate(image: $0.image ?? "") }
+    let services = nodes.map(\.service)
+    guard byImage.map(\.service).sorted() != services else { return quoted }
+    return option("--services", services).map { quoted + $0 }
+  }
+
+  private func option(_ name: String, _ values: [String]) -> [String]? {
+    ShellWord.quoted(values.joined(separator: ",")).map { [name, $0] }
+  }
+}

@@ -1,0 +1,57 @@
+import Analysis
+import ComposeChecks
+import Docker
+import Findings
+import Weaviate
+
+/// Joins what logs say about Weaviate with its schema, its settings and its history.
+enum ClusterErrors {
+  /// The schema facts and the settings that belong to logged errors.
+  static func linked(
+    to findings: [Finding], _ cluster: ClusterView, _ evidence: StackEvidence
+  ) -> [Finding] {
+    let needs = CollectionNeeds(cluster, logged: FindingSet(findings))?.findings ?? []
+    guard let project = evidence.project, !project.weaviateClusters.isEmpty else { return needs }
+    let logged = FindingSet(findings + needs)
+    return needs
+      + WeaviateErrorSettings(project, logged: logged, readFile: evidence.readFile).findings
+  }
+
+  /// The findings without downgrades that touched no data, and with those that were reverted.
+  static func correctingDowngrades(_ findings: FindingSet, _ engine: EngineRecords) -> FindingSet {
+    FindingSet(
+      findings.all.filter { !isDowngradeOnEmptyVolume($0, findings) } + revertedDowngrades(engine))
+  }
+
+  /// Nodes that ran an older minor version between two newer ones.
+  private static func revertedDowngrades(_ engine: EngineRecords) -> [Finding] {
+    // The events may begin after the start of the first version, and then only its end names it.
+    let runs = engine.events.values.filter {
+      ["start", "die"].contains($0.action) && ImageProduct.of(image: $0.image) == "weaviate"
+    }
+    return Dictionary(grouping: runs, by: \.service).compactMap { service, events in
+      let minors = events.compactMap { event in
+        ImageProduct.version(inImage: event.image)?.split(separator: ".").dropFirst().first
+          .flatMap { Int($0) }
+      }
+      guard let current = minors.last,
+        let (_, older) = zip(minors, minors.dropFirst()).first(where: { $1 < $0 && $1 < current })
+      else { return nil }
+      return Finding(
+        id: "weaviate/downgrade-reverted", kind: .container, severity: .info,
+        title: "It ran the older version 1.\(older) for a while", subject: .service(service),
+        samples: [
+          Evidence(source: engine.events.source, text: "\(service) started with 1.\(older)")
+        ])
+    }
+  }
+
+  /// Whether the older version found no RAFT state, and so no data of the newer one.
+  private static func isDowngradeOnEmptyVolume(_ finding: Finding, _ findings: FindingSet) -> Bool {
+    guard finding.id == "container/image-downgraded", let replaced = finding.last,
+      let start = findings.finding("weaviate/raft/no-state-on-disk", about: finding.subject)?.last
+    else { return false }
+    // Weaviate logs whole seconds.
+    return start.seconds(since: replaced) > -1
+  }
+}

@@ -1,0 +1,56 @@
+import Analysis
+package import ComposeChecks
+package import Docker
+package import Findings
+package import Weaviate
+
+/// The Weaviate services that are meant to be one cluster, by compose file, inspect or logs.
+package struct ClusterLayout {
+  /// The cluster as the compose file has it.
+  private(set) var members: [WeaviateMember] = []
+  package private(set) var expected: [ExpectedNode] = []
+
+  init() {}
+
+  package init(
+    members: [WeaviateMember], inspections: [ContainerInspection], responding: [String],
+    logged: FindingSet = FindingSet()
+  ) {
+    self.members = members
+    let logNames = Dictionary(
+      logged.all("weaviate/raft/node-name").compactMap { finding in
+        finding.subject.flatMap { subject in
+          finding.values["node"]?.last.map { (subject.name, $0) }
+        }
+      }
+    ) { first, _ in first }
+    let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
+    var services = members.map(\.service)
+    if services.isEmpty {
+      let others = OtherClusters.services(inspections, members: [])
+      services = inspections.filter(\.isWeaviate).map(\.service).filter { !others.contains($0) }
+      if services.isEmpty { services = Set(logNames.keys).union(responding).sorted() }
+    }
+    expected = services.map { service in
+      let member = members.first { $0.service == service }
+      let container = containers[service]
+      return ExpectedNode(
+        service: service,
+        node: container?.variable("CLUSTER_HOSTNAME") ?? member?.node ?? logNames[service]
+          ?? container?.shortID,
+        version: member?.version ?? container.flatMap { ImageProduct.version(inImage: $0.image) },
+        isRunning: inspections.isEmpty ? nil : container?.state.isRunning ?? false)
+    }
+  }
+
+  /// The host port of a node's REST API, where the compose file publishes one.
+  func port(of service: String) -> Int? { members.first { $0.service == service }?.restPort }
+}
+
+extension ContainerInspection {
+  /// Whether the container is a Weaviate node; one made by `docker compose run` is not.
+  package var isWeaviate: Bool { !isOneOff && ImageProduct.of(image: ownImage) == "weaviate" }
+
+  /// The host name inside the container, unless one was set.
+  fileprivate var shortID: String? { id.count >= 12 ? String(id.prefix(12)) : nil }
+}

@@ -1,0 +1,225 @@
+import Analysis
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Weaviate
+
+/// What the steps of Weaviate's remedies can name beside single services: the nodes together, which
+/// of them keep their data in a repair, a node that works, and the collections to fill.
+struct ClusterNames {
+  private let nodes: [ClusterNode]
+  private let reading: ClusterReading
+  private let findings: FindingSet
+  /// The name of the compose project, where it is known.
+  private let project: String?
+
+  init(
+    _ reading: ClusterReading, _ layout: ClusterLayout, _ findings: FindingSet,
+    _ evidence: StackEvidence
+  ) {
+    self.reading = reading
+    self.findings = findings
+    let inspections = evidence.engine.inspections.values
+    let nodes = ClusterNode.all(in: layout, inspections)
+    self.nodes = nodes
+    let containers = inspections.filter { container in
+      nodes.contains { $0.service == container.service }
+    }
+    project = ProjectLabels(containers).name ?? evidence.project?.name?.value
+  }
+
+  /// Adds the names to those of the stack.
+  func add(to stack: inout KnownStack) {
+    stack.apiKey = ClusterKey.key(of: nodes, stack)
+    if !nodes.isEmpty { addNodes(to: &stack) }
+    let collections = reading.placement.collections
+    let commands = ClusterCommands(
+      stack: stack, nodes: nodes,
+      mayHaveReplicas: collections.isEmpty || collections.contains { $0.factor > 1 })
+    stack.shell = ClusterShell.texts(wantsKey: stack.apiKey != nil).merging(commands.texts) { $1 }
+    if let files = stack.names["weaviate.damaged.segments"] {
+      let words = files.compactMap(ShellWord.quoted).map { "--segment \($0)" }
+      stack.shell["weaviate.segment-options"] = words.joined(separator: " ")
+    }
+  }
+
+  private func addNodes(to stack: inout KnownStack) {
+    let founder = nodes.first(where: \.isFounder)
+    // A stop empties a tmpfs, so such a node is never restarted for the sake of another.
+    let inMemory = Set(stack.services.filter(\.keepsDataInMemory).map(\.service))
+    let joiner = nodes.first { $0.hasJoin && !$0.isFounder && !inMemory.contains($0.service) }
+    let canStopAll = !nodes.contains { inMemory.contains($0.service) }
+    stack.names["serving"] = serving
+    for place in stack.services.indices {
+      guard let node = nodes.first(where: { $0.service == stack.services[place].service }) else {
+        continue
+      }
+      stack.services[place].names.merge(node.row) { $1 }
+      // Only the node that joins nobody has to be fetched after a restart.
+      if !node.hasJoin, let joiner { stack.services[place].names["fetcher"] = [joiner.service] }
+    }
+    stack.lists["weaviate.nodes"] = nodes.map(\.row)
+    for (name, ids) in Self.concerned {
+      let services = Set(ids.flatMap { findings.all($0) }.compactMap { $0.subject?.name })
+      let concerned = nodes.filter { services.contains($0.service) }
+      stack.lists["weaviate.\(name)"] = concerned.map(\.row)
+      stack.names["weaviate.\(name).services"] = concerned.map(\.service)
+    }
+    var names: [String: [String]?] = [
+      "services": nodes.map(\.service), "ports": all(nodes, \.port), "pairs": all(nodes, \.pair),
+      // What only several nodes can have, such as each other's address.
+      "together": nodes.count > 1 && canStopAll ? nodes.map(\.service) : nil,
+      "count": ["\(nodes.count)"], "project": project.map { [$0] },
+      "old-container": ["\(project ?? "weaviate")-before-repair"],
+      "named": all(nodes, \.named), "addresses": all(nodes, \.address),
+      "first.service": founder.map { [$0.service] },
+      "first.port": founder?.port.map { [$0] }, "free-port": [freePort(stack)],
+      "any.port": (sound ?? nodes.first)?.port.map { [$0] },
+    ]
+    if let paths = all(nodes, \.dataPath), Set(paths).count == 1 { names["data-path"] = [paths[0]] }
+    names.merge(kept(&stack)) { $1 }
+    names.merge(sound?.names("sound") ?? [:]) { $1 }
+    names.merge(collections) { $1 }
+    names.merge(damage) { $1 }
+    let old = Set(Self.oldNames.flatMap { findings.all($0) }.flatMap { $0.values["old"] ?? [] })
+    if old.count > 1 { names["old-names"] = old.sorted() }
+    names.merge(lostVoters(stack)) { $1 }
+    for (name, words) in names {
+      if let words, !words.isEmpty { stack.names["weaviate.\(name)"] = words }
+    }
+  }
+
+  /// The nodes that a fault is on, by the findings that say so: a step that changes data must never
+  /// be about a node which only complains.
+  private static let concerned = [
+    "with-damaged-store": ["weaviate/raft/store-corrupt"],
+    "with-damaged-shards": ["weaviate/storage/segment-of-shard"],
+    "with-damaged-counts": ["weaviate/storage/property-lengths-corrupt"],
+    "read-only": [
+      "weaviate/api/shards-read-only", "weaviate/disk/set-readonly", "weaviate/memory/set-readonly",
+    ],
+    "alone": ["weaviate/api/alone-in-gossip"],
+    "missing": ["weaviate/api/node-missing", "weaviate/api/unreachable"],
+  ]
+
+  private static let oldNames = [
+    "weaviate/api/configuration-of-other-names", "weaviate/logs/state-of-other-name",
+  ]
+
+  /// Words of every node; nil where one is not known, since a command for most is none for all.
+  private func all(_ nodes: [ClusterNode], _ word: (ClusterNode) -> String?) -> [String]? {
+    let words = nodes.compactMap(word)
+    return words.count == nodes.count ? words : nil
+  }
+
+  /// A port of the host that no service of the stack publishes.
+  private func freePort(_ stack: KnownStack) -> String {
+    let taken = Set(stack.services.flatMap { $0.names["port"] ?? [] })
+    return (18_080..<18_180).lazy.map { "\($0)" }.first { !taken.contains($0) } ?? "18080"
+  }
+
+  /// What is needed to write services anew whose voters are still on disk, from one that is left.
+  private func lostVoters(_ stack: KnownStack) -> [String: [String]?] {
+    let found = findings.all("weaviate/api/voters-without-service")
+    let lost = Set(found.flatMap { $0.values["voters"] ?? [] }).sorted()
+    guard !lost.isEmpty, let left = nodes.first, let service = stack[left.service] else {
+      return [:]
+    }
+    let voters = (nodes.compactMap(\.name) + lost).sorted()
+    return [
+      "lost-voters": lost, "all-voters": [voters.joined(separator: ",")],
+      "all-count": ["\(voters.count)"], "left.service": [left.service],
+      "left.node": left.name.map { [$0] }, "left.port": left.port.map { [$0] },
+      "left.volume": service.mounts.first { $0.target == left.dataPath }.map { [$0.source] },
+      "left.image": service.image.map { [$0] },
+      "left.address": [
+        "\(left.service):\(service.environment?["CLUSTER_GOSSIP_BIND_PORT"] ?? "7946")"
+      ],
+    ]
+  }
+
+  // MARK: Who keeps the data
+
+  /// Without the schemas of the nodes the founder is kept: the others' data is copied back anyway.
+  private func kept(_ stack: inout KnownStack) -> [String: [String]?] {
+    let services = reading.keptServices
+    let kept = nodes.filter { services.isEmpty ? $0.isFounder : services.contains($0.service) }
+    let aside = nodes.filter { node in !kept.contains { $0.service == node.service } }
+    stack.lists["weaviate.aside"] = aside.map(\.row)
+    var early = kept
+    for node in nodes.filter(\.isFounder) + aside
+    where !early.contains(where: { $0.service == node.service })
+      && (node.isFounder || early.count < reading.keptMajority)
+    {
+      early.append(node)
+    }
+    return [
+      "kept.service": kept.first.map { [$0.service] },
+      "kept.port": kept.lazy.compactMap(\.port).first.map { [$0] },
+      "aside.services": aside.map(\.service), "aside.pairs": all(aside, \.named),
+      "majority.services": early.map(\.service),
+    ]
+  }
+
+  /// The services that respond to API requests; without responses, the last one that began to serve.
+  private var serving: [String] {
+    let responding = reading.cluster.views.filter(\.isReachable).map(\.service)
+    guard responding.isEmpty else { return responding }
+    let latest = findings.all("weaviate/startup/serving").max {
+      $0.last?.nanoseconds ?? 0 < $1.last?.nanoseconds ?? 0
+    }
+    return latest?.subject.map { [$0.name] } ?? []
+  }
+
+  /// A node that works, to take things from.
+  private var sound: ClusterNode? {
+    let ready = reading.cluster.views.filter { $0.ready == 200 }.map(\.service)
+    return nodes.first { ready.contains($0.service) }
+  }
+
+  // MARK: Collections
+
+  private var collections: [String: [String]?] {
+    let all = reading.placement.collections.filter { !$0.hasTenants }
+    let unequal = all.filter { $0.factor > 1 && Set($0.counts.values).count > 1 }
+    let every = reading.placement.collections
+    return [
+      // What a node that was emptied gets from no other.
+      "single": every.isEmpty
+        ? ["collections with factor 1"] : every.filter { $0.factor < 2 }.map(\.name),
+      "collections": all.map(\.name), "replicated": all.filter { $0.factor > 1 }.map(\.name),
+      // An old node may lack a replica of some shard of these, and cannot list them then.
+      "partial": every.filter { $0.factor > 1 && $0.factor < nodes.count }.map(\.name),
+      "unequal": unequal.map(\.name),
+      // Tenants are filled like all others, but counted one by one.
+      "filled": reading.placement.collections.filter { $0.factor > 1 }.map(\.name),
+    ]
+  }
+
+  /// Damaged shards as their folders and files are called, apart by whether another copy exists: the
+  /// collection is replicated, and the shard is damaged on one node only.
+  private var damage: [String: [String]?] {
+    let found = findings.all("weaviate/storage/segment-of-shard")
+    var places: [String: Set<Subject?>] = [:]
+    for finding in found {
+      for shard in finding.values["index"] ?? [] {
+        places[shard, default: []].insert(finding.subject)
+      }
+    }
+    let factors = Dictionary(
+      reading.placement.collections.map { ($0.name.lowercased(), $0.factor) }
+    ) { first, _ in first }
+    func factor(_ shard: String) -> Int? {
+      // `a_b_1` may be a shard of `a` or of `a_b`; the lower factor moves no last copy.
+      factors.filter { shard.hasPrefix($0.key + "_") }.values.min()
+    }
+    let files = Set(found.flatMap { $0.values["path"] ?? [] }).sorted()
+    return [
+      "damaged.replicated": places.filter { $0.value.count == 1 && (factor($0.key) ?? 0) > 1 }
+        .keys.sorted(),
+      "damaged.segments": files,
+      "damaged.files": places.contains { $0.value.count > 1 || factor($0.key) == 1 } ? files : nil,
+    ]
+  }
+}

@@ -1,0 +1,62 @@
+import Analysis
+import ComposeChecks
+import Diagnosis
+import Docker
+import Findings
+import Weaviate
+
+/// One Weaviate node with everything that a command about it needs.
+struct ClusterNode {
+  var service: String
+  /// Its name in the cluster.
+  var name: String?
+  /// The host port of its REST API.
+  var port: String?
+  var dataPath: String?
+  /// Whether CLUSTER_JOIN is set.
+  var hasJoin: Bool
+  /// Whether the others join it.
+  var isFounder = false
+
+  /// The nodes that are meant to be one cluster, from compose file or inspect.
+  static func all(in layout: ClusterLayout, _ inspections: [ContainerInspection]) -> [ClusterNode] {
+    let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
+    var nodes = layout.expected.map { expected -> ClusterNode in
+      let member = layout.members.first { $0.service == expected.service }
+      let container = containers[expected.service]
+      let published = container?.publishedPorts.first { $0.containerPort == "8080/tcp" }?.hostPort
+      return ClusterNode(
+        service: expected.service, name: expected.node,
+        port: member?.restPort.map(String.init) ?? published,
+        dataPath: member?.dataPath ?? container?.variable("PERSISTENCE_DATA_PATH"),
+        hasJoin: member?.hasJoin ?? (container?.variable("CLUSTER_JOIN") != nil),
+        isFounder: member?.isFounder ?? false)
+    }
+    if !nodes.contains(where: \.isFounder), !nodes.isEmpty {
+      nodes[nodes.firstIndex { !$0.hasJoin } ?? 0].isFounder = true
+    }
+    return nodes
+  }
+
+  /// `service:port`.
+  var pair: String? { port.map { "\(service):\($0)" } }
+  /// The value of `--node` for it; no response says which member a node is, so it has the name.
+  var address: String? { port.map { "\(name ?? service)=localhost:\($0)" } }
+  /// `service:name`.
+  var named: String? { name.map { "\(service):\($0)" } }
+
+  var row: KnownStack.Row {
+    var row = ["service": [service]]
+    row["node"] = name.map { [$0] }
+    row["port"] = port.map { [$0] }
+    row["data-path"] = dataPath.map { [$0] }
+    return row
+  }
+
+  func names(_ role: String) -> [String: [String]?] {
+    [
+      "\(role).service": [service], "\(role).port": port.map { [$0] },
+      "\(role).data-path": dataPath.map { [$0] },
+    ]
+  }
+}

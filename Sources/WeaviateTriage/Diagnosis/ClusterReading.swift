@@ -1,0 +1,107 @@
+import Analysis
+import Diagnosis
+import Findings
+import Weaviate
+
+/// What the saved API answers show, for the diagnosis and for the reader.
+struct ClusterReading {
+  let cluster: ClusterView
+  let placement: Placement
+
+  init(_ cluster: ClusterView) {
+    self.cluster = cluster
+    placement = Placement(cluster)
+  }
+
+  // MARK: Facts for the texts of causes
+
+  /// Texts for the placeholders `weaviate.…` of causes.
+  func facts(_ layout: ClusterLayout, logged: [SoftwareVersion]) -> [String: String] {
+    var versions = Set(cluster.views.compactMap(\.version) + layout.expected.compactMap(\.version))
+    if versions.isEmpty { versions = Set(logged.map(\.description)) }
+    return [
+      "weaviate.version": versions.isEmpty
+        ? "version unknown" : versions.sorted().joined(separator: ", ")
+    ]
+  }
+
+  /// Where the nodes' APIs are reached from the host.
+  func endpoints(_ layout: ClusterLayout) -> [String] {
+    let endpoints = layout.expected.map { node in
+      layout.port(of: node.service).map { "localhost:\($0)" } ?? "\(node.service):8080"
+    }
+    return endpoints.isEmpty ? ["localhost:8080"] : endpoints
+  }
+
+  /// The node whose loss would cost most: by collections, then objects, then the size of its group.
+  var nodeToKeep: NodeView? {
+    let candidates = cluster.views.filter { $0.localSchema != nil }
+    guard candidates.count > 1 else { return nil }
+    return candidates.max { left, right in weight(left) < weight(right) }
+  }
+
+  private func weight(_ view: NodeView) -> (Int, Int, Int, String) {
+    let name = view.node ?? view.service
+    let group = cluster.groups.first { $0.contains(name) }?.count ?? 0
+    let objects = (view.ownCounts.isEmpty ? view.counts : view.ownCounts).values.reduce(0, +)
+    // The name decides between equals, reversed so that the first one wins.
+    return (
+      view.localSchema?.count ?? 0, objects, group,
+      String(
+        name.unicodeScalars.map {
+          Character(UnicodeScalar(UInt8(truncatingIfNeeded: 255 - min($0.value, 255))))
+        })
+    )
+  }
+
+  // MARK: Effects
+
+  /// The table that shows where each collection is; none when every node that answered holds
+  /// everything alike, or when fewer than two answered.
+  var effects: [Effect] {
+    let names = cluster.views.filter { $0.localSchema != nil }.map { $0.node ?? $0.service }
+    guard names.count > 1 else { return [] }
+    let isUneven = placement.collections.contains { collection in
+      (!collection.schemaOn.isEmpty && collection.schemaOn.count < names.count)
+        || (collection.factor > 1 && Set(collection.counts.values).count > 1)
+        || (collection.factor > 1 && !collection.hasTenants && !collection.shards.isEmpty
+          && collection.shards.contains { $0.nodes.count < min(collection.factor, names.count) })
+    }
+    guard isUneven else { return [] }
+    let silent = cluster.expected.filter { node in
+      !cluster.views.contains { $0.service == node.service && $0.localSchema != nil }
+    }.map { $0.node ?? $0.service }
+    let rows = placement.collections.prefix(20).map { collection in
+      [
+        collection.name, String(collection.factor),
+        Self.list(collection.schemaOn, of: names), Self.list(collection.shardsOn, of: names),
+        Self.counts(collection.counts),
+      ]
+    }
+    var text =
+      silent.isEmpty
+      ? "" : "What \(silent.joined(separator: ", ")) hold is not known: their API did not answer."
+    if placement.collections.count > rows.count {
+      text += " \(placement.collections.count - rows.count) more collections are not shown."
+    }
+    return [
+      Effect(
+        text: text,
+        table: Effect.Table(
+          columns: ["collection", "factor", "schema on", "shards on", "objects"], rows: rows))
+    ]
+  }
+
+  private static func list(_ nodes: [String], of all: [String]) -> String {
+    if nodes.isEmpty { return "-" }
+    if nodes.count == 1, all.count > 1 { return "\(nodes[0]) only" }
+    return nodes.count == all.count ? "all" : nodes.joined(separator: " ")
+  }
+
+  private static func counts(_ counts: [String: Int]) -> String {
+    let values = Set(counts.values)
+    if values.isEmpty { return "not counted" }
+    if values.count == 1, let value = values.first { return String(value) }
+    return counts.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }.joined(separator: ", ")
+  }
+}

@@ -1,0 +1,49 @@
+import Docker
+import Findings
+import Weaviate
+
+/// The Weaviate clusters of other compose projects on the same machine.
+enum OtherClusters {
+  /// The Weaviate services of other projects: other clusters, which are compared with no node of
+  /// this one.
+  ///
+  /// The cluster of the compose file is at home; without one, that of the project with most nodes.
+  static func services(
+    _ inspections: [ContainerInspection], members: [String]
+  ) -> Set<String> {
+    let nodes = inspections.filter(\.isWeaviate)
+    let byProject = Dictionary(grouping: nodes) { $0.project ?? "" }
+    guard byProject.count > 1 else { return [] }
+    let home = byProject.max { left, right in
+      func weight(_ nodes: [ContainerInspection]) -> (Int, Int) {
+        (nodes.count { members.contains($0.service) }, nodes.count)
+      }
+      let (one, other) = (weight(left.value), weight(right.value))
+      return one == other ? left.key > right.key : one < other
+    }?.key
+    return Set(nodes.filter { ($0.project ?? "") != home }.map(\.service))
+  }
+
+  /// One finding for each other cluster whose own answers show an error.
+  ///
+  /// Their findings are not passed on, since a cause would take them for those of the home cluster.
+  static func errors(
+    of others: Set<String>, _ inspections: [ContainerInspection], _ answers: [SavedResponse]
+  ) -> [Finding] {
+    let nodes = inspections.filter { others.contains($0.service) }
+    return Dictionary(grouping: nodes) { $0.project ?? "" }.compactMap { project, nodes in
+      let expected = nodes.map {
+        ExpectedNode(
+          service: $0.service, node: $0.variable("CLUSTER_HOSTNAME") ?? $0.hostname, version: nil,
+          isRunning: $0.state.isRunning)
+      }
+      let own = answers.filter { answer in nodes.contains { $0.service == answer.service } }
+      let found = ClusterFindings.all(of: ClusterView(expected: expected, answers: own))
+      guard let error = found.first(where: { $0.severity == .error }) else { return nil }
+      return Finding(
+        id: "weaviate/other-cluster", kind: .api, severity: .error,
+        title: "\(error.title). This is another cluster: analyse it alone",
+        subject: .service(project), samples: error.samples)
+    }
+  }
+}

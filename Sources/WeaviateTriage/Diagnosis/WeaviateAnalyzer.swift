@@ -1,0 +1,138 @@
+package import Analysis
+package import ComposeChecks
+import ComposeFile
+package import Diagnosis
+import Docker
+package import Findings
+import JSON
+package import ReportModel
+package import Weaviate
+
+/// Brings what is known of Weaviate into the analysis.
+package struct WeaviateAnalyzer: ProductAnalyzer {
+  package private(set) var responses: [SavedResponse]
+  package private(set) var respondingServices: [String] = []
+  private var layout = ClusterLayout()
+  private var reading = ClusterReading(ClusterView(expected: [], answers: []))
+  /// The nodes of other compose projects.
+  private var otherProjects: Set<String> = []
+
+  package init(responses: [SavedResponse] = []) { self.responses = responses }
+
+  package var name: String { "weaviate" }
+  package var composeChecks: CheckList { .all }
+  package var resolutionRules: [String: [String]] { ClusterFindings.endings }
+
+  package mutating func read(
+    responses files: [(path: String, bytes: [UInt8])], service: (String, String) -> String?
+  ) -> (inputs: [TriageReport.Input], problems: [String]) {
+    let (read, unknown) = SavedResponse.read(files)
+    responses = read.map { response in
+      var response = response
+      response.service = service(response.service, response.source) ?? response.service
+      return response
+    }
+    let statuses = Dictionary(read.map { ($0.source, $0.status) }) { first, _ in first }
+    let unknownPaths = Set(unknown)
+    var problems: [String] = []
+    let inputs = files.map { file in
+      let isUnknown = unknownPaths.contains(file.path)
+      let isBroken = (200..<300).contains(statuses[file.path] ?? 0) && Self.isBrokenJSON(file)
+      if isBroken {
+        problems.append("\(file.path): this is no JSON, so the answer is not used; the rest is")
+      }
+      return TriageReport.Input(
+        path: file.path, format: EvidenceKind.apiResponse.format, bytes: file.bytes.count,
+        used: !isUnknown && !isBroken,
+        note: isUnknown ? "an answer of no known question" : isBroken ? "no JSON" : nil)
+    }
+    return (inputs, problems)
+  }
+
+  /// Readiness responses are saved with a `.json` name although they have no JSON body.
+  private static func isBrokenJSON(_ file: (path: String, bytes: [UInt8])) -> Bool {
+    guard file.path.hasSuffix(".json"), !file.bytes.isEmpty else { return false }
+    let name = file.path.split(separator: "/").last ?? ""
+    return !["ready.json", "live.json"].contains(name) && !JSONValue.canRead(file.bytes)
+  }
+
+  package var readyServices: [String] {
+    responses.filter { $0.question == .ready && $0.status == 200 }.map(\.service)
+  }
+
+  package mutating func examine(
+    _ evidence: StackEvidence, logs: [ServiceLog], logged: FindingSet, stated: FindingSet
+  ) -> FindingSet {
+    let inspections = evidence.engine.inspections.values
+    otherProjects = OtherClusters.services(
+      inspections, members: evidence.project?.services.map(\.name) ?? [])
+    let choice = ClusterChoice(evidence.project, answers: responses)
+    let nonMembers = otherProjects.union(
+      choice.otherServices + inspections.filter(\.isOneOff).map(\.service))
+    var findings = logged
+    // These also rest on lines that are not there.
+    if evidence.selection == nil {
+      findings.merge(FindingSet(LogChecks.findings(in: logged, logs: logs, leavingOut: nonMembers)))
+    }
+    let own = responses.filter { !nonMembers.contains($0.service) }
+    respondingServices = Set(own.map(\.service)).sorted()
+    layout = ClusterLayout(
+      members: choice.members, inspections: inspections, responding: respondingServices,
+      logged: findings)
+    reading = ClusterReading(ClusterView(expected: layout.expected, answers: own))
+    findings.merge(FindingSet(ClusterFindings.all(of: reading.cluster, reading.placement)))
+    findings.merge(stated)
+    findings.merge(FindingSet(OtherClusters.errors(of: otherProjects, inspections, responses)))
+    findings.merge(FindingSet(choice.errorsOfOthers(responses)))
+    return ClusterErrors.correctingDowngrades(findings, evidence.engine)
+  }
+
+  package var nodes: [ServiceIdentity] {
+    layout.expected.map { expected in
+      var identity = ServiceIdentity(service: expected.service)
+      identity.node = expected.node
+      identity.endpoint = layout.port(of: expected.service).map { "localhost:\($0)" }
+      return identity
+    }
+  }
+
+  package var coverage: [Coverage] {
+    layout.expected.map { node in
+      let view = reading.cluster.views.first { $0.service == node.service }
+      let obstacle: String? =
+        switch view {
+        case nil: "no saved answers of this node"
+        case let view? where view.isUnauthorized: "the API refused the request (401 or 403)"
+        case let view?: view.isReachable ? nil : "no connection to its API"
+        }
+      return Coverage("api/\(node.service)", obstacle.map { .notObservable(why: $0) } ?? .present)
+    }
+  }
+
+  package func findings(linkedTo findings: [Finding], _ evidence: StackEvidence) -> [Finding] {
+    ClusterErrors.linked(to: findings, reading.cluster, evidence)
+  }
+
+  package func complete(
+    _ base: inout EvidenceBase, _ findings: FindingSet, _ evidence: StackEvidence
+  ) {
+    if DeniedAPIAccess.showsState(responses) { base.inputs.insert("api") }
+    base.facts = reading.facts(layout, logged: base.products[name] ?? [])
+    ClusterNames(reading, layout, findings, evidence).add(to: &base.stack)
+    // A node that belongs to no cluster of this stack serves all the same.
+    if !readyServices.isEmpty { base.stack.names["serving"] = readyServices }
+    base.stack.names["weaviate.endpoints"] = reading.endpoints(layout)
+  }
+
+  package func complete(_ assessment: inout Assessment) -> [String] {
+    if assessment.verdict == .faulty || assessment.verdict == .unknown {
+      assessment.effects += reading.effects
+    }
+    DeniedAPIAccess(reading.cluster)?.apply(to: &assessment)
+    guard !otherProjects.isEmpty else { return [] }
+    let names = otherProjects.sorted().joined(separator: ", ")
+    return ["\(names): another project's cluster; analyse it alone to learn its causes"]
+  }
+
+  package var clusterMap: ClusterMap? { responses.isEmpty ? nil : ClusterMap(reading) }
+}
