@@ -142,7 +142,10 @@ let package = Package(
       ["ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings", "Remedies"]),
     tests(
       "FixTests",
-      ["Analysis", "ComposeFile", "Diagnosis", "Docker", "Monitoring", "Redaction", "TriageCLI"]),
+      [
+        "Analysis", "ComposeFile", "Diagnosis", "Docker", "Monitoring", "Redaction", "TriageCLI",
+        "WeaviateTriage",
+      ]),
     tests(
       "ReportTests", ["Diagnosis", "Findings", "Redaction", "Rendering", "ReportModel"],
       exclude: ["Goldens", "Secrets"]),
@@ -151,7 +154,7 @@ let package = Package(
       [
         "Analysis", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings",
         "Live", "LogStream", "Monitoring", "Redaction", "Rendering", "ReportModel", "Signatures",
-        "Templates", "TriageCLI", "Weaviate", "WeaviateTriage",
+        "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

@@ -44,8 +44,8 @@ import Testing
     #expect(script.text.split(separator: "\n").allSatisfy { $0.hasPrefix("#") })
   }
 
-  @Test(arguments: [("new", "old", Int32(0)), ("newer", "newer", 1)])
-  func undoRestoresOnlyAFileThatIsAsTheFixLeftIt(now: String, then: String, status: Int32) throws {
+  @Test(arguments: [("new", "old", true), ("newer", "newer", false)])
+  func undoRestoresOnlyAFileThatIsAsTheFixLeftIt(now: String, then: String, isUndone: Bool) throws {
     let folder = try TemporaryFolder()
     try folder.write("a.conf", "old")
     let file = folder.url.appending(path: "a.conf")
@@ -54,7 +54,7 @@ import Testing
       path: file.path(), before: Data("old".utf8), after: Data("new".utf8))
     _ = try journal.write(.init(project: "shop", folder: "/shop", files: [edit], commands: []))
     try folder.write("a.conf", now)
-    #expect(journal.undo("shop").status == status)
+    #expect(((try? journal.undo("shop")) != nil) == isUndone)
     #expect(try String(contentsOf: file, encoding: .utf8) == then)
   }
 

@@ -1,3 +1,4 @@
+@testable import WeaviateTriage
 @testable import Analysis
 import ComposeFile
 @testable import Monitoring
@@ -7,7 +8,7 @@ import Testing
 
 @Suite struct ProjectMembersTests {
   private static func members(_ volume: String, _ files: [String: String], more: String = "") throws
-    -> [Collection.Member]
+    -> [SupportBundle.Member]
   {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }

@@ -17,7 +17,7 @@ import Testing
       """, files: ["a.conf": line]
     ).files
     let read: ComposeProject.FileReader = { files[$0].map { Array($0.utf8) } }
-    let findings = CheckList.all.findings(in: ComposeProject(readFile: read), readFile: read)
+    let findings = CheckList.general.findings(in: ComposeProject(readFile: read), readFile: read)
     #expect(findings.contains("compose/networks-disjoint") == isFound)
   }
 }

@@ -1,3 +1,4 @@
+import ReportModel
 import Diagnosis
 import Findings
 @testable import Redaction

@@ -17,26 +17,6 @@ package struct FixDiagnosis {
   package var problems: [String] = []
   package var checks: [ContainerCheck] = []
 
-  package init(_ reading: BundleReading, isRunning: Bool, redacts: Bool) {
-    let report = reading.outcome.report
-    let inspect = reading.intake.files(.inspect).first.flatMap {
-      try? ContainerInspection.list(json: $0.contents(limit: 32 << 20).bytes)
-    }
-    containers = isRunning ? inspect ?? [] : []
-    let checks = reading.intake.files(.checks).first.flatMap {
-      try? ChecksFile(json: $0.contents(limit: 32 << 20).bytes)
-    }
-    redactor = Redactor()
-    redactor.keep(report.meaningfulNames)
-    // The script is run on this machine, so the path of its folder has to stay whole.
-    redactor.keepUsers(of: ProjectLabels(containers).folder + "/")
-    reading.learn(into: &redactor)
-    assessment = report.assessment
-    shown = redacts ? report.redacted(by: &redactor).assessment : assessment
-    problems = reading.outcome.problems
-    self.checks = checks?.containers ?? []
-  }
-
   package var isBroken: Bool { assessment.isBroken }
 
   /// The services that publish a TCP port and were seen without any listening socket.
@@ -63,5 +43,27 @@ package struct FixDiagnosis {
       shown.remedies[index].danger = [warning, shown.remedies[index].danger].compactMap { $0 }
         .joined(separator: " ")
     }
+  }
+}
+
+extension FixDiagnosis {
+  package init(_ reading: BundleReading, isRunning: Bool, redacts: Bool) {
+    let report = reading.outcome.report
+    let inspect = reading.intake.files(.inspect).first.flatMap {
+      try? ContainerInspection.list(json: $0.contents(limit: 32 << 20).bytes)
+    }
+    containers = isRunning ? inspect ?? [] : []
+    let checks = reading.intake.files(.checks).first.flatMap {
+      try? ChecksFile(json: $0.contents(limit: 32 << 20).bytes)
+    }
+    redactor = Redactor()
+    redactor.keep(report.meaningfulNames)
+    // The script is run on this machine, so the path of its folder has to stay whole.
+    redactor.keepUsers(of: ProjectLabels(containers).folder + "/")
+    reading.learn(into: &redactor)
+    assessment = report.assessment
+    shown = redacts ? report.redacted(by: &redactor).assessment : assessment
+    problems = reading.outcome.problems
+    self.checks = checks?.containers ?? []
   }
 }

@@ -1,3 +1,4 @@
+@testable import WeaviateTriage
 @testable import ComposeChecks
 @testable import ComposePatch
 import Findings

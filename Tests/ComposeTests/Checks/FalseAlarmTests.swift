@@ -1,3 +1,4 @@
+@testable import WeaviateTriage
 @testable import ComposeChecks
 @testable import ComposeFile
 import Findings

@@ -1,3 +1,4 @@
+import Analysis
 import Templates
 @testable import TriageCLI
 import Foundation

@@ -1,3 +1,4 @@
+import YAML
 @testable import Analysis
 import Diagnosis
 import Rendering

@@ -1,3 +1,4 @@
+@testable import Analysis
 import Testing
 
 /// Files of the same name under different paths.

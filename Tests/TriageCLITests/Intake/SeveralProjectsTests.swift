@@ -1,3 +1,4 @@
+@testable import WeaviateTriage
 @testable import Analysis
 import Docker
 @testable import Monitoring

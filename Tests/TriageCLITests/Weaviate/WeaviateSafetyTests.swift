@@ -1,3 +1,4 @@
+@testable import WeaviateTriage
 import Diagnosis
 import Docker
 @testable import Monitoring

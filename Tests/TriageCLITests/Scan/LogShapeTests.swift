@@ -1,3 +1,4 @@
+@testable import WeaviateTriage
 @testable import Analysis
 import Diagnosis
 import Findings
