@@ -49,7 +49,6 @@ let package = Package(
     module("JSON"),
     module("Matching", ["LogStream"]),
     module("Health", ["Findings"]),
-    module("Failures", ["Findings", "Health", "Redaction", "YAML"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.
@@ -65,9 +64,10 @@ let package = Package(
       exclude: ["Patterns"], swiftSettings: strict,
       plugins: ["PatternPackPlugin"]),
 
+    module("Rules", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "YAML"]),
+    module("Failures", ["Findings", "Health", "Matching", "Redaction", "Rules", "YAML"]),
     module(
-      "Signatures",
-      ["BuiltInPatterns", "Failures", "Findings", "LogStream", "Matching", "Redaction", "YAML"]),
+      "Signatures", ["Failures", "Findings", "LogStream", "Matching", "Redaction", "Rules", "YAML"]),
     module("Templates", ["Findings", "LogStream", "Redaction"]),
     module("ComposeFile", ["Findings", "Redaction", "YAML"]),
     module("ComposePatch", ["ComposeFile", "Findings", "YAML"]),
@@ -89,7 +89,7 @@ let package = Package(
       [
         "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
         "Findings", "Health", "JSON", "LogImport", "LogStream", "Redaction", "Remedies",
-        "Rendering", "ReportModel", "Signatures", "Templates", "Weaviate", "YAML",
+        "Rendering", "ReportModel", "Rules", "Signatures", "Templates", "Weaviate", "YAML",
       ]),
     module(
       "WeaviateTriage",
@@ -106,14 +106,14 @@ let package = Package(
       ]),
     module(
       "TriageKit",
-      ["Analysis", "Diagnosis", "Findings", "Rendering", "ReportModel", "WeaviateTriage"]),
+      ["Analysis", "Diagnosis", "Findings", "Rendering", "ReportModel", "Rules", "WeaviateTriage"]),
     module(
       "TriageCLI",
       [
         "Analysis", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures", "Findings", "Live", "LogStream", "Matching", "Monitoring",
-        "Redaction", "Remedies", "Rendering", "ReportModel", "Signatures", "Templates", "Weaviate",
-        "WeaviateAdmin", "WeaviateTriage", "YAML",
+        "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "Signatures", "Templates",
+        "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
@@ -126,7 +126,7 @@ let package = Package(
     tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
     tests("YAMLTests", ["YAML"]),
     tests("MatchingTests", ["LogStream", "Matching", "Signatures"]),
-    tests("SignaturesTests", ["Findings", "LogStream", "Matching", "Signatures", "YAML"]),
+    tests("SignaturesTests", ["Findings", "LogStream", "Matching", "Rules", "Signatures"]),
     tests("TemplatesTests", ["Findings", "LogStream", "Templates"]),
     tests(
       "ComposeTests",
@@ -135,7 +135,7 @@ let package = Package(
     tests("DockerTests", ["Docker", "Findings"]),
     tests("LiveTests", ["Docker", "Findings", "Live"]),
     tests("HealthTests", ["Findings", "Health"]),
-    tests("FailuresTests", ["Failures", "Findings", "Health", "YAML"]),
+    tests("FailuresTests", ["Failures", "Findings", "Health", "Rules", "YAML"]),
     tests("DiagnosisTests", ["Diagnosis", "Findings", "Health"]),
     tests(
       "RemediesTests",
@@ -153,8 +153,8 @@ let package = Package(
       "TriageCLITests",
       [
         "Analysis", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings",
-        "Live", "LogStream", "Monitoring", "Redaction", "Rendering", "ReportModel", "Signatures",
-        "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
+        "Live", "LogStream", "Monitoring", "Redaction", "Rendering", "ReportModel", "Rules",
+        "Signatures", "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

@@ -1,53 +1,53 @@
 product: adguardhome
 images: [adguard/adguardhome]
-ready:
-  - 'AdGuard Home is available at the following addresses:'
-refuses:
-  - says: 'listen udp {address}:53: bind: address already in use'
-    class: port-taken
-    object: '53'
-    means: Another DNS server has the port, on the host mostly systemd-resolved.
-    fix: Set DNSStubListener=no in resolved.conf, or publish on one address of the host.
-    source: AdguardTeam/AdGuardHome internal/home/web.go @75e43ab5
-  - says: 'listen udp {address}:53: bind: permission denied'
-    class: path-not-permitted
-    object: '53'
-    means: The user may not open the port.
-    fix: 'Leave user: out, or add cap_add: NET_BIND_SERVICE.'
-    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027; AdguardTeam/AdGuardHome docker/build.Dockerfile @75e43ab5
-  - says: 'parsing config file for upgrade: {cause}'
-    class: setting-invalid
-    object: AdGuardHome.yaml
-    means: The configuration is no valid YAML.
-    fix: Correct it or restore a copy.
-    source: AdguardTeam/AdGuardHome internal/configmigrate/migrator.go @75e43ab5
-  - says: 'unknown current schema version'
-    class: data-version
-    object: schema_version
-    means: The configuration was written by a newer version.
-    fix: Use that version again.
-    source: AdguardTeam/AdGuardHome internal/configmigrate/migrator.go @75e43ab5
-  - says: 'validating tcp ports: {cause}'
-    class: setting-invalid
-    means: Two services have the same port.
-    fix: Correct it in the configuration.
-    source: AdguardTeam/AdGuardHome internal/home/config.go @75e43ab5
-  - says: 'dns.bind_hosts at index {} is not a valid ip address'
-    class: setting-invalid
-    object: dns.bind_hosts
-    means: An address in the configuration is wrong.
-    fix: Correct dns.bind_hosts.
-    source: AdguardTeam/AdGuardHome internal/home/config.go @75e43ab5
-  - says: 'starting dns server: {cause}'
-    class: tls
-    means: 'The DNS part does not start: port or certificate.'
-    fix: 'The rest of the line says what is wrong: free the port, or correct the certificate.'
-    source: AdguardTeam/AdGuardHome internal/home/dns.go @75e43ab5
-  - says: 'writing new config: {cause}'
-    class: setting-invalid
-    means: The configuration folder cannot be written.
-    fix: Mount it without :ro; do not mount the single file.
-    source: AdguardTeam/AdGuardHome internal/home/config.go @75e43ab5
 data:
   - {path: /opt/adguardhome/work}
   - {path: /opt/adguardhome/conf}
+rules:
+  - match: 'AdGuard Home is available at the following addresses:'
+    role: ready
+  - match: 'listen udp {address}:53: bind: address already in use'
+    class: port-taken
+    object: '53'
+    meaning: Another DNS server has the port, on the host mostly systemd-resolved.
+    fix: Set DNSStubListener=no in resolved.conf, or publish on one address of the host.
+    source: AdguardTeam/AdGuardHome internal/home/web.go @75e43ab5
+  - match: 'listen udp {address}:53: bind: permission denied'
+    class: path-not-permitted
+    object: '53'
+    meaning: The user may not open the port.
+    fix: 'Leave user: out, or add cap_add: NET_BIND_SERVICE.'
+    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027; AdguardTeam/AdGuardHome docker/build.Dockerfile @75e43ab5
+  - match: 'parsing config file for upgrade: {cause}'
+    class: setting-invalid
+    object: AdGuardHome.yaml
+    meaning: The configuration is no valid YAML.
+    fix: Correct it or restore a copy.
+    source: AdguardTeam/AdGuardHome internal/configmigrate/migrator.go @75e43ab5
+  - match: 'unknown current schema version'
+    class: data-version
+    object: schema_version
+    meaning: The configuration was written by a newer version.
+    fix: Use that version again.
+    source: AdguardTeam/AdGuardHome internal/configmigrate/migrator.go @75e43ab5
+  - match: 'validating tcp ports: {cause}'
+    class: setting-invalid
+    meaning: Two services have the same port.
+    fix: Correct it in the configuration.
+    source: AdguardTeam/AdGuardHome internal/home/config.go @75e43ab5
+  - match: 'dns.bind_hosts at index {} is not a valid ip address'
+    class: setting-invalid
+    object: dns.bind_hosts
+    meaning: An address in the configuration is wrong.
+    fix: Correct dns.bind_hosts.
+    source: AdguardTeam/AdGuardHome internal/home/config.go @75e43ab5
+  - match: 'starting dns server: {cause}'
+    class: tls
+    meaning: 'The DNS part does not start: port or certificate.'
+    fix: 'The rest of the line says what is wrong: free the port, or correct the certificate.'
+    source: AdguardTeam/AdGuardHome internal/home/dns.go @75e43ab5
+  - match: 'writing new config: {cause}'
+    class: setting-invalid
+    meaning: The configuration folder cannot be written.
+    fix: Mount it without :ro; do not mount the single file.
+    source: AdguardTeam/AdGuardHome internal/home/config.go @75e43ab5

@@ -1,56 +1,58 @@
 product: airflow
 images: [apache/airflow]
-ready:
-  - 'Listening at: http'
-  - 'Uvicorn running on http'
-refuses:
-  - says: 'You need to initialize the database. Please run'
-    class: database-not-prepared
-    object: airflow-init
-    means: The tables are missing.
-    fix: Check that it points to the right database. If the stack has an init service, read its log, and wait for it with depends_on and service_completed_successfully.
-    source: seen in public reports
-  - says: 'ERROR! Maximum number of retries ({}) reached.'
-    class: connection-refused
-    object: AIRFLOW__DATABASE__SQL_ALCHEMY_CONN
-    means: The database or the broker did not answer; the last result is printed below it.
-    fix: Correct the connection address; wait for the service with a healthcheck.
-    source: apache/airflow scripts/docker/entrypoint_prod.sh @04de75f272f8
-  - says: 'There are still unapplied migrations after {} seconds.'
-    class: database-not-prepared
-    object: airflow-init
-    means: The database was not prepared, or the images of init and of the others differ.
-    fix: Run airflow db migrate once (the init service) with the same tag as all others.
-    source: apache/airflow airflow/utils/db.py
-  - says: 'ERROR! You should run the image with GID=0'
-    class: path-not-permitted
-    object: user
-    means: The container runs with a group other than 0.
-    fix: Set user to "${AIRFLOW_UID:-50000}:0" in the compose file.
-    source: apache/airflow scripts/docker/entrypoint_prod.sh @04de75f272f8
-  - says: 'ERROR! Airflow Admin password not set via _AIRFLOW_WWW_USER_PASSWORD or _AIRFLOW_WWW_USER_PASSWORD_CMD variables!'
-    class: setting-missing
-    object: _AIRFLOW_WWW_USER_PASSWORD
-    means: The first user shall be made without a password.
-    fix: Set the variable in the init service.
-    source: apache/airflow scripts/docker/entrypoint_prod.sh @04de75f272f8
-  - says: "PermissionError: [Errno 13] Permission denied: '/opt/airflow/{path}'"
-    class: path-not-permitted
-    object: '{path}'
-    means: The folder on the host belongs to another user than the one of Airflow.
-    fix: 'Let the user of the container write /opt/airflow/{path}. For the folder logs, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 50000:0 /opt/airflow/logs`'
-    source: seen in public reports
-  - says: 'cryptography.fernet.InvalidToken'
-    class: wrong-credentials
-    object: AIRFLOW__CORE__FERNET_KEY
-    means: The stored connections were encrypted with another key.
-    fix: Set AIRFLOW__CORE__FERNET_KEY to the old key; without it, enter the passwords of the connections again.
-    source: seen in public reports
-harmless:
-  - says: 'WARNING! You should run the image with GID (Group ID) set to 0'
-    why: It runs with uid 50000.
-  - says: 'This is a development/test feature only. NEVER use it in production!'
-    why: _PIP_ADDITIONAL_REQUIREMENTS installs packages at each start.
 data:
   - {path: /opt/airflow/logs, uid: 50000, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
   - {path: /opt/airflow/dags, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
+rules:
+  - role: ready
+    match:
+      - 'Listening at: http'
+      - 'Uvicorn running on http'
+  - match: 'You need to initialize the database. Please run'
+    class: database-not-prepared
+    object: airflow-init
+    meaning: The tables are missing.
+    fix: Check that it points to the right database. If the stack has an init service, read its log, and wait for it with depends_on and service_completed_successfully.
+    source: seen in public reports
+  - match: 'ERROR! Maximum number of retries ({}) reached.'
+    class: connection-refused
+    object: AIRFLOW__DATABASE__SQL_ALCHEMY_CONN
+    meaning: The database or the broker did not answer; the last result is printed below it.
+    fix: Correct the connection address; wait for the service with a healthcheck.
+    source: apache/airflow scripts/docker/entrypoint_prod.sh @04de75f272f8
+  - match: 'There are still unapplied migrations after {} seconds.'
+    class: database-not-prepared
+    object: airflow-init
+    meaning: The database was not prepared, or the images of init and of the others differ.
+    fix: Run airflow db migrate once (the init service) with the same tag as all others.
+    source: apache/airflow airflow/utils/db.py
+  - match: 'ERROR! You should run the image with GID=0'
+    class: path-not-permitted
+    object: user
+    meaning: The container runs with a group other than 0.
+    fix: Set user to "${AIRFLOW_UID:-50000}:0" in the compose file.
+    source: apache/airflow scripts/docker/entrypoint_prod.sh @04de75f272f8
+  - match: 'ERROR! Airflow Admin password not set via _AIRFLOW_WWW_USER_PASSWORD or _AIRFLOW_WWW_USER_PASSWORD_CMD variables!'
+    class: setting-missing
+    object: _AIRFLOW_WWW_USER_PASSWORD
+    meaning: The first user shall be made without a password.
+    fix: Set the variable in the init service.
+    source: apache/airflow scripts/docker/entrypoint_prod.sh @04de75f272f8
+  - match: "PermissionError: [Errno 13] Permission denied: '/opt/airflow/{path}'"
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The folder on the host belongs to another user than the one of Airflow.
+    fix: 'Let the user of the container write /opt/airflow/{path}. For the folder logs, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 50000:0 /opt/airflow/logs`'
+    source: seen in public reports
+  - match: 'cryptography.fernet.InvalidToken'
+    class: wrong-credentials
+    object: AIRFLOW__CORE__FERNET_KEY
+    meaning: The stored connections were encrypted with another key.
+    fix: Set AIRFLOW__CORE__FERNET_KEY to the old key; without it, enter the passwords of the connections again.
+    source: seen in public reports
+  - match: 'WARNING! You should run the image with GID (Group ID) set to 0'
+    role: noise
+    meaning: It runs with uid 50000.
+  - match: 'This is a development/test feature only. NEVER use it in production!'
+    role: noise
+    meaning: _PIP_ADDITIONAL_REQUIREMENTS installs packages at each start.

@@ -1,44 +1,46 @@
 product: alembic
 images: [python]
-refuses:
-  - says: "Can't locate revision identified by '{revision}'"
+rules:
+  - match: "Can't locate revision identified by '{revision}'"
     class: data-version
+    any-program: true
     object: '{revision}'
-    means: 'The database names a migration that is not in this image: an older image, or another project in the same database.'
+    meaning: 'The database names a migration that is not in this image: an older image, or another project in the same database.'
     fix: Use the newer image, or point to the right database. Stamping a revision runs no migration and does not repair the schema.
     source: sqlalchemy/alembic alembic/script/base.py @20e58db0
-  - says: 'Multiple head revisions are present for given argument'
+  - match: 'Multiple head revisions are present for given argument'
     class: data-version
     object: heads
-    means: Two branches of migrations exist.
+    meaning: Two branches of migrations exist.
     fix: Run alembic merge heads in the code and build again.
     source: sqlalchemy/alembic alembic/script/base.py @20e58db0
-  - says: 'Target database is not up to date.'
+  - match: 'Target database is not up to date.'
     class: database-not-prepared
     object: upgrade head
-    means: A new migration was asked for before the old ones ran.
+    meaning: A new migration was asked for before the old ones ran.
     fix: 'Run the migrations: alembic upgrade head'
     source: sqlalchemy/alembic alembic/autogenerate/api.py @20e58db0
-  - says: "No config file '{path}' found, or file has no '[{section}]' section"
+  - match: "No config file '{path}' found, or file has no '[{section}]' section"
     class: file-missing
     object: alembic.ini
-    means: The command runs in the wrong folder.
+    meaning: The command runs in the wrong folder.
     fix: Set working_dir or -c.
     source: sqlalchemy/alembic alembic/config.py @20e58db0
-  - says: "Path doesn't exist: {path}."
+  - match: "Path doesn't exist: {path}."
     class: file-missing
     object: '{path}'
-    means: The folder of the migrations is not in the image.
+    meaning: The folder of the migrations is not in the image.
     fix: Copy it, or correct script_location.
     source: sqlalchemy/alembic alembic/script/base.py @20e58db0
-  - says: "No 'script_location' key found in configuration."
+  - match: "No 'script_location' key found in configuration."
     class: setting-missing
     object: script_location
-    means: The ini file lacks the folder.
+    meaning: The ini file lacks the folder.
     fix: Set script_location.
     source: sqlalchemy/alembic alembic/script/base.py @20e58db0
-harmless:
-  - says: 'Context impl'
-    why: Normal.
-  - says: 'Will assume {} DDL.'
-    why: Normal.
+  - match: 'Context impl'
+    role: noise
+    meaning: Normal.
+  - match: 'Will assume {} DDL.'
+    role: noise
+    meaning: Normal.

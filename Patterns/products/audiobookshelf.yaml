@@ -1,15 +1,16 @@
 product: audiobookshelf
 images: [ghcr.io/advplyr/audiobookshelf]
-ready:
-  - 'Listening on port'
-  - 'Listening on http'
-refuses:
-  - says: '[Database] Failed to connect to db{cause}'
-    class: path-not-permitted
-    object: /config/absdatabase.sqlite
-    means: The database file cannot be opened.
-    fix: Keep /config on a local disk and give it to the user of the container.
-    source: advplyr/audiobookshelf server/Database.js @1b46d680
 data:
   - {path: /config}
   - {path: /metadata}
+rules:
+  - role: ready
+    match:
+      - 'Listening on port'
+      - 'Listening on http'
+  - match: '[Database] Failed to connect to db{cause}'
+    class: path-not-permitted
+    object: /config/absdatabase.sqlite
+    meaning: The database file cannot be opened.
+    fix: Keep /config on a local disk and give it to the user of the container.
+    source: advplyr/audiobookshelf server/Database.js @1b46d680

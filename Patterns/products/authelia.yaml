@@ -1,65 +1,66 @@
 product: authelia
 images: [authelia/authelia, ghcr.io/authelia/authelia]
-ready:
-  - 'Startup complete'
-refuses:
-  - says: "storage: option 'encryption_key' is required"
-    class: setting-missing
-    object: storage.encryption_key
-    means: The key for stored secrets is missing.
-    fix: Set AUTHELIA_STORAGE_ENCRYPTION_KEY with 20 characters or more; keep it for ever.
-    source: authelia/authelia internal/configuration/validator/const.go @23572030
-  - says: "storage: configuration for a 'local', 'mysql' or 'postgres' database must be provided"
-    class: setting-missing
-    object: storage
-    means: No database is configured.
-    fix: Add one of the three.
-    source: authelia/authelia internal/configuration/validator/const.go @23572030
-  - says: "session: option 'secret' is required when using the '{provider}' provider"
-    class: setting-missing
-    object: session.secret
-    means: Sessions in Redis need a secret.
-    fix: Set AUTHELIA_SESSION_SECRET.
-    source: authelia/authelia internal/configuration/validator/const.go @23572030
-  - says: "authentication_backend: you must ensure either the 'file' or 'ldap' authentication backend is configured"
-    class: setting-missing
-    object: authentication_backend
-    means: Nothing says where users are.
-    fix: Add one.
-    source: authelia/authelia internal/configuration/validator/const.go @23572030
-  - says: "notifier: you must ensure either the 'smtp' or 'filesystem' notifier is configured"
-    class: setting-missing
-    object: notifier
-    means: Nothing says how to send codes.
-    fix: Add one; filesystem is enough for a test.
-    source: authelia/authelia internal/configuration/validator/const.go @23572030
-  - says: "session: domain config {}: option 'domain' is not a valid cookie domain: must have at least a single period or be an ip address"
-    class: setting-invalid
-    object: session.cookies
-    means: The domain is a single word such as localhost.
-    fix: Use a name with a dot.
-    source: authelia/authelia internal/configuration/validator/const.go @23572030
-  - says: "access_control: 'default_policy' option '{value}' is invalid: when no rules are specified it must be 'two_factor' or 'one_factor'"
-    class: setting-invalid
-    object: access_control
-    means: Without rules everything would be closed or open.
-    fix: Add rules below access_control. A default of one_factor or two_factor instead admits every user who can log in.
-    source: authelia/authelia internal/configuration/validator/const.go @23572030
-  - says: 'One or more providers had fatal failures performing startup checks'
-    class: connection-refused
-    means: Database, user file or mail server failed; the error field names them.
-    fix: Repair the provider that the line names.
-    source: authelia/authelia internal/commands/root.go @23572030
-  - says: 'the configured encryption key does not appear to be valid for this database'
-    class: wrong-credentials
-    object: storage.encryption_key
-    means: The key differs from the one at the first start.
-    fix: Put the old key back.
-    source: authelia/authelia internal/storage/errors.go @23572030
-harmless:
-  - says: 'access_control: no rules have been specified so the'
-    why: A warning; the default counts for all.
-  - says: "session: option 'domain' is deprecated in v4.38.0"
-    why: The old form still works.
 data:
   - {path: /config, note: uid from PUID}
+rules:
+  - match: 'Startup complete'
+    role: ready
+  - match: "storage: option 'encryption_key' is required"
+    class: setting-missing
+    object: storage.encryption_key
+    meaning: The key for stored secrets is missing.
+    fix: Set AUTHELIA_STORAGE_ENCRYPTION_KEY with 20 characters or more; keep it for ever.
+    source: authelia/authelia internal/configuration/validator/const.go @23572030
+  - match: "storage: configuration for a 'local', 'mysql' or 'postgres' database must be provided"
+    class: setting-missing
+    object: storage
+    meaning: No database is configured.
+    fix: Add one of the three.
+    source: authelia/authelia internal/configuration/validator/const.go @23572030
+  - match: "session: option 'secret' is required when using the '{provider}' provider"
+    class: setting-missing
+    object: session.secret
+    meaning: Sessions in Redis need a secret.
+    fix: Set AUTHELIA_SESSION_SECRET.
+    source: authelia/authelia internal/configuration/validator/const.go @23572030
+  - match: "authentication_backend: you must ensure either the 'file' or 'ldap' authentication backend is configured"
+    class: setting-missing
+    object: authentication_backend
+    meaning: Nothing says where users are.
+    fix: Add one.
+    source: authelia/authelia internal/configuration/validator/const.go @23572030
+  - match: "notifier: you must ensure either the 'smtp' or 'filesystem' notifier is configured"
+    class: setting-missing
+    object: notifier
+    meaning: Nothing says how to send codes.
+    fix: Add one; filesystem is enough for a test.
+    source: authelia/authelia internal/configuration/validator/const.go @23572030
+  - match: "session: domain config {}: option 'domain' is not a valid cookie domain: must have at least a single period or be an ip address"
+    class: setting-invalid
+    object: session.cookies
+    meaning: The domain is a single word such as localhost.
+    fix: Use a name with a dot.
+    source: authelia/authelia internal/configuration/validator/const.go @23572030
+  - match: "access_control: 'default_policy' option '{value}' is invalid: when no rules are specified it must be 'two_factor' or 'one_factor'"
+    class: setting-invalid
+    object: access_control
+    meaning: Without rules everything would be closed or open.
+    fix: Add rules below access_control. A default of one_factor or two_factor instead admits every user who can log in.
+    source: authelia/authelia internal/configuration/validator/const.go @23572030
+  - match: 'One or more providers had fatal failures performing startup checks'
+    class: connection-refused
+    meaning: Database, user file or mail server failed; the error field names them.
+    fix: Repair the provider that the line names.
+    source: authelia/authelia internal/commands/root.go @23572030
+  - match: 'the configured encryption key does not appear to be valid for this database'
+    class: wrong-credentials
+    object: storage.encryption_key
+    meaning: The key differs from the one at the first start.
+    fix: Put the old key back.
+    source: authelia/authelia internal/storage/errors.go @23572030
+  - match: 'access_control: no rules have been specified so the'
+    role: noise
+    meaning: A warning; the default counts for all.
+  - match: "session: option 'domain' is deprecated in v4.38.0"
+    role: noise
+    meaning: The old form still works.

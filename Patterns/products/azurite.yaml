@@ -1,31 +1,32 @@
 product: azurite
 images: [mcr.microsoft.com/azure-storage/azurite]
-ready:
-  - 'Azurite Blob service is successfully listening at'
-  - 'Azurite Table service is successfully listening at'
-refuses:
-  - says: 'The API version {version} is not supported by Azurite.'
-    class: protocol-mismatch
-    object: '{version}'
-    means: The client library is newer than this Azurite.
-    fix: Pull the newest image, or add --skipApiVersionCheck to the command.
-    source: Azure/Azurite src/blob/errors/StorageErrorFactory.ts @9074bea3
-  - says: 'Azurite {} service is successfully listening at http://127.0.0.1:{port}'
-    class: listens-elsewhere
-    object: '--blobHost'
-    means: It answers only inside its own container, because the command has no host options.
-    fix: Add --blobHost 0.0.0.0 --queueHost 0.0.0.0 --tableHost 0.0.0.0 to the command.
-    source: Azure/Azurite src/azurite.ts @9074bea3
-  - says: 'Exit due to unhandled error: {cause}'
-    class: path-not-permitted
-    means: It cannot start; the rest of the line says why.
-    fix: See that its data folder can be written and that nothing else has its ports.
-    source: Azure/Azurite src/azurite.ts @9074bea3
-  - says: 'Server failed to authenticate the request. Make sure the value of the Authorization header is formed correctly including the signature.'
-    class: wrong-credentials
-    object: AccountKey
-    means: A client uses another account name or key.
-    fix: Give the client the account name and key that the storage has; those of Azurite are devstoreaccount1 and its well-known key.
-    source: Azure/Azurite src/blob/errors/StorageErrorFactory.ts @9074bea3
 data:
   - {path: /data}
+rules:
+  - role: ready
+    match:
+      - 'Azurite Blob service is successfully listening at'
+      - 'Azurite Table service is successfully listening at'
+  - match: 'The API version {version} is not supported by Azurite.'
+    class: protocol-mismatch
+    object: '{version}'
+    meaning: The client library is newer than this Azurite.
+    fix: Pull the newest image, or add --skipApiVersionCheck to the command.
+    source: Azure/Azurite src/blob/errors/StorageErrorFactory.ts @9074bea3
+  - match: 'Azurite {} service is successfully listening at http://127.0.0.1:{port}'
+    class: listens-elsewhere
+    object: '--blobHost'
+    meaning: It answers only inside its own container, because the command has no host options.
+    fix: Add --blobHost 0.0.0.0 --queueHost 0.0.0.0 --tableHost 0.0.0.0 to the command.
+    source: Azure/Azurite src/azurite.ts @9074bea3
+  - match: 'Exit due to unhandled error: {cause}'
+    class: path-not-permitted
+    meaning: It cannot start; the rest of the line says why.
+    fix: See that its data folder can be written and that nothing else has its ports.
+    source: Azure/Azurite src/azurite.ts @9074bea3
+  - match: 'Server failed to authenticate the request. Make sure the value of the Authorization header is formed correctly including the signature.'
+    class: wrong-credentials
+    object: AccountKey
+    meaning: A client uses another account name or key.
+    fix: Give the client the account name and key that the storage has; those of Azurite are devstoreaccount1 and its well-known key.
+    source: Azure/Azurite src/blob/errors/StorageErrorFactory.ts @9074bea3

@@ -1,44 +1,44 @@
 product: bind9
 images: [internetsystemsconsortium/bind9, ubuntu/bind9]
-ready:
-  - 'all zones loaded'
-refuses:
-  - says: 'loading configuration: permission denied'
-    class: path-not-permitted
-    means: The configuration may not be read by the user bind.
-    fix: Let the user of the container read the mounted configuration; it may hold keys, so not everybody.
-    source: isc-projects/bind9 bin/named/server.c @bf74540d
-  - says: 'loading configuration: file not found'
-    class: file-missing
-    means: The configuration or a file that it includes is not in the container.
-    fix: Mount the whole folder of the configuration; the line before it names the file.
-    source: isc-projects/bind9 bin/named/server.c @bf74540d
-  - says: 'loading configuration: failure'
-    class: setting-invalid
-    means: A line of the configuration is not accepted; it is named just above.
-    fix: Correct the line that stands above with its number.
-    source: isc-projects/bind9 bin/named/server.c @bf74540d
-  - says: 'loading from master file {file} failed: {cause}'
-    class: setting-invalid
-    object: '{file}'
-    means: A zone file cannot be loaded.
-    fix: Correct the line that it names, with the full stop at the end of names; named-checkzone tests the file.
-    source: isc-projects/bind9 lib/dns/zone.c @bf74540d
-  - says: 'the working directory is not writable'
-    class: path-not-permitted
-    means: The folder of option directory cannot be written.
-    fix: Give the mounted folder to the user of the image.
-    source: isc-projects/bind9 bin/named/server.c @bf74540d
-  - says: 'not listening on any interfaces'
-    class: setting-invalid
-    object: listen-on
-    means: No address fits the option listen-on, or port 53 is taken.
-    fix: 'Set listen-on { any; }; and free port 53 where network_mode is host.'
-    source: isc-projects/bind9 lib/ns/interfacemgr.c @bf74540d
-harmless:
-  - says: "network unreachable resolving '{}': {}:{}#53"
-    why: The network has no IPv6; the server asks over IPv4 instead.
 data:
   - {path: /etc/bind}
   - {path: /var/cache/bind}
   - {path: /var/lib/bind}
+rules:
+  - match: 'all zones loaded'
+    role: ready
+  - match: 'loading configuration: permission denied'
+    class: path-not-permitted
+    meaning: The configuration may not be read by the user bind.
+    fix: Let the user of the container read the mounted configuration; it may hold keys, so not everybody.
+    source: isc-projects/bind9 bin/named/server.c @bf74540d
+  - match: 'loading configuration: file not found'
+    class: file-missing
+    meaning: The configuration or a file that it includes is not in the container.
+    fix: Mount the whole folder of the configuration; the line before it names the file.
+    source: isc-projects/bind9 bin/named/server.c @bf74540d
+  - match: 'loading configuration: failure'
+    class: setting-invalid
+    meaning: A line of the configuration is not accepted; it is named just above.
+    fix: Correct the line that stands above with its number.
+    source: isc-projects/bind9 bin/named/server.c @bf74540d
+  - match: 'loading from master file {file} failed: {cause}'
+    class: setting-invalid
+    object: '{file}'
+    meaning: A zone file cannot be loaded.
+    fix: Correct the line that it names, with the full stop at the end of names; named-checkzone tests the file.
+    source: isc-projects/bind9 lib/dns/zone.c @bf74540d
+  - match: 'the working directory is not writable'
+    class: path-not-permitted
+    meaning: The folder of option directory cannot be written.
+    fix: Give the mounted folder to the user of the image.
+    source: isc-projects/bind9 bin/named/server.c @bf74540d
+  - match: 'not listening on any interfaces'
+    class: setting-invalid
+    object: listen-on
+    meaning: No address fits the option listen-on, or port 53 is taken.
+    fix: 'Set listen-on { any; }; and free port 53 where network_mode is host.'
+    source: isc-projects/bind9 lib/ns/interfacemgr.c @bf74540d
+  - match: "network unreachable resolving '{}': {}:{}#53"
+    role: noise
+    meaning: The network has no IPv6; the server asks over IPv4 instead.

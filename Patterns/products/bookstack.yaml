@@ -1,40 +1,41 @@
 product: bookstack
 images: [lscr.io/linuxserver/bookstack, linuxserver/bookstack, solidnerd/bookstack]
-refuses:
-  - says: 'The application key is missing, halting init!'
-    class: setting-missing
-    object: APP_KEY
-    means: No key is set, and the container waits for ever.
-    fix: If it has data, set APP_KEY to the old key, which decrypts stored secrets. For a new installation, make one with the command that the log shows.
-    source: linuxserver/docker-bookstack root/etc/s6-overlay/s6-rc.d/init-bookstack-config/run @v26.05.3-ls280
-  - says: 'Unsupported cipher or incorrect key length.'
-    class: setting-invalid
-    object: APP_KEY
-    means: 'The key has a wrong length, often because its beginning base64: was lost.'
-    fix: Copy the whole key.
-    source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
-  - says: 'The MAC is invalid.'
-    class: setting-invalid
-    object: APP_KEY
-    means: The key is another one than that which encrypted the data.
-    fix: Put back the old APP_KEY.
-    source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
-  - says: "SQLSTATE[HY000] [1045] Access denied for user '{user}'"
-    class: wrong-credentials
-    object: '{user}'
-    means: The database refuses the login.
-    fix: Use the same password in DB_PASSWORD and in the database service; a changed password does not reach a database that already exists.
-    source: seen in public reports
-  - says: 'SQLSTATE[HY000] [2002]'
-    class: connection-refused
-    object: DB_HOST
-    means: The database does not answer at that address.
-    fix: Set DB_HOST to the name of the database service.
-    source: seen in public reports
-harmless:
-  - says: 'Waiting for DB to be available'
-    why: Normal; it goes on after 30 seconds at the latest.
-  - says: 'Nothing to migrate'
-    why: Normal.
 data:
   - {path: /config, note: 'uid: PUID'}
+rules:
+  - match: 'The application key is missing, halting init!'
+    class: setting-missing
+    object: APP_KEY
+    meaning: No key is set, and the container waits for ever.
+    fix: If it has data, set APP_KEY to the old key, which decrypts stored secrets. For a new installation, make one with the command that the log shows.
+    source: linuxserver/docker-bookstack root/etc/s6-overlay/s6-rc.d/init-bookstack-config/run @v26.05.3-ls280
+  - match: 'Unsupported cipher or incorrect key length.'
+    class: setting-invalid
+    object: APP_KEY
+    meaning: 'The key has a wrong length, often because its beginning base64: was lost.'
+    fix: Copy the whole key.
+    source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
+  - match: 'The MAC is invalid.'
+    class: setting-invalid
+    object: APP_KEY
+    meaning: The key is another one than that which encrypted the data.
+    fix: Put back the old APP_KEY.
+    source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
+  - match: "SQLSTATE[HY000] [1045] Access denied for user '{user}'"
+    class: wrong-credentials
+    object: '{user}'
+    meaning: The database refuses the login.
+    fix: Use the same password in DB_PASSWORD and in the database service; a changed password does not reach a database that already exists.
+    source: seen in public reports
+  - match: 'SQLSTATE[HY000] [2002]'
+    class: connection-refused
+    object: DB_HOST
+    meaning: The database does not answer at that address.
+    fix: Set DB_HOST to the name of the database service.
+    source: seen in public reports
+  - match: 'Waiting for DB to be available'
+    role: noise
+    meaning: Normal; it goes on after 30 seconds at the latest.
+  - match: 'Nothing to migrate'
+    role: noise
+    meaning: Normal.

@@ -1,30 +1,31 @@
 product: cal.com
 images: [calcom/cal.com, calcom.docker.scarf.sh/calcom/cal.com]
-ready:
-  - '✓ Ready in'
-  - 'ready - started server on'
-refuses:
-  - says: 'Please set NEXTAUTH_SECRET'
+rules:
+  - role: ready
+    match:
+      - '✓ Ready in'
+      - 'ready - started server on'
+  - match: 'Please set NEXTAUTH_SECRET'
     class: setting-missing
     object: NEXTAUTH_SECRET
-    means: The secret for the logins is missing.
+    meaning: The secret for the logins is missing.
     fix: 'Set NEXTAUTH_SECRET to the result of `openssl rand -base64 32`.'
     source: calcom/cal.com apps/web/next.config.js
-  - says: 'Please set CALENDSO_ENCRYPTION_KEY'
+  - match: 'Please set CALENDSO_ENCRYPTION_KEY'
     class: setting-missing
     object: CALENDSO_ENCRYPTION_KEY
-    means: The key for the calendars' passwords is missing.
+    meaning: The key for the calendars' passwords is missing.
     fix: 'Set CALENDSO_ENCRYPTION_KEY to the result of `openssl rand -base64 24` and keep it.'
     source: calcom/cal.com apps/web/next.config.js
-  - says: '[next-auth][error][CLIENT_FETCH_ERROR]'
+  - match: '[next-auth][error][CLIENT_FETCH_ERROR]'
     class: setting-invalid
     object: NEXTAUTH_URL
-    means: The program cannot reach its own login address.
+    meaning: The program cannot reach its own login address.
     fix: 'Set NEXTAUTH_URL to an address that also works inside the container, such as http://localhost:3000/api/auth.'
     source: seen in public reports
-  - says: 'nc command is missing!'
+  - match: 'nc command is missing!'
     class: module-missing
     object: netcat
-    means: The script that waits for the database has no nc.
+    meaning: The script that waits for the database has no nc.
     fix: Install netcat in your own Dockerfile.
     source: calcom/docker scripts/wait-for-it.sh @4d6a0c42

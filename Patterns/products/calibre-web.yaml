@@ -1,55 +1,56 @@
 product: calibre-web
 images: [lscr.io/linuxserver/calibre-web, linuxserver/calibre-web, crocodilestick/calibre-web-automated, technosoft2000/calibre-web]
-ready:
-  - 'Calibre-Web: server started on'
-  - 'Starting Gevent server on'
-  - 'Starting Tornado server on'
-refuses:
-  - says: 'Settings database is not writeable. Exiting...'
-    class: path-not-permitted
-    object: /config/app.db
-    means: The settings file app.db cannot be written or locked, often on a network share.
-    fix: 'Give the host folder of /config to PUID:PGID, and keep it on a local disk.'
-    source: janeczku/calibre-web cps/ub.py @7ec475e1
-  - says: 'attempt to write a readonly database'
-    class: path-not-permitted
-    object: /books/metadata.db
-    means: The library's metadata.db belongs to another user or is mounted read-only.
-    fix: Mount the folder of the books without ro, and check that PUID may write metadata.db and its folder.
-    source: seen in public reports; linuxserver/docker-calibre-web README.md @b0e7f96e
-  - says: 'Cannot import {name} module, it is needed to run calibre-web'
-    class: module-missing
-    object: '{name}'
-    means: A Python module is not in the image.
-    fix: 'Pull the image again, or install {name} in your own Dockerfile.'
-    source: janeczku/calibre-web cps/__init__.py @7ec475e1
-  - says: 'Certfile path is invalid. Exiting...'
-    class: file-missing
-    object: '-c'
-    means: The certificate given on the command line is not in the container.
-    fix: Mount it, or leave out -c and -k and let the reverse proxy do https.
-    source: janeczku/calibre-web cps/cli.py @7ec475e1
-  - says: 'Keyfile path is invalid. Exiting...'
-    class: file-missing
-    object: '-k'
-    means: The key given on the command line is not in the container.
-    fix: Mount it, or leave out -c and -k.
-    source: janeczku/calibre-web cps/cli.py @7ec475e1
-  - says: 'The specified paths for the ssl certificate file and/or key file seem to be broken.'
-    class: file-missing
-    object: certificate
-    means: The certificate or key of the settings is not at its path, so it serves plain http.
-    fix: Mount both files at the paths that the next lines name.
-    source: janeczku/calibre-web cps/server.py @7ec475e1
-  - says: 'Calibre-Web: error {cause}'
-    class: port-taken
-    object: '8083'
-    means: The web server could not be started on its address.
-    fix: Free the port, or set another one with CALIBRE_PORT.
-    source: janeczku/calibre-web cps/server.py @7ec475e1
-harmless:
-  - says: 'version does not meet the requirements. Should: {}, Found:'
-    why: Optional modules have other versions; it runs.
 data:
   - {path: /config, note: 'uid: PUID'}
   - {path: /books, note: 'the Calibre library with metadata.db; uid: PUID'}
+rules:
+  - role: ready
+    match:
+      - 'Calibre-Web: server started on'
+      - 'Starting Gevent server on'
+      - 'Starting Tornado server on'
+  - match: 'Settings database is not writeable. Exiting...'
+    class: path-not-permitted
+    object: /config/app.db
+    meaning: The settings file app.db cannot be written or locked, often on a network share.
+    fix: 'Give the host folder of /config to PUID:PGID, and keep it on a local disk.'
+    source: janeczku/calibre-web cps/ub.py @7ec475e1
+  - match: 'attempt to write a readonly database'
+    class: path-not-permitted
+    object: /books/metadata.db
+    meaning: The library's metadata.db belongs to another user or is mounted read-only.
+    fix: Mount the folder of the books without ro, and check that PUID may write metadata.db and its folder.
+    source: seen in public reports; linuxserver/docker-calibre-web README.md @b0e7f96e
+  - match: 'Cannot import {name} module, it is needed to run calibre-web'
+    class: module-missing
+    object: '{name}'
+    meaning: A Python module is not in the image.
+    fix: 'Pull the image again, or install {name} in your own Dockerfile.'
+    source: janeczku/calibre-web cps/__init__.py @7ec475e1
+  - match: 'Certfile path is invalid. Exiting...'
+    class: file-missing
+    object: '-c'
+    meaning: The certificate given on the command line is not in the container.
+    fix: Mount it, or leave out -c and -k and let the reverse proxy do https.
+    source: janeczku/calibre-web cps/cli.py @7ec475e1
+  - match: 'Keyfile path is invalid. Exiting...'
+    class: file-missing
+    object: '-k'
+    meaning: The key given on the command line is not in the container.
+    fix: Mount it, or leave out -c and -k.
+    source: janeczku/calibre-web cps/cli.py @7ec475e1
+  - match: 'The specified paths for the ssl certificate file and/or key file seem to be broken.'
+    class: file-missing
+    object: certificate
+    meaning: The certificate or key of the settings is not at its path, so it serves plain http.
+    fix: Mount both files at the paths that the next lines name.
+    source: janeczku/calibre-web cps/server.py @7ec475e1
+  - match: 'Calibre-Web: error {cause}'
+    class: port-taken
+    object: '8083'
+    meaning: The web server could not be started on its address.
+    fix: Free the port, or set another one with CALIBRE_PORT.
+    source: janeczku/calibre-web cps/server.py @7ec475e1
+  - match: 'version does not meet the requirements. Should: {}, Found:'
+    role: noise
+    meaning: Optional modules have other versions; it runs.

@@ -1,78 +1,82 @@
 product: cassandra
 images: [cassandra, bitnami/cassandra, scylladb/scylla, datastax/dse-server]
-ready:
-  - 'Starting listening for CQL clients on'
-  - 'Startup complete'
-refuses:
-  - says: 'Saved cluster name {old} != configured name {new}'
-    class: cluster-membership
-    object: CASSANDRA_CLUSTER_NAME
-    means: The name changed after the data was made.
-    fix: Set the old name again.
-    source: seen in public reports
-  - says: 'Unable to gossip with any peers'
-    class: cluster-membership
-    object: CASSANDRA_SEEDS
-    means: 'A node that is no seed found none: the seed is still starting, or its name is wrong.'
-    fix: Start the seed first (depends_on with a health check); let a single node be its own seed.
-    source: docker-library/cassandra#169
-  - says: 'Could not read commit log descriptor in file {file}'
-    class: data-damaged
-    object: commitlog
-    means: A log file is empty or cut, mostly after a hard stop or a full disk.
-    fix: 'Copy the commitlog folder before you change anything: writes may exist only in that file.'
-    source: docker-library/cassandra#246
-  - says: "Cannot start node if snitch's data center ({new}) differs from previous data center ({old})."
-    class: cluster-membership
-    object: CASSANDRA_DC
-    means: CASSANDRA_DC or the snitch changed.
-    fix: Set the old value again.
-    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
-  - says: 'The native library could not be initialized properly.'
-    class: wrong-platform
-    means: 'The Java native part cannot be loaded: other architecture, or /tmp mounted noexec.'
-    fix: Use the right platform; allow execution in /tmp.
-    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
-  - says: 'current machine time is {}, but that is seemingly incorrect. exiting now.'
-    class: clock
-    object: time
-    means: The clock is far in the past.
-    fix: Correct the time of the host.
-    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
-  - says: 'Detected kernel version {version} with affected file system types {types} and direct IO enabled for paths {paths}.'
-    class: kernel-setting
-    means: That kernel damages data with direct writing on ext4.
-    fix: Update the kernel, or turn direct writing off.
-    versions: ">=5.0"
-    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
-  - says: 'Insufficient permissions on directory {path}'
-    class: path-not-permitted
-    object: '{path}'
-    means: The data folder belongs to somebody else.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R cassandra:cassandra /var/lib/cassandra`'
-    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
-  - says: 'Detected unreadable sstables {files}'
-    class: data-version
-    means: The data is from a version too old or too new for this one.
-    fix: Go back to the earlier image, run nodetool upgradesstables, then step to the next major version.
-    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
-  - says: 'java.lang.OutOfMemoryError: Java heap space'
-    class: out-of-memory
-    object: MAX_HEAP_SIZE
-    means: The heap is too small for the data.
-    fix: Set MAX_HEAP_SIZE=2G and HEAP_NEWSIZE=400M, and a memory limit of at least 4 GB.
-    source: seen in public reports
-harmless:
-  - says: 'jemalloc shared library could not be preloaded to speed up memory allocations'
-    why: A performance hint.
-  - says: 'JMX is not enabled to receive remote connections'
-    why: Ordinary in a container.
-  - says: 'Cassandra server running in degraded mode'
-    why: Swap or limits are not ideal; it serves.
-  - says:
-      - 'Unable to gossip with any peers but continuing anyway since node is in its own seed list'
-      - 'Unable to gossip with any seeds but continuing since node is in its own seed list'
-    why: Ordinary for the first node.
 data:
   - {path: /var/lib/cassandra, uid: 999}
   - {path: /bitnami/cassandra, uid: 1001, note: Bitnami images}
+rules:
+  - role: ready
+    match:
+      - 'Starting listening for CQL clients on'
+      - 'Startup complete'
+  - match: 'Saved cluster name {old} != configured name {new}'
+    class: cluster-membership
+    object: CASSANDRA_CLUSTER_NAME
+    meaning: The name changed after the data was made.
+    fix: Set the old name again.
+    source: seen in public reports
+  - match: 'Unable to gossip with any peers'
+    class: cluster-membership
+    object: CASSANDRA_SEEDS
+    meaning: 'A node that is no seed found none: the seed is still starting, or its name is wrong.'
+    fix: Start the seed first (depends_on with a health check); let a single node be its own seed.
+    source: docker-library/cassandra#169
+  - match: 'Could not read commit log descriptor in file {file}'
+    class: data-damaged
+    object: commitlog
+    meaning: A log file is empty or cut, mostly after a hard stop or a full disk.
+    fix: 'Copy the commitlog folder before you change anything: writes may exist only in that file.'
+    source: docker-library/cassandra#246
+  - match: "Cannot start node if snitch's data center ({new}) differs from previous data center ({old})."
+    class: cluster-membership
+    object: CASSANDRA_DC
+    meaning: CASSANDRA_DC or the snitch changed.
+    fix: Set the old value again.
+    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
+  - match: 'The native library could not be initialized properly.'
+    class: wrong-platform
+    meaning: 'The Java native part cannot be loaded: other architecture, or /tmp mounted noexec.'
+    fix: Use the right platform; allow execution in /tmp.
+    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
+  - match: 'current machine time is {}, but that is seemingly incorrect. exiting now.'
+    class: clock
+    object: time
+    meaning: The clock is far in the past.
+    fix: Correct the time of the host.
+    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
+  - match: 'Detected kernel version {version} with affected file system types {types} and direct IO enabled for paths {paths}.'
+    class: kernel-setting
+    meaning: That kernel damages data with direct writing on ext4.
+    fix: Update the kernel, or turn direct writing off.
+    versions: ">=5.0"
+    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
+  - match: 'Insufficient permissions on directory {path}'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The data folder belongs to somebody else.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R cassandra:cassandra /var/lib/cassandra`'
+    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
+  - match: 'Detected unreadable sstables {files}'
+    class: data-version
+    meaning: The data is from a version too old or too new for this one.
+    fix: Go back to the earlier image, run nodetool upgradesstables, then step to the next major version.
+    source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
+  - match: 'java.lang.OutOfMemoryError: Java heap space'
+    class: out-of-memory
+    object: MAX_HEAP_SIZE
+    meaning: The heap is too small for the data.
+    fix: Set MAX_HEAP_SIZE=2G and HEAP_NEWSIZE=400M, and a memory limit of at least 4 GB.
+    source: seen in public reports
+  - match: 'jemalloc shared library could not be preloaded to speed up memory allocations'
+    role: noise
+    meaning: A performance hint.
+  - match: 'JMX is not enabled to receive remote connections'
+    role: noise
+    meaning: Ordinary in a container.
+  - match: 'Cassandra server running in degraded mode'
+    role: noise
+    meaning: Swap or limits are not ideal; it serves.
+  - role: noise
+    match:
+      - 'Unable to gossip with any peers but continuing anyway since node is in its own seed list'
+      - 'Unable to gossip with any seeds but continuing since node is in its own seed list'
+    meaning: Ordinary for the first node.

@@ -1,46 +1,48 @@
 product: celery
 images: [python]
-ready:
-  - 'celery@{} ready.'
-refuses:
-  - says: 'consumer: Cannot connect to {url}: {cause}.'
+rules:
+  - match: 'celery@{} ready.'
+    role: ready
+  - match: 'consumer: Cannot connect to {url}: {cause}.'
     class: connection-refused
+    any-program: true
     object: broker_url
-    means: The broker does not answer or refuses the login; the worker tries again.
+    meaning: The broker does not answer or refuses the login; the worker tries again.
     fix: Set the broker address with the service name (redis://redis:6379/0 or amqp://user:pass@rabbitmq:5672//).
     source: celery/celery celery/worker/consumer/consumer.py @5dc781f0b
-  - says: 'Received unregistered task of type {task}.'
+  - match: 'Received unregistered task of type {task}.'
     class: module-missing
     object: '{task}'
-    means: 'The worker does not know the task: its module is not imported, or the worker runs old code.'
+    meaning: 'The worker does not know the task: its module is not imported, or the worker runs old code.'
     fix: Add the module to imports or autodiscover, and rebuild and restart the worker with the web container.
     source: celery/celery celery/worker/consumer/consumer.py @5dc781f0b
-  - says: 'Pidfile ({file}) already exists.'
+  - match: 'Pidfile ({file}) already exists.'
     class: data-locked
     object: '{file}'
-    means: The file of a former run is still there.
+    meaning: The file of a former run is still there.
     fix: Start beat with --pidfile= (empty), or do not keep the file on a volume.
     source: celery/celery celery/platforms.py @5dc781f0b
-  - says: 'Running a worker with superuser privileges when the'
+  - match: 'Running a worker with superuser privileges when the'
     class: refused-by-policy
     object: C_FORCE_ROOT
-    means: With pickle messages the worker refuses to run as root.
+    meaning: With pickle messages the worker refuses to run as root.
     fix: 'Set user: in the compose file, or use json messages.'
     source: celery/celery celery/platforms.py @5dc781f0b
-  - says: 'No such transport: {name}'
+  - match: 'No such transport: {name}'
     class: setting-invalid
     object: '{name}'
-    means: The address begins with an unknown word.
+    meaning: The address begins with an unknown word.
     fix: Correct the scheme of the broker address.
     source: celery/kombu kombu/transport/__init__.py @9ee8595b
-  - says: 'Task {task} cannot be acknowledged after a connection loss since late acknowledgement is enabled for it.'
+  - match: 'Task {task} cannot be acknowledged after a connection loss since late acknowledgement is enabled for it.'
     class: peer-unreachable
     object: broker
-    means: The connection to the broker broke while a task ran.
+    meaning: The connection to the broker broke while a task ran.
     fix: Look at the broker; raise its time limits.
     source: celery/celery celery/worker/consumer/consumer.py @5dc781f0b
-harmless:
-  - says: "You're running the worker with superuser privileges: this is"
-    why: A warning; it runs.
-  - says: 'missed heartbeat from'
-    why: Another worker was slow or stopped.
+  - match: "You're running the worker with superuser privileges: this is"
+    role: noise
+    meaning: A warning; it runs.
+  - match: 'missed heartbeat from'
+    role: noise
+    meaning: Another worker was slow or stopped.

@@ -1,75 +1,76 @@
 product: certbot
 images: [certbot/certbot, certbot/dns-cloudflare, linuxserver/swag]
-ready:
-  - 'Successfully received certificate.'
-refuses:
-  - says: 'Some challenges have failed.'
-    class: tls
-    means: The authority could not prove that the name is yours; the lines above tell how it failed.
-    fix: Check DNS, port 80, and that the webroot is the folder that the web server shows.
-    source: certbot/certbot certbot/src/certbot/_internal/auth_handler.py @f769e35e
-  - says: 'Certbot failed to authenticate some domains (authenticator: {name}). The Certificate Authority reported these problems:'
-    class: connection-refused
-    means: The list below has name, type and detail, for instance Timeout or 404.
-    fix: 'Do what the detail in the next lines says: mostly the DNS record or port 80.'
-    source: certbot/certbot certbot/src/certbot/_internal/auth_handler.py @f769e35e
-  - says: 'Could not bind TCP port {port} because it is already in use by another process on this system (such as a web server).'
-    class: port-taken
-    object: '80'
-    means: The standalone way needs port 80.
-    fix: Stop the web server for that time, or use --webroot.
-    source: certbot/certbot certbot/src/certbot/_internal/plugins/standalone.py @f769e35e
-  - says: 'Another instance of Certbot is already running.'
-    class: data-locked
-    object: .certbot.lock
-    means: Another Certbot process that uses the same folders is running, perhaps in another container.
-    fix: 'Wait for the other run or stop it. Do not remove the lock file: a lock ends with its process.'
-    source: certbot/certbot certbot/src/certbot/_internal/lock.py @f769e35e
-  - says: 'You must agree in order to register with the ACME server. Do you agree?'
-    class: setting-missing
-    object: '--agree-tos'
-    means: It asks a question that nobody can answer in a container.
-    fix: Add --agree-tos --non-interactive -m you@example.org.
-    source: certbot/certbot certbot/src/certbot/_internal/main.py @f769e35e
-  - says: 'Either run as root, or set --config-dir, --work-dir, and --logs-dir to writeable paths.'
-    class: path-not-permitted
-    object: /etc/letsencrypt
-    means: The folders cannot be written.
-    fix: Run as root with a mount that can be written.
-    source: certbot/certbot certbot/src/certbot/util.py @f769e35e; tools/docker/Dockerfile
-  - says: 'The requested {name} plugin does not appear to be installed'
-    class: module-missing
-    means: The DNS plugin is not in this image.
-    fix: Use the image certbot/dns-NAME.
-    source: certbot/certbot certbot/src/certbot/_internal/plugins/selection.py @f769e35e
-  - says: 'acme:error:rateLimited'
-    class: limit-reached
-    object: Let's Encrypt
-    means: Too many certificates were asked for in a short time.
-    fix: Wait until the time that the line names, keep the stored certificates in a volume, and test with the staging server.
-    source: letsencrypt/boulder
-  - says: 'Timeout during connect (likely firewall problem)'
-    class: peer-unreachable
-    object: '80'
-    means: The certificate authority does not reach this machine from outside.
-    fix: Open ports 80 and 443 in the firewall and forward them in the router; the DNS name must point to this machine.
-    source: letsencrypt/boulder
-  - says: 'DNS problem: NXDOMAIN looking up'
-    class: name-not-resolved
-    object: DNS
-    means: The domain does not exist in public DNS.
-    fix: Create the DNS record for that name, then try again.
-    source: letsencrypt/boulder
-  - says: 'Invalid response from http'
-    class: refused-by-policy
-    object: /.well-known/acme-challenge
-    means: Another server or a redirect answers in place of this one.
-    fix: Check that the DNS name points to this machine and that port 80 arrives at this container.
-    source: letsencrypt/boulder
-harmless:
-  - says: 'Certificate not yet due for renewal'
-    why: Nothing to do.
-  - says: 'Unsafe permissions on credentials configuration file:'
-    why: Set mode 600.
 data:
   - {path: /etc/letsencrypt, note: 'live has only links into archive: mount the whole'}
+rules:
+  - match: 'Successfully received certificate.'
+    role: ready
+  - match: 'Some challenges have failed.'
+    class: tls
+    meaning: The authority could not prove that the name is yours; the lines above tell how it failed.
+    fix: Check DNS, port 80, and that the webroot is the folder that the web server shows.
+    source: certbot/certbot certbot/src/certbot/_internal/auth_handler.py @f769e35e
+  - match: 'Certbot failed to authenticate some domains (authenticator: {name}). The Certificate Authority reported these problems:'
+    class: connection-refused
+    meaning: The list below has name, type and detail, for instance Timeout or 404.
+    fix: 'Do what the detail in the next lines says: mostly the DNS record or port 80.'
+    source: certbot/certbot certbot/src/certbot/_internal/auth_handler.py @f769e35e
+  - match: 'Could not bind TCP port {port} because it is already in use by another process on this system (such as a web server).'
+    class: port-taken
+    object: '80'
+    meaning: The standalone way needs port 80.
+    fix: Stop the web server for that time, or use --webroot.
+    source: certbot/certbot certbot/src/certbot/_internal/plugins/standalone.py @f769e35e
+  - match: 'Another instance of Certbot is already running.'
+    class: data-locked
+    object: .certbot.lock
+    meaning: Another Certbot process that uses the same folders is running, perhaps in another container.
+    fix: 'Wait for the other run or stop it. Do not remove the lock file: a lock ends with its process.'
+    source: certbot/certbot certbot/src/certbot/_internal/lock.py @f769e35e
+  - match: 'You must agree in order to register with the ACME server. Do you agree?'
+    class: setting-missing
+    object: '--agree-tos'
+    meaning: It asks a question that nobody can answer in a container.
+    fix: Add --agree-tos --non-interactive -m you@example.org.
+    source: certbot/certbot certbot/src/certbot/_internal/main.py @f769e35e
+  - match: 'Either run as root, or set --config-dir, --work-dir, and --logs-dir to writeable paths.'
+    class: path-not-permitted
+    object: /etc/letsencrypt
+    meaning: The folders cannot be written.
+    fix: Run as root with a mount that can be written.
+    source: certbot/certbot certbot/src/certbot/util.py @f769e35e; tools/docker/Dockerfile
+  - match: 'The requested {name} plugin does not appear to be installed'
+    class: module-missing
+    meaning: The DNS plugin is not in this image.
+    fix: Use the image certbot/dns-NAME.
+    source: certbot/certbot certbot/src/certbot/_internal/plugins/selection.py @f769e35e
+  - match: 'acme:error:rateLimited'
+    class: limit-reached
+    object: Let's Encrypt
+    meaning: Too many certificates were asked for in a short time.
+    fix: Wait until the time that the line names, keep the stored certificates in a volume, and test with the staging server.
+    source: letsencrypt/boulder
+  - match: 'Timeout during connect (likely firewall problem)'
+    class: peer-unreachable
+    object: '80'
+    meaning: The certificate authority does not reach this machine from outside.
+    fix: Open ports 80 and 443 in the firewall and forward them in the router; the DNS name must point to this machine.
+    source: letsencrypt/boulder
+  - match: 'DNS problem: NXDOMAIN looking up'
+    class: name-not-resolved
+    object: DNS
+    meaning: The domain does not exist in public DNS.
+    fix: Create the DNS record for that name, then try again.
+    source: letsencrypt/boulder
+  - match: 'Invalid response from http'
+    class: refused-by-policy
+    object: /.well-known/acme-challenge
+    meaning: Another server or a redirect answers in place of this one.
+    fix: Check that the DNS name points to this machine and that port 80 arrives at this container.
+    source: letsencrypt/boulder
+  - match: 'Certificate not yet due for renewal'
+    role: noise
+    meaning: Nothing to do.
+  - match: 'Unsafe permissions on credentials configuration file:'
+    role: noise
+    meaning: Set mode 600.

@@ -1,63 +1,67 @@
 product: changedetection
 images: [ghcr.io/dgtlmoon/changedetection.io, dgtlmoon/changedetection.io, lscr.io/linuxserver/changedetection.io]
-ready:
-  - 'wsgi starting up on http'
-  - 'Running on http'
-refuses:
-  - says: "Error connecting to the browser - Exception '{cause}'"
-    class: connection-refused
-    object: PLAYWRIGHT_DRIVER_URL
-    means: The browser container does not answer.
-    fix: 'Start it on the same network and set PLAYWRIGHT_DRIVER_URL to ws:// with its service name and port.'
-    source: dgtlmoon/changedetection.io changedetectionio/content_fetchers/puppeteer.py @fce24780
-  - says: 'Error connecting to the browser, check your browser connection address'
-    class: setting-invalid
-    object: PLAYWRIGHT_DRIVER_URL
-    means: 'The address does not begin with ws:// or wss://.'
-    fix: 'Set PLAYWRIGHT_DRIVER_URL=ws://SERVICE:3000 without quotes.'
-    source: dgtlmoon/changedetection.io changedetectionio/content_fetchers/puppeteer.py @fce24780
-  - says: 'Error while trying to connect the browser, Code {code}'
-    class: refused-by-policy
-    object: PLAYWRIGHT_DRIVER_URL
-    means: The browser service refuses the connection.
-    fix: Check its token and the list of allowed addresses.
-    source: dgtlmoon/changedetection.io changedetectionio/content_fetchers/puppeteer.py @fce24780
-  - says: "ERROR: JSON DB or Proxy List JSON at '{path}' appears to be corrupt, aborting."
-    class: data-damaged
-    object: '{path}'
-    means: The list of watches or proxies is cut off.
-    fix: Copy the folder, then put back the JSON file from a backup; the next line says where it breaks.
-    source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
-  - says: "ERROR: Directory path for the datastore '{path}' does not exist, cannot start"
-    class: file-missing
-    object: '{path}'
-    means: The data folder is not mounted.
-    fix: Mount a volume at /datastore.
-    source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
-  - says: 'Cannot start SSL/HTTPS mode, Please be sure that'
-    class: file-missing
-    object: SSL_CERT_FILE
-    means: Certificate or key are not in the container.
-    fix: Mount both files, or leave out SSL_CERT_FILE and SSL_PRIVKEY_FILE behind a reverse proxy.
-    source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
-  - says: 'Failed to create initial changedetection.json: {cause}'
-    class: path-not-permitted
-    object: /datastore
-    means: The data folder cannot be written.
-    fix: Give the mounted folder to the user of the container.
-    source: dgtlmoon/changedetection.io changedetectionio/store/__init__.py @fce24780
-  - says: 'Error while trying update_{number}'
-    class: data-version
-    object: 'update_{number}'
-    means: A step of the upgrade of the data failed.
-    fix: Read the error below and copy the data folder. Then use the earlier image with the backup from before this step, if the folder has one.
-    source: dgtlmoon/changedetection.io changedetectionio/store/updates.py @fce24780
-harmless:
-  - says: 'Legacy datastore detected at'
-    why: It brings old data to the new form and goes on.
-  - says: 'Applying update_'
-    why: An ordinary step after an upgrade, logged as critical.
-  - says: 'MIGRATION COMPLETED SUCCESSFULLY!'
-    why: Good news, logged as critical.
 data:
   - {path: /datastore}
+rules:
+  - match: 'wsgi starting up on http'
+    role: ready
+  - match: 'Running on http'
+    role: ready
+    any-program: true
+  - match: "Error connecting to the browser - Exception '{cause}'"
+    class: connection-refused
+    object: PLAYWRIGHT_DRIVER_URL
+    meaning: The browser container does not answer.
+    fix: 'Start it on the same network and set PLAYWRIGHT_DRIVER_URL to ws:// with its service name and port.'
+    source: dgtlmoon/changedetection.io changedetectionio/content_fetchers/puppeteer.py @fce24780
+  - match: 'Error connecting to the browser, check your browser connection address'
+    class: setting-invalid
+    object: PLAYWRIGHT_DRIVER_URL
+    meaning: 'The address does not begin with ws:// or wss://.'
+    fix: 'Set PLAYWRIGHT_DRIVER_URL=ws://SERVICE:3000 without quotes.'
+    source: dgtlmoon/changedetection.io changedetectionio/content_fetchers/puppeteer.py @fce24780
+  - match: 'Error while trying to connect the browser, Code {code}'
+    class: refused-by-policy
+    object: PLAYWRIGHT_DRIVER_URL
+    meaning: The browser service refuses the connection.
+    fix: Check its token and the list of allowed addresses.
+    source: dgtlmoon/changedetection.io changedetectionio/content_fetchers/puppeteer.py @fce24780
+  - match: "ERROR: JSON DB or Proxy List JSON at '{path}' appears to be corrupt, aborting."
+    class: data-damaged
+    object: '{path}'
+    meaning: The list of watches or proxies is cut off.
+    fix: Copy the folder, then put back the JSON file from a backup; the next line says where it breaks.
+    source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
+  - match: "ERROR: Directory path for the datastore '{path}' does not exist, cannot start"
+    class: file-missing
+    object: '{path}'
+    meaning: The data folder is not mounted.
+    fix: Mount a volume at /datastore.
+    source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
+  - match: 'Cannot start SSL/HTTPS mode, Please be sure that'
+    class: file-missing
+    object: SSL_CERT_FILE
+    meaning: Certificate or key are not in the container.
+    fix: Mount both files, or leave out SSL_CERT_FILE and SSL_PRIVKEY_FILE behind a reverse proxy.
+    source: dgtlmoon/changedetection.io changedetectionio/__init__.py @fce24780
+  - match: 'Failed to create initial changedetection.json: {cause}'
+    class: path-not-permitted
+    object: /datastore
+    meaning: The data folder cannot be written.
+    fix: Give the mounted folder to the user of the container.
+    source: dgtlmoon/changedetection.io changedetectionio/store/__init__.py @fce24780
+  - match: 'Error while trying update_{number}'
+    class: data-version
+    object: 'update_{number}'
+    meaning: A step of the upgrade of the data failed.
+    fix: Read the error below and copy the data folder. Then use the earlier image with the backup from before this step, if the folder has one.
+    source: dgtlmoon/changedetection.io changedetectionio/store/updates.py @fce24780
+  - match: 'Legacy datastore detected at'
+    role: noise
+    meaning: It brings old data to the new form and goes on.
+  - match: 'Applying update_'
+    role: noise
+    meaning: An ordinary step after an upgrade, logged as critical.
+  - match: 'MIGRATION COMPLETED SUCCESSFULLY!'
+    role: noise
+    meaning: Good news, logged as critical.

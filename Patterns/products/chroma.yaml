@@ -1,43 +1,44 @@
 product: chroma
 images: [chromadb/chroma, ghcr.io/chroma-core/chroma]
-ready:
-  - 'Uvicorn running on http'
-  - 'Application startup complete.'
-refuses:
-  - says: 'You are using a deprecated configuration of Chroma.'
-    class: setting-invalid
-    means: Settings of versions before 0.4 are still given.
-    fix: Remove them.
-    source: chroma-core/chroma chromadb/config.py @93652ec0
-  - says: 'The v1 API is deprecated. Please use /v2 apis'
-    class: protocol-mismatch
-    object: /api/v1
-    means: The client is older than the server.
-    fix: Take the client of the same version.
-    source: chroma-core/chroma rust/frontend/src/server.rs @93652ec0
-  - says: "Missing required config value '{key}'"
-    class: setting-missing
-    object: '{key}'
-    means: A setting is not given.
-    fix: Set {key}.
-    source: chroma-core/chroma chromadb/config.py @93652ec0
-  - says: 'Could not connect to tenant {tenant}. Are you sure it exists?'
-    class: database-not-prepared
-    object: default_tenant
-    means: The client cannot reach the server or the tenant is missing.
-    fix: Check host and port; use the default tenant.
-    source: chroma-core/chroma chromadb/api/async_client.py @93652ec0
-  - says: 'Your system has an unsupported version of sqlite3.'
-    class: module-missing
-    object: sqlite3
-    means: The base system is too old; only in own images.
-    fix: Use the official image or a newer base.
-    source: chroma-core/chroma chromadb/__init__.py @93652ec0
-  - says: 'no such column: collections.topic'
-    class: data-version
-    object: chroma.sqlite3
-    means: The data and the program are from different versions; client and server too may differ.
-    fix: Use the version that wrote the data; upgrades migrate, going back does not work.
-    source: seen in public reports
 data:
   - {path: /data, note: 1.0 and later; /chroma/chroma before}
+rules:
+  - role: ready
+    match:
+      - 'Uvicorn running on http'
+      - 'Application startup complete.'
+  - match: 'You are using a deprecated configuration of Chroma.'
+    class: setting-invalid
+    meaning: Settings of versions before 0.4 are still given.
+    fix: Remove them.
+    source: chroma-core/chroma chromadb/config.py @93652ec0
+  - match: 'The v1 API is deprecated. Please use /v2 apis'
+    class: protocol-mismatch
+    object: /api/v1
+    meaning: The client is older than the server.
+    fix: Take the client of the same version.
+    source: chroma-core/chroma rust/frontend/src/server.rs @93652ec0
+  - match: "Missing required config value '{key}'"
+    class: setting-missing
+    object: '{key}'
+    meaning: A setting is not given.
+    fix: Set {key}.
+    source: chroma-core/chroma chromadb/config.py @93652ec0
+  - match: 'Could not connect to tenant {tenant}. Are you sure it exists?'
+    class: database-not-prepared
+    object: default_tenant
+    meaning: The client cannot reach the server or the tenant is missing.
+    fix: Check host and port; use the default tenant.
+    source: chroma-core/chroma chromadb/api/async_client.py @93652ec0
+  - match: 'Your system has an unsupported version of sqlite3.'
+    class: module-missing
+    object: sqlite3
+    meaning: The base system is too old; only in own images.
+    fix: Use the official image or a newer base.
+    source: chroma-core/chroma chromadb/__init__.py @93652ec0
+  - match: 'no such column: collections.topic'
+    class: data-version
+    object: chroma.sqlite3
+    meaning: The data and the program are from different versions; client and server too may differ.
+    fix: Use the version that wrote the data; upgrades migrate, going back does not work.
+    source: seen in public reports

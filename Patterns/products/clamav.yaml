@@ -1,42 +1,42 @@
 product: clamav
 images: [clamav/clamav, clamav/clamav-debian, mailu/clamav]
-ready:
-  - 'socket found, clamd started.'
-refuses:
-  - says:
-      - 'You are on cool-down until after: {time}'
-      - 'You are still on cool-down until after: {time}'
-    class: limit-reached
-    object: '{time}'
-    means: The signatures were loaded too often, so the server makes it wait.
-    fix: Wait until then, and keep /var/lib/clamav in a volume so that not each start loads everything anew.
-    source: Cisco-Talos/clamav libfreshclam/libfreshclam.c @67a02aa2
-  - says: 'Failed to create a new freshclam.dat!'
-    class: path-not-permitted
-    object: /var/lib/clamav
-    means: The folder of the signatures cannot be written.
-    fix: Give the mounted folder to the user clamav of the image.
-    source: Cisco-Talos/clamav libfreshclam/libfreshclam.c @67a02aa2
-  - says: 'Hint: The database directory must be writable for UID {uid} or GID {gid}'
-    class: path-not-permitted
-    object: /var/lib/clamav
-    means: The folder of the signatures cannot be written.
-    fix: Give /var/lib/clamav to the user that the container runs as.
-    source: Cisco-Talos/clamav freshclam/freshclam.c @67a02aa2
-  - says: 'Please define server type (local and/or TCP).'
-    class: setting-missing
-    object: clamd.conf
-    means: The mounted configuration has neither LocalSocket nor TCPSocket.
-    fix: 'Add LocalSocket /tmp/clamd.sock. For other containers add TCPSocket 3310, but do not publish that port: it has no authentication.'
-    source: Cisco-Talos/clamav clamd/clamd.c @67a02aa2
-  - says: "Can't save PID to file {file}: {cause}"
-    class: path-not-permitted
-    object: '{file}'
-    means: The PID file cannot be written.
-    fix: Point PidFile to a folder that the user of the container may write, or take it out of the settings.
-    source: Cisco-Talos/clamav clamd/clamd.c @67a02aa2
-harmless:
-  - says: 'Socket for clamd not found yet, retrying'
-    why: Loading the signatures takes up to some minutes.
 data:
   - {path: /var/lib/clamav}
+rules:
+  - match: 'socket found, clamd started.'
+    role: ready
+  - class: limit-reached
+    match:
+      - 'You are on cool-down until after: {time}'
+      - 'You are still on cool-down until after: {time}'
+    object: '{time}'
+    meaning: The signatures were loaded too often, so the server makes it wait.
+    fix: Wait until then, and keep /var/lib/clamav in a volume so that not each start loads everything anew.
+    source: Cisco-Talos/clamav libfreshclam/libfreshclam.c @67a02aa2
+  - match: 'Failed to create a new freshclam.dat!'
+    class: path-not-permitted
+    object: /var/lib/clamav
+    meaning: The folder of the signatures cannot be written.
+    fix: Give the mounted folder to the user clamav of the image.
+    source: Cisco-Talos/clamav libfreshclam/libfreshclam.c @67a02aa2
+  - match: 'Hint: The database directory must be writable for UID {uid} or GID {gid}'
+    class: path-not-permitted
+    object: /var/lib/clamav
+    meaning: The folder of the signatures cannot be written.
+    fix: Give /var/lib/clamav to the user that the container runs as.
+    source: Cisco-Talos/clamav freshclam/freshclam.c @67a02aa2
+  - match: 'Please define server type (local and/or TCP).'
+    class: setting-missing
+    object: clamd.conf
+    meaning: The mounted configuration has neither LocalSocket nor TCPSocket.
+    fix: 'Add LocalSocket /tmp/clamd.sock. For other containers add TCPSocket 3310, but do not publish that port: it has no authentication.'
+    source: Cisco-Talos/clamav clamd/clamd.c @67a02aa2
+  - match: "Can't save PID to file {file}: {cause}"
+    class: path-not-permitted
+    object: '{file}'
+    meaning: The PID file cannot be written.
+    fix: Point PidFile to a folder that the user of the container may write, or take it out of the settings.
+    source: Cisco-Talos/clamav clamd/clamd.c @67a02aa2
+  - match: 'Socket for clamd not found yet, retrying'
+    role: noise
+    meaning: Loading the signatures takes up to some minutes.

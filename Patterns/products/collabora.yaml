@@ -1,11 +1,11 @@
 product: collabora
 images: [collabora/code]
-ready:
-  - 'Ready to accept connections on port'
-refuses:
-  - says: 'No acceptable WOPI hosts found'
+rules:
+  - match: 'Ready to accept connections on port'
+    role: ready
+  - match: 'No acceptable WOPI hosts found'
     class: refused-by-policy
     object: aliasgroup1
-    means: The server that asks is not allowed to.
+    meaning: The server that asks is not allowed to.
     fix: If the host in the line is your own file server, set aliasgroup1 to its address, such as https://cloud.example.com:443.
     source: seen in public reports

@@ -1,38 +1,39 @@
 product: directus
 images: [directus/directus]
-ready:
-  - 'Server started at http'
-refuses:
-  - says: "Database doesn't have Directus tables installed."
-    class: database-not-prepared
-    object: directus bootstrap
-    means: The tables were not made.
-    fix: Check that it points to the right database. For a new one, run directus bootstrap before start.
-    source: seen in public reports; directus/directus api/src/cli/commands/bootstrap/index.ts
-  - says: "Can't connect to the database."
-    class: connection-refused
-    object: DB_HOST
-    means: The database does not answer or refuses the login; the error follows.
-    fix: Use the service name, equal credentials, and wait for the database.
-    source: directus/directus api/src/database/index.ts @0359577b6fed
-  - says: 'Database migrations cannot be found'
-    class: file-missing
-    object: migrations
-    means: The folder of the migrations or their table cannot be read.
-    fix: Do not mount over the program's folder; run the bootstrap command.
-    source: directus/directus api/src/database/index.ts @0359577b6fed
-  - says: '"{variable}" Environment Variable is missing'
-    class: setting-missing
-    object: '{variable}'
-    means: A setting that must be given is missing.
-    fix: Set {variable} under environment:.
-    source: directus/directus api/src/utils/validate-env.ts
-harmless:
-  - says: "PostGIS isn't installed. Geometry type support will be limited."
-    why: Only geometry fields lack functions.
-  - says: "Spatialite isn't installed. Geometry type support will be limited."
-    why: As above.
 data:
   - {path: /directus/uploads}
   - {path: /directus/database}
   - {path: /directus/extensions}
+rules:
+  - match: 'Server started at http'
+    role: ready
+  - match: "Database doesn't have Directus tables installed."
+    class: database-not-prepared
+    object: directus bootstrap
+    meaning: The tables were not made.
+    fix: Check that it points to the right database. For a new one, run directus bootstrap before start.
+    source: seen in public reports; directus/directus api/src/cli/commands/bootstrap/index.ts
+  - match: "Can't connect to the database."
+    class: connection-refused
+    object: DB_HOST
+    meaning: The database does not answer or refuses the login; the error follows.
+    fix: Use the service name, equal credentials, and wait for the database.
+    source: directus/directus api/src/database/index.ts @0359577b6fed
+  - match: 'Database migrations cannot be found'
+    class: file-missing
+    object: migrations
+    meaning: The folder of the migrations or their table cannot be read.
+    fix: Do not mount over the program's folder; run the bootstrap command.
+    source: directus/directus api/src/database/index.ts @0359577b6fed
+  - match: '"{variable}" Environment Variable is missing'
+    class: setting-missing
+    object: '{variable}'
+    meaning: A setting that must be given is missing.
+    fix: Set {variable} under environment:.
+    source: directus/directus api/src/utils/validate-env.ts
+  - match: "PostGIS isn't installed. Geometry type support will be limited."
+    role: noise
+    meaning: Only geometry fields lack functions.
+  - match: "Spatialite isn't installed. Geometry type support will be limited."
+    role: noise
+    meaning: As above.

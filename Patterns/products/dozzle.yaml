@@ -1,48 +1,49 @@
 product: dozzle
 images: [amir20/dozzle, ghcr.io/amir20/dozzle]
-ready:
-  - 'Accepting connections on'
-refuses:
-  - says: 'Could not connect to any Docker Engine'
-    class: file-missing
-    object: /var/run/docker.sock
-    means: The socket of Docker is not mounted, may not be read, or no remote host answers.
-    fix: Mount /var/run/docker.sock, or name a remote host. The socket gives control of the host, also with :ro.
-    source: amir20/dozzle main.go @ca4cab8c
-  - says: 'No users.yaml or users.yml file found.'
-    class: file-missing
-    object: /data/users.yml
-    means: Simple login is on but has no list of users.
-    fix: Mount a folder with users.yml at /data.
-    source: amir20/dozzle main.go @ca4cab8c
-  - says: 'Could not read users file: {file}'
-    class: setting-invalid
-    object: '{file}'
-    means: The list of users cannot be read or parsed.
-    fix: Correct the YAML of {file}, and let the container read it.
-    source: amir20/dozzle main.go @ca4cab8c
-  - says: 'sha256 passwords are no longer supported. Please use bcrypt.'
-    class: setting-invalid
-    object: users.yml
-    means: The passwords are in an old form.
-    fix: Make users.yml anew with the command generate of Dozzle.
-    source: amir20/dozzle internal/auth/users.go @ca4cab8c
-  - says: 'Invalid auth provider'
-    class: setting-invalid
-    means: The value is not known.
-    fix: Correct the setting; Dozzle knows none, simple and forward-proxy.
-    source: amir20/dozzle main.go @ca4cab8c
-  - says: 'Could not parse remote host'
-    class: setting-invalid
-    object: DOZZLE_REMOTE_HOST
-    means: The address of another Docker host has the wrong form.
-    fix: 'Write tcp://HOST:2375, several with commas.'
-    source: amir20/dozzle internal/support/cli/clients.go @ca4cab8c
-  - says: 'Failed to load custom dozzle certificate and key. Stopping...'
-    class: tls
-    object: DOZZLE_CERT, DOZZLE_KEY
-    means: The own certificate cannot be loaded.
-    fix: Mount certificate and key at the paths that the line names.
-    source: amir20/dozzle internal/support/cli/certs.go @ca4cab8c
 data:
   - {path: /data, note: 'only with users or notifications'}
+rules:
+  - match: 'Accepting connections on'
+    role: ready
+    any-program: true
+  - match: 'Could not connect to any Docker Engine'
+    class: file-missing
+    object: /var/run/docker.sock
+    meaning: The socket of Docker is not mounted, may not be read, or no remote host answers.
+    fix: Mount /var/run/docker.sock, or name a remote host. The socket gives control of the host, also with :ro.
+    source: amir20/dozzle main.go @ca4cab8c
+  - match: 'No users.yaml or users.yml file found.'
+    class: file-missing
+    object: /data/users.yml
+    meaning: Simple login is on but has no list of users.
+    fix: Mount a folder with users.yml at /data.
+    source: amir20/dozzle main.go @ca4cab8c
+  - match: 'Could not read users file: {file}'
+    class: setting-invalid
+    object: '{file}'
+    meaning: The list of users cannot be read or parsed.
+    fix: Correct the YAML of {file}, and let the container read it.
+    source: amir20/dozzle main.go @ca4cab8c
+  - match: 'sha256 passwords are no longer supported. Please use bcrypt.'
+    class: setting-invalid
+    object: users.yml
+    meaning: The passwords are in an old form.
+    fix: Make users.yml anew with the command generate of Dozzle.
+    source: amir20/dozzle internal/auth/users.go @ca4cab8c
+  - match: 'Invalid auth provider'
+    class: setting-invalid
+    meaning: The value is not known.
+    fix: Correct the setting; Dozzle knows none, simple and forward-proxy.
+    source: amir20/dozzle main.go @ca4cab8c
+  - match: 'Could not parse remote host'
+    class: setting-invalid
+    object: DOZZLE_REMOTE_HOST
+    meaning: The address of another Docker host has the wrong form.
+    fix: 'Write tcp://HOST:2375, several with commas.'
+    source: amir20/dozzle internal/support/cli/clients.go @ca4cab8c
+  - match: 'Failed to load custom dozzle certificate and key. Stopping...'
+    class: tls
+    object: DOZZLE_CERT, DOZZLE_KEY
+    meaning: The own certificate cannot be loaded.
+    fix: Mount certificate and key at the paths that the line names.
+    source: amir20/dozzle internal/support/cli/certs.go @ca4cab8c

@@ -1,41 +1,41 @@
 product: duplicati
 images: [duplicati/duplicati, lscr.io/linuxserver/duplicati, linuxserver/duplicati]
-ready:
-  - 'Server has started and is listening on'
-refuses:
-  - says: 'Database encryption key is required. Supply an encryption key via the environment variable'
-    class: setting-missing
-    object: SETTINGS_ENCRYPTION_KEY
-    means: The settings shall be encrypted but there is no key.
-    fix: Set SETTINGS_ENCRYPTION_KEY to a long text and keep it for ever.
-    source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
-  - says: 'The database appears to be encrypted, but no key was specified.'
-    class: setting-missing
-    object: SETTINGS_ENCRYPTION_KEY
-    means: The settings were written with a key that is now missing.
-    fix: Set SETTINGS_ENCRYPTION_KEY to the key of before.
-    source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
-  - says: 'The database encryption key is blacklisted and cannot be used.'
-    class: setting-invalid
-    object: SETTINGS_ENCRYPTION_KEY
-    means: The key is a well-known one.
-    fix: Set SETTINGS_ENCRYPTION_KEY to an own long text.
-    source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
-  - says: 'The database has version {found} but the largest supported version is {known}.'
-    class: data-version
-    object: '{found}'
-    means: A newer version of the program has written this database.
-    fix: Use the newer image again, or restore the copy of the database from before the upgrade.
-    source: duplicati/duplicati Duplicati/Library/SQLiteHelper/Strings.cs @66cfb242
-  - says: 'Unable to read the parameters file "{file}", reason: {cause}'
-    class: file-missing
-    object: '{file}'
-    means: A file of options cannot be read.
-    fix: 'Mount it at {file} with read rights.'
-    source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
-harmless:
-  - says: 'No database encryption key was found. The database will be stored unencrypted.'
-    why: A hint on safety; it runs.
 data:
   - {path: /data, note: 'official image'}
   - {path: /config, note: 'image of linuxserver'}
+rules:
+  - match: 'Server has started and is listening on'
+    role: ready
+  - match: 'Database encryption key is required. Supply an encryption key via the environment variable'
+    class: setting-missing
+    object: SETTINGS_ENCRYPTION_KEY
+    meaning: The settings shall be encrypted but there is no key.
+    fix: Set SETTINGS_ENCRYPTION_KEY to a long text and keep it for ever.
+    source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
+  - match: 'The database appears to be encrypted, but no key was specified.'
+    class: setting-missing
+    object: SETTINGS_ENCRYPTION_KEY
+    meaning: The settings were written with a key that is now missing.
+    fix: Set SETTINGS_ENCRYPTION_KEY to the key of before.
+    source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
+  - match: 'The database encryption key is blacklisted and cannot be used.'
+    class: setting-invalid
+    object: SETTINGS_ENCRYPTION_KEY
+    meaning: The key is a well-known one.
+    fix: Set SETTINGS_ENCRYPTION_KEY to an own long text.
+    source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
+  - match: 'The database has version {found} but the largest supported version is {known}.'
+    class: data-version
+    object: '{found}'
+    meaning: A newer version of the program has written this database.
+    fix: Use the newer image again, or restore the copy of the database from before the upgrade.
+    source: duplicati/duplicati Duplicati/Library/SQLiteHelper/Strings.cs @66cfb242
+  - match: 'Unable to read the parameters file "{file}", reason: {cause}'
+    class: file-missing
+    object: '{file}'
+    meaning: A file of options cannot be read.
+    fix: 'Mount it at {file} with read rights.'
+    source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
+  - match: 'No database encryption key was found. The database will be stored unencrypted.'
+    role: noise
+    meaning: A hint on safety; it runs.

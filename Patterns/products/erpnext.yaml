@@ -1,30 +1,30 @@
 product: erpnext
 images: [frappe/erpnext, frappe/bench]
-ready:
-  - '[INFO] Listening at: http'
-refuses:
-  - says: 'could not find sites/common_site_config.json with required keys'
-    class: not-ready-yet
-    object: configurator
-    means: The container configurator has not yet written the common settings.
-    fix: Look at the log of configurator; it needs the names of database and Redis.
-    source: frappe/frappe_docker pwd.yml @4b9d3566
-  - says:
-      - 'IncorrectSitePath: 404 Not Found: {site} does not exist'
-      - 'IncorrectSitePath: {site} does not exist'
-    class: file-missing
-    object: '{site}'
-    means: No site has this name.
-    fix: 'Make it with bench new-site {site}, or set FRAPPE_SITE_NAME_HEADER to the name of the site that exists.'
-    source: frappe/frappe frappe/exceptions.py
-  - says: 'timeout occurred after waiting {seconds} seconds for {address}'
-    class: connection-refused
-    object: '{address}'
-    means: 'The service at {address} did not open its port in time.'
-    fix: Look at the log of that service and start this one again after it.
-    source: vishnubob/wait-for-it wait-for-it.sh
-harmless:
-  - says: 'Site frontend already exists, skipping creation'
-    why: Ordinary at each later start.
 data:
   - {path: /home/frappe/frappe-bench/sites}
+rules:
+  - match: '[INFO] Listening at: http'
+    role: ready
+  - match: 'could not find sites/common_site_config.json with required keys'
+    class: not-ready-yet
+    object: configurator
+    meaning: The container configurator has not yet written the common settings.
+    fix: Look at the log of configurator; it needs the names of database and Redis.
+    source: frappe/frappe_docker pwd.yml @4b9d3566
+  - class: file-missing
+    match:
+      - 'IncorrectSitePath: 404 Not Found: {site} does not exist'
+      - 'IncorrectSitePath: {site} does not exist'
+    object: '{site}'
+    meaning: No site has this name.
+    fix: 'Make it with bench new-site {site}, or set FRAPPE_SITE_NAME_HEADER to the name of the site that exists.'
+    source: frappe/frappe frappe/exceptions.py
+  - match: 'timeout occurred after waiting {seconds} seconds for {address}'
+    class: connection-refused
+    object: '{address}'
+    meaning: 'The service at {address} did not open its port in time.'
+    fix: Look at the log of that service and start this one again after it.
+    source: vishnubob/wait-for-it wait-for-it.sh
+  - match: 'Site frontend already exists, skipping creation'
+    role: noise
+    meaning: Ordinary at each later start.

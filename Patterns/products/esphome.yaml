@@ -1,46 +1,46 @@
 product: esphome
 images: [ghcr.io/esphome/esphome, esphome/esphome]
-ready:
-  - 'Starting dashboard web server on'
-refuses:
-  - says: 'check_origin {origin}, domain is not trusted'
-    class: refused-by-policy
-    object: ESPHOME_TRUSTED_DOMAINS
-    means: The page is opened under a name that is not trusted, so its live parts fail.
-    fix: If {origin} is your own address, add its host name, without scheme and port, to ESPHOME_TRUSTED_DOMAINS.
-    source: esphome/esphome esphome/dashboard/web_server.py @33fdbbe30c
-  - says: 'Error reading file {path}: {cause}'
-    class: file-missing
-    object: '{path}'
-    means: A configuration file cannot be read.
-    fix: Mount the folder at /config and correct its rights.
-    source: esphome/esphome esphome/yaml_util.py @33fdbbe30c
-  - says: 'Could not write file at {path}'
-    class: path-not-permitted
-    object: '{path}'
-    means: The folder cannot be written.
-    fix: Mount /config writable.
-    source: esphome/esphome esphome/helpers.py @33fdbbe30c; docker/Dockerfile
-  - says: 'Error creating directories {path}: {cause}'
-    class: path-not-permitted
-    object: '{path}'
-    means: The cache or build folder cannot be made.
-    fix: Give the mounted folder to the container's user.
-    source: esphome/esphome esphome/helpers.py @33fdbbe30c; docker/Dockerfile
-  - says: 'Error resolving IP address: {cause}'
-    class: name-not-resolved
-    means: The device's .local name is not found from a bridge network.
-    fix: Use network_mode host, or ESPHOME_DASHBOARD_USE_PING and fixed addresses.
-    source: esphome/esphome esphome/helpers.py @33fdbbe30c
-  - says: 'Could not connect to serial port {port}'
-    class: device-missing
-    object: '{port}'
-    means: The board is not passed to the container.
-    fix: Add it under devices:.
-    source: esphome/esphome esphome/__main__.py @33fdbbe30c
-harmless:
-  - says: 'Creating cache directory {}/platformio'
-    why: Normal; mount /cache to keep it.
 data:
   - {path: /config}
   - {path: /cache}
+rules:
+  - match: 'Starting dashboard web server on'
+    role: ready
+  - match: 'check_origin {origin}, domain is not trusted'
+    class: refused-by-policy
+    object: ESPHOME_TRUSTED_DOMAINS
+    meaning: The page is opened under a name that is not trusted, so its live parts fail.
+    fix: If {origin} is your own address, add its host name, without scheme and port, to ESPHOME_TRUSTED_DOMAINS.
+    source: esphome/esphome esphome/dashboard/web_server.py @33fdbbe30c
+  - match: 'Error reading file {path}: {cause}'
+    class: file-missing
+    object: '{path}'
+    meaning: A configuration file cannot be read.
+    fix: Mount the folder at /config and correct its rights.
+    source: esphome/esphome esphome/yaml_util.py @33fdbbe30c
+  - match: 'Could not write file at {path}'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The folder cannot be written.
+    fix: Mount /config writable.
+    source: esphome/esphome esphome/helpers.py @33fdbbe30c; docker/Dockerfile
+  - match: 'Error creating directories {path}: {cause}'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The cache or build folder cannot be made.
+    fix: Give the mounted folder to the container's user.
+    source: esphome/esphome esphome/helpers.py @33fdbbe30c; docker/Dockerfile
+  - match: 'Error resolving IP address: {cause}'
+    class: name-not-resolved
+    meaning: The device's .local name is not found from a bridge network.
+    fix: Use network_mode host, or ESPHOME_DASHBOARD_USE_PING and fixed addresses.
+    source: esphome/esphome esphome/helpers.py @33fdbbe30c
+  - match: 'Could not connect to serial port {port}'
+    class: device-missing
+    object: '{port}'
+    meaning: The board is not passed to the container.
+    fix: Add it under devices:.
+    source: esphome/esphome esphome/__main__.py @33fdbbe30c
+  - match: 'Creating cache directory {}/platformio'
+    role: noise
+    meaning: Normal; mount /cache to keep it.

@@ -1,42 +1,43 @@
 product: ferretdb
 images: [ghcr.io/ferretdb/ferretdb, ghcr.io/ferretdb/ferretdb-eval]
-ready:
-  - 'Listening on TCP'
-refuses:
-  - says: '(please check DocumentDB installation)'
-    class: module-missing
-    object: documentdb
-    means: The PostgreSQL has no DocumentDB extension, which version 2 needs.
-    fix: Use the image ghcr.io/ferretdb/postgres-documentdb of the same release as the database.
-    source: FerretDB/FerretDB internal/documentdb/pool_new.go @97706605
-  - says: 'Failed to construct DocumentDB handler'
-    class: connection-refused
-    object: FERRETDB_POSTGRESQL_URL
-    means: PostgreSQL cannot be used; the field error says why.
-    fix: Check host, user, password and database in FERRETDB_POSTGRESQL_URL, and wait for the database.
-    source: FerretDB/FerretDB internal/util/setup/setup.go @97706605
-  - says: 'Failed to construct wire protocol listener'
-    class: port-taken
-    object: '27017'
-    means: The port for clients cannot be opened.
-    fix: Free port 27017, or set another with FERRETDB_LISTEN_ADDR.
-    source: FerretDB/FerretDB internal/util/setup/setup.go @97706605
-  - says: 'Failed to set up state provider: {cause}'
-    class: path-not-permitted
-    object: /state
-    means: The folder for its own state cannot be written.
-    fix: Mount a volume at /state that the user of the image may write.
-    source: FerretDB/FerretDB cmd/ferretdb/main.go @97706605; build/ferretdb/production.Dockerfile
-  - says: 'Unexpected DocumentDB version'
-    class: data-version
-    object: documentdb
-    means: Database and FerretDB are of different releases.
-    fix: Back up the data, then use images of the same release.
-    source: FerretDB/FerretDB internal/documentdb/pool_new.go @97706605
-harmless:
-  - says: 'Authentication is disabled; the server will accept any connection'
-    why: A hint on safety; it runs.
-  - says: 'This is a development build; the performance will be affected'
-    why: It works, more slowly.
 data:
   - {path: /state}
+rules:
+  - match: 'Listening on TCP'
+    role: ready
+  - match: '(please check DocumentDB installation)'
+    class: module-missing
+    object: documentdb
+    meaning: The PostgreSQL has no DocumentDB extension, which version 2 needs.
+    fix: Use the image ghcr.io/ferretdb/postgres-documentdb of the same release as the database.
+    source: FerretDB/FerretDB internal/documentdb/pool_new.go @97706605
+  - match: 'Failed to construct DocumentDB handler'
+    class: connection-refused
+    object: FERRETDB_POSTGRESQL_URL
+    meaning: PostgreSQL cannot be used; the field error says why.
+    fix: Check host, user, password and database in FERRETDB_POSTGRESQL_URL, and wait for the database.
+    source: FerretDB/FerretDB internal/util/setup/setup.go @97706605
+  - match: 'Failed to construct wire protocol listener'
+    class: port-taken
+    object: '27017'
+    meaning: The port for clients cannot be opened.
+    fix: Free port 27017, or set another with FERRETDB_LISTEN_ADDR.
+    source: FerretDB/FerretDB internal/util/setup/setup.go @97706605
+  - match: 'Failed to set up state provider: {cause}'
+    class: path-not-permitted
+    object: /state
+    meaning: The folder for its own state cannot be written.
+    fix: Mount a volume at /state that the user of the image may write.
+    source: FerretDB/FerretDB cmd/ferretdb/main.go @97706605; build/ferretdb/production.Dockerfile
+  - match: 'Unexpected DocumentDB version'
+    class: data-version
+    object: documentdb
+    meaning: Database and FerretDB are of different releases.
+    fix: Back up the data, then use images of the same release.
+    source: FerretDB/FerretDB internal/documentdb/pool_new.go @97706605
+  - match: 'Authentication is disabled; the server will accept any connection'
+    role: noise
+    meaning: A hint on safety; it runs.
+  - match: 'This is a development build; the performance will be affected'
+    role: noise
+    meaning: It works, more slowly.

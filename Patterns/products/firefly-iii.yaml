@@ -1,19 +1,19 @@
 product: firefly-iii
 images: [fireflyiii/core]
-ready:
-  - 'resuming normal operations'
-refuses:
-  - says: 'Unsupported cipher or incorrect key length'
-    class: setting-invalid
-    object: APP_KEY
-    means: APP_KEY has the wrong length.
-    fix: 'If it has data, put back the old APP_KEY, which decrypts them. For a new installation, set it to exactly 32 characters: `head /dev/urandom | LC_ALL=C tr -dc A-Za-z0-9 | head -c 32`'
-    source: laravel/framework
-  - says: 'SQLSTATE[HY000] [2002]'
-    class: connection-refused
-    object: DB_HOST
-    means: The database does not answer at that address.
-    fix: Set DB_HOST to the name of the database service.
-    source: php/php-src
 data:
   - {path: /var/www/html/storage/upload}
+rules:
+  - match: 'resuming normal operations'
+    role: ready
+  - match: 'Unsupported cipher or incorrect key length'
+    class: setting-invalid
+    object: APP_KEY
+    meaning: APP_KEY has the wrong length.
+    fix: 'If it has data, put back the old APP_KEY, which decrypts them. For a new installation, set it to exactly 32 characters: `head /dev/urandom | LC_ALL=C tr -dc A-Za-z0-9 | head -c 32`'
+    source: laravel/framework
+  - match: 'SQLSTATE[HY000] [2002]'
+    class: connection-refused
+    object: DB_HOST
+    meaning: The database does not answer at that address.
+    fix: Set DB_HOST to the name of the database service.
+    source: php/php-src

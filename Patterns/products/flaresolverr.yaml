@@ -1,32 +1,32 @@
 product: flaresolverr
 images: [ghcr.io/flaresolverr/flaresolverr, flaresolverr/flaresolverr, 21hsmw/flaresolverr, alexfozor/flaresolverr]
-ready:
-  - 'Serving on http'
-refuses:
-  - says: 'Error solving the challenge. Timeout after {seconds} seconds.'
+rules:
+  - match: 'Serving on http'
+    role: ready
+  - match: 'Error solving the challenge. Timeout after {seconds} seconds.'
     class: peer-unreachable
     object: maxTimeout
-    means: The site's check was not passed in time.
+    meaning: The site's check was not passed in time.
     fix: Update the image, raise maxTimeout in the asking program, and see whether a browser on this connection passes it.
     source: FlareSolverr/FlareSolverr src/flaresolverr_service.py @0f05ed8f
-  - says: 'Cloudflare has blocked this request. Probably your IP is banned for this site'
+  - match: 'Cloudflare has blocked this request. Probably your IP is banned for this site'
     class: refused-by-policy
     object: Cloudflare
-    means: The site refuses this address.
+    meaning: The site refuses this address.
     fix: Ask from another connection or leave out this site.
     source: FlareSolverr/FlareSolverr src/flaresolverr_service.py @0f05ed8f
-  - says: 'Error getting browser User-Agent. {cause}'
+  - match: 'Error getting browser User-Agent. {cause}'
     class: kernel-setting
     object: Chrome
-    means: The browser in the image does not start.
+    meaning: The browser in the image does not start.
     fix: Give the container more memory, and update Docker and libseccomp of an old host.
     source: FlareSolverr/FlareSolverr src/utils.py @0f05ed8f
-  - says: 'Chrome / Chromium web browser not installed!'
+  - match: 'Chrome / Chromium web browser not installed!'
     class: module-missing
     object: Chromium
-    means: There is no browser in the image.
+    meaning: There is no browser in the image.
     fix: Pull the image again for this architecture.
     source: FlareSolverr/FlareSolverr src/flaresolverr_service.py @0f05ed8f
-harmless:
-  - says: 'was removed in FlareSolverr v2.'
-    why: The asking program sends an old parameter; it is ignored.
+  - match: 'was removed in FlareSolverr v2.'
+    role: noise
+    meaning: The asking program sends an old parameter; it is ignored.

@@ -1,66 +1,70 @@
 product: flask-gunicorn
 images: [python, tiangolo/meinheld-gunicorn-flask]
-ready:
-  - 'Listening at: http'
-  - 'Booting worker with pid'
-  - '* Running on http'
-refuses:
-  - says: "ModuleNotFoundError: No module named '{module}'"
+rules:
+  - role: ready
+    match:
+      - 'Listening at: http'
+      - 'Booting worker with pid'
+      - '* Running on http'
+  - match: "ModuleNotFoundError: No module named '{module}'"
     class: module-missing
+    any-program: true
     object: '{module}'
-    means: A package is not in the image, or the program is started from another folder.
+    meaning: A package is not in the image, or the program is started from another folder.
     fix: Add {module} to requirements.txt and build again; for your own module check WORKDIR and the name in the command.
     source: seen in public reports
-  - says: 'Worker (pid:{pid}) was sent SIGKILL! Perhaps out of memory?'
+  - match: 'Worker (pid:{pid}) was sent SIGKILL! Perhaps out of memory?'
     class: out-of-memory
+    any-program: true
     object: '{pid}'
-    means: The kernel or someone killed a worker, mostly for memory.
+    meaning: The kernel or someone killed a worker, mostly for memory.
     fix: Raise mem_limit, or use fewer workers.
     source: benoitc/gunicorn gunicorn/arbiter.py @65ac1a3a
-  - says: 'WORKER TIMEOUT (pid:'
+  - match: 'WORKER TIMEOUT (pid:'
     class: limit-reached
     object: timeout
-    means: A request took longer than the time limit, so the worker was ended.
+    meaning: A request took longer than the time limit, so the worker was ended.
     fix: Raise --timeout, or make the slow call asynchronous; look for a database or service that does not answer.
     source: benoitc/gunicorn gunicorn/arbiter.py @65ac1a3a
-  - says: 'Connection in use: {address}'
+  - match: 'Connection in use: {address}'
     class: port-taken
     object: '{address}'
-    means: '{address} is already in use.'
+    meaning: '{address} is already in use.'
     fix: Stop the other process, or use another port.
     source: benoitc/gunicorn gunicorn/sock.py @65ac1a3a
-  - says: "Failed to find attribute '{name}' in '{module}'."
+  - match: "Failed to find attribute '{name}' in '{module}'."
     class: start-command-broken
     object: '{name}'
-    means: The module has no such object.
+    meaning: The module has no such object.
     fix: Correct the name after the colon.
     source: benoitc/gunicorn gunicorn/util.py @65ac1a3a
-  - says: 'No application module specified.'
+  - match: 'No application module specified.'
     class: start-command-broken
     object: command
-    means: Gunicorn got no application.
+    meaning: Gunicorn got no application.
     fix: Give module:variable in the command.
     source: benoitc/gunicorn gunicorn/app/wsgiapp.py @65ac1a3a
-  - says: "Could not import '{module}'."
+  - match: "Could not import '{module}'."
     class: start-command-broken
     object: FLASK_APP
-    means: Flask does not find the module.
+    meaning: Flask does not find the module.
     fix: Set FLASK_APP and working_dir.
     source: pallets/flask src/flask/cli.py @2ac89889
-  - says: 'Could not locate a Flask application.'
+  - match: 'Could not locate a Flask application.'
     class: setting-missing
     object: FLASK_APP
-    means: FLASK_APP is not set and no app.py is there.
+    meaning: FLASK_APP is not set and no app.py is there.
     fix: Set FLASK_APP or use flask --app.
     source: pallets/flask src/flask/cli.py @2ac89889
-  - says: 'Port {port} is in use by another program.'
+  - match: 'Port {port} is in use by another program.'
     class: port-taken
     object: '{port}'
-    means: The development server cannot open its port.
+    meaning: The development server cannot open its port.
     fix: Stop the other program, or use another port.
     source: pallets/werkzeug src/werkzeug/serving.py @1b00618e
-harmless:
-  - says: 'This is a development server. Do not use it in a production'
-    why: True but harmless in a test stack.
-  - says: 'Worker exiting (pid:'
-    why: Normal at a stop.
+  - match: 'This is a development server. Do not use it in a production'
+    role: noise
+    meaning: True but harmless in a test stack.
+  - match: 'Worker exiting (pid:'
+    role: noise
+    meaning: Normal at a stop.

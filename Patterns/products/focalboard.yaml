@@ -1,34 +1,34 @@
 product: focalboard
 images: [mattermost/focalboard]
-ready:
-  - 'Server.Start'
-refuses:
-  - says: 'Unable to read the config file: {cause}'
-    class: file-missing
-    means: The file of the settings is missing or no valid JSON.
-    fix: Mount a file and not a folder there, and correct its JSON.
-    source: mattermost-community/focalboard server/main/main.go @de5e5cc4
-  - says: 'Database Ping failed{cause}'
-    class: connection-refused
-    means: The database does not answer or refuses the login.
-    fix: Check the address of the database in the settings, with its service name, user and password.
-    source: mattermost-community/focalboard server/server/server.go @de5e5cc4
-  - says: 'connectDatabase failed'
-    class: setting-invalid
-    means: The address of the database cannot be used.
-    fix: Check the kind and the address of the database in the settings.
-    source: mattermost-community/focalboard server/server/server.go @de5e5cc4
-  - says: 'Invalid ServerRoot setting'
-    class: setting-invalid
-    object: serverRoot
-    means: The address of the site cannot be parsed.
-    fix: 'Write it with http:// or https://.'
-    source: mattermost-community/focalboard server/web/webserver.go @de5e5cc4
-  - says: 'The FOCALBOARD_SINGLE_USER_TOKEN environment variable must be set for single user mode'
-    class: setting-missing
-    object: FOCALBOARD_SINGLE_USER_TOKEN
-    means: The mode for one user needs a token.
-    fix: Set it, or start without -single-user.
-    source: mattermost-community/focalboard server/main/main.go @de5e5cc4
 data:
   - {path: /opt/focalboard/data}
+rules:
+  - match: 'Server.Start'
+    role: ready
+  - match: 'Unable to read the config file: {cause}'
+    class: file-missing
+    meaning: The file of the settings is missing or no valid JSON.
+    fix: Mount a file and not a folder there, and correct its JSON.
+    source: mattermost-community/focalboard server/main/main.go @de5e5cc4
+  - match: 'Database Ping failed{cause}'
+    class: connection-refused
+    meaning: The database does not answer or refuses the login.
+    fix: Check the address of the database in the settings, with its service name, user and password.
+    source: mattermost-community/focalboard server/server/server.go @de5e5cc4
+  - match: 'connectDatabase failed'
+    class: setting-invalid
+    meaning: The address of the database cannot be used.
+    fix: Check the kind and the address of the database in the settings.
+    source: mattermost-community/focalboard server/server/server.go @de5e5cc4
+  - match: 'Invalid ServerRoot setting'
+    class: setting-invalid
+    object: serverRoot
+    meaning: The address of the site cannot be parsed.
+    fix: 'Write it with http:// or https://.'
+    source: mattermost-community/focalboard server/web/webserver.go @de5e5cc4
+  - match: 'The FOCALBOARD_SINGLE_USER_TOKEN environment variable must be set for single user mode'
+    class: setting-missing
+    object: FOCALBOARD_SINGLE_USER_TOKEN
+    meaning: The mode for one user needs a token.
+    fix: Set it, or start without -single-user.
+    source: mattermost-community/focalboard server/main/main.go @de5e5cc4

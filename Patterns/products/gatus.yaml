@@ -1,46 +1,46 @@
 product: gatus
 images: [twinproduction/gatus, ghcr.io/twin/gatus]
-ready:
-  - '[controller.Handle] Listening on'
-refuses:
-  - says: 'panic: configuration file not found'
-    class: file-missing
-    object: config.yaml
-    means: There is no configuration in the container.
-    fix: Mount it where the program looks for it; Gatus reads /config/config.yaml.
-    source: TwiN/gatus config/config.go @08c46354
-  - says: 'configuration should contain at least one endpoint or suite'
-    class: setting-missing
-    object: endpoints
-    means: There is nothing to watch.
-    fix: 'Add one entry below endpoints:.'
-    source: TwiN/gatus config/config.go @08c46354
-  - says: 'name and group combination must be unique'
-    class: setting-invalid
-    object: endpoints
-    means: Two endpoints have the same name and group.
-    fix: Rename one.
-    source: TwiN/gatus config/config.go @08c46354
-  - says: 'invalid endpoint {name}: {cause}'
-    class: setting-invalid
-    object: '{name}'
-    means: 'The endpoint {name} has a wrong or missing field.'
-    fix: Correct what the rest of the line says.
-    source: TwiN/gatus config/config.go @08c46354
-  - says: 'invalid security configuration'
-    class: setting-invalid
-    object: security
-    means: User, password or login service are not complete.
-    fix: Give username and the password as bcrypt in base64, as the manual shows.
-    source: TwiN/gatus config/config.go @08c46354
-  - says: 'error reading configuration from directory {path}: {cause}'
-    class: path-not-permitted
-    object: '{path}'
-    means: The configuration cannot be read.
-    fix: 'Correct what the rest of the line names: the YAML of a file, or the right of the container''s user to read it.'
-    source: TwiN/gatus config/config.go @08c46354
-harmless:
-  - says: 'GATUS_CONFIG_FILE is deprecated. Please use'
-    why: The old name still works.
 data:
   - {path: /data, note: 'only with storage: type: sqlite'}
+rules:
+  - match: '[controller.Handle] Listening on'
+    role: ready
+  - match: 'panic: configuration file not found'
+    class: file-missing
+    object: config.yaml
+    meaning: There is no configuration in the container.
+    fix: Mount it where the program looks for it; Gatus reads /config/config.yaml.
+    source: TwiN/gatus config/config.go @08c46354
+  - match: 'configuration should contain at least one endpoint or suite'
+    class: setting-missing
+    object: endpoints
+    meaning: There is nothing to watch.
+    fix: 'Add one entry below endpoints:.'
+    source: TwiN/gatus config/config.go @08c46354
+  - match: 'name and group combination must be unique'
+    class: setting-invalid
+    object: endpoints
+    meaning: Two endpoints have the same name and group.
+    fix: Rename one.
+    source: TwiN/gatus config/config.go @08c46354
+  - match: 'invalid endpoint {name}: {cause}'
+    class: setting-invalid
+    object: '{name}'
+    meaning: 'The endpoint {name} has a wrong or missing field.'
+    fix: Correct what the rest of the line says.
+    source: TwiN/gatus config/config.go @08c46354
+  - match: 'invalid security configuration'
+    class: setting-invalid
+    object: security
+    meaning: User, password or login service are not complete.
+    fix: Give username and the password as bcrypt in base64, as the manual shows.
+    source: TwiN/gatus config/config.go @08c46354
+  - match: 'error reading configuration from directory {path}: {cause}'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The configuration cannot be read.
+    fix: 'Correct what the rest of the line names: the YAML of a file, or the right of the container''s user to read it.'
+    source: TwiN/gatus config/config.go @08c46354
+  - match: 'GATUS_CONFIG_FILE is deprecated. Please use'
+    role: noise
+    meaning: The old name still works.

@@ -1,31 +1,31 @@
 product: gerrit
 images: [gerritcodereview/gerrit]
-ready:
-  - 'Gerrit Code Review {} ready'
-refuses:
-  - says: "No index versions for index '{name}' ready; run java -jar"
-    class: data-version
-    object: '{name}'
-    means: 'The index {name} is missing or of an older version.'
-    fix: 'Back up the volumes, then make it anew once: `docker compose -f {compose-file} run --rm {service} init`'
-    source: GerritCodeReview/gerrit lucene VersionManager.java; GerritCodeReview/docker-gerrit ubuntu/24/entrypoint.sh @e367f4f9
-  - says: 'expected schema version {needed}.{}Run init to upgrade'
-    class: data-version
-    object: '{needed}'
-    means: The data were written by an older Gerrit.
-    fix: 'Back up the volumes, then upgrade them once: `docker compose -f {compose-file} run --rm {service} init`'
-    source: GerritCodeReview/gerrit NoteDbSchemaVersionCheck.java; GerritCodeReview/docker-gerrit ubuntu/24/entrypoint.sh @e367f4f9
-  - says: 'expected schema version {needed}. Downgrade is not supported'
-    class: data-version
-    object: '{needed}'
-    means: A newer Gerrit has written these data.
-    fix: Use the newer image again, or restore the backup from before the upgrade.
-    source: GerritCodeReview/gerrit NoteDbSchemaVersionCheck.java
-harmless:
-  - says: 'Initializing Gerrit site ...'
-    why: Ordinary at the first start.
 data:
   - {path: /var/gerrit/git}
   - {path: /var/gerrit/etc}
   - {path: /var/gerrit/db}
   - {path: /var/gerrit/index}
+rules:
+  - match: 'Gerrit Code Review {} ready'
+    role: ready
+  - match: "No index versions for index '{name}' ready; run java -jar"
+    class: data-version
+    object: '{name}'
+    meaning: 'The index {name} is missing or of an older version.'
+    fix: 'Back up the volumes, then make it anew once: `docker compose -f {compose-file} run --rm {service} init`'
+    source: GerritCodeReview/gerrit lucene VersionManager.java; GerritCodeReview/docker-gerrit ubuntu/24/entrypoint.sh @e367f4f9
+  - match: 'expected schema version {needed}.{}Run init to upgrade'
+    class: data-version
+    object: '{needed}'
+    meaning: The data were written by an older Gerrit.
+    fix: 'Back up the volumes, then upgrade them once: `docker compose -f {compose-file} run --rm {service} init`'
+    source: GerritCodeReview/gerrit NoteDbSchemaVersionCheck.java; GerritCodeReview/docker-gerrit ubuntu/24/entrypoint.sh @e367f4f9
+  - match: 'expected schema version {needed}. Downgrade is not supported'
+    class: data-version
+    object: '{needed}'
+    meaning: A newer Gerrit has written these data.
+    fix: Use the newer image again, or restore the backup from before the upgrade.
+    source: GerritCodeReview/gerrit NoteDbSchemaVersionCheck.java
+  - match: 'Initializing Gerrit site ...'
+    role: noise
+    meaning: Ordinary at the first start.

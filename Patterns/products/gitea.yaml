@@ -1,62 +1,63 @@
 product: gitea
 images: [gitea/gitea, docker.gitea.com/gitea]
-ready:
-  - 'Listen: http'
-  - 'Starting new Web server'
-refuses:
-  - says: 'Your database (migration version: {version}) is for a newer Gitea, you can not use the newer database for this old Gitea release ({release}).'
-    class: data-version
-    object: '{version}'
-    means: The image is older than the data.
-    fix: Use at least the version that wrote the data, or restore a backup of that time.
-    source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
-  - says: 'Gitea no longer supports auto-migration from your previously installed version.'
-    class: data-version
-    object: version
-    means: The data is from before 1.6.
-    fix: Start 1.6.4 first, then upgrade.
-    source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
-  - says: 'migration[{}]: {name} failed: {cause}'
-    class: data-version
-    object: '{name}'
-    means: One step of the schema change failed.
-    fix: Read the reason in the line, and back up the database before you change it.
-    source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
-  - says: 'ORM engine initialization attempt #{}/{} failed. Error: {cause}'
-    class: connection-refused
-    object: GITEA__database__HOST
-    means: The database does not answer or refuses the login.
-    fix: Use the service name and port in GITEA__database__HOST, and equal credentials on both sides.
-    source: go-gitea/gitea routers/common/db.go @093150dada4e
-  - says: '"database.AUTO_MIGRATION" is disabled, but current database version {version} is not equal to the expected version {expected}.'
-    class: data-version
-    object: AUTO_MIGRATION
-    means: The schema must be upgraded and the automatic way is off.
-    fix: Run gitea migrate or enable it again.
-    source: go-gitea/gitea routers/common/db.go @093150dada4e
-  - says: "Can not find APP_DATA_PATH '{path}'"
-    class: file-missing
-    object: '{path}'
-    means: The data folder is not mounted where app.ini says.
-    fix: Mount the volume at /data, or at /var/lib/gitea for the rootless image.
-    source: go-gitea/gitea cmd/web.go @009ecc804131
-  - says: 'Failed to start server: {cause}'
-    class: port-taken
-    means: The web port cannot be opened.
-    fix: Free it or set HTTP_PORT.
-    source: go-gitea/gitea cmd/web.go @009ecc804131
-  - says: 'Unable to open listener for installer. Is Gitea already running?'
-    class: port-taken
-    object: '3000'
-    means: The port for the installation page is in use.
-    fix: Stop the other program or change the port.
-    source: go-gitea/gitea cmd/web.go @009ecc804131
-  - says: 'Gitea is not supposed to be run as root. Sorry.'
-    class: path-not-permitted
-    object: RUN_USER
-    means: The program was started as root.
-    fix: 'Do not set user: root or USER_UID 0; the image changes the user by itself.'
-    source: seen in public reports
 data:
   - {path: /data, note: USER_UID}
   - {path: /var/lib/gitea, note: rootless tags}
+rules:
+  - role: ready
+    match:
+      - 'Listen: http'
+      - 'Starting new Web server'
+  - match: 'Your database (migration version: {version}) is for a newer Gitea, you can not use the newer database for this old Gitea release ({release}).'
+    class: data-version
+    object: '{version}'
+    meaning: The image is older than the data.
+    fix: Use at least the version that wrote the data, or restore a backup of that time.
+    source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
+  - match: 'Gitea no longer supports auto-migration from your previously installed version.'
+    class: data-version
+    object: version
+    meaning: The data is from before 1.6.
+    fix: Start 1.6.4 first, then upgrade.
+    source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
+  - match: 'migration[{}]: {name} failed: {cause}'
+    class: data-version
+    object: '{name}'
+    meaning: One step of the schema change failed.
+    fix: Read the reason in the line, and back up the database before you change it.
+    source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
+  - match: 'ORM engine initialization attempt #{}/{} failed. Error: {cause}'
+    class: connection-refused
+    object: GITEA__database__HOST
+    meaning: The database does not answer or refuses the login.
+    fix: Use the service name and port in GITEA__database__HOST, and equal credentials on both sides.
+    source: go-gitea/gitea routers/common/db.go @093150dada4e
+  - match: '"database.AUTO_MIGRATION" is disabled, but current database version {version} is not equal to the expected version {expected}.'
+    class: data-version
+    object: AUTO_MIGRATION
+    meaning: The schema must be upgraded and the automatic way is off.
+    fix: Run gitea migrate or enable it again.
+    source: go-gitea/gitea routers/common/db.go @093150dada4e
+  - match: "Can not find APP_DATA_PATH '{path}'"
+    class: file-missing
+    object: '{path}'
+    meaning: The data folder is not mounted where app.ini says.
+    fix: Mount the volume at /data, or at /var/lib/gitea for the rootless image.
+    source: go-gitea/gitea cmd/web.go @009ecc804131
+  - match: 'Failed to start server: {cause}'
+    class: port-taken
+    meaning: The web port cannot be opened.
+    fix: Free it or set HTTP_PORT.
+    source: go-gitea/gitea cmd/web.go @009ecc804131
+  - match: 'Unable to open listener for installer. Is Gitea already running?'
+    class: port-taken
+    object: '3000'
+    meaning: The port for the installation page is in use.
+    fix: Stop the other program or change the port.
+    source: go-gitea/gitea cmd/web.go @009ecc804131
+  - match: 'Gitea is not supposed to be run as root. Sorry.'
+    class: path-not-permitted
+    object: RUN_USER
+    meaning: The program was started as root.
+    fix: 'Do not set user: root or USER_UID 0; the image changes the user by itself.'
+    source: seen in public reports

@@ -1,58 +1,60 @@
 product: gitlab
 images: [gitlab/gitlab-ce, gitlab/gitlab-ee]
-ready:
-  - 'gitlab Reconfigured!'
-refuses:
-  - says: 'Malformed configuration JSON file found at {file}'
-    class: data-damaged
-    object: '{file}'
-    means: The last start was cut off while it wrote this file inside the container.
-    fix: 'Make the container anew, the data stays in its volumes: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`'
-    source: seen in public reports
-  - says: 'It seems you are upgrading from {old} to {new}.'
-    class: data-version
-    object: '{old}'
-    means: A required stop of the upgrade path was left out; the next line names the version.
-    fix: Start that version first, wait for the background migrations, then go on.
-    source: gitlabhq/omnibus-gitlab files/gitlab-ctl-commands/upgrade-check.rb @440b1f835
-  - says: 'Upgrading the existing database failed and was reverted.'
-    class: data-version
-    object: postgresql
-    means: The bundled PostgreSQL could not be moved to its new major version.
-    fix: Free space (twice the database) and restart; GITLAB_SKIP_PG_UPGRADE=true starts with the old one for the time being.
-    source: gitlabhq/omnibus-gitlab docker/assets/init-container @440b1f835
-  - says: 'GitLab external URL must include a schema and FQDN, e.g. http://gitlab.example.com/'
-    class: setting-invalid
-    object: external_url
-    means: The address has no http:// or https://.
-    fix: Correct external_url in GITLAB_OMNIBUS_CONFIG or gitlab.rb.
-    source: gitlabhq/omnibus-gitlab files/gitlab-cookbooks/gitlab/libraries/gitlab_rails.rb @440b1f835
-  - says: 'Unsupported external URL scheme:'
-    class: setting-invalid
-    object: external_url
-    means: Only http and https are possible.
-    fix: Correct external_url.
-    source: gitlabhq/omnibus-gitlab files/gitlab-cookbooks/gitlab/libraries/gitlab_rails.rb @440b1f835
-  - says: 'initial_root_password: Length is too short, minimum is 8 characters'
-    class: setting-invalid
-    object: initial_root_password
-    means: The first password is too short.
-    fix: Set an initial_root_password of 8 characters or more.
-    source: gitlabhq/omnibus-gitlab files/gitlab-cookbooks/gitlab/libraries/gitlab_rails.rb @440b1f835
-  - says: 'The maximum request duration needs to be smaller than the worker timeout ({}s)'
-    class: setting-invalid
-    object: max_request_duration_seconds
-    means: Two time limits of gitlab.rb contradict each other.
-    fix: Make the request limit smaller than the worker timeout.
-    source: gitlabhq/omnibus-gitlab files/gitlab-cookbooks/gitlab/libraries/gitlab_rails.rb @440b1f835
-harmless:
-  - says: 'If this container fails to start due to permission problems try to fix it by executing:'
-    why: Printed at every start; it matters only if a permission error follows, then run update-permissions in the container.
-  - says: 'Cleaning stale PIDs & sockets'
-    why: Normal.
-  - says: '/proc/sys/fs/file-max: Read-only file system'
-    why: Ordinary in a container.
 data:
   - {path: /etc/gitlab}
   - {path: /var/opt/gitlab, note: 'uid: 998 and others'}
   - {path: /var/log/gitlab}
+rules:
+  - match: 'gitlab Reconfigured!'
+    role: ready
+  - match: 'Malformed configuration JSON file found at {file}'
+    class: data-damaged
+    object: '{file}'
+    meaning: The last start was cut off while it wrote this file inside the container.
+    fix: 'Make the container anew, the data stays in its volumes: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`'
+    source: seen in public reports
+  - match: 'It seems you are upgrading from {old} to {new}.'
+    class: data-version
+    object: '{old}'
+    meaning: A required stop of the upgrade path was left out; the next line names the version.
+    fix: Start that version first, wait for the background migrations, then go on.
+    source: gitlabhq/omnibus-gitlab files/gitlab-ctl-commands/upgrade-check.rb @440b1f835
+  - match: 'Upgrading the existing database failed and was reverted.'
+    class: data-version
+    object: postgresql
+    meaning: The bundled PostgreSQL could not be moved to its new major version.
+    fix: Free space (twice the database) and restart; GITLAB_SKIP_PG_UPGRADE=true starts with the old one for the time being.
+    source: gitlabhq/omnibus-gitlab docker/assets/init-container @440b1f835
+  - match: 'GitLab external URL must include a schema and FQDN, e.g. http://gitlab.example.com/'
+    class: setting-invalid
+    object: external_url
+    meaning: The address has no http:// or https://.
+    fix: Correct external_url in GITLAB_OMNIBUS_CONFIG or gitlab.rb.
+    source: gitlabhq/omnibus-gitlab files/gitlab-cookbooks/gitlab/libraries/gitlab_rails.rb @440b1f835
+  - match: 'Unsupported external URL scheme:'
+    class: setting-invalid
+    object: external_url
+    meaning: Only http and https are possible.
+    fix: Correct external_url.
+    source: gitlabhq/omnibus-gitlab files/gitlab-cookbooks/gitlab/libraries/gitlab_rails.rb @440b1f835
+  - match: 'initial_root_password: Length is too short, minimum is 8 characters'
+    class: setting-invalid
+    object: initial_root_password
+    meaning: The first password is too short.
+    fix: Set an initial_root_password of 8 characters or more.
+    source: gitlabhq/omnibus-gitlab files/gitlab-cookbooks/gitlab/libraries/gitlab_rails.rb @440b1f835
+  - match: 'The maximum request duration needs to be smaller than the worker timeout ({}s)'
+    class: setting-invalid
+    object: max_request_duration_seconds
+    meaning: Two time limits of gitlab.rb contradict each other.
+    fix: Make the request limit smaller than the worker timeout.
+    source: gitlabhq/omnibus-gitlab files/gitlab-cookbooks/gitlab/libraries/gitlab_rails.rb @440b1f835
+  - match: 'If this container fails to start due to permission problems try to fix it by executing:'
+    role: noise
+    meaning: Printed at every start; it matters only if a permission error follows, then run update-permissions in the container.
+  - match: 'Cleaning stale PIDs & sockets'
+    role: noise
+    meaning: Normal.
+  - match: '/proc/sys/fs/file-max: Read-only file system'
+    role: noise
+    meaning: Ordinary in a container.

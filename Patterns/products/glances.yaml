@@ -1,33 +1,34 @@
 product: glances
 images: [nicolargo/glances, joweisberg/glances]
-ready:
-  - 'Glances Web User Interface started on'
-  - 'Glances RESTful API Server started on'
-  - 'Glances XML-RPC server is running on'
-refuses:
-  - says: 'Error: Can not ran Glances Web server ({cause})'
+rules:
+  - role: ready
+    match:
+      - 'Glances Web User Interface started on'
+      - 'Glances RESTful API Server started on'
+      - 'Glances XML-RPC server is running on'
+  - match: 'Error: Can not ran Glances Web server ({cause})'
     class: setting-invalid
-    means: The web server cannot be set up; the port is not bound yet at this point.
+    meaning: The web server cannot be set up; the port is not bound yet at this point.
     fix: Correct what the line names in GLANCES_OPT or glances.conf.
     source: nicolargo/glances glances/outputs/glances_restful_api.py @92156d06
-  - says: 'Uvicorn import error. Glances cannot start in web server mode.'
+  - match: 'Uvicorn import error. Glances cannot start in web server mode.'
     class: module-missing
     object: uvicorn
-    means: The image has no web server.
+    meaning: The image has no web server.
     fix: Use an official image; both the minimal and the -full tags have the web server.
     source: nicolargo/glances glances/outputs/glances_restful_api.py @92156d06
-  - says: 'FastAPI import error: {cause}'
+  - match: 'FastAPI import error: {cause}'
     class: module-missing
     object: fastapi
-    means: The image has no web interface.
+    meaning: The image has no web interface.
     fix: Use an official image; both the minimal and the -full tags have the web server.
     source: nicolargo/glances glances/outputs/glances_restful_api.py @92156d06
-  - says: 'Server and Web server modes should not be used together'
+  - match: 'Server and Web server modes should not be used together'
     class: setting-invalid
     object: GLANCES_OPT
-    means: '-s and -w exclude each other.'
+    meaning: '-s and -w exclude each other.'
     fix: Keep -w for the browser.
     source: nicolargo/glances glances/main.py @92156d06
-harmless:
-  - says: 'Glances web server is running without'
-    why: A hint on safety; it runs.
+  - match: 'Glances web server is running without'
+    role: noise
+    meaning: A hint on safety; it runs.

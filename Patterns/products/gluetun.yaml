@@ -1,28 +1,29 @@
 product: gluetun
 images: [qmcgaw/gluetun, ghcr.io/qdm12/gluetun]
-ready:
-  - 'Initialization Sequence Completed'
-  - 'Public IP address is'
-refuses:
-  - says: 'AUTH: Received control message: AUTH_FAILED'
-    class: wrong-credentials
-    object: OPENVPN_USER
-    means: The VPN provider refuses the login.
-    fix: Use the VPN user and password of the provider, which often differ from those of its web page.
-    source: qdm12/gluetun internal/openvpn @b1193252
-  - says:
-      - 'private key is not set'
-      - 'interface address is not set'
-    class: setting-missing
-    object: WIREGUARD_PRIVATE_KEY
-    means: A setting of WireGuard is missing.
-    fix: Set WIREGUARD_PRIVATE_KEY and WIREGUARD_ADDRESSES from the file that the provider gives.
-    source: qdm12/gluetun internal/configuration/settings @b1193252
-  - says: 'checking TUN device:'
-    class: device-missing
-    object: /dev/net/tun
-    means: The container has no network device for the VPN.
-    fix: 'Add devices: [/dev/net/tun:/dev/net/tun] and cap_add: [NET_ADMIN].'
-    source: qdm12/gluetun internal/tun/tun.go @b1193252
 data:
   - {path: /gluetun}
+rules:
+  - role: ready
+    match:
+      - 'Initialization Sequence Completed'
+      - 'Public IP address is'
+  - match: 'AUTH: Received control message: AUTH_FAILED'
+    class: wrong-credentials
+    object: OPENVPN_USER
+    meaning: The VPN provider refuses the login.
+    fix: Use the VPN user and password of the provider, which often differ from those of its web page.
+    source: qdm12/gluetun internal/openvpn @b1193252
+  - class: setting-missing
+    match:
+      - 'private key is not set'
+      - 'interface address is not set'
+    object: WIREGUARD_PRIVATE_KEY
+    meaning: A setting of WireGuard is missing.
+    fix: Set WIREGUARD_PRIVATE_KEY and WIREGUARD_ADDRESSES from the file that the provider gives.
+    source: qdm12/gluetun internal/configuration/settings @b1193252
+  - match: 'checking TUN device:'
+    class: device-missing
+    object: /dev/net/tun
+    meaning: The container has no network device for the VPN.
+    fix: 'Add devices: [/dev/net/tun:/dev/net/tun] and cap_add: [NET_ADMIN].'
+    source: qdm12/gluetun internal/tun/tun.go @b1193252

@@ -1,36 +1,36 @@
 product: gotify
 images: [gotify/server, ghcr.io/gotify/server]
-ready:
-  - 'Started listening for plain connection on'
-refuses:
-  - says: 'Cannot initialize database error={cause}'
-    class: connection-refused
-    means: The database cannot be opened; the field error names the reason.
-    fix: Check kind and address of the database in the settings, and that the folder of a SQLite file can be written.
-    source: gotify/server app.go @d543a8aa
-  - says: 'Cannot create uploaded images directory'
-    class: path-not-permitted
-    object: /app/data
-    means: The data folder cannot be written.
-    fix: Give the folder mounted at /app/data to the user of the container.
-    source: gotify/server app.go @d543a8aa
-  - says: 'Cannot create plugins directory'
-    class: path-not-permitted
-    object: /app/data
-    means: The data folder cannot be written.
-    fix: Give the folder mounted at /app/data to the user of the container.
-    source: gotify/server app.go @d543a8aa
-  - says: 'CertFile and CertKey must be set to use HTTPS when LetsEncrypt is disabled'
-    class: setting-missing
-    object: GOTIFY_SERVER_SSL_CERTFILE
-    means: https is on without a certificate.
-    fix: Set both files, or set GOTIFY_SERVER_SSL_ENABLED=false behind a reverse proxy.
-    source: gotify/server runner/runner.go @d543a8aa
-  - says: "Let's Encrypt TOS must be accepted to use Let's Encrypt"
-    class: setting-missing
-    object: GOTIFY_SERVER_SSL_LETSENCRYPT_ACCEPTTOS
-    means: The terms of Let's Encrypt are not accepted.
-    fix: Set GOTIFY_SERVER_SSL_LETSENCRYPT_ACCEPTTOS=true.
-    source: gotify/server runner/runner.go @d543a8aa
 data:
   - {path: /app/data, note: 'database, images and plugins'}
+rules:
+  - match: 'Started listening for plain connection on'
+    role: ready
+  - match: 'Cannot initialize database error={cause}'
+    class: connection-refused
+    meaning: The database cannot be opened; the field error names the reason.
+    fix: Check kind and address of the database in the settings, and that the folder of a SQLite file can be written.
+    source: gotify/server app.go @d543a8aa
+  - match: 'Cannot create uploaded images directory'
+    class: path-not-permitted
+    object: /app/data
+    meaning: The data folder cannot be written.
+    fix: Give the folder mounted at /app/data to the user of the container.
+    source: gotify/server app.go @d543a8aa
+  - match: 'Cannot create plugins directory'
+    class: path-not-permitted
+    object: /app/data
+    meaning: The data folder cannot be written.
+    fix: Give the folder mounted at /app/data to the user of the container.
+    source: gotify/server app.go @d543a8aa
+  - match: 'CertFile and CertKey must be set to use HTTPS when LetsEncrypt is disabled'
+    class: setting-missing
+    object: GOTIFY_SERVER_SSL_CERTFILE
+    meaning: https is on without a certificate.
+    fix: Set both files, or set GOTIFY_SERVER_SSL_ENABLED=false behind a reverse proxy.
+    source: gotify/server runner/runner.go @d543a8aa
+  - match: "Let's Encrypt TOS must be accepted to use Let's Encrypt"
+    class: setting-missing
+    object: GOTIFY_SERVER_SSL_LETSENCRYPT_ACCEPTTOS
+    meaning: The terms of Let's Encrypt are not accepted.
+    fix: Set GOTIFY_SERVER_SSL_LETSENCRYPT_ACCEPTTOS=true.
+    source: gotify/server runner/runner.go @d543a8aa

@@ -1,90 +1,97 @@
 product: grafana
 images: [grafana/grafana, grafana/grafana-oss, grafana/grafana-enterprise, bitnami/grafana]
-ready:
-  - 'HTTP Server Listen'
-refuses:
-  - says: "GF_PATHS_DATA='{path}' is not writable."
-    class: path-not-permitted
-    object: /var/lib/grafana
-    means: The user of the image, 472, may not write the mounted folder.
-    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
-    source: grafana/grafana-docker run.sh @984f4e02; grafana/grafana Dockerfile and packaging/docker/run.sh
-  - says: "mkdir: can't create directory '{path}': Permission denied"
-    class: path-not-permitted
-    object: /var/lib/grafana/plugins
-    means: The user of the container may not create a folder, mostly the one for plugins.
-    fix: 'Let the user of the container create {path}. If it is in the data folder, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
-    source: grafana/grafana#51931
-  - says: 'attempt to write a readonly database'
-    class: path-not-permitted
-    object: /var/lib/grafana/grafana.db
-    means: The database file does not belong to the user of Grafana.
-    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
-    source: seen in public reports; grafana/grafana Dockerfile and packaging/docker/run.sh
-  - says: "GF_PATHS_CONFIG='{file}' is not readable."
-    class: path-not-permitted
-    object: '{file}'
-    means: A mounted grafana.ini may not be read.
-    fix: Let the user of the container (472 by default) read {file}; it may hold passwords, so not everybody.
-    source: grafana/grafana-docker run.sh @984f4e02
-  - says: 'Datasource provisioning error: data source not found'
-    class: setting-invalid
-    object: uid
-    means: The file gives a data source another uid than the one that the database already has for this name.
-    fix: Give the data source in the provisioning file the uid that it already has in Grafana.
-    source: seen in public reports
-  - says: 'migration failed (id = {migration})'
-    class: data-version
-    object: '{migration}'
-    means: The database could not be brought to this version; the rest of the line says why.
-    fix: Copy the database before you change anything, then correct what the line names.
-    source: seen in public reports
-  - says: 'Datasource provisioning error: datasource.yaml config is invalid. Only one datasource per organization can be marked as default'
-    class: setting-invalid
-    object: provisioning
-    means: 'Two provisioned data sources have isDefault: true.'
-    fix: Keep it on one. Other provisioning errors have the same beginning and name the file.
-    source: grafana/grafana
-  - says: 'listen tcp {address}: bind: address already in use'
-    class: port-taken
-    object: '3000'
-    means: The port is in use in this network namespace.
-    fix: 'Remove network_mode: host, or set GF_SERVER_HTTP_PORT.'
-    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
-  - says: 'database is locked'
-    class: data-locked
-    object: /var/lib/grafana/grafana.db
-    means: Two writers use the SQLite file at once, or it lies on a network disk.
-    fix: Run one Grafana on it and keep it on a local disk; for more, use PostgreSQL or MySQL.
-    source: grafana/grafana
-  - says: 'database disk image is malformed'
-    class: data-damaged
-    object: /var/lib/grafana/grafana.db
-    means: The SQLite file is damaged, mostly after a full disk or a hard stop.
-    fix: Stop the container, keep a copy of grafana.db, and restore a backup of it.
-    source: grafana/grafana
-harmless:
-  - says:
-      - "can't read datasource provisioning files from directory{}no such file or directory"
-      - "no such file or directory{}can't read datasource provisioning files from directory"
-    why: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
-  - says:
-      - "can't read dashboard provisioning files from directory{}no such file or directory"
-      - "no such file or directory{}can't read dashboard provisioning files from directory"
-    why: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
-  - says: 'Database locked, sleeping then retrying'
-    why: It waits for another writer and goes on.
-  - says:
-      - 'Failed to read plugin provisioning files from directory{}no such file or directory'
-      - 'no such file or directory{}Failed to read plugin provisioning files from directory'
-    why: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
-  - says:
-      - "can't read alert notification provisioning files from directory{}no such file or directory"
-      - "no such file or directory{}can't read alert notification provisioning files from directory"
-    why: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
-  - says:
-      - 'Failed to look up user based on cookie{}user token not found'
-      - 'user token not found{}Failed to look up user based on cookie'
-    why: An old login ended.
 data:
   - {path: /var/lib/grafana, uid: 472, note: group 0}
+rules:
+  - match: 'HTTP Server Listen'
+    role: ready
+  - match: "GF_PATHS_DATA='{path}' is not writable."
+    class: path-not-permitted
+    object: /var/lib/grafana
+    meaning: The user of the image, 472, may not write the mounted folder.
+    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
+    source: grafana/grafana-docker run.sh @984f4e02; grafana/grafana Dockerfile and packaging/docker/run.sh
+  - match: "mkdir: can't create directory '{path}': Permission denied"
+    class: path-not-permitted
+    object: /var/lib/grafana/plugins
+    meaning: The user of the container may not create a folder, mostly the one for plugins.
+    fix: 'Let the user of the container create {path}. If it is in the data folder, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
+    source: grafana/grafana#51931
+  - match: 'attempt to write a readonly database'
+    class: path-not-permitted
+    object: /var/lib/grafana/grafana.db
+    meaning: The database file does not belong to the user of Grafana.
+    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
+    source: seen in public reports; grafana/grafana Dockerfile and packaging/docker/run.sh
+  - match: "GF_PATHS_CONFIG='{file}' is not readable."
+    class: path-not-permitted
+    object: '{file}'
+    meaning: A mounted grafana.ini may not be read.
+    fix: Let the user of the container (472 by default) read {file}; it may hold passwords, so not everybody.
+    source: grafana/grafana-docker run.sh @984f4e02
+  - match: 'Datasource provisioning error: data source not found'
+    class: setting-invalid
+    object: uid
+    meaning: The file gives a data source another uid than the one that the database already has for this name.
+    fix: Give the data source in the provisioning file the uid that it already has in Grafana.
+    source: seen in public reports
+  - match: 'migration failed (id = {migration})'
+    class: data-version
+    object: '{migration}'
+    meaning: The database could not be brought to this version; the rest of the line says why.
+    fix: Copy the database before you change anything, then correct what the line names.
+    source: seen in public reports
+  - match: 'Datasource provisioning error: datasource.yaml config is invalid. Only one datasource per organization can be marked as default'
+    class: setting-invalid
+    object: provisioning
+    meaning: 'Two provisioned data sources have isDefault: true.'
+    fix: Keep it on one. Other provisioning errors have the same beginning and name the file.
+    source: grafana/grafana
+  - match: 'listen tcp {address}: bind: address already in use'
+    class: port-taken
+    object: '3000'
+    meaning: The port is in use in this network namespace.
+    fix: 'Remove network_mode: host, or set GF_SERVER_HTTP_PORT.'
+    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
+  - match: 'database is locked'
+    class: data-locked
+    any-program: true
+    object: /var/lib/grafana/grafana.db
+    meaning: Two writers use the SQLite file at once, or it lies on a network disk.
+    fix: Run one Grafana on it and keep it on a local disk; for more, use PostgreSQL or MySQL.
+    source: grafana/grafana
+  - match: 'database disk image is malformed'
+    class: data-damaged
+    any-program: true
+    object: /var/lib/grafana/grafana.db
+    meaning: The SQLite file is damaged, mostly after a full disk or a hard stop.
+    fix: Stop the container, keep a copy of grafana.db, and restore a backup of it.
+    source: grafana/grafana
+  - role: noise
+    match:
+      - "can't read datasource provisioning files from directory{}no such file or directory"
+      - "no such file or directory{}can't read datasource provisioning files from directory"
+    meaning: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
+  - role: noise
+    match:
+      - "can't read dashboard provisioning files from directory{}no such file or directory"
+      - "no such file or directory{}can't read dashboard provisioning files from directory"
+    meaning: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
+  - match: 'Database locked, sleeping then retrying'
+    role: noise
+    meaning: It waits for another writer and goes on.
+  - role: noise
+    match:
+      - 'Failed to read plugin provisioning files from directory{}no such file or directory'
+      - 'no such file or directory{}Failed to read plugin provisioning files from directory'
+    meaning: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
+  - role: noise
+    match:
+      - "can't read alert notification provisioning files from directory{}no such file or directory"
+      - "no such file or directory{}can't read alert notification provisioning files from directory"
+    meaning: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
+  - role: noise
+    match:
+      - 'Failed to look up user based on cookie{}user token not found'
+      - 'user token not found{}Failed to look up user based on cookie'
+    meaning: An old login ended.

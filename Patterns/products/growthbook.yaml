@@ -1,38 +1,38 @@
 product: growthbook
 images: [growthbook/growthbook]
-ready:
-  - 'Back-end is running at http'
-refuses:
-  - says: 'Failed to connect to MongoDB after retrying'
+rules:
+  - match: 'Back-end is running at http'
+    role: ready
+  - match: 'Failed to connect to MongoDB after retrying'
     class: connection-refused
     object: MONGODB_URI
-    means: MongoDB does not answer or refuses the login.
+    meaning: MongoDB does not answer or refuses the login.
     fix: 'Use its service name in MONGODB_URI, with ?authSource=admin for the root user.'
     source: growthbook/growthbook packages/back-end/src/init/mongo.ts @8f1db445
-  - says: 'Missing MONGODB_URI or required alternate environment variables'
+  - match: 'Missing MONGODB_URI or required alternate environment variables'
     class: setting-missing
     object: MONGODB_URI
-    means: The address of the database is missing.
+    meaning: The address of the database is missing.
     fix: Set MONGODB_URI.
     source: growthbook/growthbook packages/back-end/src/util/secrets.ts @8f1db445
-  - says: 'Cannot use JWT_SECRET=dev in production.'
+  - match: 'Cannot use JWT_SECRET=dev in production.'
     class: setting-missing
     object: JWT_SECRET
-    means: The secret for the logins is missing.
+    meaning: The secret for the logins is missing.
     fix: Set JWT_SECRET to a long random text.
     source: growthbook/growthbook packages/back-end/src/util/secrets.ts @8f1db445
-  - says: 'Cannot use ENCRYPTION_KEY=dev in production.'
+  - match: 'Cannot use ENCRYPTION_KEY=dev in production.'
     class: setting-missing
     object: ENCRYPTION_KEY
-    means: The key for the passwords of data sources is missing.
+    meaning: The key for the passwords of data sources is missing.
     fix: Set ENCRYPTION_KEY to a long random text and keep it.
     source: growthbook/growthbook packages/back-end/src/util/secrets.ts @8f1db445
-  - says: 'Local uploads directory "{path}" is not writable'
+  - match: 'Local uploads directory "{path}" is not writable'
     class: path-not-permitted
     object: '{path}'
-    means: Pictures cannot be saved.
+    meaning: Pictures cannot be saved.
     fix: Give the mounted folder to uid 1000.
     source: growthbook/growthbook packages/back-end/src/init/uploads.ts @8f1db445
-harmless:
-  - says: 'Failed to connect to MongoDB. Retrying with field remapping'
-    why: It tries once more with another form of the address.
+  - match: 'Failed to connect to MongoDB. Retrying with field remapping'
+    role: noise
+    meaning: It tries once more with another form of the address.

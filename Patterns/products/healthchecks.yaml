@@ -1,31 +1,32 @@
 product: healthchecks
 images: [healthchecks/healthchecks, lscr.io/linuxserver/healthchecks, linuxserver/healthchecks]
-ready:
-  - 'spawned uWSGI worker'
-refuses:
-  - says: 'Invalid HTTP_HOST header: {host}.'
-    class: refused-by-policy
-    object: ALLOWED_HOSTS
-    means: The name in the address is not allowed.
-    fix: If {host} is your own name, add it to ALLOWED_HOSTS and set SITE_ROOT to the public address.
-    source: django/django django/http/request.py
-  - says: 'The hostname in settings.SITE_ROOT is not found in settings.ALLOWED_HOSTS'
-    class: refused-by-policy
-    object: ALLOWED_HOSTS
-    means: SITE_ROOT names a host that is not allowed.
-    fix: Add the host of SITE_ROOT to ALLOWED_HOSTS.
-    source: healthchecks/healthchecks hc/api/apps.py @29b5ec25
-  - says: "Unexpected value {name}={value}, use 'True' or 'False'"
-    class: setting-invalid
-    object: '{name}'
-    means: The switch is written in another way.
-    fix: 'Write {name}=True or {name}=False.'
-    source: healthchecks/healthchecks hc/settings.py @29b5ec25
-  - says: 'Error reading {name}_FILE ({file})'
-    class: file-missing
-    object: '{file}'
-    means: The file of a secret is not in the container.
-    fix: 'Mount the secret at {file}, or set {name} itself.'
-    source: healthchecks/healthchecks hc/settings.py @29b5ec25
 data:
   - {path: /config, note: 'image of linuxserver; else DB_NAME names the SQLite file'}
+rules:
+  - match: 'spawned uWSGI worker'
+    role: ready
+    any-program: true
+  - match: 'Invalid HTTP_HOST header: {host}.'
+    class: refused-by-policy
+    object: ALLOWED_HOSTS
+    meaning: The name in the address is not allowed.
+    fix: If {host} is your own name, add it to ALLOWED_HOSTS and set SITE_ROOT to the public address.
+    source: django/django django/http/request.py
+  - match: 'The hostname in settings.SITE_ROOT is not found in settings.ALLOWED_HOSTS'
+    class: refused-by-policy
+    object: ALLOWED_HOSTS
+    meaning: SITE_ROOT names a host that is not allowed.
+    fix: Add the host of SITE_ROOT to ALLOWED_HOSTS.
+    source: healthchecks/healthchecks hc/api/apps.py @29b5ec25
+  - match: "Unexpected value {name}={value}, use 'True' or 'False'"
+    class: setting-invalid
+    object: '{name}'
+    meaning: The switch is written in another way.
+    fix: 'Write {name}=True or {name}=False.'
+    source: healthchecks/healthchecks hc/settings.py @29b5ec25
+  - match: 'Error reading {name}_FILE ({file})'
+    class: file-missing
+    object: '{file}'
+    meaning: The file of a secret is not in the container.
+    fix: 'Mount the secret at {file}, or set {name} itself.'
+    source: healthchecks/healthchecks hc/settings.py @29b5ec25

@@ -1,36 +1,37 @@
 product: home-assistant
 images: [ghcr.io/home-assistant/home-assistant, homeassistant/home-assistant]
-ready:
-  - 'Home Assistant initialized in {}s'
-refuses:
-  - says: 'your HTTP integration is not set-up for reverse proxies'
-    class: refused-by-policy
-    object: trusted_proxies
-    means: Requests through a proxy are refused with 400.
-    fix: If the address in the line is your own proxy, set use_x_forwarded_for and add that address to trusted_proxies in configuration.yaml.
-    source: seen in public reports
-  - says: 'Fatal Error: Unable to find specified configuration directory {path}'
-    class: file-missing
-    object: /config
-    means: The configuration folder is not mounted.
-    fix: Mount a folder at /config.
-    source: home-assistant/core homeassistant/__main__.py @00664ac601a9
-  - says: "Invalid config for '{integration}' at {file}, line {line}"
-    class: setting-invalid
-    object: '{integration}'
-    means: That part of the configuration is refused and not loaded.
-    fix: Correct {file}, line {line}.
-    source: home-assistant/core
-  - says: 'Activating recovery mode'
-    class: setting-invalid
-    object: configuration.yaml
-    means: The configuration cannot be used, and only a reduced page starts.
-    fix: Correct the error that stands before the line.
-    source: seen in public reports
-harmless:
-  - says: 'We found a custom integration {} which has not been tested by Home Assistant'
-    why: Said of every integration of others.
-  - says: 'Login attempt or request with invalid authentication'
-    why: Somebody typed a wrong password, or an old app asks with an old token.
 data:
   - {path: /config}
+rules:
+  - match: 'Home Assistant initialized in {}s'
+    role: ready
+  - match: 'your HTTP integration is not set-up for reverse proxies'
+    class: refused-by-policy
+    object: trusted_proxies
+    meaning: Requests through a proxy are refused with 400.
+    fix: If the address in the line is your own proxy, set use_x_forwarded_for and add that address to trusted_proxies in configuration.yaml.
+    source: seen in public reports
+  - match: 'Fatal Error: Unable to find specified configuration directory {path}'
+    class: file-missing
+    object: /config
+    meaning: The configuration folder is not mounted.
+    fix: Mount a folder at /config.
+    source: home-assistant/core homeassistant/__main__.py @00664ac601a9
+  - match: "Invalid config for '{integration}' at {file}, line {line}"
+    class: setting-invalid
+    object: '{integration}'
+    meaning: That part of the configuration is refused and not loaded.
+    fix: Correct {file}, line {line}.
+    source: home-assistant/core
+  - match: 'Activating recovery mode'
+    class: setting-invalid
+    object: configuration.yaml
+    meaning: The configuration cannot be used, and only a reduced page starts.
+    fix: Correct the error that stands before the line.
+    source: seen in public reports
+  - match: 'We found a custom integration {} which has not been tested by Home Assistant'
+    role: noise
+    meaning: Said of every integration of others.
+  - match: 'Login attempt or request with invalid authentication'
+    role: noise
+    meaning: Somebody typed a wrong password, or an old app asks with an old token.

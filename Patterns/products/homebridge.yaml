@@ -1,52 +1,52 @@
 product: homebridge
 images: [homebridge/homebridge, ghcr.io/homebridge/homebridge, oznu/homebridge]
-ready:
-  - 'Homebridge v{} (HAP v{}) ({}) is running on port'
-refuses:
-  - says: 'bind EADDRINUSE 0.0.0.0:5353'
-    class: port-taken
-    object: '5353/udp'
-    means: Another mDNS service, mostly the host's Avahi, has this port for itself.
-    fix: 'Set bridge: advertiser: to ciao or avahi as it fits the host, or stop Avahi on the host if nothing needs it.'
-    source: homebridge/docker-homebridge#107
-  - says: 'Error: dns service error: unknown'
-    class: connection-refused
-    object: avahi-daemon
-    means: The mDNS service cannot be asked.
-    fix: Set ENABLE_AVAHI=1, or choose ciao as advertiser in the settings.
-    source: homebridge/docker-homebridge#5
-  - says: 'There was a problem reading your config.json file.'
-    class: setting-invalid
-    object: config.json
-    means: The file of the settings is no valid JSON.
-    fix: Correct it or put back a copy from the backups folder; the error below names the place.
-    source: homebridge/homebridge src/server.ts @50f91541
-  - says: 'No plugin was found for the platform "{name}" in your config.json.'
-    class: module-missing
-    object: '{name}'
-    means: The plugin of this platform is not installed.
-    fix: Install it on the page Plugins, or remove the platform from config.json.
-    source: homebridge/homebridge src/pluginManager.ts @50f91541
-  - says: 'No plugin was found for the accessory "{name}" in your config.json.'
-    class: module-missing
-    object: '{name}'
-    means: The plugin of this accessory is not installed.
-    fix: Install it on the page Plugins, or remove the accessory from config.json.
-    source: homebridge/homebridge src/pluginManager.ts @50f91541
-  - says: 'ERROR LOADING PLUGIN {name}:'
-    class: module-missing
-    object: '{name}'
-    means: A plugin cannot be loaded; the lines after it say why.
-    fix: Update or reinstall it on the page Plugins.
-    source: homebridge/homebridge src/pluginManager.ts @50f91541
-  - says: 'Must be 6 pairs of colon-separated hexadecimal chars (A-F 0-9), like a MAC address.'
-    class: setting-invalid
-    object: username
-    means: The name of a bridge has the wrong form.
-    fix: 'Write bridge: username: like CC:22:3D:E3:CE:30, with another one for each bridge.'
-    source: homebridge/homebridge src/server.ts @50f91541
-harmless:
-  - says: 'This plugin slows down Homebridge.{}was slow to respond'
-    why: One plugin answered late, but it answered.
 data:
   - {path: /homebridge}
+rules:
+  - match: 'Homebridge v{} (HAP v{}) ({}) is running on port'
+    role: ready
+  - match: 'bind EADDRINUSE 0.0.0.0:5353'
+    class: port-taken
+    object: '5353/udp'
+    meaning: Another mDNS service, mostly the host's Avahi, has this port for itself.
+    fix: 'Set bridge: advertiser: to ciao or avahi as it fits the host, or stop Avahi on the host if nothing needs it.'
+    source: homebridge/docker-homebridge#107
+  - match: 'Error: dns service error: unknown'
+    class: connection-refused
+    object: avahi-daemon
+    meaning: The mDNS service cannot be asked.
+    fix: Set ENABLE_AVAHI=1, or choose ciao as advertiser in the settings.
+    source: homebridge/docker-homebridge#5
+  - match: 'There was a problem reading your config.json file.'
+    class: setting-invalid
+    object: config.json
+    meaning: The file of the settings is no valid JSON.
+    fix: Correct it or put back a copy from the backups folder; the error below names the place.
+    source: homebridge/homebridge src/server.ts @50f91541
+  - match: 'No plugin was found for the platform "{name}" in your config.json.'
+    class: module-missing
+    object: '{name}'
+    meaning: The plugin of this platform is not installed.
+    fix: Install it on the page Plugins, or remove the platform from config.json.
+    source: homebridge/homebridge src/pluginManager.ts @50f91541
+  - match: 'No plugin was found for the accessory "{name}" in your config.json.'
+    class: module-missing
+    object: '{name}'
+    meaning: The plugin of this accessory is not installed.
+    fix: Install it on the page Plugins, or remove the accessory from config.json.
+    source: homebridge/homebridge src/pluginManager.ts @50f91541
+  - match: 'ERROR LOADING PLUGIN {name}:'
+    class: module-missing
+    object: '{name}'
+    meaning: A plugin cannot be loaded; the lines after it say why.
+    fix: Update or reinstall it on the page Plugins.
+    source: homebridge/homebridge src/pluginManager.ts @50f91541
+  - match: 'Must be 6 pairs of colon-separated hexadecimal chars (A-F 0-9), like a MAC address.'
+    class: setting-invalid
+    object: username
+    meaning: The name of a bridge has the wrong form.
+    fix: 'Write bridge: username: like CC:22:3D:E3:CE:30, with another one for each bridge.'
+    source: homebridge/homebridge src/server.ts @50f91541
+  - match: 'This plugin slows down Homebridge.{}was slow to respond'
+    role: noise
+    meaning: One plugin answered late, but it answered.

@@ -1,68 +1,70 @@
 product: immich
 images: [ghcr.io/immich-app/immich-server, ghcr.io/immich-app/immich-machine-learning, altran1502/immich-server]
-ready:
-  - 'Immich Server is listening on {} [v{}] [{}]'
-  - 'Machine learning server became healthy ({}).'
-refuses:
-  - says: 'Failed to read: "{path} ({}) -'
-    class: file-missing
-    object: '{path}'
-    means: A marker file that was written before is gone, so the upload folder is not the one of earlier starts.
-    fix: Point UPLOAD_LOCATION to the old folder again; do not only create the file, or photos look lost.
-    source: immich-app/immich server/src/services/storage.service.ts @075726c89866
-  - says: 'Failed to create "{path} -'
-    class: path-not-permitted
-    object: '{path}'
-    means: The server may not write in the upload folder.
-    fix: Check that the disk of UPLOAD_LOCATION has room, that it is not mounted read-only, and that the user of the container may write there.
-    source: immich-app/immich server/src/services/storage.service.ts @075726c89866
-  - says: 'Failed to write "{path} -'
-    class: path-not-permitted
-    object: '{path}'
-    means: One folder of the upload location cannot be written.
-    fix: Check that the disk of that folder has room, that it is not mounted read-only, and that the user of the container may write there.
-    source: immich-app/immich server/src/services/storage.service.ts @075726c89866
-  - says: 'The {name} extension is not available in this Postgres instance.'
-    class: module-missing
-    object: '{name}'
-    means: The database is a plain PostgreSQL without the vector extension.
-    fix: Use the database image from Immich's own compose file (it has VectorChord), with the same major version as the data.
-    source: immich-app/immich server/src/services/database.service.ts @055036cb7904
-  - says: 'The {name} extension version is {version}, but Immich only supports {range}.'
-    class: protocol-mismatch
-    object: '{version}'
-    means: The extension in the database image is too old or too new.
-    fix: Take the database image tag that belongs to this Immich release.
-    source: immich-app/immich server/src/services/database.service.ts @055036cb7904
-  - says: 'The database currently has {name} {installed} activated, but the Postgres instance only has {available} available.'
-    class: data-version
-    object: '{installed}'
-    means: The database image was changed to one with an older extension.
-    fix: Go back to the newer database image.
-    source: immich-app/immich server/src/services/database.service.ts @055036cb7904
-  - says: 'Failed to activate {name} extension.'
-    class: path-not-permitted
-    object: '{name}'
-    means: The database user may not create extensions.
-    fix: Let a superuser run the statement that the log shows.
-    source: immich-app/immich server/src/services/database.service.ts @055036cb7904
-  - says: 'Invalid PostgreSQL version. Found {version}, but needed {range}. Please use a supported version.'
-    class: protocol-mismatch
-    object: '{version}'
-    means: The PostgreSQL major version is not supported.
-    fix: Use 14 or later; move the data with dump and restore, not by changing the tag.
-    source: immich-app/immich server/src/services/database.service.ts @055036cb7904; PostgreSQL manual, Upgrading a PostgreSQL Cluster
-  - says: 'Detected an inconsistent media location.'
-    class: setting-invalid
-    object: IMMICH_MEDIA_LOCATION
-    means: The paths in the database do not begin with the folder that is mounted now.
-    fix: Mount the library at the path that it had before (/usr/src/app/upload or /data).
-    source: immich-app/immich server/src/services/storage.service.ts @075726c89866
-harmless:
-  - says: 'Found existing mount file, skipping creation'
-    why: Normal after a restored database.
-  - says: 'The {} extension is no longer needed, but could not be dropped.'
-    why: The old vector extension stays; nothing breaks.
 data:
   - {path: /data}
   - {path: /usr/src/app/upload, note: older releases}
+rules:
+  - role: ready
+    match:
+      - 'Immich Server is listening on {} [v{}] [{}]'
+      - 'Machine learning server became healthy ({}).'
+  - match: 'Failed to read: "{path} ({}) -'
+    class: file-missing
+    object: '{path}'
+    meaning: A marker file that was written before is gone, so the upload folder is not the one of earlier starts.
+    fix: Point UPLOAD_LOCATION to the old folder again; do not only create the file, or photos look lost.
+    source: immich-app/immich server/src/services/storage.service.ts @075726c89866
+  - match: 'Failed to create "{path} -'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The server may not write in the upload folder.
+    fix: Check that the disk of UPLOAD_LOCATION has room, that it is not mounted read-only, and that the user of the container may write there.
+    source: immich-app/immich server/src/services/storage.service.ts @075726c89866
+  - match: 'Failed to write "{path} -'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: One folder of the upload location cannot be written.
+    fix: Check that the disk of that folder has room, that it is not mounted read-only, and that the user of the container may write there.
+    source: immich-app/immich server/src/services/storage.service.ts @075726c89866
+  - match: 'The {name} extension is not available in this Postgres instance.'
+    class: module-missing
+    object: '{name}'
+    meaning: The database is a plain PostgreSQL without the vector extension.
+    fix: Use the database image from Immich's own compose file (it has VectorChord), with the same major version as the data.
+    source: immich-app/immich server/src/services/database.service.ts @055036cb7904
+  - match: 'The {name} extension version is {version}, but Immich only supports {range}.'
+    class: protocol-mismatch
+    object: '{version}'
+    meaning: The extension in the database image is too old or too new.
+    fix: Take the database image tag that belongs to this Immich release.
+    source: immich-app/immich server/src/services/database.service.ts @055036cb7904
+  - match: 'The database currently has {name} {installed} activated, but the Postgres instance only has {available} available.'
+    class: data-version
+    object: '{installed}'
+    meaning: The database image was changed to one with an older extension.
+    fix: Go back to the newer database image.
+    source: immich-app/immich server/src/services/database.service.ts @055036cb7904
+  - match: 'Failed to activate {name} extension.'
+    class: path-not-permitted
+    object: '{name}'
+    meaning: The database user may not create extensions.
+    fix: Let a superuser run the statement that the log shows.
+    source: immich-app/immich server/src/services/database.service.ts @055036cb7904
+  - match: 'Invalid PostgreSQL version. Found {version}, but needed {range}. Please use a supported version.'
+    class: protocol-mismatch
+    object: '{version}'
+    meaning: The PostgreSQL major version is not supported.
+    fix: Use 14 or later; move the data with dump and restore, not by changing the tag.
+    source: immich-app/immich server/src/services/database.service.ts @055036cb7904; PostgreSQL manual, Upgrading a PostgreSQL Cluster
+  - match: 'Detected an inconsistent media location.'
+    class: setting-invalid
+    object: IMMICH_MEDIA_LOCATION
+    meaning: The paths in the database do not begin with the folder that is mounted now.
+    fix: Mount the library at the path that it had before (/usr/src/app/upload or /data).
+    source: immich-app/immich server/src/services/storage.service.ts @075726c89866
+  - match: 'Found existing mount file, skipping creation'
+    role: noise
+    meaning: Normal after a restored database.
+  - match: 'The {} extension is no longer needed, but could not be dropped.'
+    role: noise
+    meaning: The old vector extension stays; nothing breaks.

@@ -1,35 +1,35 @@
 product: jaeger
 images: [jaegertracing/all-in-one, jaegertracing/jaeger, jaegertracing/jaeger-collector, jaegertracing/jaeger-query]
-ready:
-  - 'Everything is ready. Begin running and processing data.'
-refuses:
-  - says: "'{section}' has invalid keys: {keys}"
+data:
+  - {path: /badger, note: only with badger; memory is the default and is lost at a restart}
+rules:
+  - match: 'Everything is ready. Begin running and processing data.'
+    role: ready
+  - match: "'{section}' has invalid keys: {keys}"
     class: setting-invalid
-    means: The configuration (version 2) has unknown words.
+    meaning: The configuration (version 2) has unknown words.
     fix: Correct them; version 2 takes a YAML file of the collector's form, not the old flags.
     source: go-viper/mapstructure mapstructure.go @6ffa40ae
-  - says: 'unknown storage type'
+  - match: 'unknown storage type'
     class: setting-invalid
     object: SPAN_STORAGE_TYPE
-    means: SPAN_STORAGE_TYPE (version 1) has another value than memory, cassandra, elasticsearch, badger, grpc or kafka.
+    meaning: SPAN_STORAGE_TYPE (version 1) has another value than memory, cassandra, elasticsearch, badger, grpc or kafka.
     fix: Correct SPAN_STORAGE_TYPE.
     versions: "=1"
     source: jaegertracing/jaeger internal/storage/v1/factory/factory.go @v1.76.0
-  - says: 'cannot find storage factory: {cause}'
+  - match: 'cannot find storage factory: {cause}'
     class: connection-refused
-    means: The configuration of version 2 names a storage that is not defined.
+    meaning: The configuration of version 2 names a storage that is not defined.
     fix: Use the same name under jaeger_storage backends and in the exporter and query.
     source: jaegertracing/jaeger cmd/jaeger/internal/exporters/storageexporter/exporter.go @8498073f
-  - says: 'Error Creating Dir: "{path}"'
+  - match: 'Error Creating Dir: "{path}"'
     class: path-not-permitted
     object: /badger
-    means: The user 10001 may not write the folder for badger.
+    meaning: The user 10001 may not write the folder for badger.
     fix: Give the mounted folder to the user of the container (10001 by default); a new named volume belongs to root and needs that too.
     source: dgraph-io/badger db.go @34dba21b
-  - says: 'listen tcp {address}: bind: address already in use'
+  - match: 'listen tcp {address}: bind: address already in use'
     class: port-taken
-    means: Its port is already in use.
+    meaning: Its port is already in use.
     fix: 'Remove network_mode: host, or stop the program that has this port.'
     source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
-data:
-  - {path: /badger, note: only with badger; memory is the default and is lost at a restart}

@@ -1,70 +1,71 @@
 product: jellyfin
 images: [jellyfin/jellyfin, lscr.io/linuxserver/jellyfin, ghcr.io/jellyfin/jellyfin]
-ready:
-  - 'Startup complete'
-refuses:
-  - says: "Access to the path '{path}' is denied"
-    class: path-not-permitted
-    object: '{path}'
-    means: 'The folder belongs to another user than the user: of the service.'
-    fix: 'Let the uid in user: use {path}. Change the owner only of the config and cache folders; media need only be readable.'
-    source: dotnet/runtime
-  - says: 'Kestrel failed to start! This is most likely due to an invalid address or port bind - correct your bind configuration in network.xml and try again'
-    class: port-taken
-    object: '8096'
-    means: The port is in use or the bind address is not one of the container.
-    fix: Free the port when the network is the host's, or correct the address in network.xml in the config volume.
-    source: jellyfin/jellyfin Jellyfin.Server/Program.cs @c3ed1407ca
-  - says: 'The server is expected to host the web client, but the provided content directory is either invalid or empty: {path}'
-    class: file-missing
-    object: '{path}'
-    means: The web files are missing from the image or hidden by a mount.
-    fix: Take away the mount over that folder, or pull the image again.
-    source: jellyfin/jellyfin Jellyfin.Server/Program.cs @c3ed1407ca
-  - says: 'The path `{path}` has insufficient free space. Available: {}, Required: {needed}'
-    class: disk-full
-    object: '{path}'
-    means: The volume has less than 2 GB free, and the server refuses to start.
-    fix: Free space on the disk of the config or cache volume.
-    versions: ">=10.11"
-    source: jellyfin/jellyfin Jellyfin.Server.Implementations/StorageHelpers/StorageHelper.cs @c3ed1407ca
-  - says: 'Your database does not meet the required standard. Only upgrades from server version 10.9.11 or above are supported.'
-    class: data-version
-    object: library.db
-    means: The data is too old for a direct upgrade.
-    fix: Start 10.10.7 once on this volume, then the newer version; keep a backup.
-    versions: ">=10.11"
-    source: jellyfin/jellyfin Jellyfin.Server/Migrations/Routines/20250420193000_MigrateLibraryDbCompatibilityCheck.cs @c3ed1407ca
-  - says: 'Expected to find only {marker} but found marker for {other}.'
-    class: setting-invalid
-    object: '{other}'
-    means: Two Jellyfin folders (for example config and cache) are set to the same place.
-    fix: Give each folder its own mount.
-    versions: ">=10.11"
-    source: jellyfin/jellyfin Emby.Server.Implementations/AppBase/BaseApplicationPaths.cs @c3ed1407ca
-  - says: 'Failed to find valid ffmpeg'
-    class: module-missing
-    object: ffmpeg
-    means: No usable ffmpeg is at the configured path.
-    fix: Clear the ffmpeg path in encoding.xml or unset JELLYFIN_FFMPEG, so that the one of the image is used.
-    source: jellyfin/jellyfin Emby.Server.Implementations/ApplicationHost.cs @c3ed1407ca
-  - says: "Certificate file '{path}' does not exist."
-    class: file-missing
-    object: '{path}'
-    means: The https certificate of network.xml is not in the container.
-    fix: Mount it at that path or switch https off.
-    source: jellyfin/jellyfin Emby.Server.Implementations/ApplicationHost.cs @c3ed1407ca
-  - says: 'Failed to apply migrations{cause}'
-    class: data-version
-    object: jellyfin.db
-    means: The database could not be migrated.
-    fix: Read the reason in the line, and copy the config folder before you change it.
-    source: jellyfin/jellyfin Jellyfin.Server/Migrations/JellyfinMigrationService.cs @c3ed1407ca
-harmless:
-  - says: 'I-frame image extraction failed, will attempt standard way.'
-    why: Another way is tried for that video.
-  - says: 'FFmpeg: Skipping FFmpeg Validation due to FFmpeg:novalidation set to true'
-    why: You switched the check off.
 data:
   - {path: /config, note: 'uid: user of the container'}
   - {path: /cache, note: 'uid: user of the container'}
+rules:
+  - match: 'Startup complete'
+    role: ready
+  - match: "Access to the path '{path}' is denied"
+    class: path-not-permitted
+    object: '{path}'
+    meaning: 'The folder belongs to another user than the user: of the service.'
+    fix: 'Let the uid in user: use {path}. Change the owner only of the config and cache folders; media need only be readable.'
+    source: dotnet/runtime
+  - match: 'Kestrel failed to start! This is most likely due to an invalid address or port bind - correct your bind configuration in network.xml and try again'
+    class: port-taken
+    object: '8096'
+    meaning: The port is in use or the bind address is not one of the container.
+    fix: Free the port when the network is the host's, or correct the address in network.xml in the config volume.
+    source: jellyfin/jellyfin Jellyfin.Server/Program.cs @c3ed1407ca
+  - match: 'The server is expected to host the web client, but the provided content directory is either invalid or empty: {path}'
+    class: file-missing
+    object: '{path}'
+    meaning: The web files are missing from the image or hidden by a mount.
+    fix: Take away the mount over that folder, or pull the image again.
+    source: jellyfin/jellyfin Jellyfin.Server/Program.cs @c3ed1407ca
+  - match: 'The path `{path}` has insufficient free space. Available: {}, Required: {needed}'
+    class: disk-full
+    object: '{path}'
+    meaning: The volume has less than 2 GB free, and the server refuses to start.
+    fix: Free space on the disk of the config or cache volume.
+    versions: ">=10.11"
+    source: jellyfin/jellyfin Jellyfin.Server.Implementations/StorageHelpers/StorageHelper.cs @c3ed1407ca
+  - match: 'Your database does not meet the required standard. Only upgrades from server version 10.9.11 or above are supported.'
+    class: data-version
+    object: library.db
+    meaning: The data is too old for a direct upgrade.
+    fix: Start 10.10.7 once on this volume, then the newer version; keep a backup.
+    versions: ">=10.11"
+    source: jellyfin/jellyfin Jellyfin.Server/Migrations/Routines/20250420193000_MigrateLibraryDbCompatibilityCheck.cs @c3ed1407ca
+  - match: 'Expected to find only {marker} but found marker for {other}.'
+    class: setting-invalid
+    object: '{other}'
+    meaning: Two Jellyfin folders (for example config and cache) are set to the same place.
+    fix: Give each folder its own mount.
+    versions: ">=10.11"
+    source: jellyfin/jellyfin Emby.Server.Implementations/AppBase/BaseApplicationPaths.cs @c3ed1407ca
+  - match: 'Failed to find valid ffmpeg'
+    class: module-missing
+    object: ffmpeg
+    meaning: No usable ffmpeg is at the configured path.
+    fix: Clear the ffmpeg path in encoding.xml or unset JELLYFIN_FFMPEG, so that the one of the image is used.
+    source: jellyfin/jellyfin Emby.Server.Implementations/ApplicationHost.cs @c3ed1407ca
+  - match: "Certificate file '{path}' does not exist."
+    class: file-missing
+    object: '{path}'
+    meaning: The https certificate of network.xml is not in the container.
+    fix: Mount it at that path or switch https off.
+    source: jellyfin/jellyfin Emby.Server.Implementations/ApplicationHost.cs @c3ed1407ca
+  - match: 'Failed to apply migrations{cause}'
+    class: data-version
+    object: jellyfin.db
+    meaning: The database could not be migrated.
+    fix: Read the reason in the line, and copy the config folder before you change it.
+    source: jellyfin/jellyfin Jellyfin.Server/Migrations/JellyfinMigrationService.cs @c3ed1407ca
+  - match: 'I-frame image extraction failed, will attempt standard way.'
+    role: noise
+    meaning: Another way is tried for that video.
+  - match: 'FFmpeg: Skipping FFmpeg Validation due to FFmpeg:novalidation set to true'
+    role: noise
+    meaning: You switched the check off.

@@ -1,60 +1,61 @@
 product: jenkins
 images: [jenkins/jenkins]
-ready:
-  - 'Jenkins is fully up and running'
-refuses:
-  - says: 'Can not write to {file}. Wrong volume permissions?'
-    class: path-not-permitted
-    object: /var/jenkins_home
-    means: The mounted home folder belongs to another user than uid 1000.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
-    source: jenkinsci/docker jenkins.sh @2.578
-  - says: 'INSTALL WARNING: User: {user} missing rw permissions on JENKINS_HOME: {home}'
-    class: path-not-permitted
-    object: '{home}'
-    means: The home folder cannot be read or written by the container's user; the start fails right after.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
-    source: jenkinsci/docker jenkins.sh @2.578
-  - says: 'Running with Java {version} from {home}, which is older than the minimum required version (Java {needed}).'
-    class: protocol-mismatch
-    object: '{version}'
-    means: The war needs a newer Java than the image or agent has.
-    fix: Take a newer image tag (or the jdk variant that the message asks for).
-    source: jenkinsci/jenkins war/src/main/java/executable/Main.java @ff9430ee1d
-  - says: 'Running with Java {version} from {home}, which is not yet fully supported.'
-    class: protocol-mismatch
-    object: '{version}'
-    means: Java in the image is newer than this Jenkins accepts.
-    fix: Use the official tag with its own Java, or upgrade Jenkins.
-    source: jenkinsci/jenkins war/src/main/java/executable/Main.java @ff9430ee1d
-  - says: 'Unable to read {file}.xml'
-    class: data-damaged
-    object: '{file}.xml'
-    means: An XML file of the home folder cannot be parsed, after a full disk or a downgrade.
-    fix: Restore that file from a backup or repair its XML; deleting it loses the job or setting in it.
-    source: jenkinsci/jenkins core/src/main/java/hudson/XmlFile.java @ff9430ee1d
-  - says: 'Unable to create the home directory ‘{home}’. This is most likely a permission problem.'
-    class: path-not-permitted
-    object: '{home}'
-    means: JENKINS_HOME does not exist and cannot be created.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
-    source: jenkinsci/jenkins core/src/main/resources/hudson/util/NoHomeDir/index.properties @ff9430ee1d
-  - says: 'Plugin is missing: {plugin} ({version})'
-    class: module-missing
-    object: '{plugin}'
-    means: A plugin needs another one that is not installed, so it is not loaded.
-    fix: Install the named plugin with jenkins-plugin-cli in your image or in the plugin manager.
-    source: jenkinsci/jenkins core/src/main/resources/hudson/Messages.properties @ff9430ee1d
-  - says: 'Update required: {plugin} ({name} {version}) to be updated to {needed} or higher'
-    class: data-version
-    object: '{plugin}'
-    means: A plugin in the volume is older than another one needs.
-    fix: Update the named plugin; plugins in the volume are not replaced by newer ones of the image once they were changed by hand.
-    source: jenkinsci/jenkins core/src/main/resources/hudson/Messages.properties @ff9430ee1d
-harmless:
-  - says: 'Jenkins initial setup is required. An admin user has been created and a password generated.'
-    why: The first start prints the password for the wizard.
-  - says: 'Running with Java {} from {}, which is not fully supported. Continuing because {} is set.'
-    why: You chose to go on with that Java.
 data:
   - {path: /var/jenkins_home, uid: 1000}
+rules:
+  - match: 'Jenkins is fully up and running'
+    role: ready
+  - match: 'Can not write to {file}. Wrong volume permissions?'
+    class: path-not-permitted
+    object: /var/jenkins_home
+    meaning: The mounted home folder belongs to another user than uid 1000.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
+    source: jenkinsci/docker jenkins.sh @2.578
+  - match: 'INSTALL WARNING: User: {user} missing rw permissions on JENKINS_HOME: {home}'
+    class: path-not-permitted
+    object: '{home}'
+    meaning: The home folder cannot be read or written by the container's user; the start fails right after.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
+    source: jenkinsci/docker jenkins.sh @2.578
+  - match: 'Running with Java {version} from {home}, which is older than the minimum required version (Java {needed}).'
+    class: protocol-mismatch
+    object: '{version}'
+    meaning: The war needs a newer Java than the image or agent has.
+    fix: Take a newer image tag (or the jdk variant that the message asks for).
+    source: jenkinsci/jenkins war/src/main/java/executable/Main.java @ff9430ee1d
+  - match: 'Running with Java {version} from {home}, which is not yet fully supported.'
+    class: protocol-mismatch
+    object: '{version}'
+    meaning: Java in the image is newer than this Jenkins accepts.
+    fix: Use the official tag with its own Java, or upgrade Jenkins.
+    source: jenkinsci/jenkins war/src/main/java/executable/Main.java @ff9430ee1d
+  - match: 'Unable to read {file}.xml'
+    class: data-damaged
+    object: '{file}.xml'
+    meaning: An XML file of the home folder cannot be parsed, after a full disk or a downgrade.
+    fix: Restore that file from a backup or repair its XML; deleting it loses the job or setting in it.
+    source: jenkinsci/jenkins core/src/main/java/hudson/XmlFile.java @ff9430ee1d
+  - match: 'Unable to create the home directory ‘{home}’. This is most likely a permission problem.'
+    class: path-not-permitted
+    object: '{home}'
+    meaning: JENKINS_HOME does not exist and cannot be created.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
+    source: jenkinsci/jenkins core/src/main/resources/hudson/util/NoHomeDir/index.properties @ff9430ee1d
+  - match: 'Plugin is missing: {plugin} ({version})'
+    class: module-missing
+    object: '{plugin}'
+    meaning: A plugin needs another one that is not installed, so it is not loaded.
+    fix: Install the named plugin with jenkins-plugin-cli in your image or in the plugin manager.
+    source: jenkinsci/jenkins core/src/main/resources/hudson/Messages.properties @ff9430ee1d
+  - match: 'Update required: {plugin} ({name} {version}) to be updated to {needed} or higher'
+    class: data-version
+    object: '{plugin}'
+    meaning: A plugin in the volume is older than another one needs.
+    fix: Update the named plugin; plugins in the volume are not replaced by newer ones of the image once they were changed by hand.
+    source: jenkinsci/jenkins core/src/main/resources/hudson/Messages.properties @ff9430ee1d
+  - match: 'Jenkins initial setup is required. An admin user has been created and a password generated.'
+    role: noise
+    meaning: The first start prints the password for the wizard.
+  - match: 'Running with Java {} from {}, which is not fully supported. Continuing because {} is set.'
+    role: noise
+    meaning: You chose to go on with that Java.

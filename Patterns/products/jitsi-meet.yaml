@@ -1,27 +1,27 @@
 product: jitsi-meet
 images: [jitsi/web, jitsi/prosody, jitsi/jicofo, jitsi/jvb, jitsi/jibri, jitsi/jigasi]
-refuses:
-  - says: 'auth password must be set'
+rules:
+  - match: 'auth password must be set'
     class: setting-missing
     object: gen-passwords.sh
-    means: The passwords between the parts are not set.
+    meaning: The passwords between the parts are not set.
     fix: Run ./gen-passwords.sh in the folder with .env, then recreate all containers.
     source: jitsi/docker-jitsi-meet @2e6b31d8
-  - says: "directory '{path}' is not writable by the container user"
+  - match: "directory '{path}' is not writable by the container user"
     class: path-not-permitted
     object: '{path}'
-    means: A folder of the configuration belongs to another user.
+    meaning: A folder of the configuration belongs to another user.
     fix: Give the folder below CONFIG on the host to the uid that the line names.
     source: jitsi/docker-jitsi-meet @2e6b31d8
-  - says: "required directory '{path}' is missing"
+  - match: "required directory '{path}' is missing"
     class: file-missing
     object: '{path}'
-    means: A folder of the configuration is not mounted.
+    meaning: A folder of the configuration is not mounted.
     fix: Create the folders below CONFIG (~/.jitsi-meet-cfg) and mount them.
     source: jitsi/docker-jitsi-meet @2e6b31d8
-  - says: 'password must be changed, check the README'
+  - match: 'password must be changed, check the README'
     class: setting-missing
     object: gen-passwords.sh
-    means: The passwords between the parts are still the examples.
+    meaning: The passwords between the parts are still the examples.
     fix: Run ./gen-passwords.sh in the folder with .env, then recreate all containers.
     source: seen in public reports

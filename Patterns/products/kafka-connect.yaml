@@ -1,17 +1,17 @@
 product: kafka-connect
 images: [confluentinc/cp-kafka-connect, confluentinc/cp-kafka-connect-base, debezium/connect, quay.io/debezium/connect]
-ready:
-  - 'Finished starting connectors and tasks'
-refuses:
-  - says: 'Connection to node -1 ({address}) could not be established'
+rules:
+  - match: 'Finished starting connectors and tasks'
+    role: ready
+  - match: 'Connection to node -1 ({address}) could not be established'
     class: connection-refused
     object: '{address}'
-    means: Kafka does not answer at that address.
+    meaning: Kafka does not answer at that address.
     fix: Set CONNECT_BOOTSTRAP_SERVERS (BOOTSTRAP_SERVERS for Debezium) to the name and port of the inner listener, for instance kafka:29092.
     source: apache/kafka
-  - says: 'Failed to find any class that implements Connector and which name matches'
+  - match: 'Failed to find any class that implements Connector and which name matches'
     class: module-missing
     object: plugin.path
-    means: The connector is not installed.
+    meaning: The connector is not installed.
     fix: Install it below the folder in CONNECT_PLUGIN_PATH and restart.
     source: apache/kafka

@@ -1,42 +1,43 @@
 product: kafka-ui
 images: [provectuslabs/kafka-ui, ghcr.io/kafbat/kafka-ui, kafbat/kafka-ui]
-ready:
-  - 'Started KafkaUiApplication in'
-refuses:
-  - says:
+rules:
+  - match: 'Started KafkaUiApplication in'
+    role: ready
+  - class: connection-refused
+    match:
       - 'Error while creating AdminClient for the cluster {name}'
       - 'Error while creating AdminClient for Cluster {name}'
-    class: connection-refused
     object: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS
-    means: 'The brokers of the cluster {name} cannot be reached.'
+    meaning: 'The brokers of the cluster {name} cannot be reached.'
     fix: "Use the broker's service name and its inner port, such as kafka:29092, and see that this address stands in the broker's advertised listeners."
     source: kafbat/kafka-ui api/src/main/java/io/kafbat/ui/service/AdminClientServiceImpl.java @ab8c9ceb
-  - says: 'Connection to node {id} (localhost/127.0.0.1:{port}) could not be established. Broker may not be available.'
+  - match: 'Connection to node {id} (localhost/127.0.0.1:{port}) could not be established. Broker may not be available.'
     class: setting-invalid
     object: KAFKA_ADVERTISED_LISTENERS
-    means: The broker tells its clients to come to localhost, which is another container for them.
+    meaning: The broker tells its clients to come to localhost, which is another container for them.
     fix: At the broker, advertise one listener with its service name for containers and one with localhost for the host.
     source: kafbat/kafka-ui#817
-  - says: "Application config isn't valid. Two clusters can't have the same name"
+  - match: "Application config isn't valid. Two clusters can't have the same name"
     class: setting-invalid
     object: KAFKA_CLUSTERS_1_NAME
-    means: Two clusters have the same name.
+    meaning: Two clusters have the same name.
     fix: Give each KAFKA_CLUSTERS_ number its own name.
     source: kafbat/kafka-ui api/src/main/java/io/kafbat/ui/config/ClustersProperties.java @ab8c9ceb
-  - says: 'OAuth2 authentication is enabled but no providers specified.'
+  - match: 'OAuth2 authentication is enabled but no providers specified.'
     class: setting-missing
     object: AUTH_OAUTH2_CLIENT
-    means: The login by OAuth2 has no provider.
+    meaning: The login by OAuth2 has no provider.
     fix: 'Configure auth: oauth2: client:.'
     source: kafbat/kafka-ui api/src/main/java/io/kafbat/ui/config/auth/OAuthSecurityConfig.java @ab8c9ceb
-  - says: 'Dynamic file path is a directory, but should be a file path'
+  - match: 'Dynamic file path is a directory, but should be a file path'
     class: setting-invalid
     object: DYNAMIC_CONFIG_PATH
-    means: A folder is mounted where the saved settings shall be a file.
+    meaning: A folder is mounted where the saved settings shall be a file.
     fix: Mount a folder, and let DYNAMIC_CONFIG_PATH name a file in it.
     source: kafbat/kafka-ui api/src/main/java/io/kafbat/ui/util/DynamicConfigOperations.java @ab8c9ceb
-harmless:
-  - says: 'Authentication is disabled. Access will be unrestricted.'
-    why: A hint on safety; it runs.
-  - says: 'Dynamic config file {} doesnt exist or is not readable'
-    why: There are no saved settings yet.
+  - match: 'Authentication is disabled. Access will be unrestricted.'
+    role: noise
+    meaning: A hint on safety; it runs.
+  - match: 'Dynamic config file {} doesnt exist or is not readable'
+    role: noise
+    meaning: There are no saved settings yet.

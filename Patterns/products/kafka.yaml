@@ -1,142 +1,320 @@
 product: kafka
 images: [apache/kafka, apache/kafka-native, confluentinc/cp-kafka, confluentinc/confluent-local, confluentinc/cp-server, bitnami/kafka, bitnamilegacy/kafka, wurstmeister/kafka, debezium/kafka]
-ready:
-  - 'Kafka Server started'
-  - '[KafkaServer id={}] started'
-refuses:
-  - says: 'Command [/usr/local/bin/dub ensure {variable}] FAILED'
-    class: setting-missing
-    object: '{variable}'
-    means: The Confluent image wants this variable before it starts.
-    fix: Set {variable} under environment:. For CLUSTER_ID, `docker compose -f {compose-file} run --rm --no-deps --entrypoint kafka-storage {service} random-uuid` makes one.
-    source: seen in public reports
-  - says: '{variable} environment variable not set'
-    class: setting-missing
-    object: '{variable}'
-    means: The official image needs this variable as soon as any own setting is given; CLUSTER_ID and KAFKA_SSL_ names are the frequent ones.
-    fix: Set the variable. With any KAFKA_ variable the whole default configuration is dropped, so give process roles, node id, listeners and voters together.
-    source: apache/kafka docker/docker_official_images/3.7.0/jvm/resources/common-scripts/configure @1eb76443
-  - says: 'KAFKA_ADVERTISED_LISTENERS is not supported on a KRaft controller.'
-    class: setting-invalid
-    object: KAFKA_ADVERTISED_LISTENERS
-    means: A node with only the controller role may not advertise listeners.
-    fix: Remove the variable on that service.
-    source: apache/kafka docker/docker_official_images/3.7.0/jvm/resources/common-scripts/configure @1eb76443
-  - says: 'advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.'
-    class: setting-invalid
-    object: KAFKA_ADVERTISED_LISTENERS
-    means: Clients are told this address, so it must be one that they can reach.
-    fix: Keep 0.0.0.0 in KAFKA_LISTENERS and advertise the service name (and localhost on a second listener for the host).
-    source: apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala @1eb76443
-  - says: 'advertised.listeners listener names must be equal to or a subset of the ones defined in listeners.'
-    class: setting-invalid
-    object: advertised.listeners
-    means: A name like EXTERNAL is advertised but not listened on.
-    fix: Use the same names before :// in both variables and in KAFKA_LISTENER_SECURITY_PROTOCOL_MAP.
-    source: apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala @1eb76443
-  - says: "If process.roles contains the 'controller' role, the node id {} must be included in the set of voters controller.quorum.voters={voters}"
-    class: setting-missing
-    object: controller.quorum.voters
-    means: The node's own number is not in the list of voters.
-    fix: Make KAFKA_NODE_ID one of the numbers in KAFKA_CONTROLLER_QUORUM_VOTERS (1@kafka:9093).
-    source: apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala @1eb76443
-  - says: 'Missing required configuration `zookeeper.connect` which has no default value.'
-    class: setting-missing
-    object: zookeeper.connect
-    means: Neither ZooKeeper nor KRaft is configured.
-    fix: Set KAFKA_PROCESS_ROLES and its companions, or KAFKA_ZOOKEEPER_CONNECT on versions before 4.0.
-    versions: "<4.0"
-    source: apache/kafka clients/src/main/java/org/apache/kafka/common/config/ConfigDef.java @1eb76443
-  - says: "doesn't match stored clusterId Some"
-    class: cluster-membership
-    object: meta.properties
-    means: 'The data folder belongs to another cluster: ZooKeeper was made anew and Kafka kept its volume, or the other way round.'
-    fix: Mount the ZooKeeper data that belongs to this broker. A new ZooKeeper volume has another cluster id; deleting the volume of the broker loses all topics.
-    versions: "<4"
-    source: seen in public reports
-  - says: 'Invalid cluster.id in: {path}. Expected {new}, but read {old}'
-    class: cluster-membership
-    object: cluster.id
-    means: CLUSTER_ID changed since the volume was formatted.
-    fix: Set the old id again (it is the last word of the line).
-    source: apache/kafka metadata/src/main/java/org/apache/kafka/metadata/properties/MetaPropertiesEnsemble.java @1eb76443
-  - says: 'No `meta.properties` found in {path} (have you run `kafka-storage.sh` to format the directory?)'
-    class: file-missing
-    object: meta.properties
-    means: The log folder was never formatted, for instance when the start script of the image is replaced.
-    fix: Check that the volume with the existing data is mounted at {path}. For a new broker, keep the command of the image, which formats the folder.
-    source: apache/kafka core/src/main/scala/kafka/server/KafkaRaftServer.scala @1eb76443
-  - says: 'Failed to acquire lock on file .lock in {path}. A Kafka instance in another process or thread is using this directory.'
-    class: data-locked
-    object: '{path}'
-    means: Two brokers mount the same volume, or the old one is still stopping.
-    fix: One volume for each broker.
-    source: apache/kafka core/src/main/scala/kafka/log/LogManager.scala @1eb76443
-  - says: '{path} file not writable'
-    class: path-not-permitted
-    object: '{path}'
-    means: The start script must write the configuration into this folder, and may not.
-    fix: 'Run it as the user of the image, without read_only: true, and mount your own settings at /mnt/shared/config, not at {path}.'
-    source: apache/kafka docker/docker_official_images/3.7.0/jvm/resources/common-scripts/configure @1eb76443
-  - says: 'Socket server failed to bind to {host}:{port}: Address already in use.'
-    class: port-taken
-    object: '{port}'
-    means: Two listeners have the same port, or another process has it.
-    fix: Give every listener its own port.
-    source: apache/kafka core/src/main/scala/kafka/network/SocketServer.scala @1eb76443
-  - says: 'Socket server failed to bind to {host}:{port}: {cause}'
-    class: setting-invalid
-    object: KAFKA_LISTENERS
-    means: KAFKA_LISTENERS names an address that is not one of this container.
-    fix: Listen on 0.0.0.0 and put the name into KAFKA_ADVERTISED_LISTENERS.
-    source: apache/kafka core/src/main/scala/kafka/network/SocketServer.scala @1eb76443
-  - says: 'Shutdown broker because all log dirs in {path} have failed'
-    class: disk-full
-    object: '{path}'
-    means: 'The log folder cannot be written any more: full disk, lost mount or rights; the first error stands above.'
-    fix: Repair the disk or the rights, then start again.
-    source: apache/kafka core/src/main/scala/kafka/log/LogManager.scala @1eb76443
-  - says: 'This broker ID is already in use.'
-    class: cluster-membership
-    means: Two brokers have the same node id, or the old session has not ended yet.
-    fix: Give every broker its own KAFKA_NODE_ID; after a quick restart wait for some seconds.
-    source: apache/kafka clients/src/main/java/org/apache/kafka/common/protocol/Errors.java @1eb76443
-  - says: 'Replication factor: {} larger than available brokers:'
-    class: limit-reached
-    object: offsets.topic.replication.factor
-    means: A topic wants more copies than there are brokers; the internal ones want three by default.
-    fix: With one broker set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR and KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR to 1.
-    source: apache/kafka server-common/src/main/java/org/apache/kafka/admin/AdminUtils.java @1eb76443
-  - says: 'Connection to node {} ({host}/{}:{port}) could not be established. Node may not be available.'
-    class: connection-refused
-    object: '{host}'
-    means: A client or broker cannot reach the address that is advertised, localhost being the classic.
-    fix: Advertise the service name for other containers and localhost only on the port published for the host.
-    source: apache/kafka clients/src/main/java/org/apache/kafka/clients/NetworkClient.java @1eb76443
-  - says: "Configured broker.id {new} doesn't match stored broker.id"
-    class: cluster-membership
-    object: '{new}'
-    means: The number of this broker differs from the one in its data folder.
-    fix: Set KAFKA_BROKER_ID to the stored number.
-    versions: "<4"
-    source: apache/kafka KafkaServer.scala
-  - says: 'Stored node id {old}'
-    class: cluster-membership
-    object: '{old}'
-    means: The node id differs from the one in the data folder.
-    fix: Set KAFKA_NODE_ID to the stored number.
-    source: apache/kafka MetaPropertiesEnsemble.java @1eb76443
-  - says: 'Each listener must have a different'
-    class: setting-invalid
-    object: KAFKA_LISTENERS
-    means: Two listeners have the same port or name.
-    fix: Give each listener in KAFKA_LISTENERS its own port and name.
-    source: apache/kafka core/src/main/scala/kafka/utils/CoreUtils.scala @1eb76443
-harmless:
-  - says: 'not set. Setting it to default value: "{}"'
-    why: The official image tells its defaults.
-  - says: 'Recovering unflushed segment'
-    why: After a hard stop it reads its logs again.
 data:
   - {path: /var/lib/kafka/data, uid: 1000, note: 'Confluent and official image (uid 1000, appuser); apache/kafka without settings writes to /tmp/kraft-combined-logs'}
   - {path: /bitnami/kafka, uid: 1001, note: Bitnami images}
+rules:
+  - match: 'Kafka Server started'
+    role: ready
+    any-program: true
+  - match: '[KafkaServer id={}] started'
+    role: ready
+  - match: 'Command [/usr/local/bin/dub ensure {variable}] FAILED'
+    class: setting-missing
+    object: '{variable}'
+    meaning: The Confluent image wants this variable before it starts.
+    fix: Set {variable} under environment:. For CLUSTER_ID, `docker compose -f {compose-file} run --rm --no-deps --entrypoint kafka-storage {service} random-uuid` makes one.
+    source: seen in public reports
+  - match: '{variable} environment variable not set'
+    class: setting-missing
+    object: '{variable}'
+    meaning: The official image needs this variable as soon as any own setting is given; CLUSTER_ID and KAFKA_SSL_ names are the frequent ones.
+    fix: Set the variable. With any KAFKA_ variable the whole default configuration is dropped, so give process roles, node id, listeners and voters together.
+    source: apache/kafka docker/docker_official_images/3.7.0/jvm/resources/common-scripts/configure @1eb76443
+  - match: 'KAFKA_ADVERTISED_LISTENERS is not supported on a KRaft controller.'
+    class: setting-invalid
+    object: KAFKA_ADVERTISED_LISTENERS
+    meaning: A node with only the controller role may not advertise listeners.
+    fix: Remove the variable on that service.
+    source: apache/kafka docker/docker_official_images/3.7.0/jvm/resources/common-scripts/configure @1eb76443
+  - match: 'advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.'
+    class: setting-invalid
+    object: KAFKA_ADVERTISED_LISTENERS
+    meaning: Clients are told this address, so it must be one that they can reach.
+    fix: Keep 0.0.0.0 in KAFKA_LISTENERS and advertise the service name (and localhost on a second listener for the host).
+    source: apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala @1eb76443
+  - match: 'advertised.listeners listener names must be equal to or a subset of the ones defined in listeners.'
+    class: setting-invalid
+    object: advertised.listeners
+    meaning: A name like EXTERNAL is advertised but not listened on.
+    fix: Use the same names before :// in both variables and in KAFKA_LISTENER_SECURITY_PROTOCOL_MAP.
+    source: apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala @1eb76443
+  - match: "If process.roles contains the 'controller' role, the node id {} must be included in the set of voters controller.quorum.voters={voters}"
+    class: setting-missing
+    object: controller.quorum.voters
+    meaning: The node's own number is not in the list of voters.
+    fix: Make KAFKA_NODE_ID one of the numbers in KAFKA_CONTROLLER_QUORUM_VOTERS (1@kafka:9093).
+    source: apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala @1eb76443
+  - match: 'Missing required configuration `zookeeper.connect` which has no default value.'
+    class: setting-missing
+    object: zookeeper.connect
+    meaning: Neither ZooKeeper nor KRaft is configured.
+    fix: Set KAFKA_PROCESS_ROLES and its companions, or KAFKA_ZOOKEEPER_CONNECT on versions before 4.0.
+    versions: "<4.0"
+    source: apache/kafka clients/src/main/java/org/apache/kafka/common/config/ConfigDef.java @1eb76443
+  - match: "doesn't match stored clusterId Some"
+    class: cluster-membership
+    object: meta.properties
+    meaning: 'The data folder belongs to another cluster: ZooKeeper was made anew and Kafka kept its volume, or the other way round.'
+    fix: Mount the ZooKeeper data that belongs to this broker. A new ZooKeeper volume has another cluster id; deleting the volume of the broker loses all topics.
+    versions: "<4"
+    source: seen in public reports
+  - match: 'Invalid cluster.id in: {path}. Expected {new}, but read {old}'
+    class: cluster-membership
+    object: cluster.id
+    meaning: CLUSTER_ID changed since the volume was formatted.
+    fix: Set the old id again (it is the last word of the line).
+    source: apache/kafka metadata/src/main/java/org/apache/kafka/metadata/properties/MetaPropertiesEnsemble.java @1eb76443
+  - match: 'No `meta.properties` found in {path} (have you run `kafka-storage.sh` to format the directory?)'
+    class: file-missing
+    object: meta.properties
+    meaning: The log folder was never formatted, for instance when the start script of the image is replaced.
+    fix: Check that the volume with the existing data is mounted at {path}. For a new broker, keep the command of the image, which formats the folder.
+    source: apache/kafka core/src/main/scala/kafka/server/KafkaRaftServer.scala @1eb76443
+  - match: 'Failed to acquire lock on file .lock in {path}. A Kafka instance in another process or thread is using this directory.'
+    class: data-locked
+    any-program: true
+    object: '{path}'
+    meaning: Two brokers mount the same volume, or the old one is still stopping.
+    fix: One volume for each broker.
+    source: apache/kafka core/src/main/scala/kafka/log/LogManager.scala @1eb76443
+  - match: '{path} file not writable'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The start script must write the configuration into this folder, and may not.
+    fix: 'Run it as the user of the image, without read_only: true, and mount your own settings at /mnt/shared/config, not at {path}.'
+    source: apache/kafka docker/docker_official_images/3.7.0/jvm/resources/common-scripts/configure @1eb76443
+  - match: 'Socket server failed to bind to {host}:{port}: Address already in use.'
+    class: port-taken
+    object: '{port}'
+    meaning: Two listeners have the same port, or another process has it.
+    fix: Give every listener its own port.
+    source: apache/kafka core/src/main/scala/kafka/network/SocketServer.scala @1eb76443
+  - match: 'Socket server failed to bind to {host}:{port}: {cause}'
+    class: setting-invalid
+    object: KAFKA_LISTENERS
+    meaning: KAFKA_LISTENERS names an address that is not one of this container.
+    fix: Listen on 0.0.0.0 and put the name into KAFKA_ADVERTISED_LISTENERS.
+    source: apache/kafka core/src/main/scala/kafka/network/SocketServer.scala @1eb76443
+  - match: 'Shutdown broker because all log dirs in {path} have failed'
+    class: disk-full
+    object: '{path}'
+    meaning: 'The log folder cannot be written any more: full disk, lost mount or rights; the first error stands above.'
+    fix: Repair the disk or the rights, then start again.
+    source: apache/kafka core/src/main/scala/kafka/log/LogManager.scala @1eb76443
+  - match: 'This broker ID is already in use.'
+    class: cluster-membership
+    meaning: Two brokers have the same node id, or the old session has not ended yet.
+    fix: Give every broker its own KAFKA_NODE_ID; after a quick restart wait for some seconds.
+    source: apache/kafka clients/src/main/java/org/apache/kafka/common/protocol/Errors.java @1eb76443
+  - match: 'Replication factor: {} larger than available brokers:'
+    class: limit-reached
+    object: offsets.topic.replication.factor
+    meaning: A topic wants more copies than there are brokers; the internal ones want three by default.
+    fix: With one broker set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR and KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR to 1.
+    source: apache/kafka server-common/src/main/java/org/apache/kafka/admin/AdminUtils.java @1eb76443
+  - match: 'Connection to node {} ({host}/{}:{port}) could not be established. Node may not be available.'
+    class: connection-refused
+    any-program: true
+    object: '{host}'
+    meaning: A client or broker cannot reach the address that is advertised, localhost being the classic.
+    fix: Advertise the service name for other containers and localhost only on the port published for the host.
+    source: apache/kafka clients/src/main/java/org/apache/kafka/clients/NetworkClient.java @1eb76443
+  - match: 'Stored node id {old}'
+    class: cluster-membership
+    object: '{old}'
+    meaning: The node id differs from the one in the data folder.
+    fix: Set KAFKA_NODE_ID to the stored number.
+    source: apache/kafka MetaPropertiesEnsemble.java @1eb76443
+  - match: 'Each listener must have a different'
+    class: setting-invalid
+    object: KAFKA_LISTENERS
+    meaning: Two listeners have the same port or name.
+    fix: Give each listener in KAFKA_LISTENERS its own port and name.
+    source: apache/kafka core/src/main/scala/kafka/utils/CoreUtils.scala @1eb76443
+  - match: 'not set. Setting it to default value: "{}"'
+    role: noise
+    meaning: The official image tells its defaults.
+  - match: 'Recovering unflushed segment'
+    role: noise
+    meaning: After a hard stop it reads its logs again.
+
+  - id: kafka/advertised-loopback
+    title: 'A Kafka client cannot connect to a broker on localhost'
+    severity: warning
+    match:
+      - 'Connection to node {id:int} (localhost/{:ip}:{port:port}) could not be established'
+      - 'Connect to ipv4#127.0.0.1:{port:port} failed'
+    unless:
+      - 'Connection to node -'
+    proves: 'advertised.listeners gives localhost as the address of a broker with a real node id.'
+    also: [app/refused, kafka/advertised-unreachable]
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] WARN [Producer clientId=producer-1] Connection to node 1 (localhost/127.0.0.1:9092) could not be established. Broker may not be available.'
+        - '%3|1767607200.000|FAIL|rdkafka#producer-1| [thrd:localhost:9092/1]: localhost:9092/1: Connect to ipv4#127.0.0.1:9092 failed: Connection refused'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/advertised-meta-address
+    title: 'Kafka is configured to advertise 0.0.0.0'
+    severity: error
+    match:
+      - 'advertised.listeners cannot use the nonroutable meta-address 0.0.0.0'
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - 'java.lang.IllegalArgumentException: requirement failed: advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/advertised-unreachable
+    title: 'A Kafka client cannot reach a broker'
+    severity: warning
+    match:
+      - 'could not be established. {}roker may not be available'
+      - 'could not be established. Node may not be available'
+      - 'Couldn''t resolve server {unresolved:host}:{:port} from bootstrap.servers'
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] WARN [Producer clientId=producer-1] Connection to node 1 (localhost/127.0.0.1:9092) could not be established. Broker may not be available. (org.apache.kafka.clients.NetworkClient)'
+        - '[2026-01-05 10:00:00,000] WARN [AdminClient clientId=a] Connection to node 1 (localhost/127.0.0.1:9092) could not be established. Node may not be available.'
+        - '[2026-01-05 10:00:00,000] WARN Couldn''t resolve server kafkaa:9092 from bootstrap.servers as DNS resolution failed for kafkaa (org.apache.kafka.clients.ClientUtils)'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/broker-id-mismatch
+    title: 'The Kafka data belongs to another broker'
+    severity: error
+    match:
+      - match: 'Configured broker.id {id:int} doesn''t match stored broker.id'
+        class: cluster-membership
+        object: '{id}'
+        meaning: The number of this broker differs from the one in its data folder.
+        fix: Set KAFKA_BROKER_ID to the stored number.
+        versions: "<4"
+        source: apache/kafka KafkaServer.scala
+      - 'Stored node id {stored:int} doesn''t match previous node id'
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - 'kafka.common.InconsistentBrokerIdException: Configured broker.id 2 doesn''t match stored broker.id Some(1) in meta.properties.'
+        - 'java.lang.RuntimeException: Stored node id 1 doesn''t match previous node id 2 in /var/lib/kafka/data/meta.properties'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/cluster-id-mismatch
+    title: 'The Kafka data belongs to another cluster'
+    severity: error
+    match:
+      - 'The Cluster ID {got:word} doesn''t match stored clusterId {stored:word} in meta.properties'
+      - 'Invalid cluster.id in: {file:path} Expected {wanted:word}, but read {stored:word}'
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - 'kafka.common.InconsistentClusterIdException: The Cluster ID abc doesn''t match stored clusterId Some(xyz) in meta.properties. The broker is trying to join the wrong cluster.'
+        - 'java.lang.RuntimeException: Invalid cluster.id in: /var/lib/kafka/data/meta.properties. Expected abc, but read xyz'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/cluster-id-missing
+    title: 'Kafka has no cluster id'
+    severity: error
+    match:
+      - 'CLUSTER_ID is required'
+      - 'environment variable "CLUSTER_ID" is not set'
+      - 'No `meta.properties` found in'
+    also: [java/uncaught]
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - 'CLUSTER_ID is required.'
+        - '===> environment variable "CLUSTER_ID" is not set'
+        - 'Exception in thread "main" java.lang.RuntimeException: No `meta.properties` found in /var/lib/kafka/data (have you run `kafka-storage.sh` to format the directory?)'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/data-not-writable
+    title: 'Kafka cannot write to its data folder'
+    severity: error
+    match:
+      - 'Error while writing meta.properties'
+      - 'is writable FAILED'
+      - 'is not writable. Mount volume'
+      - 'Failed to create or validate data directory'
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] ERROR Error while writing meta.properties file /var/lib/kafka/data: Permission denied'
+        - 'Check if /var/lib/kafka/data is writable FAILED'
+        - 'Command [/usr/local/bin/dub path /var/lib/kafka/data writable] FAILED ! /var/lib/kafka/data is not writable. Mount volume with the right owner'
+        - '[2026-01-05 10:00:00,000] ERROR Failed to create or validate data directory /var/lib/kafka/data (kafka.server.LogDirFailureChannel)'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/isr-shrinks
+    title: 'Kafka replicas fall behind'
+    severity: warning
+    match:
+      - 'Shrinking ISR from '
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2 to 1.'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/node-exists
+    title: "ZooKeeper still has the broker's previous session"
+    severity: neutral
+    match:
+      - 'KeeperErrorCode = NodeExists'
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - 'org.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/ready
+    title: 'Kafka has started'
+    severity: info
+    match:
+      - '[KafkaServer id={id:int}] started'
+      - '[KafkaRaftServer nodeId={id:int}] Kafka Server started'
+    identifies: true
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - '[2026-01-05 10:00:00,000] INFO [KafkaServer id=1] started (kafka.server.KafkaServer)'
+        - '[2026-01-05 10:00:00,000] INFO [KafkaRaftServer nodeId=1] Kafka Server started (kafka.server.KafkaRaftServer)'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/replication-factor
+    title: 'A Kafka topic asks for more replicas than there are brokers'
+    severity: error
+    match:
+      - 'Replication factor: {factor:int} larger than available brokers: {brokers:int}'
+      - 'Unable to replicate the partition {factor:int} time(s)'
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - 'org.apache.kafka.common.errors.InvalidReplicationFactorException: Replication factor: 3 larger than available brokers: 1.'
+        - 'org.apache.kafka.common.errors.InvalidReplicationFactorException: Unable to replicate the partition 3 time(s): The target replication factor of 3 cannot be reached because only 1 broker(s) are registered.'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
+
+  - id: kafka/zookeeper-timeout
+    title: 'Kafka cannot reach ZooKeeper'
+    severity: error
+    match:
+      - 'Timed out waiting for connection while in state: CONNECTING'
+    source: 'apache/kafka core and clients'
+    examples:
+      match:
+        - 'kafka.zookeeper.ZooKeeperClientTimeoutException: Timed out waiting for connection while in state: CONNECTING'
+      no-match:
+        - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'

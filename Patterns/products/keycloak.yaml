@@ -1,64 +1,68 @@
 product: keycloak
 images: [quay.io/keycloak/keycloak, keycloak/keycloak, bitnami/keycloak, bitnamilegacy/keycloak, jboss/keycloak]
-ready:
-  - 'on JVM (powered by Quarkus {}) started in'
-  - 'Keycloak {} (WildFly Core {}) started in'
-refuses:
-  - says: 'Failed to obtain JDBC connection{cause}'
+data:
+  - {path: /opt/keycloak/data, note: only with the file database of start-dev}
+rules:
+  - role: ready
+    match:
+      - 'on JVM (powered by Quarkus {}) started in'
+      - 'Keycloak {} (WildFly Core {}) started in'
+  - match: 'Failed to obtain JDBC connection{cause}'
     class: connection-refused
     object: KC_DB_URL
-    means: Keycloak does not reach its database, or the login is refused; the next lines say which.
+    meaning: Keycloak does not reach its database, or the login is refused; the next lines say which.
     fix: Check KC_DB_URL, KC_DB_USERNAME and KC_DB_PASSWORD, and let it wait for a healthy database.
     source: seen in public reports
-  - says: 'hostname is not configured; either configure hostname, or set hostname-strict to false'
+  - match: 'hostname is not configured; either configure hostname, or set hostname-strict to false'
     class: setting-missing
     object: KC_HOSTNAME
-    means: The production mode wants to know its public name.
+    meaning: The production mode wants to know its public name.
     fix: Set KC_HOSTNAME to the public name.
     versions: ">=25"
     source: keycloak/keycloak
-  - says: 'Strict hostname resolution configured but no hostname setting provided'
+  - match: 'Strict hostname resolution configured but no hostname setting provided'
     class: setting-missing
     object: KC_HOSTNAME
-    means: The public address is not set; older versions say it in these words.
+    meaning: The public address is not set; older versions say it in these words.
     fix: Set KC_HOSTNAME to the public name.
     versions: ">=17 <25"
     source: keycloak/keycloak
-  - says: 'build time options have values that differ from what is persisted'
+  - match: 'build time options have values that differ from what is persisted'
     class: setting-invalid
     object: '--optimized'
-    means: Options that are fixed when the image is built were changed at the start.
+    meaning: Options that are fixed when the image is built were changed at the start.
     fix: Remove --optimized from command:, or run kc.sh build with the same options in your image.
     source: seen in public reports
-  - says: 'Key material not provided to setup HTTPS. Please configure your keys/certificates or start the server in development mode.'
+  - match: 'Key material not provided to setup HTTPS. Please configure your keys/certificates or start the server in development mode.'
     class: setting-missing
     object: KC_HTTP_ENABLED
-    means: The production mode wants TLS.
+    meaning: The production mode wants TLS.
     fix: Mount certificates. Behind a proxy that handles TLS and overwrites the X-Forwarded headers, set KC_HTTP_ENABLED=true and KC_PROXY_HEADERS=xforwarded instead.
     source: keycloak/keycloak
-  - says: "Unknown option: '{option}'"
+  - match: "Unknown option: '{option}'"
     class: setting-invalid
     object: '{option}'
-    means: This version does not know that option.
+    meaning: This version does not know that option.
     fix: Remove or correct {option}; `docker compose -f {compose-file} run --rm {service} start --help` lists all.
     source: keycloak/keycloak
-  - says: 'Could not acquire change log lock'
+  - match: 'Could not acquire change log lock'
     class: data-locked
     object: databasechangeloglock
-    means: An earlier start was killed while it prepared the database, so the lock is still set.
+    meaning: An earlier start was killed while it prepared the database, so the lock is still set.
     fix: Check whether another Keycloak is migrating the same database, and wait for it.
     source: liquibase/liquibase
-harmless:
-  - says: 'Running the server in development mode. DO NOT use this configuration in production'
-    why: start-dev was chosen.
-  - says: "Failed to add user '{}' to realm 'master': user with username exists"
-    why: The first administrator is already there.
-  - says: 'ISPN000569: Unable to persist Infinispan internal caches'
-    why: Ordinary for a single server.
-  - says:
+  - match: 'Running the server in development mode. DO NOT use this configuration in production'
+    role: noise
+    meaning: start-dev was chosen.
+  - match: "Failed to add user '{}' to realm 'master': user with username exists"
+    role: noise
+    meaning: The first administrator is already there.
+  - match: 'ISPN000569: Unable to persist Infinispan internal caches'
+    role: noise
+    meaning: Ordinary for a single server.
+  - role: noise
+    match:
       - 'LOGIN_ERROR{}invalid_user_credentials'
       - 'LOGIN_ERROR{}user_not_found'
       - 'LOGIN_ERROR{}expired_code'
-    why: Somebody typed a wrong name or password, or left the login page open too long.
-data:
-  - {path: /opt/keycloak/data, note: only with the file database of start-dev}
+    meaning: Somebody typed a wrong name or password, or left the login page open too long.

@@ -1,42 +1,43 @@
 product: keydb
 images: [eqalpha/keydb, snapchat/keydb]
-ready:
-  - 'Ready to accept connections'
-refuses:
-  - says: '*** FATAL CONFIG FILE ERROR (KeyDB {}) ***'
-    class: setting-invalid
-    object: keydb.conf
-    means: A line of the configuration is not accepted; it stands below.
-    fix: Correct or remove that line.
-    source: Snapchat/KeyDB src/config.cpp @603ebb27
-  - says: "Can't handle RDB format version {version}"
-    class: data-version
-    object: dump.rdb
-    means: The data were written by a newer Redis or KeyDB.
-    fix: Use an image that knows this format, or copy the keys from a server that does.
-    source: Snapchat/KeyDB src/rdb.cpp @603ebb27
-  - says: 'Bad file format reading the append only file: make a backup of your AOF file, then use ./keydb-check-aof --fix'
-    class: data-damaged
-    object: appendonly.aof
-    means: The log of the writes is damaged.
-    fix: Copy the file first, then run keydb-check-aof --fix on it; all writes after the first damaged one are lost.
-    source: Snapchat/KeyDB src/aof.cpp @603ebb27
-  - says: "Can't open the append-only file: {cause}"
-    class: path-not-permitted
-    object: /data
-    means: The data folder cannot be written.
-    fix: Correct what the rest of the line names. For Permission denied, let the user of the container write the data folder.
-    source: Snapchat/KeyDB src/server.cpp @603ebb27
-  - says: 'Could not create server TCP listening socket {address}: {cause}'
-    class: port-taken
-    object: '{address}'
-    means: The address cannot be opened.
-    fix: Free the port, or take away a bind line with an address that the container does not have.
-    source: Snapchat/KeyDB src/server.cpp @603ebb27
-harmless:
-  - says: 'WARNING overcommit_memory is set to 0!'
-    why: It works; only saving under low memory can fail.
-  - says: 'Warning: no config file specified, using the default config.'
-    why: Defaults are in use.
 data:
   - {path: /data}
+rules:
+  - match: 'Ready to accept connections'
+    role: ready
+  - match: '*** FATAL CONFIG FILE ERROR (KeyDB {}) ***'
+    class: setting-invalid
+    object: keydb.conf
+    meaning: A line of the configuration is not accepted; it stands below.
+    fix: Correct or remove that line.
+    source: Snapchat/KeyDB src/config.cpp @603ebb27
+  - match: "Can't handle RDB format version {version}"
+    class: data-version
+    object: dump.rdb
+    meaning: The data were written by a newer Redis or KeyDB.
+    fix: Use an image that knows this format, or copy the keys from a server that does.
+    source: Snapchat/KeyDB src/rdb.cpp @603ebb27
+  - match: 'Bad file format reading the append only file: make a backup of your AOF file, then use ./keydb-check-aof --fix'
+    class: data-damaged
+    object: appendonly.aof
+    meaning: The log of the writes is damaged.
+    fix: Copy the file first, then run keydb-check-aof --fix on it; all writes after the first damaged one are lost.
+    source: Snapchat/KeyDB src/aof.cpp @603ebb27
+  - match: "Can't open the append-only file: {cause}"
+    class: path-not-permitted
+    object: /data
+    meaning: The data folder cannot be written.
+    fix: Correct what the rest of the line names. For Permission denied, let the user of the container write the data folder.
+    source: Snapchat/KeyDB src/server.cpp @603ebb27
+  - match: 'Could not create server TCP listening socket {address}: {cause}'
+    class: port-taken
+    object: '{address}'
+    meaning: The address cannot be opened.
+    fix: Free the port, or take away a bind line with an address that the container does not have.
+    source: Snapchat/KeyDB src/server.cpp @603ebb27
+  - match: 'WARNING overcommit_memory is set to 0!'
+    role: noise
+    meaning: It works; only saving under low memory can fail.
+  - match: 'Warning: no config file specified, using the default config.'
+    role: noise
+    meaning: Defaults are in use.

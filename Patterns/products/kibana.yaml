@@ -1,84 +1,86 @@
 product: kibana
 images: [kibana, docker.elastic.co/kibana/kibana, bitnami/kibana]
-ready:
-  - 'Kibana is now available'
-  - 'Status changed from yellow to green - Ready'
-  - '[http.server.Kibana] http server running at'
-refuses:
-  - says: 'Unable to retrieve version information from Elasticsearch nodes. connect ECONNREFUSED {ip}:{port}'
+data:
+  - {path: /usr/share/kibana/data, note: holds only an id and a few keys}
+rules:
+  - role: ready
+    match:
+      - 'Kibana is now available'
+      - 'Status changed from yellow to green - Ready'
+      - '[http.server.Kibana] http server running at'
+  - match: 'Unable to retrieve version information from Elasticsearch nodes. connect ECONNREFUSED {ip}:{port}'
     class: connection-refused
     object: '{ip}:{port}'
-    means: Elasticsearch does not answer; normal for a minute at the start, a fault if it stays.
+    meaning: Elasticsearch does not answer; normal for a minute at the start, a fault if it stays.
     fix: Look at the log of elasticsearch, mostly it stopped; else correct ELASTICSEARCH_HOSTS.
     source: deviantony/docker-elk#995
-  - says: 'Unable to retrieve version information from Elasticsearch nodes. getaddrinfo ENOTFOUND {host}'
+  - match: 'Unable to retrieve version information from Elasticsearch nodes. getaddrinfo ENOTFOUND {host}'
     class: name-not-resolved
     object: '{host}'
-    means: The host name in ELASTICSEARCH_HOSTS is unknown in this network.
+    meaning: The host name in ELASTICSEARCH_HOSTS is unknown in this network.
     fix: Use the service name and put both on one network.
     source: bitnami/charts#21286
-  - says: 'Unable to retrieve version information from Elasticsearch nodes. socket hang up - Local: {}, Remote:'
+  - match: 'Unable to retrieve version information from Elasticsearch nodes. socket hang up - Local: {}, Remote:'
     class: protocol-mismatch
     object: https
-    means: Kibana speaks http to a port that wants https.
+    meaning: Kibana speaks http to a port that wants https.
     fix: Use https:// in ELASTICSEARCH_HOSTS and give the CA.
     source: sherifabdlnaby/elastdocker#101
-  - says: 'Unable to retrieve version information from Elasticsearch nodes. security_exception: [security_exception] Reason: unable to authenticate user [{user}] for REST request'
+  - match: 'Unable to retrieve version information from Elasticsearch nodes. security_exception: [security_exception] Reason: unable to authenticate user [{user}] for REST request'
     class: wrong-credentials
     object: kibana_system
-    means: The password of the service user is not set or wrong.
+    meaning: The password of the service user is not set or wrong.
     fix: Set the password of kibana_system in Elasticsearch (reset tool or setup container) and give it as ELASTICSEARCH_PASSWORD.
     source: deviantony/docker-elk#777
-  - says: 'Unable to complete saved object migrations for the [{index}] index'
+  - match: 'Unable to complete saved object migrations for the [{index}] index'
     class: data-version
     object: '{index}'
-    means: The stored settings could not be moved to this version; the rest of the line says why.
+    meaning: The stored settings could not be moved to this version; the rest of the line says why.
     fix: 'Correct what the rest of the line names, or use the version that wrote them again. A full disk of Elasticsearch also does this: look at its log.'
     source: seen in public reports
-  - says: '[config validation of [elasticsearch].username]: value of "elastic" is forbidden'
+  - match: '[config validation of [elasticsearch].username]: value of "elastic" is forbidden'
     class: setting-invalid
     object: elasticsearch.username
-    means: From 8.0 on Kibana refuses the superuser.
+    meaning: From 8.0 on Kibana refuses the superuser.
     fix: Use kibana_system or a service account token.
     versions: ">=8"
     source: elastic/kibana elasticsearch_config.ts
-  - says: 'This version of Kibana (v{kibana}) is incompatible with the following Elasticsearch nodes in your cluster: v{es} @ {address} ('
+  - match: 'This version of Kibana (v{kibana}) is incompatible with the following Elasticsearch nodes in your cluster: v{es} @ {address} ('
     class: protocol-mismatch
-    means: Both must have the same major version and Kibana may not be newer.
+    meaning: Both must have the same major version and Kibana may not be newer.
     fix: Use the same tag for both images.
     source: elastic/kibana ensure_es_version.ts
-  - says: 'Unknown configuration key(s): "{key}"'
+  - match: 'Unknown configuration key(s): "{key}"'
     class: setting-invalid
     object: '{key}'
-    means: kibana.yml or the environment has a key that this version does not know.
+    meaning: kibana.yml or the environment has a key that this version does not know.
     fix: Remove {key}.
     source: elastic/kibana ensure_valid_configuration.ts
-  - says: 'Another Kibana instance appears to be migrating the index'
+  - match: 'Another Kibana instance appears to be migrating the index'
     class: data-locked
     object: .kibana
-    means: An earlier upgrade was cut off, or two instances start at once.
+    meaning: An earlier upgrade was cut off, or two instances start at once.
     fix: Run only one instance. If no other one runs, take a snapshot and check that the index in the line is not the only copy of your saved objects; only then delete it.
     source: seen in public reports
-  - says: 'Reason: missing authentication credentials'
+  - match: 'Reason: missing authentication credentials'
     class: wrong-credentials
     object: ELASTICSEARCH_PASSWORD
-    means: Elasticsearch wants a login, but none is set.
+    meaning: Elasticsearch wants a login, but none is set.
     fix: Set ELASTICSEARCH_USERNAME=kibana_system and ELASTICSEARCH_PASSWORD, or a service token.
     source: seen in public reports
-  - says:
+  - class: tls
+    match:
       - 'Unable to retrieve version information from Elasticsearch nodes. self-signed certificate'
       - 'Unable to retrieve version information from Elasticsearch nodes. self signed certificate'
-    class: tls
     object: ELASTICSEARCH_SSL_CERTIFICATEAUTHORITIES
-    means: Kibana does not trust the certificate of Elasticsearch.
+    meaning: Kibana does not trust the certificate of Elasticsearch.
     fix: Mount the CA of Elasticsearch and set ELASTICSEARCH_SSL_CERTIFICATEAUTHORITIES to its path.
     source: elastic/kibana
-harmless:
-  - says:
+  - role: noise
+    match:
       - 'Generating a random key for xpack.security.encryptionKey'
       - 'Generating a random key for xpack.reporting.encryptionKey'
-    why: Logins and pending reports end at each restart until a fixed key is set.
-  - says: 'Chromium sandbox provides an additional layer of protection'
-    why: A hint on the making of reports.
-data:
-  - {path: /usr/share/kibana/data, note: holds only an id and a few keys}
+    meaning: Logins and pending reports end at each restart until a fixed key is set.
+  - match: 'Chromium sandbox provides an additional layer of protection'
+    role: noise
+    meaning: A hint on the making of reports.

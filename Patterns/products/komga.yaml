@@ -1,38 +1,40 @@
 product: komga
 images: [gotson/komga, ghcr.io/gotson/komga]
-ready:
-  - 'Tomcat started on port'
-  - 'Started ApplicationKt in'
-refuses:
-  - says: 'Folder is not accessible: {path}'
-    class: path-not-permitted
-    object: '{path}'
-    means: The folder of a library is not mounted or may not be read.
-    fix: 'Mount it at the same path as in the settings, readable for the user of user:.'
-    source: gotson/komga komga/src/main/kotlin/org/gotson/komga/domain/service/FileSystemScanner.kt @cba53ed3
-  - says: '[SQLITE_CANTOPEN]'
-    class: path-not-permitted
-    object: database.sqlite
-    means: The database cannot be opened.
-    fix: 'Give the mounted config folder to the user of user:, with all files in it.'
-    source: xerial/sqlite-jdbc SQLiteErrorCode.java; gotson/komga komga/docker/Dockerfile.tpl and application.yml @cba53ed3
-  - says: '[SQLITE_READONLY'
-    class: path-not-permitted
-    object: database.sqlite
-    means: The database cannot be written.
-    fix: 'Give the mounted config folder to the user of user:, with all files in it.'
-    source: xerial/sqlite-jdbc SQLiteErrorCode.java; gotson/komga komga/docker/Dockerfile.tpl and application.yml @cba53ed3
-  - says: '[SQLITE_BUSY]'
-    class: data-locked
-    object: database.sqlite
-    means: Another program holds the database, or it lies on a network share.
-    fix: Keep the config folder on a local disk and run one instance on it.
-    source: xerial/sqlite-jdbc SQLiteErrorCode.java
-  - says: '[SQLITE_CORRUPT]'
-    class: data-damaged
-    object: database.sqlite
-    means: The database is malformed.
-    fix: Stop the container and copy the config folder before you try any repair.
-    source: xerial/sqlite-jdbc SQLiteErrorCode.java
 data:
   - {path: /config}
+rules:
+  - match: 'Tomcat started on port'
+    role: ready
+    any-program: true
+  - match: 'Started ApplicationKt in'
+    role: ready
+  - match: 'Folder is not accessible: {path}'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The folder of a library is not mounted or may not be read.
+    fix: 'Mount it at the same path as in the settings, readable for the user of user:.'
+    source: gotson/komga komga/src/main/kotlin/org/gotson/komga/domain/service/FileSystemScanner.kt @cba53ed3
+  - match: '[SQLITE_CANTOPEN]'
+    class: path-not-permitted
+    object: database.sqlite
+    meaning: The database cannot be opened.
+    fix: 'Give the mounted config folder to the user of user:, with all files in it.'
+    source: xerial/sqlite-jdbc SQLiteErrorCode.java; gotson/komga komga/docker/Dockerfile.tpl and application.yml @cba53ed3
+  - match: '[SQLITE_READONLY'
+    class: path-not-permitted
+    object: database.sqlite
+    meaning: The database cannot be written.
+    fix: 'Give the mounted config folder to the user of user:, with all files in it.'
+    source: xerial/sqlite-jdbc SQLiteErrorCode.java; gotson/komga komga/docker/Dockerfile.tpl and application.yml @cba53ed3
+  - match: '[SQLITE_BUSY]'
+    class: data-locked
+    object: database.sqlite
+    meaning: Another program holds the database, or it lies on a network share.
+    fix: Keep the config folder on a local disk and run one instance on it.
+    source: xerial/sqlite-jdbc SQLiteErrorCode.java
+  - match: '[SQLITE_CORRUPT]'
+    class: data-damaged
+    object: database.sqlite
+    meaning: The database is malformed.
+    fix: Stop the container and copy the config folder before you try any repair.
+    source: xerial/sqlite-jdbc SQLiteErrorCode.java

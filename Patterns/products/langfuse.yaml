@@ -1,24 +1,25 @@
 product: langfuse
 images: [langfuse/langfuse, langfuse/langfuse-worker, ghcr.io/langfuse/langfuse, docker.io/langfuse/langfuse]
-ready:
-  - '✓ Ready in'
-  - 'Listening: http'
-refuses:
-  - says: 'CLICKHOUSE_URL is not configured. Migrating from V2?'
+rules:
+  - role: ready
+    match:
+      - '✓ Ready in'
+      - 'Listening: http'
+  - match: 'CLICKHOUSE_URL is not configured. Migrating from V2?'
     class: setting-missing
     object: CLICKHOUSE_URL
-    means: Version 3 needs ClickHouse, Redis and S3 storage as well.
+    meaning: Version 3 needs ClickHouse, Redis and S3 storage as well.
     fix: Take the compose file of version 3, or stay on the tag langfuse/langfuse:2.
     source: langfuse/langfuse web/entrypoint.sh @62751446
-  - says: 'Required database environment variables are not set'
+  - match: 'Required database environment variables are not set'
     class: setting-missing
     object: DATABASE_URL
-    means: The address of PostgreSQL is missing.
+    meaning: The address of PostgreSQL is missing.
     fix: Set DATABASE_URL=postgresql://USER:PASSWORD@postgres:5432/postgres
     source: langfuse/langfuse web/entrypoint.sh @62751446
-  - says: 'Applying database migrations failed{cause}'
+  - match: 'Applying database migrations failed{cause}'
     class: database-not-prepared
     object: DATABASE_URL
-    means: The tables could not be made; the lines before say why.
+    meaning: The tables could not be made; the lines before say why.
     fix: Check that the database is healthy and the login right; write special characters of the password as %XX.
     source: langfuse/langfuse web/entrypoint.sh @62751446

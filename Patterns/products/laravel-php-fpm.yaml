@@ -1,103 +1,110 @@
 product: laravel-php-fpm
 images: [php, serversideup/php, laravelsail/php83-composer, bitnami/laravel]
-ready:
-  - 'ready to handle connections'
-  - 'Server running on [http'
-refuses:
-  - says: 'No application encryption key has been specified.'
-    class: setting-missing
-    object: APP_KEY
-    means: The key is missing.
-    fix: If it has data, set APP_KEY to the old key, which decrypts them. For a new installation, make one with artisan key:generate --show.
-    source: laravel/framework src/Illuminate/Encryption/MissingAppKeyException.php @bd71b45fbb
-  - says: 'Unsupported cipher or incorrect key length.'
-    class: setting-invalid
-    object: APP_KEY
-    means: The key has a wrong length.
-    fix: Copy the whole key with its beginning base64:.
-    source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
-  - says: 'The MAC is invalid.'
-    class: setting-invalid
-    object: APP_KEY
-    means: Data was encrypted with another key.
-    fix: Put back the old key.
-    source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
-  - says: 'Please provide a valid cache path.'
-    class: file-missing
-    object: storage/framework/views
-    means: The storage folders are missing, mostly hidden by an empty volume.
-    fix: Create storage/framework/{views,cache,sessions} and give them to www-data.
-    source: laravel/framework src/Illuminate/View/Compilers/Compiler.php @bd71b45fbb
-  - says: 'Vite manifest not found at: {path}'
-    class: file-missing
-    object: public/build/manifest.json
-    means: The front end was not built, or the mounted folder hides it.
-    fix: Run npm run build in the image or on the host.
-    source: laravel/framework src/Illuminate/Foundation/Vite.php @bd71b45fbb
-  - says: 'Database file at path [{path}] does not exist. Ensure this is an absolute path to the database.'
-    class: file-missing
-    object: '{path}'
-    means: SQLite is the default and its file is missing.
-    fix: Set DB_CONNECTION to your database, or mount the SQLite file that holds the data. Create an empty file only for a new installation.
-    source: laravel/framework src/Illuminate/Database/SQLiteDatabaseDoesNotExistException.php @bd71b45fbb
-  - says: 'Please make sure the PHP Redis extension is installed and enabled.'
-    class: module-missing
-    object: redis
-    means: The extension is not in the image.
-    fix: Install it, or set REDIS_CLIENT to predis.
-    source: laravel/framework src/Illuminate/Redis/Connectors/PhpRedisConnector.php @bd71b45fbb
-  - says: 'The stream or file "{path}/storage/logs/laravel.log" could not be opened in append mode: Failed to open stream: Permission denied'
-    class: path-not-permitted
-    object: storage
-    means: The web user may not write below storage.
-    fix: Give storage and bootstrap/cache to www-data (33, or 82 on Alpine).
-    source: Seldaek/monolog src/Monolog/Handler/StreamHandler.php @57eb1028; laravel/docs deployment.md @86077535
-  - says: "unable to bind listening socket for address '{address}'"
-    class: port-taken
-    object: '{address}'
-    means: PHP-FPM cannot open its port or socket.
-    fix: Free port 9000 or correct listen.
-    source: php/php-src sapi/fpm/fpm/fpm_sockets.c @00443c77e48c
-  - says: 'Another FPM instance seems to already listen on {path}'
-    class: port-taken
-    object: '{path}'
-    means: A second PHP-FPM uses the same socket.
-    fix: Start only one.
-    source: php/php-src sapi/fpm/fpm/fpm_sockets.c @00443c77e48c
-  - says: 'could not find driver'
-    class: module-missing
-    object: pdo_mysql
-    means: PHP has no driver for this database.
-    fix: Add docker-php-ext-install pdo_mysql (or pdo_pgsql) to the Dockerfile and build again.
-    source: seen in public reports
-  - says: 'SQLSTATE[HY000] [2002]'
-    class: connection-refused
-    object: DB_HOST
-    means: The database does not answer at that address.
-    fix: Set DB_HOST to the name of the database service, not to localhost or 127.0.0.1.
-    source: seen in public reports
-  - says: "SQLSTATE[HY000] [1045] Access denied for user '{user}'"
-    class: wrong-credentials
-    object: '{user}'
-    means: The database refuses the login.
-    fix: Use the same password in DB_PASSWORD and in the database service; a changed password does not reach a database that already exists.
-    source: seen in public reports
-  - says: "Base table or view not found: 1146 Table '{table}' doesn't exist"
-    class: database-not-prepared
-    object: '{table}'
-    means: The tables were not made yet.
-    fix: 'Check that DB_DATABASE names the right database and back it up, then run the migrations: `docker compose -f {compose-file} exec {service} php artisan migrate --force`'
-    source: seen in public reports
-harmless:
-  - says: 'Nothing to migrate'
-    why: Normal.
-  - says: "'user' directive is ignored when FPM is not running as root"
-    why: Ordinary when the container has its own user.
-  - says: "'group' directive is ignored when FPM is not running as root"
-    why: Ordinary when the container has its own user.
-  - says: 'PHP Deprecated: '
-    why: A hint for the developer.
-  - says: 'PHP Notice: '
-    why: A hint for the developer.
 data:
   - {path: /var/www/html, note: 'uid: 33 (Debian) or 82 (Alpine)'}
+rules:
+  - role: ready
+    match:
+      - 'ready to handle connections'
+      - 'Server running on [http'
+  - match: 'No application encryption key has been specified.'
+    class: setting-missing
+    any-program: true
+    object: APP_KEY
+    meaning: The key is missing.
+    fix: If it has data, set APP_KEY to the old key, which decrypts them. For a new installation, make one with artisan key:generate --show.
+    source: laravel/framework src/Illuminate/Encryption/MissingAppKeyException.php @bd71b45fbb
+  - match: 'Unsupported cipher or incorrect key length.'
+    class: setting-invalid
+    object: APP_KEY
+    meaning: The key has a wrong length.
+    fix: Copy the whole key with its beginning base64:.
+    source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
+  - match: 'The MAC is invalid.'
+    class: setting-invalid
+    object: APP_KEY
+    meaning: Data was encrypted with another key.
+    fix: Put back the old key.
+    source: laravel/framework src/Illuminate/Encryption/Encrypter.php @bd71b45fbb
+  - match: 'Please provide a valid cache path.'
+    class: file-missing
+    object: storage/framework/views
+    meaning: The storage folders are missing, mostly hidden by an empty volume.
+    fix: Create storage/framework/{views,cache,sessions} and give them to www-data.
+    source: laravel/framework src/Illuminate/View/Compilers/Compiler.php @bd71b45fbb
+  - match: 'Vite manifest not found at: {path}'
+    class: file-missing
+    object: public/build/manifest.json
+    meaning: The front end was not built, or the mounted folder hides it.
+    fix: Run npm run build in the image or on the host.
+    source: laravel/framework src/Illuminate/Foundation/Vite.php @bd71b45fbb
+  - match: 'Database file at path [{path}] does not exist. Ensure this is an absolute path to the database.'
+    class: file-missing
+    object: '{path}'
+    meaning: SQLite is the default and its file is missing.
+    fix: Set DB_CONNECTION to your database, or mount the SQLite file that holds the data. Create an empty file only for a new installation.
+    source: laravel/framework src/Illuminate/Database/SQLiteDatabaseDoesNotExistException.php @bd71b45fbb
+  - match: 'Please make sure the PHP Redis extension is installed and enabled.'
+    class: module-missing
+    object: redis
+    meaning: The extension is not in the image.
+    fix: Install it, or set REDIS_CLIENT to predis.
+    source: laravel/framework src/Illuminate/Redis/Connectors/PhpRedisConnector.php @bd71b45fbb
+  - match: 'The stream or file "{path}/storage/logs/laravel.log" could not be opened in append mode: Failed to open stream: Permission denied'
+    class: path-not-permitted
+    object: storage
+    meaning: The web user may not write below storage.
+    fix: Give storage and bootstrap/cache to www-data (33, or 82 on Alpine).
+    source: Seldaek/monolog src/Monolog/Handler/StreamHandler.php @57eb1028; laravel/docs deployment.md @86077535
+  - match: "unable to bind listening socket for address '{address}'"
+    class: port-taken
+    object: '{address}'
+    meaning: PHP-FPM cannot open its port or socket.
+    fix: Free port 9000 or correct listen.
+    source: php/php-src sapi/fpm/fpm/fpm_sockets.c @00443c77e48c
+  - match: 'Another FPM instance seems to already listen on {path}'
+    class: port-taken
+    object: '{path}'
+    meaning: A second PHP-FPM uses the same socket.
+    fix: Start only one.
+    source: php/php-src sapi/fpm/fpm/fpm_sockets.c @00443c77e48c
+  - match: 'could not find driver'
+    class: module-missing
+    any-program: true
+    object: pdo_mysql
+    meaning: PHP has no driver for this database.
+    fix: Add docker-php-ext-install pdo_mysql (or pdo_pgsql) to the Dockerfile and build again.
+    source: seen in public reports
+  - match: 'SQLSTATE[HY000] [2002]'
+    class: connection-refused
+    object: DB_HOST
+    meaning: The database does not answer at that address.
+    fix: Set DB_HOST to the name of the database service, not to localhost or 127.0.0.1.
+    source: seen in public reports
+  - match: "SQLSTATE[HY000] [1045] Access denied for user '{user}'"
+    class: wrong-credentials
+    object: '{user}'
+    meaning: The database refuses the login.
+    fix: Use the same password in DB_PASSWORD and in the database service; a changed password does not reach a database that already exists.
+    source: seen in public reports
+  - match: "Base table or view not found: 1146 Table '{table}' doesn't exist"
+    class: database-not-prepared
+    object: '{table}'
+    meaning: The tables were not made yet.
+    fix: 'Check that DB_DATABASE names the right database and back it up, then run the migrations: `docker compose -f {compose-file} exec {service} php artisan migrate --force`'
+    source: seen in public reports
+  - match: 'Nothing to migrate'
+    role: noise
+    meaning: Normal.
+  - match: "'user' directive is ignored when FPM is not running as root"
+    role: noise
+    meaning: Ordinary when the container has its own user.
+  - match: "'group' directive is ignored when FPM is not running as root"
+    role: noise
+    meaning: Ordinary when the container has its own user.
+  - match: 'PHP Deprecated: '
+    role: noise
+    meaning: A hint for the developer.
+  - match: 'PHP Notice: '
+    role: noise
+    meaning: A hint for the developer.

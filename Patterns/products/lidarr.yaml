@@ -1,59 +1,60 @@
 product: lidarr
 images: [lscr.io/linuxserver/lidarr, linuxserver/lidarr, ghcr.io/hotio/lidarr]
-ready:
-  - 'Now listening on: http'
-  - 'Application started. Press Ctrl+C to shut down.'
-refuses:
-  - says: 'AppFolder {path} is not writable'
-    class: path-not-permitted
-    object: '{path}'
-    means: The user of PUID may not write to the config folder.
-    fix: 'Give the host folder to PUID:PGID.'
-    source: Lidarr/Lidarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @0501e615
-  - says: 'Cannot create AppFolder, Access to the path {path} is denied'
-    class: path-not-permitted
-    object: '{path}'
-    means: The config folder cannot be made.
-    fix: 'Give the host folder of /config to PUID:PGID.'
-    source: Lidarr/Lidarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @0501e615
-  - says: 'This can happen if another instance of Lidarr is already running another application is using the same port (default: 8686) or the user has insufficient permissions'
-    class: port-taken
-    object: '8686'
-    means: Port 8686 is already in use.
-    fix: Give each application of a shared network its own port.
-    source: Lidarr/Lidarr src/NzbDrone.Console/ConsoleApp.cs @0501e615
-  - says: '{file} is corrupt. Please delete the config file and Lidarr will recreate it.'
-    class: data-damaged
-    object: config.xml
-    means: The settings file was cut off.
-    fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login.
-    source: Lidarr/Lidarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0501e615
-  - says: 'Lidarr does not have access to config file: {file}.'
-    class: path-not-permitted
-    object: '{file}'
-    means: config.xml belongs to another user.
-    fix: 'Give the host folder of /config, with its files, to PUID:PGID.'
-    source: Lidarr/Lidarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0501e615
-  - says: 'Database file: {file} is corrupt, restore from backup if available.'
-    class: data-damaged
-    object: '{file}'
-    means: The SQLite database is malformed.
-    fix: Stop the container, keep a copy of {file}, and put back the newest database from /config/Backups.
-    source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
-  - says: 'Failure to connect to Postgres DB, {count} retries remaining'
-    class: connection-refused
-    object: LIDARR__POSTGRES__HOST
-    means: The PostgreSQL server does not answer yet.
-    fix: Use its service name as host and wait for it with depends_on and a health check.
-    source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
-  - says: 'Error creating main database{cause}'
-    class: data-damaged
-    object: lidarr.db
-    means: The database is locked, damaged or newer; the inner exception tells which.
-    fix: Keep /config off network shares; restore a backup if it is malformed.
-    source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
-harmless:
-  - says: 'Logging database is corrupt, attempting to recreate it automatically'
-    why: Only the log database is made anew; the music data is another file.
 data:
   - {path: /config, note: 'uid: PUID'}
+rules:
+  - role: ready
+    match:
+      - 'Now listening on: http'
+      - 'Application started. Press Ctrl+C to shut down.'
+  - match: 'AppFolder {path} is not writable'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The user of PUID may not write to the config folder.
+    fix: 'Give the host folder to PUID:PGID.'
+    source: Lidarr/Lidarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @0501e615
+  - match: 'Cannot create AppFolder, Access to the path {path} is denied'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The config folder cannot be made.
+    fix: 'Give the host folder of /config to PUID:PGID.'
+    source: Lidarr/Lidarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @0501e615
+  - match: 'This can happen if another instance of Lidarr is already running another application is using the same port (default: 8686) or the user has insufficient permissions'
+    class: port-taken
+    object: '8686'
+    meaning: Port 8686 is already in use.
+    fix: Give each application of a shared network its own port.
+    source: Lidarr/Lidarr src/NzbDrone.Console/ConsoleApp.cs @0501e615
+  - match: '{file} is corrupt. Please delete the config file and Lidarr will recreate it.'
+    class: data-damaged
+    object: config.xml
+    meaning: The settings file was cut off.
+    fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login.
+    source: Lidarr/Lidarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0501e615
+  - match: 'Lidarr does not have access to config file: {file}.'
+    class: path-not-permitted
+    object: '{file}'
+    meaning: config.xml belongs to another user.
+    fix: 'Give the host folder of /config, with its files, to PUID:PGID.'
+    source: Lidarr/Lidarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0501e615
+  - match: 'Database file: {file} is corrupt, restore from backup if available.'
+    class: data-damaged
+    object: '{file}'
+    meaning: The SQLite database is malformed.
+    fix: Stop the container, keep a copy of {file}, and put back the newest database from /config/Backups.
+    source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
+  - match: 'Failure to connect to Postgres DB, {count} retries remaining'
+    class: connection-refused
+    object: LIDARR__POSTGRES__HOST
+    meaning: The PostgreSQL server does not answer yet.
+    fix: Use its service name as host and wait for it with depends_on and a health check.
+    source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
+  - match: 'Error creating main database{cause}'
+    class: data-damaged
+    object: lidarr.db
+    meaning: The database is locked, damaged or newer; the inner exception tells which.
+    fix: Keep /config off network shares; restore a backup if it is malformed.
+    source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
+  - match: 'Logging database is corrupt, attempting to recreate it automatically'
+    role: noise
+    meaning: Only the log database is made anew; the music data is another file.

@@ -1,65 +1,68 @@
 product: linuxserver
 images: ['lscr.io/linuxserver/{app}', 'ghcr.io/linuxserver/{app}', 'linuxserver/{app}']
-refuses:
-  - says: "/run belongs to uid {} instead of {}, has insecure and/or unworkable permissions, and we're lacking the privileges to fix it."
-    class: path-not-permitted
-    object: 'user:'
-    means: The container was started with another user than root, and s6 cannot prepare /run.
-    fix: 'Take user: out of the compose file and set PUID and PGID; only images that support it may run without root, with a tmpfs on /run.'
-    source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
-  - says: 'your container manager pre-mounts run with the incorrect noexec option, which s6-overlay cannot work with; expect /init to crash soon.'
-    class: path-not-permitted
-    object: /run
-    means: /run is mounted without the right to run programs.
-    fix: 'Add tmpfs: /run:exec (and mode 0755) to the service.'
-    source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
-  - says: '/run is missing or not a directory'
-    class: file-missing
-    object: /run
-    means: With a read-only root file system the folder /run must be mounted.
-    fix: Add a tmpfs on /run or drop read_only.
-    source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
-  - says: 'wrong permissions on /run for a gid 0 setup'
-    class: path-not-permitted
-    object: /run
-    means: The user has group 0, but the group may not write to /run.
-    fix: Mount /run as tmpfs with group rights, or start as root.
-    source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
-  - says: 's6-overlay-suexec: fatal: can only run as pid 1'
-    class: start-command-broken
-    object: 'init: true'
-    means: Another init holds process number 1.
-    fix: 'Remove init: true, pid: host and any entrypoint of your own from the service.'
-    source: just-containers/s6-overlay-helpers src/s6-overlay-suexec/s6-overlay-suexec.c @8b791ec
-  - says: '[migrations] {name}: failed with exit code {}, contact support'
-    class: data-version
-    object: '{name}'
-    means: A one-time change of the config volume failed and the start stops.
-    fix: Keep a copy of /config, check that PUID may write there, and start again.
-    source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-migrations/run @3.22-0e27f78e-ls12
-  - says: '[env-init] cannot find secret in {variable}'
-    class: file-missing
-    object: '{variable}'
-    means: A FILE__ variable names a file that is not in the container.
-    fix: Mount the secret at that path.
-    source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-envfile/run @3.22-0e27f78e-ls12
-  - says: 'contains a trailing newline and may not work as expected'
-    class: setting-invalid
-    means: The secret file ends with a line break, which becomes part of the password.
-    fix: Write the file without a line break at its end.
-    source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-envfile/run @3.22-0e27f78e-ls12
-  - says: '**** The device {device} does not have group read/write permissions, attempting to fix inside the container. ****'
-    class: device-missing
-    object: '{device}'
-    means: The group of the GPU or other device may not use it on the host.
-    fix: Give the group read and write rights to the device on the host if transcoding fails.
-    source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-device-perms/run @3.22-0e27f78e-ls12
-harmless:
-  - says: '[migrations] no migrations found'
-    why: Normal.
-  - says: '/var/run is not a symlink to /run, fixing it'
-    why: It is repaired by itself.
-  - says: '**** permissions for {} are good ****'
-    why: Good news in loud letters.
 data:
   - {path: /config, note: 'uid: PUID (default 911)'}
+rules:
+  - match: "/run belongs to uid {} instead of {}, has insecure and/or unworkable permissions, and we're lacking the privileges to fix it."
+    class: path-not-permitted
+    object: 'user:'
+    meaning: The container was started with another user than root, and s6 cannot prepare /run.
+    fix: 'Take user: out of the compose file and set PUID and PGID; only images that support it may run without root, with a tmpfs on /run.'
+    source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
+  - match: 'your container manager pre-mounts run with the incorrect noexec option, which s6-overlay cannot work with; expect /init to crash soon.'
+    class: path-not-permitted
+    object: /run
+    meaning: /run is mounted without the right to run programs.
+    fix: 'Add tmpfs: /run:exec (and mode 0755) to the service.'
+    source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
+  - match: '/run is missing or not a directory'
+    class: file-missing
+    object: /run
+    meaning: With a read-only root file system the folder /run must be mounted.
+    fix: Add a tmpfs on /run or drop read_only.
+    source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
+  - match: 'wrong permissions on /run for a gid 0 setup'
+    class: path-not-permitted
+    object: /run
+    meaning: The user has group 0, but the group may not write to /run.
+    fix: Mount /run as tmpfs with group rights, or start as root.
+    source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
+  - match: 's6-overlay-suexec: fatal: can only run as pid 1'
+    class: start-command-broken
+    any-program: true
+    object: 'init: true'
+    meaning: Another init holds process number 1.
+    fix: 'Remove init: true, pid: host and any entrypoint of your own from the service.'
+    source: just-containers/s6-overlay-helpers src/s6-overlay-suexec/s6-overlay-suexec.c @8b791ec
+  - match: '[migrations] {name}: failed with exit code {}, contact support'
+    class: data-version
+    object: '{name}'
+    meaning: A one-time change of the config volume failed and the start stops.
+    fix: Keep a copy of /config, check that PUID may write there, and start again.
+    source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-migrations/run @3.22-0e27f78e-ls12
+  - match: '[env-init] cannot find secret in {variable}'
+    class: file-missing
+    object: '{variable}'
+    meaning: A FILE__ variable names a file that is not in the container.
+    fix: Mount the secret at that path.
+    source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-envfile/run @3.22-0e27f78e-ls12
+  - match: 'contains a trailing newline and may not work as expected'
+    class: setting-invalid
+    meaning: The secret file ends with a line break, which becomes part of the password.
+    fix: Write the file without a line break at its end.
+    source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-envfile/run @3.22-0e27f78e-ls12
+  - match: '**** The device {device} does not have group read/write permissions, attempting to fix inside the container. ****'
+    class: device-missing
+    object: '{device}'
+    meaning: The group of the GPU or other device may not use it on the host.
+    fix: Give the group read and write rights to the device on the host if transcoding fails.
+    source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-device-perms/run @3.22-0e27f78e-ls12
+  - match: '[migrations] no migrations found'
+    role: noise
+    meaning: Normal.
+  - match: '/var/run is not a symlink to /run, fixing it'
+    role: noise
+    meaning: It is repaired by itself.
+  - match: '**** permissions for {} are good ****'
+    role: noise
+    meaning: Good news in loud letters.

@@ -1,46 +1,48 @@
 product: liquibase
 images: [liquibase/liquibase]
-ready:
-  - 'Liquibase: Update has been successful.'
-  - 'Database is up to date, no changesets to execute'
-refuses:
-  - says: 'Could not acquire change log lock.  Currently locked by {holder}'
+rules:
+  - role: ready
+    match:
+      - 'Liquibase: Update has been successful.'
+      - 'Database is up to date, no changesets to execute'
+  - match: 'Could not acquire change log lock.  Currently locked by {holder}'
     class: data-locked
     object: DATABASECHANGELOGLOCK
-    means: A former run was killed and left its lock, or another instance migrates now.
+    meaning: A former run was killed and left its lock, or another instance migrates now.
     fix: 'If none runs: liquibase release-locks, or set LOCKED to false in that table.'
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly
-  - says: 'Waiting for changelog lock....'
+  - match: 'Waiting for changelog lock....'
     class: data-locked
+    any-program: true
     object: DATABASECHANGELOGLOCK
-    means: Somebody holds the lock; it is a fault if it repeats for minutes.
+    meaning: Somebody holds the lock; it is a fault if it repeats for minutes.
     fix: Normal for a moment. If it repeats, check whether another program is migrating the database, or was killed while it did.
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly
-  - says: 'Validation Failed:'
+  - match: 'Validation Failed:'
     class: data-version
-    means: A changeset was changed after it had run.
+    meaning: A changeset was changed after it had run.
     fix: Restore the old text of the changeset and put the change into a new one; clearing the checksums does not run it.
     source: liquibase/liquibase liquibase-standard/src/main/resources/liquibase/i18n/liquibase-core.properties @nightly
-  - says: 'changesets check sum'
+  - match: 'changesets check sum'
     class: data-version
-    means: The stored and the new checksum differ.
+    meaning: The stored and the new checksum differ.
     fix: Restore the old text of the changeset.
     source: liquibase/liquibase liquibase-standard/src/main/resources/liquibase/i18n/liquibase-core.properties @nightly
-  - says: 'Connection could not be created to {url} with driver {driver}'
+  - match: 'Connection could not be created to {url} with driver {driver}'
     class: connection-refused
     object: LIQUIBASE_COMMAND_URL
-    means: The database does not answer or refuses the login.
+    meaning: The database does not answer or refuses the login.
     fix: Use the service name, and wait for the database.
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/database/jvm/JdbcConnection.java @nightly
-  - says: 'Cannot find database driver: {driver}'
+  - match: 'Cannot find database driver: {driver}'
     class: module-missing
     object: '{driver}'
-    means: The JDBC driver is not in the image.
+    meaning: The JDBC driver is not in the image.
     fix: Add it (the official image leaves out the one of MySQL in new versions).
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/database/DatabaseFactory.java @nightly
-  - says: 'The file {path} was not found in the configured search path:'
+  - match: 'The file {path} was not found in the configured search path:'
     class: file-missing
     object: '{path}'
-    means: The changelog is not mounted where it is looked for.
+    meaning: The changelog is not mounted where it is looked for.
     fix: Mount it below /liquibase/changelog and give the path relative to the search path.
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/util/FileUtil.java @nightly

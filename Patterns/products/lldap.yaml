@@ -1,63 +1,66 @@
 product: lldap
 images: [lldap/lldap, ghcr.io/lldap/lldap]
-ready:
-  - 'DB Cleanup Cron started'
-  - 'Starting the API/web server on port'
-refuses:
-  - says: 'The JWT secret must be initialized to a random string'
-    class: setting-missing
-    object: LLDAP_JWT_SECRET
-    means: The secret for the web logins is missing.
-    fix: Set LLDAP_JWT_SECRET to a long random text.
-    source: lldap/lldap server/src/configuration.rs @9cc54ab0
-  - says: 'The LDAP admin password must be initialized.'
-    class: setting-missing
-    object: LLDAP_LDAP_USER_PASS
-    means: The first start needs a password for admin.
-    fix: Set LLDAP_LDAP_USER_PASS to at least 8 characters.
-    source: lldap/lldap server/src/main.rs @9cc54ab0
-  - says: 'The private key encoding the passwords has changed since last successful startup.'
-    class: setting-invalid
-    object: LLDAP_KEY_SEED
-    means: Key file or key seed are others than before, so no password would fit.
-    fix: Put back the old LLDAP_KEY_SEED or the file server_key, and keep /data in a volume.
-    source: lldap/lldap server/src/main.rs @9cc54ab0
-  - says: 'A key_seed was given, but a key file already exists at `{file}`.'
-    class: setting-invalid
-    object: LLDAP_KEY_SEED
-    means: There are two sources for the key of the passwords.
-    fix: 'Remove LLDAP_KEY_SEED where users exist already, so that {file} stays in use.'
-    source: lldap/lldap server/src/configuration.rs @9cc54ab0
-  - says: "The /data folder doesn't exist or cannot be written to."
-    class: path-not-permitted
-    object: /data
-    means: The data folder cannot be written by the user of the container.
-    fix: Give the host folder of /data to that user, or use a named volume.
-    source: lldap/lldap docker-entrypoint.sh @9cc54ab0
-  - says: 'Restart the server without --force-update-private-key or --force-ldap-user-pass-reset to continue.'
-    class: setting-invalid
-    object: LLDAP_FORCE_LDAP_USER_PASS_RESET
-    means: The reset is done and its option must go.
-    fix: Remove LLDAP_FORCE_UPDATE_PRIVATE_KEY and LLDAP_FORCE_LDAP_USER_PASS_RESET and start again.
-    source: lldap/lldap server/src/main.rs @9cc54ab0
-  - says: 'DB version downgrading is not supported'
-    class: data-version
-    object: users.db
-    means: A newer LLDAP has written this database.
-    fix: Use the newer image again, or restore the copy from before the upgrade.
-    source: lldap/lldap crates/sql-backend-handler/src/sql_migrations.rs @9cc54ab0
-  - says: '[entrypoint] Config file is not readable.'
-    class: path-not-permitted
-    object: /data/lldap_config.toml
-    means: The file of the settings belongs to another user.
-    fix: 'Give /data, with its files, to UID:GID of the container.'
-    source: lldap/lldap docker-entrypoint.sh @9cc54ab0
-harmless:
-  - says: 'Could not find an admin user, trying to create the user "admin"'
-    why: Ordinary at the first start.
-  - says: 'WARNING: Unknown environment variable'
-    why: It is ignored; perhaps a slip of the pen.
-  - says: 'WARNING: A key_seed was given, we will ignore the key_file'
-    why: Set so on purpose.
 data:
   - {path: /data}
+rules:
+  - role: ready
+    match:
+      - 'DB Cleanup Cron started'
+      - 'Starting the API/web server on port'
+  - match: 'The JWT secret must be initialized to a random string'
+    class: setting-missing
+    object: LLDAP_JWT_SECRET
+    meaning: The secret for the web logins is missing.
+    fix: Set LLDAP_JWT_SECRET to a long random text.
+    source: lldap/lldap server/src/configuration.rs @9cc54ab0
+  - match: 'The LDAP admin password must be initialized.'
+    class: setting-missing
+    object: LLDAP_LDAP_USER_PASS
+    meaning: The first start needs a password for admin.
+    fix: Set LLDAP_LDAP_USER_PASS to at least 8 characters.
+    source: lldap/lldap server/src/main.rs @9cc54ab0
+  - match: 'The private key encoding the passwords has changed since last successful startup.'
+    class: setting-invalid
+    object: LLDAP_KEY_SEED
+    meaning: Key file or key seed are others than before, so no password would fit.
+    fix: Put back the old LLDAP_KEY_SEED or the file server_key, and keep /data in a volume.
+    source: lldap/lldap server/src/main.rs @9cc54ab0
+  - match: 'A key_seed was given, but a key file already exists at `{file}`.'
+    class: setting-invalid
+    object: LLDAP_KEY_SEED
+    meaning: There are two sources for the key of the passwords.
+    fix: 'Remove LLDAP_KEY_SEED where users exist already, so that {file} stays in use.'
+    source: lldap/lldap server/src/configuration.rs @9cc54ab0
+  - match: "The /data folder doesn't exist or cannot be written to."
+    class: path-not-permitted
+    object: /data
+    meaning: The data folder cannot be written by the user of the container.
+    fix: Give the host folder of /data to that user, or use a named volume.
+    source: lldap/lldap docker-entrypoint.sh @9cc54ab0
+  - match: 'Restart the server without --force-update-private-key or --force-ldap-user-pass-reset to continue.'
+    class: setting-invalid
+    object: LLDAP_FORCE_LDAP_USER_PASS_RESET
+    meaning: The reset is done and its option must go.
+    fix: Remove LLDAP_FORCE_UPDATE_PRIVATE_KEY and LLDAP_FORCE_LDAP_USER_PASS_RESET and start again.
+    source: lldap/lldap server/src/main.rs @9cc54ab0
+  - match: 'DB version downgrading is not supported'
+    class: data-version
+    object: users.db
+    meaning: A newer LLDAP has written this database.
+    fix: Use the newer image again, or restore the copy from before the upgrade.
+    source: lldap/lldap crates/sql-backend-handler/src/sql_migrations.rs @9cc54ab0
+  - match: '[entrypoint] Config file is not readable.'
+    class: path-not-permitted
+    object: /data/lldap_config.toml
+    meaning: The file of the settings belongs to another user.
+    fix: 'Give /data, with its files, to UID:GID of the container.'
+    source: lldap/lldap docker-entrypoint.sh @9cc54ab0
+  - match: 'Could not find an admin user, trying to create the user "admin"'
+    role: noise
+    meaning: Ordinary at the first start.
+  - match: 'WARNING: Unknown environment variable'
+    role: noise
+    meaning: It is ignored; perhaps a slip of the pen.
+  - match: 'WARNING: A key_seed was given, we will ignore the key_file'
+    role: noise
+    meaning: Set so on purpose.

@@ -1,64 +1,65 @@
 product: logstash
 images: [logstash, docker.elastic.co/logstash/logstash, opensearchproject/logstash-oss-with-opensearch-output-plugin, bitnami/logstash]
-ready:
-  - 'Pipelines running'
-  - 'Successfully started Logstash API endpoint'
-refuses:
-  - says: 'No config files found: {path}. Can you make sure this path is a logstash config file?'
-    class: file-missing
-    object: '{path}'
-    means: Nothing was found where the pipeline should be.
-    fix: Mount the files to /usr/share/logstash/pipeline and check the pattern in pipelines.yml.
-    source: elastic/logstash logstash-core/locales/en.yml @5e535656
-  - says: 'Failed to execute action{cause}'
-    class: setting-invalid
-    means: The pipeline could not be created; the message behind it gives line and column of the first wrong word.
-    fix: Correct that line; test with --config.test_and_exit.
-    source: elastic/logstash logstash-core/lib/logstash/agent.rb @5e535656
-  - says: "Could not find any plugin type named '{type}'"
-    class: module-missing
-    means: A pipeline asks for a kind of plugin that does not exist.
-    fix: Correct the name.
-    source: elastic/logstash logstash-core/locales/en.yml @5e535656
-  - says: 'Missing a required setting for the {plugin} {type} plugin:'
-    class: setting-missing
-    object: '{plugin}'
-    means: A plugin lacks a setting that it must have.
-    fix: Add it in the pipeline.
-    source: elastic/logstash logstash-core/locales/en.yml @5e535656
-  - says: 'Invalid setting for {plugin} {type} plugin:'
-    class: setting-invalid
-    object: '{plugin}'
-    means: A value has the wrong form.
-    fix: Correct the value that the next lines show.
-    source: elastic/logstash logstash-core/locales/en.yml @5e535656
-  - says: 'Logstash could not be started because there is already another instance using the configured data directory.'
-    class: data-locked
-    means: Two instances share path.data, or a killed one left its .lock.
-    fix: Give each instance its own volume for path.data.
-    source: elastic/logstash logstash-core/locales/en.yml @5e535656
-  - says: 'Logstash tried to bind to port {port}, but the port is already in use.'
-    class: port-taken
-    object: '{port}'
-    means: The API port is taken in this network namespace.
-    fix: Change api.http.port or leave host networking.
-    source: elastic/logstash logstash-core/locales/en.yml @5e535656
-  - says: 'Failed to read pipelines yaml file. Location: {path}'
-    class: file-missing
-    object: pipelines.yml
-    means: The file cannot be read or is a folder.
-    fix: Mount the file, not a folder; give read rights to uid 1000.
-    source: elastic/logstash logstash-core/locales/en.yml @5e535656
-  - says: 'The given configuration is invalid. Reason: {cause}'
-    class: setting-invalid
-    means: The pipeline text has an error.
-    fix: Correct it at the place that is named.
-    source: elastic/logstash logstash-core/locales/en.yml @5e535656
-  - says: 'Your settings are invalid. Reason: {cause}'
-    class: setting-invalid
-    means: logstash.yml or an environment variable has a bad value.
-    fix: Correct {reason}.
-    source: elastic/logstash logstash-core/locales/en.yml @5e535656
 data:
   - {path: /usr/share/logstash/data, note: persistent queue}
   - {path: /usr/share/logstash/pipeline, note: 'pipelines, read-only is fine'}
+rules:
+  - role: ready
+    match:
+      - 'Pipelines running'
+      - 'Successfully started Logstash API endpoint'
+  - match: 'No config files found: {path}. Can you make sure this path is a logstash config file?'
+    class: file-missing
+    object: '{path}'
+    meaning: Nothing was found where the pipeline should be.
+    fix: Mount the files to /usr/share/logstash/pipeline and check the pattern in pipelines.yml.
+    source: elastic/logstash logstash-core/locales/en.yml @5e535656
+  - match: 'Failed to execute action{cause}'
+    class: setting-invalid
+    meaning: The pipeline could not be created; the message behind it gives line and column of the first wrong word.
+    fix: Correct that line; test with --config.test_and_exit.
+    source: elastic/logstash logstash-core/lib/logstash/agent.rb @5e535656
+  - match: "Could not find any plugin type named '{type}'"
+    class: module-missing
+    meaning: A pipeline asks for a kind of plugin that does not exist.
+    fix: Correct the name.
+    source: elastic/logstash logstash-core/locales/en.yml @5e535656
+  - match: 'Missing a required setting for the {plugin} {type} plugin:'
+    class: setting-missing
+    object: '{plugin}'
+    meaning: A plugin lacks a setting that it must have.
+    fix: Add it in the pipeline.
+    source: elastic/logstash logstash-core/locales/en.yml @5e535656
+  - match: 'Invalid setting for {plugin} {type} plugin:'
+    class: setting-invalid
+    object: '{plugin}'
+    meaning: A value has the wrong form.
+    fix: Correct the value that the next lines show.
+    source: elastic/logstash logstash-core/locales/en.yml @5e535656
+  - match: 'Logstash could not be started because there is already another instance using the configured data directory.'
+    class: data-locked
+    meaning: Two instances share path.data, or a killed one left its .lock.
+    fix: Give each instance its own volume for path.data.
+    source: elastic/logstash logstash-core/locales/en.yml @5e535656
+  - match: 'Logstash tried to bind to port {port}, but the port is already in use.'
+    class: port-taken
+    object: '{port}'
+    meaning: The API port is taken in this network namespace.
+    fix: Change api.http.port or leave host networking.
+    source: elastic/logstash logstash-core/locales/en.yml @5e535656
+  - match: 'Failed to read pipelines yaml file. Location: {path}'
+    class: file-missing
+    object: pipelines.yml
+    meaning: The file cannot be read or is a folder.
+    fix: Mount the file, not a folder; give read rights to uid 1000.
+    source: elastic/logstash logstash-core/locales/en.yml @5e535656
+  - match: 'The given configuration is invalid. Reason: {cause}'
+    class: setting-invalid
+    meaning: The pipeline text has an error.
+    fix: Correct it at the place that is named.
+    source: elastic/logstash logstash-core/locales/en.yml @5e535656
+  - match: 'Your settings are invalid. Reason: {cause}'
+    class: setting-invalid
+    meaning: logstash.yml or an environment variable has a bad value.
+    fix: Correct {reason}.
+    source: elastic/logstash logstash-core/locales/en.yml @5e535656

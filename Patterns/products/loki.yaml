@@ -1,76 +1,77 @@
 product: loki
 images: [grafana/loki]
-ready:
-  - 'Loki started'
-refuses:
-  - says: 'failed parsing config: {file}: yaml: unmarshal errors:'
+data:
+  - {path: /loki, uid: 10001}
+rules:
+  - match: 'Loki started'
+    role: ready
+  - match: 'failed parsing config: {file}: yaml: unmarshal errors:'
     class: setting-invalid
-    means: The next lines name fields that this version does not know, or wrong values.
+    meaning: The next lines name fields that this version does not know, or wrong values.
     fix: Remove or rename them; 3.0 dropped many old ones.
     source: grafana/loki cmd/loki/main.go @65e30f84
-  - says: 'failed parsing config: {file} does not exist, set config.file for custom config path'
+  - match: 'failed parsing config: {file} does not exist, set config.file for custom config path'
     class: file-missing
     object: '{file}'
-    means: The file given with -config.file is not in the container.
+    meaning: The file given with -config.file is not in the container.
     fix: Mount {file}.
     source: grafana/loki pkg/util/cfg/files.go @65e30f84
-  - says: 'CONFIG ERROR: schema v13 is required to store Structured Metadata and use native OTLP ingestion, your schema version is {version}.'
+  - match: 'CONFIG ERROR: schema v13 is required to store Structured Metadata and use native OTLP ingestion, your schema version is {version}.'
     class: setting-invalid
     object: schema_config
-    means: Old configuration with version 3.
+    meaning: Old configuration with version 3.
     fix: 'Set limits_config.allow_structured_metadata: false. To move to v13 later, keep the old schema_config entries and add one with tsdb and a future date (UTC).'
     versions: ">=3.0"
     source: grafana/loki pkg/loki/validation.go @65e30f84
-  - says: 'CONFIG ERROR: invalid compactor config: compactor.delete-request-store should be configured when retention is enabled'
+  - match: 'CONFIG ERROR: invalid compactor config: compactor.delete-request-store should be configured when retention is enabled'
     class: setting-invalid
     object: compactor
-    means: Deleting old logs is on but has no store for its marks.
+    meaning: Deleting old logs is on but has no store for its marks.
     fix: 'Add compactor.delete_request_store: filesystem.'
     versions: ">=3.0"
     source: grafana/loki pkg/compactor/config.go @65e30f84
-  - says: 'mkdir {path}: permission denied'
+  - match: 'mkdir {path}: permission denied'
     class: path-not-permitted
     object: /loki
-    means: The data folder cannot be written.
+    meaning: The data folder cannot be written.
     fix: 'Let the user of the container (10001 by default) create {path}. Images from 3.6 on have no chown, so change the owner on the host; for /loki in older ones, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:10001 /loki`'
     source: grafana/loki pkg/storage/chunk/client/testutils/inmemory_storage_client.go @65e30f84
-  - says: 'msg="validating config"'
+  - match: 'msg="validating config"'
     class: setting-invalid
-    means: A value does not fit others; the error follows.
+    meaning: A value does not fit others; the error follows.
     fix: Correct the value that the line names.
     source: grafana/loki cmd/loki/main.go @65e30f84
-  - says: 'Ingestion rate limit exceeded for user {user}'
+  - match: 'Ingestion rate limit exceeded for user {user}'
     class: limit-reached
     object: ingestion_rate_mb
-    means: A client sends more than allowed, often after a long pause.
+    meaning: A client sends more than allowed, often after a long pause.
     fix: Raise limits_config.ingestion_rate_mb and ingestion_burst_size_mb.
     source: grafana/loki pkg/validation/validate.go @65e30f84
-  - says: 'has timestamp too old'
+  - match: 'has timestamp too old'
     class: limit-reached
     object: reject_old_samples_max_age
-    means: Lines older than a week are refused.
+    meaning: Lines older than a week are refused.
     fix: Ordinary when an agent reads old files; raise reject_old_samples_max_age if they matter.
     source: grafana/loki pkg/validation/validate.go @65e30f84
-  - says: 'Ingester not ready: waiting for {} after being ready'
+  - match: 'Ingester not ready: waiting for {} after being ready'
     class: not-ready-yet
     object: ring
-    means: The page /ready says this for 15 seconds.
+    meaning: The page /ready says this for 15 seconds.
     fix: Wait; give the health check a start_period.
     source: grafana/loki pkg/ingester/ingester.go @65e30f84
-  - says: 'too many unhealthy instances in the ring'
+  - match: 'too many unhealthy instances in the ring'
     class: cluster-membership
+    any-program: true
     object: ring
-    means: Loki does not find enough healthy members, often its own old entry after a restart.
+    meaning: Loki does not find enough healthy members, often its own old entry after a restart.
     fix: 'For a single container set replication_factor: 1 and kvstore: store: inmemory in common: ring:.'
     source: grafana/loki vendor/github.com/grafana/dskit/ring/ring.go @65e30f84
-  - says: 'per-user streams limit exceeded'
+  - match: 'per-user streams limit exceeded'
     class: limit-reached
     object: max_global_streams_per_user
-    means: There are more sets of labels than allowed.
+    meaning: There are more sets of labels than allowed.
     fix: Use fewer labels with changing values, or raise max_global_streams_per_user in limits_config.
     source: grafana/loki pkg/ingester/limiter.go @65e30f84
-harmless:
-  - says: 'error getting ingester clients'
-    why: At the start, before the ring has a member.
-data:
-  - {path: /loki, uid: 10001}
+  - match: 'error getting ingester clients'
+    role: noise
+    meaning: At the start, before the ring has a member.

@@ -1,46 +1,48 @@
 product: mailcow
 images: [mailcow/, ghcr.io/mailcow/]
-refuses:
-  - says: 'Cannot match your IP {ip} against hostname {host} (DNS returned {other})'
+rules:
+  - match: 'Cannot match your IP {ip} against hostname {host} (DNS returned {other})'
     class: name-not-resolved
     object: '{host}'
-    means: 'The name {host} does not lead to this server, so there is no certificate for it.'
+    meaning: 'The name {host} does not lead to this server, so there is no certificate for it.'
     fix: Correct its A or AAAA record, or set SKIP_IP_CHECK=y where the server stands behind NAT.
     source: mailcow/mailcow-dockerized data/Dockerfiles/acme/functions.sh @06424670
-  - says: 'record with IP {ip}, but HTTP validation failed'
+  - match: 'record with IP {ip}, but HTTP validation failed'
     class: peer-unreachable
     object: '{ip}'
-    means: Port 80 does not lead from outside to this server, so there is no certificate.
+    meaning: Port 80 does not lead from outside to this server, so there is no certificate.
     fix: Open port 80 to nginx-mailcow, or set SKIP_HTTP_VERIFICATION=y if the check from inside cannot work.
     source: mailcow/mailcow-dockerized data/Dockerfiles/acme/functions.sh @06424670
-  - says: "Failed to obtain certificate {name} for domains '{domains}'"
+  - match: "Failed to obtain certificate {name} for domains '{domains}'"
     class: tls
     object: '{domains}'
-    means: Let's Encrypt gave no certificate; the lines before it say why.
+    meaning: Let's Encrypt gave no certificate; the lines before it say why.
     fix: Correct what they name; after five failures in an hour it makes you wait.
     source: mailcow/mailcow-dockerized data/Dockerfiles/acme/obtain-certificate.sh @06424670
-  - says: 'Certificate and key hashes do not match!'
+  - match: 'Certificate and key hashes do not match!'
     class: tls
     object: key.pem
-    means: Certificate and key do not belong together.
+    meaning: Certificate and key do not belong together.
     fix: Put back the pair that belongs together in data/assets/ssl.
     source: mailcow/mailcow-dockerized data/Dockerfiles/acme/functions.sh @06424670
-  - says: 'Tried to upgrade MySQL and failed, giving up'
+  - match: 'Tried to upgrade MySQL and failed, giving up'
     class: data-version
     object: mysql-mailcow
-    means: The system tables of the database could not be upgraded.
+    meaning: The system tables of the database could not be upgraded.
     fix: Back up first, then look at the log of mysql-mailcow.
     source: mailcow/mailcow-dockerized data/Dockerfiles/phpfpm/docker-entrypoint.sh @06424670
-  - says: 'MAILCOW target not found, restarting container'
+  - match: 'MAILCOW target not found, restarting container'
     class: kernel-setting
     object: netfilter-mailcow
-    means: Another program removed the rules of the firewall.
+    meaning: Another program removed the rules of the firewall.
     fix: Restart netfilter-mailcow after each reload of the host's firewall, or keep that one from deleting foreign chains.
     source: mailcow/mailcow-dockerized data/Dockerfiles/netfilter/modules/IPTables.py @06424670
-harmless:
-  - says: 'Could not get mysql-mailcow container id... trying again'
-    why: Ordinary while the stack starts.
-  - says: "Found certificate with issuer other than mailcow snake-oil CA and Let's Encrypt"
-    why: An own certificate is in use.
-  - says: 'more attempts in the next {} seconds until'
-    why: It counts failed logins of strangers.
+  - match: 'Could not get mysql-mailcow container id... trying again'
+    role: noise
+    meaning: Ordinary while the stack starts.
+  - match: "Found certificate with issuer other than mailcow snake-oil CA and Let's Encrypt"
+    role: noise
+    meaning: An own certificate is in use.
+  - match: 'more attempts in the next {} seconds until'
+    role: noise
+    meaning: It counts failed logins of strangers.

@@ -1,108 +1,101 @@
 product: mariadb
 images: [mariadb, linuxserver/mariadb, lscr.io/linuxserver/mariadb, bitnami/mariadb, bitnamilegacy/mariadb, mariadb/server, yobasystems/alpine-mariadb]
-ready:
-  - "socket: '{}'  port: 3306"
-refuses:
-  - says: 'Database is uninitialized and password option is not specified'
-    class: setting-missing
-    object: MARIADB_ROOT_PASSWORD
-    means: The data folder is empty and no way to set the root password was chosen.
-    fix: Set MARIADB_ROOT_PASSWORD under environment. If the database should exist already, check its volume first.
-    source: MariaDB/mariadb-docker 10.11-ubi/docker-entrypoint.sh @1b6429ba
-  - says: 'mariadbd failed while attempting to check config'
+data:
+  - {path: /var/lib/mysql, uid: 999}
+  - {path: /config, uid: 911, note: 'linuxserver image, uid from PUID'}
+  - {path: /bitnami/mariadb, uid: 1001, note: Bitnami images}
+rules:
+  - match: "socket: '{}'  port: 3306"
+    role: ready
+  - match: 'mariadbd failed while attempting to check config'
     class: setting-invalid
-    means: 'The server does not accept an option from command: or a mounted .cnf; the lines below name it.'
+    meaning: 'The server does not accept an option from command: or a mounted .cnf; the lines below name it.'
     fix: Correct or remove that option; options of MySQL 8 are often unknown here.
     source: MariaDB/mariadb-docker 10.11-ubi/docker-entrypoint.sh @1b6429ba
-  - says:
+  - class: path-not-permitted
+    match:
       - 'The error means mariadbd does not have the access rights to the directory'
       - 'The error means mysqld does not have the access rights to the directory'
-    class: path-not-permitted
     object: /var/lib/mysql
-    means: Files in the data folder do not belong to the user of the server.
+    meaning: Files in the data folder do not belong to the user of the server.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: seen in public reports; MariaDB/mariadb-docker docker-entrypoint.sh @1b6429ba
-  - says: 'InnoDB: Upgrade after a crash is not supported. The redo log was created with MariaDB {version}.'
+  - match: 'InnoDB: Upgrade after a crash is not supported. The redo log was created with MariaDB {version}.'
     class: data-version
     object: '{version}'
-    means: The older server was killed, and its log cannot be read by the newer one.
+    meaning: The older server was killed, and its log cannot be read by the newer one.
     fix: 'Go back to the tag of the version that is named, let it start, stop it cleanly (stop_grace_period: 1m), then upgrade. Deleting ib_logfile0 can lose data.'
     source: MariaDB/mariadb-docker#456; MariaDB/server, InnoDB's recovery of the redo log
-  - says: 'InnoDB: Unable to lock ./ibdata1 error: 11'
+  - match: 'InnoDB: Unable to lock ./ibdata1 error: 11'
     class: data-locked
     object: ibdata1
-    means: Another server process has the data folder open.
+    meaning: Another server process has the data folder open.
     fix: Let only one container mount the volume and wait until the old one has ended.
     source: mailcow/mailcow-dockerized#3057
-  - says: "Can't lock aria control file '{path}' for exclusive use"
+  - match: "Can't lock aria control file '{path}' for exclusive use"
     class: data-locked
     object: '{path}'
-    means: Another server already uses this data folder, or an old one has not ended yet.
+    meaning: Another server already uses this data folder, or an old one has not ended yet.
     fix: Let only one container mount this volume; stop the other one.
     source: seen in public reports
-  - says: 'Aria recovery failed. Please run aria_chk -r on all Aria tables'
+  - match: 'Aria recovery failed. Please run aria_chk -r on all Aria tables'
     class: data-damaged
     object: /var/lib/mysql/aria_log_control
-    means: A log of the system tables is damaged, mostly after a hard stop.
+    meaning: A log of the system tables is damaged, mostly after a hard stop.
     fix: Copy the volume first, then do what the line says.
     source: seen in public reports
-  - says: "Can't open and lock privilege tables: Table 'mysql.{table}' doesn't exist"
+  - match: "Can't open and lock privilege tables: Table 'mysql.{table}' doesn't exist"
     class: database-not-prepared
     object: mysql.{table}
-    means: 'The system tables are missing: the first start was cut off, or a wrong or half-empty folder is mounted.'
+    meaning: 'The system tables are missing: the first start was cut off, or a wrong or half-empty folder is mounted.'
     fix: 'Look into the volume first. If it holds data of yours, copy it and restore a backup. If the first start was cut off, mount a new volume: the image initialises only a folder that has no mysql folder in it.'
     source: AzuraCast/AzuraCast#6307; docker-library/docs mariadb/content.md @c4a9ba41
-  - says: 'skipped due to $MARIADB_AUTO_UPGRADE{cause}'
+  - match: 'skipped due to $MARIADB_AUTO_UPGRADE{cause}'
     class: database-not-prepared
     object: MARIADB_AUTO_UPGRADE
-    means: The data is from an older version and its system tables were not upgraded; the server runs, but some features and the health check may fail.
+    meaning: The data is from an older version and its system tables were not upgraded; the server runs, but some features and the health check may fail.
     fix: Set MARIADB_AUTO_UPGRADE=1 for the next start, after a backup.
     source: MariaDB/mariadb-docker 10.11-ubi/docker-entrypoint.sh @1b6429ba
-  - says: 'Cannot specify MARIADB_ROOT_PASSWORD_HASH and another MARIADB_ROOT_PASSWORD* option.'
+  - match: 'Cannot specify MARIADB_ROOT_PASSWORD_HASH and another MARIADB_ROOT_PASSWORD* option.'
     class: setting-invalid
     object: MARIADB_ROOT_PASSWORD_HASH
-    means: Two ways to set the root password are given at once.
+    meaning: Two ways to set the root password are given at once.
     fix: Keep one of them.
     source: MariaDB/mariadb-docker 10.11-ubi/docker-entrypoint.sh @1b6429ba
-  - says: 'MARIADB_REPLICATION_PASSWORD is mandatory to specify the replication on the replica image.'
+  - match: 'MARIADB_REPLICATION_PASSWORD is mandatory to specify the replication on the replica image.'
     class: setting-missing
     object: MARIADB_REPLICATION_PASSWORD
-    means: MARIADB_MASTER_HOST makes it a replica, but its login is not complete.
+    meaning: MARIADB_MASTER_HOST makes it a replica, but its login is not complete.
     fix: Set MARIADB_REPLICATION_USER and MARIADB_REPLICATION_PASSWORD.
     source: MariaDB/mariadb-docker 10.11-ubi/docker-entrypoint.sh @1b6429ba
-  - says: "Access denied for user '{user}'@'{host}' (using password: {yes_or_no})"
+  - match: "Access denied for user '{user}'@'{host}' (using password: {yes_or_no})"
     class: wrong-credentials
     object: '{user}'
-    means: The password does not match what is stored in the volume, or that user may not come from that host.
+    meaning: The password does not match what is stored in the volume, or that user may not come from that host.
     fix: 'The MARIADB_ variables only count on the first start: change the password in SQL, or give the client the old one.'
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
-  - says: 'Too many connections'
-    class: limit-reached
-    object: max_connections
-    means: All connection slots are in use.
-    fix: Lower the pools of the clients or raise --max-connections.
-    source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
-  - says:
+  - class: data-damaged
+    match:
       - 'InnoDB: Missing FILE_CHECKPOINT'
       - 'InnoDB: Missing MLOG_CHECKPOINT'
-    class: data-damaged
     object: ib_logfile0
-    means: The log of the last changes is damaged, mostly after a hard stop or a copy of a running database.
+    meaning: The log of the last changes is damaged, mostly after a hard stop or a copy of a running database.
     fix: Stop the server and copy the volume before you try any repair. Do not delete ib_logfile0.
     source: seen in public reports
-  - says: 'Cannot allocate memory for the buffer pool'
+  - match: 'Cannot allocate memory for the buffer pool'
     class: out-of-memory
     object: innodb_buffer_pool_size
-    means: The server asks for more memory than the container may have.
+    meaning: The server asks for more memory than the container may have.
     fix: Raise the memory limit of the service, or lower innodb_buffer_pool_size.
     source: seen in public reports
-  - says: '[ERROR] [Entrypoint]: Both {variable} and'
+  - match: '[ERROR] [Entrypoint]: Both {variable} and'
     class: setting-invalid
     object: '{variable}'
-    means: The same value is given directly and as a file.
+    meaning: The same value is given directly and as a file.
     fix: Remove one of {variable} and {variable}_FILE.
     source: MariaDB/mariadb-docker docker-entrypoint.sh
-  - says:
+  - class: database-not-prepared
+    match:
       - 'ERROR 1064 (42000) at line {line}: '
       - 'ERROR 1050 (42S01) at line {line}: '
       - 'ERROR 1049 (42000) at line {line}: '
@@ -110,37 +103,369 @@ refuses:
       - 'ERROR 1396 (HY000) at line {line}: '
       - 'ERROR 1062 (23000) at line {line}: '
       - 'ERROR 1146 (42S02) at line {line}: '
-    class: database-not-prepared
     object: /docker-entrypoint-initdb.d
-    means: A script of the first start failed at that line, so the database is only half prepared; it is not tried again on later starts.
+    meaning: A script of the first start failed at that line, so the database is only half prepared; it is not tried again on later starts.
     fix: 'Correct the script, then run the rest of it by hand: the image runs its scripts only at the first start.'
     source: seen in public reports
-harmless:
-  - says: 'unable to change ownership of {}, functionality unavailable to MariaDB'
-    why: Memory pressure information of the kernel is not readable in the container; only a cache shrinking feature is lost.
-  - says: 'MariaDB upgrade information missing, assuming required'
-    why: Ordinary on a folder that never was upgraded.
-  - says: 'Starting temporary server'
-    why: 'First start: a private server runs the init scripts, then the public one follows.'
-  - says: 'MariaDB init process done. Ready for start up.'
-    why: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
-  - says: '(This connection closed normally without authentication)'
-    why: A health check or port probe opened a connection and closed it.
-  - says: 'io_uring_queue_init() failed with'
-    why: The kernel does not allow this way to read files; the server uses another one.
-  - says: 'InnoDB: liburing disabled: falling back to innodb_use_native_aio=OFF'
-    why: The server uses another way to read files.
-  - says: '''user'' entry ''root@{}'' ignored in --skip-name-resolve mode'
-    why: The first start makes an account for the host name of the container, which nobody uses.
-  - says: 'You need to use --log-bin to make --expire-logs-days or --binlog-expire-logs-seconds work'
-    why: A setting without effect.
-  - says: "' as time zone. Skipping it."
-    why: Printed on every first start.
-  - says: 'Got an error reading communication packets'
-    why: A client went away without saying so.
-  - says: '''user'' entry ''@{}'' ignored in --skip-name-resolve mode'
-    why: The anonymous account for the host name of the container, which nobody uses.
-data:
-  - {path: /var/lib/mysql, uid: 999}
-  - {path: /config, uid: 911, note: 'linuxserver image, uid from PUID'}
-  - {path: /bitnami/mariadb, uid: 1001, note: Bitnami images}
+  - match: 'unable to change ownership of {}, functionality unavailable to MariaDB'
+    role: noise
+    meaning: Memory pressure information of the kernel is not readable in the container; only a cache shrinking feature is lost.
+  - match: 'MariaDB upgrade information missing, assuming required'
+    role: noise
+    meaning: Ordinary on a folder that never was upgraded.
+  - match: 'Starting temporary server'
+    role: noise
+    meaning: 'First start: a private server runs the init scripts, then the public one follows.'
+  - match: 'MariaDB init process done. Ready for start up.'
+    role: noise
+    meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
+  - match: '(This connection closed normally without authentication)'
+    role: noise
+    meaning: A health check or port probe opened a connection and closed it.
+  - match: 'io_uring_queue_init() failed with'
+    role: noise
+    meaning: The kernel does not allow this way to read files; the server uses another one.
+  - match: 'InnoDB: liburing disabled: falling back to innodb_use_native_aio=OFF'
+    role: noise
+    meaning: The server uses another way to read files.
+  - match: '''user'' entry ''root@{}'' ignored in --skip-name-resolve mode'
+    role: noise
+    meaning: The first start makes an account for the host name of the container, which nobody uses.
+  - match: 'You need to use --log-bin to make --expire-logs-days or --binlog-expire-logs-seconds work'
+    role: noise
+    meaning: A setting without effect.
+  - match: "' as time zone. Skipping it."
+    role: noise
+    meaning: Printed on every first start.
+  - match: 'Got an error reading communication packets'
+    role: noise
+    meaning: A client went away without saying so.
+  - match: '''user'' entry ''@{}'' ignored in --skip-name-resolve mode'
+    role: noise
+    meaning: The anonymous account for the host name of the container, which nobody uses.
+
+  - id: mariadb/aborted-connection
+    title: 'A database connection was not closed cleanly'
+    severity: neutral
+    match:
+      - 'Aborted connection {id:int} to db: ''{database}'''
+    unless:
+      - 'max_allowed_packet'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 7 [Warning] Aborted connection 7 to db: ''media'' user: ''media'' host: ''172.18.0.3'' (Got an error reading communication packets)'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/account-ignored
+    title: 'MariaDB ignores accounts with host names because name lookup is off'
+    severity: neutral
+    match:
+      - 'entry ''{account}'' ignored in --skip-name-resolve mode'
+    proves-not: 'That a client cannot log in: these accounts are the defaults from the first start.'
+    source: 'MariaDB/server sql/sql_acl.cc @10.11, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [Warning] ''user'' entry ''root@742b8d86bc2c'' ignored in --skip-name-resolve mode.'
+        - '2026-01-05 10:00:00 0 [Warning] ''proxies_priv'' entry ''@% root@742b8d86bc2c'' ignored in --skip-name-resolve mode.'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] Server socket created on IP: ''0.0.0.0''.'
+
+  - id: mariadb/already-running
+    title: 'Another server uses the data directory'
+    severity: error
+    match:
+      - 'Check that you do not already have another {server} process using the same InnoDB data'
+      - 'Unable to lock ./ibdata1 error: 11'
+      - 'Can''t lock aria control file'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Check that you do not already have another mariadbd process using the same InnoDB data or log files.'
+        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: Unable to lock ./ibdata1 error: 11'
+        - '2026-01-05 10:00:00 0 [ERROR] mariadbd: Can''t lock aria control file ''/var/lib/mysql/aria_log_control'' for exclusive use, error: 11. Will retry for 30 seconds'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/auth-failed
+    title: 'A login to the database is refused'
+    severity: error
+    match:
+      - 'Access denied for user ''{user}''@''{from}'' (using password: {used:word})'
+    unless:
+      - '''@''localhost'' (using password: NO)'
+    proves: "The client's user, password or host does not match an account on the server."
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 7 [Warning] Access denied for user ''cms''@''172.18.0.3'' (using password: YES)'
+        - 'pymysql.err.OperationalError: (1045, "Access denied for user ''cms''@''172.18.0.3'' (using password: YES)")'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/corrupt
+    title: 'InnoDB cannot open its data'
+    severity: error
+    match:
+      - 'Database page corruption on disk or a failed'
+      - 'Missing FILE_CHECKPOINT'
+      - 'InnoDB: Plugin initialization aborted'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: Database page corruption on disk or a failed read of file'
+        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: Missing FILE_CHECKPOINT(1234) at 1300'
+        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: Plugin initialization aborted with error Data structure corruption'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/data-not-writable
+    title: 'The database cannot use its data directory'
+    severity: error
+    match:
+      - 'Operating system error number 13 in a file operation'
+      - 'Can''t create test file ''{path}'' (Errcode: 13'
+      - 'Can''t create/write to file ''{path}'' (Errcode: 13'
+      - 'Can''t create/write to file ''{path}'' (Errcode: 30'
+      - '--initialize specified but the data directory has files in it'
+      - 'mysqld: Can''t create directory ''{path}'' (OS errno 13'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: Operating system error number 13 in a file operation.'
+        - '2026-01-05 10:00:00 0 [Warning] Can''t create test file ''/var/lib/mysql/db1.lower-test'' (Errcode: 13 "Permission denied")'
+        - '2026-01-05 10:00:00 0 [ERROR] mariadbd: Can''t create/write to file ''/var/lib/mysql/aria_log_control'' (Errcode: 13 "Permission denied")'
+        - '2026-01-05 10:00:00 0 [ERROR] mariadbd: Can''t create/write to file ''/var/lib/mysql/aria_log_control'' (Errcode: 30 "Read-only file system")'
+        - '2026-01-05T10:00:00.000000Z 0 [ERROR] [MY-010457] [Server] --initialize specified but the data directory has files in it. Aborting.'
+        - 'mysqld: Can''t create directory ''/var/lib/mysql/'' (OS errno 13 - Permission denied)'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/data-version
+    title: 'The data directory does not match this version of the database'
+    severity: error
+    match:
+      - 'Upgrade after a crash is not supported'
+      - 'Unsupported redo log format'
+      - 'Invalid MySQL server downgrade: Cannot downgrade from'
+      - 'Cannot upgrade from {old:word} to {new:word}'
+      - 'created by a newer version of MariaDB'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: Upgrade after a crash is not supported. The redo log was created with MariaDB 10.5.9.'
+        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: Unsupported redo log format. The redo log was created with MariaDB 11.4.2.'
+        - '2026-01-05T10:00:00.000000Z 1 [ERROR] [MY-014061] [InnoDB] Invalid MySQL server downgrade: Cannot downgrade from 80400 to 80036.'
+        - '2026-01-05T10:00:00.000000Z 1 [ERROR] [MY-014060] [Server] Invalid MySQL server upgrade: Cannot upgrade from 50744 to 80400. Upgrade to next major version is only allowed from the last LTS release'
+        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: The data was created by a newer version of MariaDB'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/database-denied
+    title: 'A user has no permission to use a database'
+    severity: error
+    match:
+      - 'Access denied for user ''{user}''@''{from}'' to database ''{database}'''
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - 'ERROR 1044 (42000): Access denied for user ''cms''@''%'' to database ''cms2'''
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/database-missing
+    title: 'The requested MariaDB or MySQL database does not exist'
+    severity: error
+    match:
+      - match: 'Unknown database ''{database}'''
+        class: database-not-prepared
+        any-program: true
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - 'pymysql.err.OperationalError: (1049, "Unknown database ''cms2''")'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/files-limit
+    title: 'The open file limit is lower than the database requested'
+    severity: neutral
+    match:
+      - 'Could not increase number of max_open_files to more than {limit:int}'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [Warning] Could not increase number of max_open_files to more than 1024 (request: 32190)'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/gone-away
+    title: 'A client lost its connection to the database'
+    severity: neutral
+    match:
+      - match: 'MySQL server has gone away'
+        class: peer-unreachable
+        any-program: true
+      - 'Lost connection to MySQL server during query'
+      - 'Server has gone away'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - 'pymysql.err.OperationalError: (2006, "MySQL server has gone away (ConnectionResetError(104, ''Connection reset by peer''))")'
+        - 'pymysql.err.OperationalError: (2013, ''Lost connection to MySQL server during query'')'
+        - '(2006, "Server has gone away")'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/host-not-allowed
+    title: 'The database refuses connections from this host'
+    severity: error
+    match:
+      - 'is not allowed to connect to this {} server'
+      - ''' is blocked because of many connection errors'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - 'Host ''172.18.0.3'' is not allowed to connect to this MariaDB server'
+        - 'Host ''172.18.0.3'' is blocked because of many connection errors; unblock with ''mariadb-admin flush-hosts'''
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/listening
+    title: 'The database is listening'
+    severity: info
+    match:
+      - 'Server socket created on IP: ''{:ip}'', port: ''{listening:port}'''
+      - 'Server socket created on IP: ''{:ip}''.'
+      - 'socket: ''/var/run/mysqld/mysqld.sock''  port: {listening:port}'
+    unless:
+      - 'port: 0'
+    identifies: true
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [Note] Server socket created on IP: ''0.0.0.0'', port: ''3306''.'
+        - '2026-01-05 10:00:00 0 [Note] Server socket created on IP: ''0.0.0.0''.'
+        - 'Version: ''8.0.36''  socket: ''/var/run/mysqld/mysqld.sock''  port: 3306  MySQL Community Server - GPL.'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/no-space
+    title: 'The database cannot write: its volume is full'
+    severity: error
+    match:
+      - '(Errcode: 28 '
+      - 'Disk is full writing ''{path}'''
+      - 'Operating system error number 28 in a file operation'
+    also: [app/no-space]
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 7 [ERROR] mariadbd: Disk got full writing ''shop.#sql'' (Errcode: 28 "No space left on device")'
+        - '2026-01-05 10:00:00 7 [ERROR] mysqld: Disk is full writing ''./binlog.000001'''
+        - '2026-01-05 10:00:00 0 [ERROR] InnoDB: Operating system error number 28 in a file operation.'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/packet-too-large
+    title: 'A packet is larger than max_allowed_packet'
+    severity: error
+    match:
+      - match: 'Got a packet bigger than ''max_allowed_packet'' bytes'
+        class: limit-reached
+        any-program: true
+      - 'Packet for query is too large'
+      - 'Got packet bigger than ''max_allowed_packet'' bytes'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 7 [Warning] Aborted connection 7 to db: ''media'' user: ''media'' host: ''172.18.0.3'' (Got a packet bigger than ''max_allowed_packet'' bytes)'
+        - 'com.mysql.cj.jdbc.exceptions.PacketTooBigException: Packet for query is too large (2,500,000 > 1,048,576)'
+        - 'ERROR 1153 (08S01): Got packet bigger than ''max_allowed_packet'' bytes'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/password-not-set
+    title: 'No root password is set for the new database'
+    severity: error
+    match:
+      - match: 'Database is uninitialized and password option is not specified'
+        class: setting-missing
+        any-program: true
+        object: MARIADB_ROOT_PASSWORD
+        meaning: The data folder is empty and no way to set the root password was chosen.
+        fix: Set MARIADB_ROOT_PASSWORD under environment. If the database should exist already, check its volume first.
+        source: MariaDB/mariadb-docker 10.11-ubi/docker-entrypoint.sh @1b6429ba
+    source: 'docker-library/mariadb and docker-library/mysql docker-entrypoint.sh'
+    examples:
+      match:
+        - '2026-01-05 10:00:00+00:00 [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/port-in-use
+    title: 'The database cannot bind its port'
+    severity: error
+    match:
+      - 'Can''t start server: Bind on TCP/IP port'
+    also: [app/port-in-use]
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [ERROR] Can''t start server: Bind on TCP/IP port. Got error: 98: Address already in use'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/ready
+    title: 'The database accepts connections'
+    severity: info
+    match:
+      - 'mariadbd: ready for connections.'
+      - 'mysqld: ready for connections.'
+      - '/usr/sbin/mysqld: ready for connections.'
+    identifies: true
+    ends: ['mariadb/data-not-writable', 'mariadb/already-running']
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [Note] mariadbd: ready for connections.'
+        - '2026-01-05 10:00:00 0 [Note] mysqld: ready for connections.'
+        - '2026-01-05T10:00:00.000000Z 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: ''8.0.36'''
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/setting-unknown
+    title: 'The database does not know a setting'
+    severity: error
+    match:
+      - 'unknown variable ''{variable}'''
+      - 'unknown option ''{variable}'''
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - '2026-01-05 10:00:00 0 [ERROR] mariadbd: unknown variable ''max_conections=10'''
+        - '2026-01-05 10:00:00 0 [ERROR] mariadbd: unknown option ''--skip-name'''
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
+
+  - id: mariadb/too-many-connections
+    title: 'All database connections are in use'
+    severity: error
+    match:
+      - match: 'Too many connections'
+        class: limit-reached
+        any-program: true
+        object: max_connections
+        meaning: All connection slots are in use.
+        fix: Lower the pools of the clients or raise --max-connections.
+        source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
+      - 'has already more than ''max_user_connections'' active connections'
+    source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
+    examples:
+      match:
+        - 'pymysql.err.OperationalError: (1040, ''Too many connections'')'
+        - '2026-01-05 10:00:00 7 [Warning] Too many connections'
+        - 'User cms has already more than ''max_user_connections'' active connections'
+      no-match:
+        - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'

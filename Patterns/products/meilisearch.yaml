@@ -1,62 +1,63 @@
 product: meilisearch
 images: [getmeili/meilisearch]
-ready:
-  - 'starting service: "actix-web-service-'
-  - 'Server listening on:'
-refuses:
-  - says: 'Your database version ({old}) is incompatible with your current engine version ({new}).'
-    class: data-version
-    means: The data was made by an older version, and data are not opened over versions without being asked to.
-    fix: Start once with --experimental-dumpless-upgrade (--upgrade-db in newer versions) after a copy, or make a dump with the old version and import it. Deleting the folder loses the data.
-    source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
-  - says: 'Database version {old} is higher than the Meilisearch version {new}. Downgrade is not supported'
-    class: data-version
-    means: The image went back.
-    fix: Use the newer image again.
-    source: meilisearch/meilisearch crates/index-scheduler/src/upgrade/mod.rs @5cb2f2e9
-  - says: 'The master key must be at least {} bytes in a production environment.'
-    class: setting-missing
-    object: MEILI_MASTER_KEY
-    means: MEILI_ENV=production wants a long key.
-    fix: Set MEILI_MASTER_KEY with 16 bytes or more.
-    source: meilisearch/meilisearch crates/meilisearch/src/main.rs @5cb2f2e9
-  - says: 'Version file is corrupted and thus Meilisearch is unable to determine the version of the database.'
-    class: data-damaged
-    object: VERSION
-    means: The file VERSION is empty or missing, mostly after a full disk or a wrong mount.
-    fix: Mount the right folder; restore a copy.
-    source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
-  - says: 'The provided API key is invalid.'
-    class: wrong-credentials
-    means: The client uses an unknown key.
-    fix: Use the master key or one made from it; they change with the master key.
-    source: meilisearch/meilisearch crates/meilisearch/src/extractors/authentication/error.rs @5cb2f2e9
-  - says: 'The Authorization header is missing. It must use the bearer authorization method.'
-    class: wrong-credentials
-    object: Authorization
-    means: The client sent no key.
-    fix: Add Authorization.
-    source: meilisearch/meilisearch crates/meilisearch/src/extractors/authentication/error.rs @5cb2f2e9
-  - says: 'Permission denied (os error 13)'
-    class: path-not-permitted
-    object: /meili_data
-    means: The folder cannot be written.
-    fix: Check that the user of the container may write to the mount at /meili_data.
-    source: bminor/musl src/errno/__strerror.h @86373b49
-  - says: 'Index `{index}` not found.'
-    class: database-not-prepared
-    object: '{index}'
-    means: The client searches an index that was not made yet.
-    fix: Fill it first.
-    source: meilisearch/meilisearch crates/index-scheduler/src/error.rs @5cb2f2e9
-  - says: 'You must provide a master key to secure your instance in a production environment.'
-    class: setting-missing
-    object: MEILI_MASTER_KEY
-    means: In production it does not start without a master key.
-    fix: Set MEILI_MASTER_KEY to a secret of at least 16 bytes.
-    source: output of Meilisearch 1.5.1
-harmless:
-  - says: 'No master key was found. The server will accept unidentified requests.'
-    why: A test system.
 data:
   - {path: /meili_data}
+rules:
+  - role: ready
+    match:
+      - 'starting service: "actix-web-service-'
+      - 'Server listening on:'
+  - match: 'Your database version ({old}) is incompatible with your current engine version ({new}).'
+    class: data-version
+    meaning: The data was made by an older version, and data are not opened over versions without being asked to.
+    fix: Start once with --experimental-dumpless-upgrade (--upgrade-db in newer versions) after a copy, or make a dump with the old version and import it. Deleting the folder loses the data.
+    source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
+  - match: 'Database version {old} is higher than the Meilisearch version {new}. Downgrade is not supported'
+    class: data-version
+    meaning: The image went back.
+    fix: Use the newer image again.
+    source: meilisearch/meilisearch crates/index-scheduler/src/upgrade/mod.rs @5cb2f2e9
+  - match: 'The master key must be at least {} bytes in a production environment.'
+    class: setting-missing
+    object: MEILI_MASTER_KEY
+    meaning: MEILI_ENV=production wants a long key.
+    fix: Set MEILI_MASTER_KEY with 16 bytes or more.
+    source: meilisearch/meilisearch crates/meilisearch/src/main.rs @5cb2f2e9
+  - match: 'Version file is corrupted and thus Meilisearch is unable to determine the version of the database.'
+    class: data-damaged
+    object: VERSION
+    meaning: The file VERSION is empty or missing, mostly after a full disk or a wrong mount.
+    fix: Mount the right folder; restore a copy.
+    source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
+  - match: 'The provided API key is invalid.'
+    class: wrong-credentials
+    meaning: The client uses an unknown key.
+    fix: Use the master key or one made from it; they change with the master key.
+    source: meilisearch/meilisearch crates/meilisearch/src/extractors/authentication/error.rs @5cb2f2e9
+  - match: 'The Authorization header is missing. It must use the bearer authorization method.'
+    class: wrong-credentials
+    object: Authorization
+    meaning: The client sent no key.
+    fix: Add Authorization.
+    source: meilisearch/meilisearch crates/meilisearch/src/extractors/authentication/error.rs @5cb2f2e9
+  - match: 'Permission denied (os error 13)'
+    class: path-not-permitted
+    object: /meili_data
+    meaning: The folder cannot be written.
+    fix: Check that the user of the container may write to the mount at /meili_data.
+    source: bminor/musl src/errno/__strerror.h @86373b49
+  - match: 'Index `{index}` not found.'
+    class: database-not-prepared
+    object: '{index}'
+    meaning: The client searches an index that was not made yet.
+    fix: Fill it first.
+    source: meilisearch/meilisearch crates/index-scheduler/src/error.rs @5cb2f2e9
+  - match: 'You must provide a master key to secure your instance in a production environment.'
+    class: setting-missing
+    object: MEILI_MASTER_KEY
+    meaning: In production it does not start without a master key.
+    fix: Set MEILI_MASTER_KEY to a secret of at least 16 bytes.
+    source: output of Meilisearch 1.5.1
+  - match: 'No master key was found. The server will accept unidentified requests.'
+    role: noise
+    meaning: A test system.

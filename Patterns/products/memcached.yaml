@@ -1,33 +1,33 @@
 product: memcached
 images: [memcached, bitnami/memcached]
-refuses:
-  - says: 'failed to listen on TCP port {port}: Address already in use'
+rules:
+  - match: 'failed to listen on TCP port {port}: Address already in use'
     class: port-taken
     object: '11211'
-    means: The port is in use in this network namespace.
+    meaning: The port is in use in this network namespace.
     fix: Change -p or leave host networking.
     source: memcached/memcached memcached.c @2d51e364
-  - says: "must add '-u root' to start as root"
+  - match: "must add '-u root' to start as root"
     class: start-command-broken
     object: '-u'
-    means: The program was started as root.
+    meaning: The program was started as root.
     fix: Keep the image's user (memcache), or add -u memcache.
     source: memcached/memcached memcached.c @2d51e364
-  - says: 'Too many open connections'
+  - match: 'Too many open connections'
     class: limit-reached
     object: '-c'
-    means: More clients than allowed (1024).
+    meaning: More clients than allowed (1024).
     fix: 'Raise -c, together with ulimits: nofile.'
     source: memcached/memcached memcached.c @2d51e364
-  - says: 'Item max size cannot be less than 1024 bytes.'
+  - match: 'Item max size cannot be less than 1024 bytes.'
     class: setting-invalid
     object: '-I'
-    means: The largest item is set too small.
+    meaning: The largest item is set too small.
     fix: Use -I 2m or similar.
     source: memcached/memcached memcached.c @2d51e364
-  - says: 'failed to set rlimit for open files. Try starting as root or requesting smaller maxconns value.'
+  - match: 'failed to set rlimit for open files. Try starting as root or requesting smaller maxconns value.'
     class: kernel-setting
     object: nofile
-    means: More connections are wished than files may be opened.
+    meaning: More connections are wished than files may be opened.
     fix: 'Set ulimits: nofile, or a smaller -c.'
     source: memcached/memcached memcached.c @2d51e364

@@ -1,38 +1,38 @@
 product: metabase
 images: [metabase/metabase]
-ready:
-  - 'Metabase Initialization COMPLETE'
-refuses:
-  - says: 'Unable to connect to Metabase {type} DB.'
+rules:
+  - match: 'Metabase Initialization COMPLETE'
+    role: ready
+  - match: 'Unable to connect to Metabase {type} DB.'
     class: connection-refused
     object: MB_DB_HOST
-    means: The application database does not answer or refuses the login.
+    meaning: The application database does not answer or refuses the login.
     fix: Set MB_DB_HOST to the service name, with equal credentials, and wait for it.
     source: metabase/metabase src/metabase/db/setup.clj @036fe27bc808
-  - says: 'Database requires manual upgrade.'
+  - match: 'Database requires manual upgrade.'
     class: data-version
     object: MB_DB_AUTOMIGRATE
-    means: Automatic migration is off and the schema is old.
+    meaning: Automatic migration is off and the schema is old.
     fix: Set MB_DB_AUTOMIGRATE to true after a backup.
     source: metabase/metabase src/metabase/db/setup.clj @036fe27bc808
-  - says: 'NOTICE: Your database requires updates to work with this version of Metabase.'
+  - match: 'NOTICE: Your database requires updates to work with this version of Metabase.'
     class: data-version
     object: MB_DB_AUTOMIGRATE
-    means: As above; the statements are printed.
+    meaning: As above; the statements are printed.
     fix: Let Metabase run them by itself.
     source: metabase/metabase src/metabase/db/setup.clj @036fe27bc808
-  - says: 'Could not acquire change log lock.  Currently locked by {holder}'
+  - match: 'Could not acquire change log lock.  Currently locked by {holder}'
     class: data-locked
     object: databasechangeloglock
-    means: A former start was killed during its migration.
+    meaning: A former start was killed during its migration.
     fix: 'If no other instance runs: migrate release-locks.'
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly; Metabase's troubleshooting guide for the application database
-  - says: 'Database may be already in use: "Locked by another process"'
+  - match: 'Database may be already in use: "Locked by another process"'
     class: data-locked
     object: metabase.db.mv.db
-    means: Two programs use the H2 file.
+    meaning: Two programs use the H2 file.
     fix: Run only one; better move to PostgreSQL.
     source: h2database/h2database h2/src/main/org/h2/res/_messages_en.prop @a5e059b660
-harmless:
-  - says: 'Setting up Liquibase...'
-    why: Normal.
+  - match: 'Setting up Liquibase...'
+    role: noise
+    meaning: Normal.

@@ -1,25 +1,25 @@
 product: milvus
 images: [milvusdb/milvus]
-ready:
-  - 'Proxy successfully started'
-refuses:
-  - says: 'find no available rootcoord, check rootcoord state'
-    class: connection-refused
-    object: etcd
-    means: An inner part is not registered yet, as etcd is slow or away; if it repeats for more than a minute the start failed.
-    fix: Look at the log of etcd first; give it a fast disk.
-    source: milvus-io/milvus#34821
-  - says: '"retry func failed"] [retried={}] [error="Get \"http://{host}:{port}/{bucket}/?location=\": dial tcp {}:{port}: connect: connection refused"]'
-    class: connection-refused
-    object: minio
-    means: The object store does not listen at that port.
-    fix: Use the inner port 9000 in MINIO_ADDRESS, whatever is published.
-    source: milvus-io/milvus#45688
-  - says: 'disconnected from etcd and exited'
-    class: peer-unreachable
-    object: etcd
-    means: 'The lease in etcd ran out: slow disk, a paused machine, or too little memory.'
-    fix: Put etcd on a fast disk; let the service restart by itself.
-    source: milvus-io/milvus#31175
 data:
   - {path: /var/lib/milvus, note: with the volumes of etcd and minio; keep all three together}
+rules:
+  - match: 'Proxy successfully started'
+    role: ready
+  - match: 'find no available rootcoord, check rootcoord state'
+    class: connection-refused
+    object: etcd
+    meaning: An inner part is not registered yet, as etcd is slow or away; if it repeats for more than a minute the start failed.
+    fix: Look at the log of etcd first; give it a fast disk.
+    source: milvus-io/milvus#34821
+  - match: '"retry func failed"] [retried={}] [error="Get \"http://{host}:{port}/{bucket}/?location=\": dial tcp {}:{}: connect: connection refused"]'
+    class: connection-refused
+    object: minio
+    meaning: The object store does not listen at that port.
+    fix: Use the inner port 9000 in MINIO_ADDRESS, whatever is published.
+    source: milvus-io/milvus#45688
+  - match: 'disconnected from etcd and exited'
+    class: peer-unreachable
+    object: etcd
+    meaning: 'The lease in etcd ran out: slow disk, a paused machine, or too little memory.'
+    fix: Put etcd on a fast disk; let the service restart by itself.
+    source: milvus-io/milvus#31175

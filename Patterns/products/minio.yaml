@@ -1,86 +1,88 @@
 product: minio
 images: [minio/minio, quay.io/minio/minio, bitnami/minio, bitnamilegacy/minio]
-ready:
-  - 'MinIO Object Storage Server'
-refuses:
-  - says: 'environment: Invalid credentials'
-    class: setting-invalid
-    object: MINIO_ROOT_PASSWORD
-    means: User name shorter than 3 or password shorter than 8 characters.
-    fix: Set a longer MINIO_ROOT_USER and MINIO_ROOT_PASSWORD.
-    source: minio/minio internal/config/errors.go @7aac2a2c
-  - says: 'Missing credential environment variable, "MINIO_ROOT_PASSWORD"'
-    class: setting-missing
-    object: MINIO_ROOT_PASSWORD
-    means: Only one of user and password is set.
-    fix: Set both MINIO_ROOT_USER and MINIO_ROOT_PASSWORD.
-    source: minio/minio internal/config/errors.go @7aac2a2c
-  - says: 'Unable to write to the backend'
-    class: path-not-permitted
-    means: The data folder cannot be written.
-    fix: Check that the user of the container may write to the mounted drives.
-    source: minio/minio internal/config/errors.go @7aac2a2c
-  - says: 'Backend version seems to be too recent'
-    class: data-version
-    object: format.json
-    means: The data was last used by a newer release.
-    fix: Use that release or a newer one.
-    source: minio/minio internal/config/errors.go @7aac2a2c
-  - says: 'MinIO only supports fresh drive paths'
-    class: data-version
-    means: The folder has files that are not from this storage, or data of the old gateway or file-system mode that releases since 2022 cannot open.
-    fix: Check that the right folder is mounted. Data of another MinIO version or layout needs the release that wrote it; do not empty the folder.
-    source: minio/minio internal/config/errors.go @7aac2a2c
-  - says:
-      - 'Specified port is already in use'
-      - 'Port is already in use'
-    class: port-taken
-    means: Its port is already in use.
-    fix: 'Remove network_mode: host, or change the port in --address.'
-    source: minio/minio internal/config/errors.go @7aac2a2c
-  - says: '--console-address port cannot be same as --address port'
-    class: setting-invalid
-    object: '--console-address'
-    means: Page and API have the same port.
-    fix: Use --console-address ":9001".
-    source: minio/minio cmd/common-main.go @7aac2a2c
-  - says: 'Invalid endpoint(s) in erasure mode'
-    class: setting-invalid
-    means: The list of drives is not accepted.
-    fix: Use the form http://minio{1...4}/data{1...2}, the same on each node.
-    source: minio/minio internal/config/errors.go @7aac2a2c
-  - says: 'drive is already being used in another erasure deployment.'
-    class: cluster-membership
-    means: The number of drives differs from what is stored on them.
-    fix: Give the same list as at the first start; a set cannot grow by single drives.
-    source: minio/minio cmd/format-erasure.go @7aac2a2c
-  - says: 'Unable to initialize backend{cause}'
-    class: cluster-membership
-    means: Not enough nodes or drives answer yet; it tries again.
-    fix: Normal while others start; if it stays check names and that all run the same command.
-    source: minio/minio cmd/erasure-server-pool.go @7aac2a2c
-  - says: 'Cannot read the TLS certificate'
-    class: tls
-    means: public.crt or private.key cannot be read.
-    fix: Give them to the container's user under /root/.minio/certs or --certs-dir.
-    source: minio/minio internal/config/errors.go @7aac2a2c
-  - says: 'Fatal glibc error: CPU does not support x86-64-v2'
-    class: wrong-platform
-    object: x86-64-v2
-    means: Newer images need a newer processor or the CPU type host for the virtual machine.
-    fix: Use a tag that ends in -cpuv1.
-    source: bminor/glibc sysdeps/x86/dl-get-cpu-features.c
-  - says: 'Invalid MINIO_SERVER_URL value in environment variable'
-    class: setting-invalid
-    object: MINIO_SERVER_URL
-    means: The address is no full URL.
-    fix: Write http:// or https:// with the host; leave it out if unsure.
-    source: minio/minio cmd/common-main.go @7aac2a2c
-harmless:
-  - says: 'You are running an older version of MinIO released'
-    why: A hint on updates.
-  - says: 'Detected default credentials'
-    why: Change them before others can reach the port.
 data:
   - {path: /data, note: 'as given in command: server /data'}
   - {path: /bitnami/minio/data, note: Bitnami images}
+rules:
+  - match: 'MinIO Object Storage Server'
+    role: ready
+    any-program: true
+  - match: 'environment: Invalid credentials'
+    class: setting-invalid
+    object: MINIO_ROOT_PASSWORD
+    meaning: User name shorter than 3 or password shorter than 8 characters.
+    fix: Set a longer MINIO_ROOT_USER and MINIO_ROOT_PASSWORD.
+    source: minio/minio internal/config/errors.go @7aac2a2c
+  - match: 'Missing credential environment variable, "MINIO_ROOT_PASSWORD"'
+    class: setting-missing
+    object: MINIO_ROOT_PASSWORD
+    meaning: Only one of user and password is set.
+    fix: Set both MINIO_ROOT_USER and MINIO_ROOT_PASSWORD.
+    source: minio/minio internal/config/errors.go @7aac2a2c
+  - match: 'Unable to write to the backend'
+    class: path-not-permitted
+    meaning: The data folder cannot be written.
+    fix: Check that the user of the container may write to the mounted drives.
+    source: minio/minio internal/config/errors.go @7aac2a2c
+  - match: 'Backend version seems to be too recent'
+    class: data-version
+    object: format.json
+    meaning: The data was last used by a newer release.
+    fix: Use that release or a newer one.
+    source: minio/minio internal/config/errors.go @7aac2a2c
+  - match: 'MinIO only supports fresh drive paths'
+    class: data-version
+    meaning: The folder has files that are not from this storage, or data of the old gateway or file-system mode that releases since 2022 cannot open.
+    fix: Check that the right folder is mounted. Data of another MinIO version or layout needs the release that wrote it; do not empty the folder.
+    source: minio/minio internal/config/errors.go @7aac2a2c
+  - class: port-taken
+    match:
+      - 'Specified port is already in use'
+      - 'Port is already in use'
+    meaning: Its port is already in use.
+    fix: 'Remove network_mode: host, or change the port in --address.'
+    source: minio/minio internal/config/errors.go @7aac2a2c
+  - match: '--console-address port cannot be same as --address port'
+    class: setting-invalid
+    object: '--console-address'
+    meaning: Page and API have the same port.
+    fix: Use --console-address ":9001".
+    source: minio/minio cmd/common-main.go @7aac2a2c
+  - match: 'Invalid endpoint(s) in erasure mode'
+    class: setting-invalid
+    meaning: The list of drives is not accepted.
+    fix: Use the form http://minio{1...4}/data{1...2}, the same on each node.
+    source: minio/minio internal/config/errors.go @7aac2a2c
+  - match: 'drive is already being used in another erasure deployment.'
+    class: cluster-membership
+    meaning: The number of drives differs from what is stored on them.
+    fix: Give the same list as at the first start; a set cannot grow by single drives.
+    source: minio/minio cmd/format-erasure.go @7aac2a2c
+  - match: 'Unable to initialize backend{cause}'
+    class: cluster-membership
+    meaning: Not enough nodes or drives answer yet; it tries again.
+    fix: Normal while others start; if it stays check names and that all run the same command.
+    source: minio/minio cmd/erasure-server-pool.go @7aac2a2c
+  - match: 'Cannot read the TLS certificate'
+    class: tls
+    meaning: public.crt or private.key cannot be read.
+    fix: Give them to the container's user under /root/.minio/certs or --certs-dir.
+    source: minio/minio internal/config/errors.go @7aac2a2c
+  - match: 'Fatal glibc error: CPU does not support x86-64-v2'
+    class: wrong-platform
+    object: x86-64-v2
+    meaning: Newer images need a newer processor or the CPU type host for the virtual machine.
+    fix: Use a tag that ends in -cpuv1.
+    source: bminor/glibc sysdeps/x86/dl-get-cpu-features.c
+  - match: 'Invalid MINIO_SERVER_URL value in environment variable'
+    class: setting-invalid
+    object: MINIO_SERVER_URL
+    meaning: The address is no full URL.
+    fix: Write http:// or https:// with the host; leave it out if unsure.
+    source: minio/minio cmd/common-main.go @7aac2a2c
+  - match: 'You are running an older version of MinIO released'
+    role: noise
+    meaning: A hint on updates.
+  - match: 'Detected default credentials'
+    role: noise
+    meaning: Change them before others can reach the port.

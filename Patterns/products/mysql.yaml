@@ -1,151 +1,143 @@
 product: mysql
 images: [mysql, mysql/mysql-server, container-registry.oracle.com/mysql/community-server, percona, percona/percona-server, bitnami/mysql, bitnamilegacy/mysql]
-ready:
-  - "socket: '{}'  port: 3306"
-refuses:
-  - says: 'Database is uninitialized and password option is not specified'
+data:
+  - {path: /var/lib/mysql, uid: 999}
+  - {path: /bitnami/mysql/data, uid: 1001, note: Bitnami images}
+rules:
+  - match: "socket: '{}'  port: 3306"
+    role: ready
+  - match: 'Database is uninitialized and password option is not specified'
     class: setting-missing
     object: MYSQL_ROOT_PASSWORD
-    means: The data folder is empty and none of the three ways to set the root password was chosen.
+    meaning: The data folder is empty and none of the three ways to set the root password was chosen.
     fix: Set MYSQL_ROOT_PASSWORD under environment. If the database should exist already, check its volume first.
     source: docker-library/mysql 8.4/docker-entrypoint.sh @7f30fdb0
-  - says: 'MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user'
+  - match: 'MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user'
     class: setting-invalid
     object: MYSQL_USER
-    means: MYSQL_USER must be another name than root.
+    meaning: MYSQL_USER must be another name than root.
     fix: Remove MYSQL_USER=root and keep MYSQL_ROOT_PASSWORD, or choose another user name.
     source: docker-library/mysql 8.4/docker-entrypoint.sh @7f30fdb0
-  - says: "unknown variable '{option}={value}'."
+  - match: "unknown variable '{option}={value}'."
     class: setting-invalid
     object: '{option}'
-    means: An option on the command line or in a .cnf file is not known to this version; default-authentication-plugin left with 8.4, query_cache and NO_AUTO_CREATE_USER with 8.0.
+    meaning: An option on the command line or in a .cnf file is not known to this version; default-authentication-plugin left with 8.4, query_cache and NO_AUTO_CREATE_USER with 8.0.
     fix: 'Remove the option from command: or the config; on 8.4 use --mysql-native-password=ON when old clients need that plugin.'
     source: shyim/shopware-docker#185
-  - says: 'Invalid MySQL server downgrade: Cannot downgrade from {from} to {to}. Downgrade is only permitted between patch releases.'
+  - match: 'Invalid MySQL server downgrade: Cannot downgrade from {from} to {to}. Downgrade is only permitted between patch releases.'
     class: data-version
     object: '{from} to {to}'
-    means: The volume was opened by a newer release before, often through the tag latest; data cannot go back.
+    meaning: The volume was opened by a newer release before, often through the tag latest; data cannot go back.
     fix: Set the image tag to the version that the line names first. To really go back, dump the data there and load it into a new volume; MySQL supports that only as far as the previous LTS series, not to 5.7, and only if the data uses no newer feature.
     versions: ">=8.1"
     source: docker-library/mysql#1007; MySQL 8.0 and 8.4 manuals, Downgrading MySQL
-  - says: 'Failed to set datadir to'
+  - match: 'Failed to set datadir to'
     class: path-not-permitted
     object: /var/lib/mysql
-    means: The server may not enter its data folder.
+    meaning: The server may not enter its data folder.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: seen in public reports; docker-library/mysql docker-entrypoint.sh @7f30fdb0
-  - says: 'The error means mysqld does not have the access rights to the directory'
+  - match: 'The error means mysqld does not have the access rights to the directory'
     class: path-not-permitted
     object: /var/lib/mysql
-    means: Files in the data folder do not belong to the user of the server.
+    meaning: Files in the data folder do not belong to the user of the server.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: seen in public reports; docker-library/mysql docker-entrypoint.sh @7f30fdb0
-  - says: 'Cannot create redo log files because data files are corrupt or the database was not shut down cleanly'
+  - match: 'Cannot create redo log files because data files are corrupt or the database was not shut down cleanly'
     class: data-damaged
     object: ib_logfile0
-    means: The first start was cut off, or the log files were deleted after a crash.
+    meaning: The first start was cut off, or the log files were deleted after a crash.
     fix: Copy the data folder, then restore a backup.
     source: seen in public reports; MySQL 9.5 manual, InnoDB Recovery
-  - says: 'Cannot boot server version {to} on data directory built by version {from}. Downgrade is not supported'
+  - match: 'Cannot boot server version {to} on data directory built by version {from}. Downgrade is not supported'
     class: data-version
     object: '{from} to {to}'
-    means: The data folder was opened by a newer MySQL before, and data cannot go back.
+    meaning: The data folder was opened by a newer MySQL before, and data cannot go back.
     fix: Set the image tag to at least the version that the line names.
     versions: "8.0"
     source: tpetry/stackbricks-community#22
-  - says: 'Invalid MySQL server upgrade: Cannot upgrade from {from} to {to}'
+  - match: 'Invalid MySQL server upgrade: Cannot upgrade from {from} to {to}'
     class: data-version
     object: '{from} to {to}'
-    means: 'The step is too big: the next major series can only take data of the last long-term release before it.'
+    meaning: 'The step is too big: the next major series can only take data of the last long-term release before it.'
     fix: Start once with the LTS in between (8.0, then 8.4, then 9.x), stop cleanly, and go on.
     versions: ">=8.1"
     source: docker/getting-started-todo-app#63
-  - says: 'Upgrade is not supported after a crash or shutdown with innodb_fast_shutdown = 2. This redo log was created with'
+  - match: 'Upgrade is not supported after a crash or shutdown with innodb_fast_shutdown = 2. This redo log was created with'
     class: data-version
     object: innodb_fast_shutdown
-    means: The old server was killed, so its log still has work that the new version cannot read.
+    meaning: The old server was killed, so its log still has work that the new version cannot read.
     fix: 'Start the old version once more, stop it with docker stop and enough stop_grace_period, then upgrade. Do not delete the redo log: it loses committed data.'
     source: docker-library/mysql#1029; MySQL 8.0 manual, Upgrading MySQL Binary or Package-based Installations
-  - says: '--initialize specified but the data directory has files in it. Aborting.'
+  - match: '--initialize specified but the data directory has files in it. Aborting.'
     class: data-damaged
-    means: 'The folder is not empty but has no finished database: a first start that was cut off, lost+found, or a volume mounted one level too deep.'
+    meaning: 'The folder is not empty but has no finished database: a first start that was cut off, lost+found, or a volume mounted one level too deep.'
     fix: 'Check what the folder mounted at /var/lib/mysql holds: another database, or the rest of a first start that failed. Mount the right folder, or a new volume beside the old one.'
     source: docker-library/mysql#1078
-  - says: "Could not open file '{path}' for error logging: Permission denied"
+  - match: "Could not open file '{path}' for error logging: Permission denied"
     class: path-not-permitted
     object: '{path}'
-    means: The mysql user may not write the log file that the configuration names.
+    meaning: The mysql user may not write the log file that the configuration names.
     fix: Remove log-error from the configuration, or give the folder of {path} to the user of the container.
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc
-  - says: 'Unable to lock ./ibdata1 error: 11'
+  - match: 'Unable to lock ./ibdata1 error: 11'
     class: data-locked
     object: ibdata1
-    means: Another mysqld has the data folder open, mostly a second container on the same volume or the old one that still stops.
+    meaning: Another mysqld has the data folder open, mostly a second container on the same volume or the old one that still stops.
     fix: Let only one container use the volume; wait for the old one to end. On network shares without locks use a local volume.
     source: mailcow/mailcow-dockerized#3057
-  - says: "Different lower_case_table_names settings for server ('{new}') and data dictionary ('{old}')."
+  - match: "Different lower_case_table_names settings for server ('{new}') and data dictionary ('{old}')."
     class: setting-invalid
     object: lower_case_table_names
-    means: This setting is fixed when the data folder is made and now differs, also when a folder moves between Windows or macOS and Linux.
+    meaning: This setting is fixed when the data folder is made and now differs, also when a folder moves between Windows or macOS and Linux.
     fix: Set it back to the stored value; changing it needs a dump and a fresh volume.
     versions: ">=8.0"
     source: bitnami/bitnami-docker-mysql#146; MySQL 8.0 manual, Identifier Case Sensitivity
-  - says: "Can't start server: Bind on TCP/IP port: Address already in use"
+  - match: "Can't start server: Bind on TCP/IP port: Address already in use"
     class: port-taken
     object: '3306'
-    means: 'Something else listens on the port inside the same network namespace, typical with network_mode: host.'
+    meaning: 'Something else listens on the port inside the same network namespace, typical with network_mode: host.'
     fix: Stop the other server, or choose another --port.
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc
-  - says: 'mysqld: [ERROR] Found option without preceding group in config file {file} at line {line}.'
+  - match: 'mysqld: [ERROR] Found option without preceding group in config file {file} at line {line}.'
     class: setting-invalid
     object: '{file}'
-    means: A line of a mounted .cnf stands before any [mysqld] header.
+    meaning: A line of a mounted .cnf stands before any [mysqld] header.
     fix: Put [mysqld] on top of the file.
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc (short form of the text)
-  - says: 'Fatal glibc error: CPU does not support x86-64-v2'
+  - match: 'Fatal glibc error: CPU does not support x86-64-v2'
     class: wrong-platform
+    any-program: true
     object: x86-64-v2
-    means: The base system of the image needs a newer processor, or the virtual machine hides its features.
+    meaning: The base system of the image needs a newer processor, or the virtual machine hides its features.
     fix: Give the virtual machine the CPU type host, or use a tag on an older base (-oraclelinux8, -debian).
     source: bminor/glibc sysdeps/x86/dl-get-cpu-features.c @04e750e7
-  - says: "Access denied for user '{user}'@'{host}' (using password: {yes_or_no})"
+  - match: "Access denied for user '{user}'@'{host}' (using password: {yes_or_no})"
     class: wrong-credentials
     object: '{user}'
-    means: The password does not match the one stored in the volume, or no such user may come from that host.
+    meaning: The password does not match the one stored in the volume, or no such user may come from that host.
     fix: 'The MYSQL_ variables only count on the first start: change the password with ALTER USER, or give the client the old one. NO at the end means that the client sent none.'
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
-  - says: "Host '{host}' is not allowed to connect to this MySQL server"
+  - match: "Host '{host}' is not allowed to connect to this MySQL server"
     class: refused-by-policy
     object: '{host}'
-    means: No account matches this client address; root is often only there for localhost.
+    meaning: No account matches this client address; root is often only there for localhost.
     fix: Create an account for {host} with CREATE USER, and grant it the database that it needs. MYSQL_USER and MYSQL_ROOT_HOST only count at the first start.
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
-  - says: "Plugin 'mysql_native_password' is not loaded"
-    class: module-missing
-    object: mysql_native_password
-    means: From 8.4 on the old login method is off, and from 9.0 it is gone, but an account or client still wants it.
-    fix: On 8.4 add --mysql-native-password=ON to command:, or move the account to caching_sha2_password.
-    versions: ">=8.4"
-    source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
-  - says: 'Too many connections'
+  - match: 'Too many connections'
     class: limit-reached
     object: max_connections
-    means: All connection slots are in use.
+    meaning: All connection slots are in use.
     fix: Make the pools of the clients smaller or raise --max-connections.
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
-  - says: 'Cannot allocate memory for the buffer pool'
+  - match: 'Cannot allocate memory for the buffer pool'
     class: out-of-memory
     object: innodb_buffer_pool_size
-    means: The server asks for more memory than the container may have.
+    meaning: The server asks for more memory than the container may have.
     fix: Raise the memory limit of the service, or lower innodb_buffer_pool_size.
     source: seen in public reports
-  - says: 'Client does not support authentication protocol requested by server'
-    class: protocol-mismatch
-    object: caching_sha2_password
-    means: The driver of the client is too old for the way in which this server checks passwords.
-    fix: Update the driver of the client.
-    source: seen in public reports
-  - says:
+  - class: database-not-prepared
+    match:
       - 'ERROR 1064 (42000) at line {line}: '
       - 'ERROR 1050 (42S01) at line {line}: '
       - 'ERROR 1049 (42000) at line {line}: '
@@ -153,30 +145,102 @@ refuses:
       - 'ERROR 1396 (HY000) at line {line}: '
       - 'ERROR 1062 (23000) at line {line}: '
       - 'ERROR 1146 (42S02) at line {line}: '
-    class: database-not-prepared
     object: /docker-entrypoint-initdb.d
-    means: A script of the first start failed at that line, so the database is only half prepared; it is not tried again on later starts.
+    meaning: A script of the first start failed at that line, so the database is only half prepared; it is not tried again on later starts.
     fix: 'Correct the script, then run the rest of it by hand: the image runs its scripts only at the first start.'
     source: seen in public reports
-harmless:
-  - says: 'Starting temporary server'
-    why: 'First start: a private server runs the init scripts, stops, and the public one follows. Connection refused in this time is normal.'
-  - says: 'MySQL init process done. Ready for start up.'
-    why: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
-  - says: 'CA certificate ca.pem is self signed'
-    why: The server makes its own certificate on the first start.
-  - says: "The syntax '--skip-host-cache' is deprecated"
-    why: An option of the image; nothing to do.
-  - says: 'Insecure configuration for --pid-file'
-    why: Printed by every container of this image.
-  - says: 'mbind: Operation not permitted'
-    why: The container may not place memory by processor; it works without.
-  - says: "' as time zone. Skipping it."
-    why: Printed on every first start.
-  - says: 'is created with an empty password ! Please consider switching off'
-    why: The first start sets the password a moment later.
-  - says: 'Got an error reading communication packets'
-    why: A client went away without saying so.
-data:
-  - {path: /var/lib/mysql, uid: 999}
-  - {path: /bitnami/mysql/data, uid: 1001, note: Bitnami images}
+  - match: 'Starting temporary server'
+    role: noise
+    meaning: 'First start: a private server runs the init scripts, stops, and the public one follows. Connection refused in this time is normal.'
+  - match: 'MySQL init process done. Ready for start up.'
+    role: noise
+    meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
+  - match: 'CA certificate ca.pem is self signed'
+    role: noise
+    meaning: The server makes its own certificate on the first start.
+  - match: "The syntax '--skip-host-cache' is deprecated"
+    role: noise
+    meaning: An option of the image; nothing to do.
+  - match: 'Insecure configuration for --pid-file'
+    role: noise
+    meaning: Printed by every container of this image.
+  - match: 'mbind: Operation not permitted'
+    role: noise
+    meaning: The container may not place memory by processor; it works without.
+  - match: "' as time zone. Skipping it."
+    role: noise
+    meaning: Printed on every first start.
+  - match: 'is created with an empty password ! Please consider switching off'
+    role: noise
+    meaning: The first start sets the password a moment later.
+  - match: 'Got an error reading communication packets'
+    role: noise
+    meaning: A client went away without saying so.
+
+  - id: mysql/auth-plugin
+    title: "A client does not support the server's authentication method"
+    severity: error
+    match:
+      - match: 'Authentication plugin ''{plugin}'' cannot be loaded'
+        class: protocol-mismatch
+        any-program: true
+      - match: 'Client does not support authentication protocol requested by server'
+        class: protocol-mismatch
+        object: caching_sha2_password
+        meaning: The driver of the client is too old for the way in which this server checks passwords.
+        fix: Update the driver of the client.
+        source: seen in public reports
+    source: 'mysql/mysql-server share/messages_to_error_log.txt'
+    examples:
+      match:
+        - 'ERROR 2059 (HY000): Authentication plugin ''caching_sha2_password'' cannot be loaded: No such file'
+        - 'Error: ER_NOT_SUPPORTED_AUTH_MODE: Client does not support authentication protocol requested by server; consider upgrading MySQL client'
+      no-match:
+        - '2026-01-05T10:00:00.000000Z 0 [System] [MY-013576] [InnoDB] InnoDB initialization has started.'
+
+  - id: mysql/native-password-removed
+    title: 'The server no longer supports mysql_native_password'
+    severity: error
+    match:
+      - match: 'Plugin ''mysql_native_password'' is not loaded'
+        class: module-missing
+        object: mysql_native_password
+        meaning: From 8.4 on the old login method is off, and from 9.0 it is gone, but an account or client still wants it.
+        fix: On 8.4 add --mysql-native-password=ON to command:, or move the account to caching_sha2_password.
+        versions: ">=8.4"
+        source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
+      - 'unknown variable ''default-authentication-plugin='
+    also: [mariadb/setting-unknown]
+    source: 'mysql/mysql-server share/messages_to_error_log.txt'
+    examples:
+      match:
+        - 'ERROR 1524 (HY000): Plugin ''mysql_native_password'' is not loaded'
+        - '2026-01-05T10:00:00.000000Z 0 [ERROR] [MY-000067] [Server] unknown variable ''default-authentication-plugin=mysql_native_password''.'
+      no-match:
+        - '2026-01-05T10:00:00.000000Z 0 [System] [MY-013576] [InnoDB] InnoDB initialization has started.'
+
+  - id: mysql/root-user-variable
+    title: 'MYSQL_USER or MARIADB_USER must not be root'
+    severity: error
+    match:
+      - 'USER="root", {}USER and {}PASSWORD are for configuring a regular user'
+    source: 'docker-library/mysql docker-entrypoint.sh'
+    examples:
+      match:
+        - '2026-01-05 10:00:00+00:00 [ERROR] [Entrypoint]: MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user'
+      no-match:
+        - '2026-01-05T10:00:00.000000Z 0 [System] [MY-013576] [InnoDB] InnoDB initialization has started.'
+
+  - id: mysql/signal-killed
+    title: 'The server reports that it got a signal'
+    severity: error
+    match:
+      - 'mysqld got signal {signal:int} '
+      - 'mariadbd got signal {signal:int} '
+    source: 'mysql/mysql-server share/messages_to_error_log.txt'
+    examples:
+      match:
+        - '2026-01-05T10:00:00Z UTC - mysqld got signal 11 ;'
+        - '260105 10:00:00 [ERROR] mariadbd got signal 6 ;'
+      no-match:
+        - '2026-01-05T10:00:00.000000Z 0 [System] [MY-013576] [InnoDB] InnoDB initialization has started.'

@@ -1,67 +1,69 @@
 product: nats
 images: [nats, nats-streaming, bitnami/nats, natsio/nats-server]
-ready:
-  - 'Server is ready'
-  - 'Listening for client connections on {}:'
-refuses:
-  - says: 'nats-server: error opening config file: open {file}: no such file or directory'
-    class: file-missing
-    object: '{file}'
-    means: The file named with -c is not in the container.
-    fix: Mount it at that path, and make sure it is a file on the host.
-    source: nats-io/nats-server conf/parse.go @1787eee0
-  - says: 'Error listening on port: {host}:{port}, "{cause}"'
-    class: port-taken
-    object: '{port}'
-    means: The port is in use in this network namespace.
-    fix: 'Remove network_mode: host, or change port.'
-    source: nats-io/nats-server server/server.go @1787eee0
-  - says: "Can't start JetStream: {cause}"
-    class: path-not-permitted
-    means: The store folder cannot be made or written, or its limits are larger than the disk.
-    fix: Correct what the rest of the line names. If the storage directory cannot be made or written, mount a volume at store_dir (by default /tmp/nats/jetstream) that the user may write.
-    source: nats-io/nats-server server/jetstream.go @1787eee0
-  - says: "Can't start monitoring: {cause}"
-    class: port-taken
-    object: '8222'
-    means: The monitoring port cannot be opened.
-    fix: Change -m or leave host networking.
-    source: nats-io/nats-server server/server.go @1787eee0
-  - says: 'authentication error'
-    class: wrong-credentials
-    means: A client gave a wrong user, password or token.
-    fix: Make both sides fit; special characters in the address must be encoded.
-    source: nats-io/nats-server server/client.go @1787eee0
-  - says: 'jetstream cluster requires `server_name` to be set'
-    class: setting-invalid
-    object: server_name
-    means: A cluster with JetStream wants a name for each server.
-    fix: Set server_name or -n for each.
-    source: nats-io/nats-server server/jetstream.go @1787eee0
-  - says: 'jetstream cluster requires `cluster.name` to be set'
-    class: setting-missing
-    object: cluster.name
-    means: A cluster with JetStream wants a common name.
-    fix: 'Set cluster { name: ... } alike on all.'
-    source: nats-io/nats-server server/jetstream.go @1787eee0
-  - says: 'Error trying to connect to route (attempt {}): {cause}'
-    class: cluster-membership
-    means: Another member cannot be reached; it tries again.
-    fix: Normal while the others start; else check the names in routes.
-    source: nats-io/nats-server server/route.go @1787eee0
-  - says: 'Rejecting connection, cluster name "{name}" does not match "{}"'
-    class: cluster-membership
-    object: '{name}'
-    means: Two servers have different cluster names, so no messages pass between them.
-    fix: Give all servers the same cluster name.
-    source: seen in public reports
-  - says: 'JetStream resource limits exceeded for server'
-    class: limit-reached
-    means: Memory or disk set aside for streams is full.
-    fix: Raise max_mem or max_file, or set limits on the streams.
-    source: nats-io/nats-server server/jetstream.go @1787eee0
-harmless:
-  - says: 'Client parser ERROR, state={}, i={}: proto=''{}'''
-    why: Something else than NATS spoke to the port, often a health check by HTTP on 4222 instead of 8222.
 data:
   - {path: /data, note: only with -sd /data; the official image runs as root and stores in /tmp/nats without it}
+rules:
+  - match: 'Server is ready'
+    role: ready
+    any-program: true
+  - match: 'Listening for client connections on {}:'
+    role: ready
+  - match: 'nats-server: error opening config file: open {file}: no such file or directory'
+    class: file-missing
+    object: '{file}'
+    meaning: The file named with -c is not in the container.
+    fix: Mount it at that path, and make sure it is a file on the host.
+    source: nats-io/nats-server conf/parse.go @1787eee0
+  - match: 'Error listening on port: {host}:{port}, "{cause}"'
+    class: port-taken
+    object: '{port}'
+    meaning: The port is in use in this network namespace.
+    fix: 'Remove network_mode: host, or change port.'
+    source: nats-io/nats-server server/server.go @1787eee0
+  - match: "Can't start JetStream: {cause}"
+    class: path-not-permitted
+    meaning: The store folder cannot be made or written, or its limits are larger than the disk.
+    fix: Correct what the rest of the line names. If the storage directory cannot be made or written, mount a volume at store_dir (by default /tmp/nats/jetstream) that the user may write.
+    source: nats-io/nats-server server/jetstream.go @1787eee0
+  - match: "Can't start monitoring: {cause}"
+    class: port-taken
+    object: '8222'
+    meaning: The monitoring port cannot be opened.
+    fix: Change -m or leave host networking.
+    source: nats-io/nats-server server/server.go @1787eee0
+  - match: 'authentication error'
+    class: wrong-credentials
+    meaning: A client gave a wrong user, password or token.
+    fix: Make both sides fit; special characters in the address must be encoded.
+    source: nats-io/nats-server server/client.go @1787eee0
+  - match: 'jetstream cluster requires `server_name` to be set'
+    class: setting-invalid
+    object: server_name
+    meaning: A cluster with JetStream wants a name for each server.
+    fix: Set server_name or -n for each.
+    source: nats-io/nats-server server/jetstream.go @1787eee0
+  - match: 'jetstream cluster requires `cluster.name` to be set'
+    class: setting-missing
+    object: cluster.name
+    meaning: A cluster with JetStream wants a common name.
+    fix: 'Set cluster { name: ... } alike on all.'
+    source: nats-io/nats-server server/jetstream.go @1787eee0
+  - match: 'Error trying to connect to route (attempt {}): {cause}'
+    class: cluster-membership
+    meaning: Another member cannot be reached; it tries again.
+    fix: Normal while the others start; else check the names in routes.
+    source: nats-io/nats-server server/route.go @1787eee0
+  - match: 'Rejecting connection, cluster name "{name}" does not match "{}"'
+    class: cluster-membership
+    object: '{name}'
+    meaning: Two servers have different cluster names, so no messages pass between them.
+    fix: Give all servers the same cluster name.
+    source: seen in public reports
+  - match: 'JetStream resource limits exceeded for server'
+    class: limit-reached
+    meaning: Memory or disk set aside for streams is full.
+    fix: Raise max_mem or max_file, or set limits on the streams.
+    source: nats-io/nats-server server/jetstream.go @1787eee0
+  - match: 'Client parser ERROR, state={}, i={}: proto=''{}'''
+    role: noise
+    meaning: Something else than NATS spoke to the port, often a health check by HTTP on 4222 instead of 8222.

@@ -1,14 +1,14 @@
 product: navidrome
 images: [deluan/navidrome, ghcr.io/navidrome/navidrome]
-ready:
-  - 'Navidrome server is ready!'
-refuses:
-  - says: 'Error opening database{cause}'
-    class: path-not-permitted
-    object: /data/navidrome.db
-    means: The database file cannot be opened.
-    fix: Give /data to the user in user:, and check that it is not mounted read-only.
-    source: navidrome/navidrome db/db.go @295886cb
 data:
   - {path: /data, note: 'the user: of the service'}
   - {path: /music}
+rules:
+  - match: 'Navidrome server is ready!'
+    role: ready
+  - match: 'Error opening database{cause}'
+    class: path-not-permitted
+    object: /data/navidrome.db
+    meaning: The database file cannot be opened.
+    fix: Give /data to the user in user:, and check that it is not mounted read-only.
+    source: navidrome/navidrome db/db.go @295886cb

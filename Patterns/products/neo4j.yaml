@@ -1,82 +1,86 @@
 product: neo4j
 images: [neo4j, bitnami/neo4j]
-ready:
-  - 'INFO  Started.'
-  - 'Remote interface available at http'
-  - 'Bolt enabled on'
-refuses:
-  - says: 'Invalid value for password. The minimum password length is 8 characters.'
-    class: setting-invalid
-    object: NEO4J_AUTH
-    means: The password in NEO4J_AUTH is too short.
-    fix: Use neo4j/ and at least 8 characters.
-    versions: ">=5"
-    source: neo4j/docker-neo4j docker-image-src/5/coredb/docker-entrypoint.sh @9df98ef9
-  - says: "Invalid value for password. It cannot be 'neo4j', which is the default."
-    class: setting-invalid
-    object: NEO4J_AUTH
-    means: The password may not be the default one.
-    fix: Choose another.
-    source: neo4j/docker-neo4j docker-image-src/3.0/docker-entrypoint.sh @9df98ef9
-  - says: 'Invalid admin username, it must be neo4j.'
-    class: setting-invalid
-    object: NEO4J_AUTH
-    means: The part before the slash must be neo4j.
-    fix: Write neo4j/password; make other users later in the database.
-    source: neo4j/docker-neo4j docker-image-src/4.4/coredb/docker-entrypoint.sh @9df98ef9
-  - says: "Invalid value for NEO4J_AUTH: '{value}'"
-    class: setting-invalid
-    object: NEO4J_AUTH
-    means: The value has not the form user/password.
-    fix: Write neo4j/password or none.
-    source: neo4j/docker-neo4j docker-image-src/2.3/docker-entrypoint.sh @9df98ef9
-  - says: 'Folder {path} is not accessible for user:'
-    class: path-not-permitted
-    object: '{path}'
-    means: The user that the container runs as may not use a mounted folder.
-    fix: Give the folder that is mounted at {path} to the user in user:, or to uid 7474 if none is set.
-    source: neo4j/docker-neo4j docker-image-src/common/utilities.sh @9df98ef9
-  - says: 'Store and its lock file has been locked by another process: {path}. Please ensure'
-    class: data-locked
-    object: store_lock
-    means: Another container has the database open, or the folder cannot be written.
-    fix: One container for each volume; correct the owner (uid 7474).
-    source: neo4j/docker-neo4j#199; neo4j/docker-neo4j docker-image-src/5/coredb/Dockerfile-trixie @9df98ef9
-  - says: 'Neo4j is already running (pid:{pid}).'
-    class: data-locked
-    object: '{pid}'
-    means: A pid file remained after a hard stop, or a second start was tried inside the container.
-    fix: 'Do not run neo4j start by docker exec. If the container does not start, give it a longer stop_grace_period and recreate it: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`'
-    source: neo4j/docker-neo4j#362
-  - says: 'Unrecognized setting. No declared setting with name: {setting}'
-    class: setting-invalid
-    object: '{setting}'
-    means: A variable NEO4J_... became a setting that this version does not know; from 5 on it refuses to start. A link-style variable such as NEO4J_PORT of another system does that too.
-    fix: Rename or remove it; in names _ stands for a dot and __ for an underscore; server.config.strict_validation.enabled=false makes it a warning.
-    versions: ">=5"
-    source: neo4j/neo4j Config.java
-  - says: 'No compatible "{plugin}" plugin found for Neo4j {version}'
-    class: module-missing
-    object: '{plugin}'
-    means: The plugin has no release for this version.
-    fix: Choose another image version or mount the jar yourself.
-    source: neo4j/docker-neo4j docker-image-src/4.4/coredb/docker-entrypoint.sh @9df98ef9
-  - says: 'could not query {url} for plugin compatibility information.'
-    class: name-not-resolved
-    object: '{url}'
-    means: NEO4J_PLUGINS needs the internet at each start.
-    fix: Allow it, or mount the jars in /plugins.
-    source: neo4j/docker-neo4j docker-image-src/4.4/coredb/docker-entrypoint.sh @9df98ef9
-harmless:
-  - says: 'NEO4JLABS_PLUGINS has been renamed to NEO4J_PLUGINS since Neo4j 5.0.0.'
-    why: The old name still works for now.
-  - says: 'Some files inside "{}" are not writable from inside container. Changing folder owner to'
-    why: It repairs the owner by itself.
-  - says: 'You may need to add {} to the {} setting in your configuration file.'
-    why: Hint for plugins when you have your own settings.
-  - says: Folder mounted to "{}" is not writable from inside container. Changing folder owner to
-    why: It repairs the owner by itself.
 data:
   - {path: /data, uid: 7474}
   - {path: /logs, uid: 7474}
   - {path: /plugins, uid: 7474}
+rules:
+  - role: ready
+    match:
+      - 'INFO  Started.'
+      - 'Remote interface available at http'
+      - 'Bolt enabled on'
+  - match: 'Invalid value for password. The minimum password length is 8 characters.'
+    class: setting-invalid
+    object: NEO4J_AUTH
+    meaning: The password in NEO4J_AUTH is too short.
+    fix: Use neo4j/ and at least 8 characters.
+    versions: ">=5"
+    source: neo4j/docker-neo4j docker-image-src/5/coredb/docker-entrypoint.sh @9df98ef9
+  - match: "Invalid value for password. It cannot be 'neo4j', which is the default."
+    class: setting-invalid
+    object: NEO4J_AUTH
+    meaning: The password may not be the default one.
+    fix: Choose another.
+    source: neo4j/docker-neo4j docker-image-src/3.0/docker-entrypoint.sh @9df98ef9
+  - match: 'Invalid admin username, it must be neo4j.'
+    class: setting-invalid
+    object: NEO4J_AUTH
+    meaning: The part before the slash must be neo4j.
+    fix: Write neo4j/password; make other users later in the database.
+    source: neo4j/docker-neo4j docker-image-src/4.4/coredb/docker-entrypoint.sh @9df98ef9
+  - match: "Invalid value for NEO4J_AUTH: '{value}'"
+    class: setting-invalid
+    object: NEO4J_AUTH
+    meaning: The value has not the form user/password.
+    fix: Write neo4j/password or none.
+    source: neo4j/docker-neo4j docker-image-src/2.3/docker-entrypoint.sh @9df98ef9
+  - match: 'Folder {path} is not accessible for user:'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The user that the container runs as may not use a mounted folder.
+    fix: Give the folder that is mounted at {path} to the user in user:, or to uid 7474 if none is set.
+    source: neo4j/docker-neo4j docker-image-src/common/utilities.sh @9df98ef9
+  - match: 'Store and its lock file has been locked by another process: {path}. Please ensure'
+    class: data-locked
+    object: store_lock
+    meaning: Another container has the database open, or the folder cannot be written.
+    fix: One container for each volume; correct the owner (uid 7474).
+    source: neo4j/docker-neo4j#199; neo4j/docker-neo4j docker-image-src/5/coredb/Dockerfile-trixie @9df98ef9
+  - match: 'Neo4j is already running (pid:{pid}).'
+    class: data-locked
+    object: '{pid}'
+    meaning: A pid file remained after a hard stop, or a second start was tried inside the container.
+    fix: 'Do not run neo4j start by docker exec. If the container does not start, give it a longer stop_grace_period and recreate it: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`'
+    source: neo4j/docker-neo4j#362
+  - match: 'Unrecognized setting. No declared setting with name: {setting}'
+    class: setting-invalid
+    object: '{setting}'
+    meaning: A variable NEO4J_... became a setting that this version does not know; from 5 on it refuses to start. A link-style variable such as NEO4J_PORT of another system does that too.
+    fix: Rename or remove it; in names _ stands for a dot and __ for an underscore; server.config.strict_validation.enabled=false makes it a warning.
+    versions: ">=5"
+    source: neo4j/neo4j Config.java
+  - match: 'No compatible "{plugin}" plugin found for Neo4j {version}'
+    class: module-missing
+    object: '{plugin}'
+    meaning: The plugin has no release for this version.
+    fix: Choose another image version or mount the jar yourself.
+    source: neo4j/docker-neo4j docker-image-src/4.4/coredb/docker-entrypoint.sh @9df98ef9
+  - match: 'could not query {url} for plugin compatibility information.'
+    class: name-not-resolved
+    object: '{url}'
+    meaning: NEO4J_PLUGINS needs the internet at each start.
+    fix: Allow it, or mount the jars in /plugins.
+    source: neo4j/docker-neo4j docker-image-src/4.4/coredb/docker-entrypoint.sh @9df98ef9
+  - match: 'NEO4JLABS_PLUGINS has been renamed to NEO4J_PLUGINS since Neo4j 5.0.0.'
+    role: noise
+    meaning: The old name still works for now.
+  - match: 'Some files inside "{}" are not writable from inside container. Changing folder owner to'
+    role: noise
+    meaning: It repairs the owner by itself.
+  - match: 'You may need to add {} to the {} setting in your configuration file.'
+    role: noise
+    meaning: Hint for plugins when you have your own settings.
+  - match: Folder mounted to "{}" is not writable from inside container. Changing folder owner to
+    role: noise
+    meaning: It repairs the owner by itself.

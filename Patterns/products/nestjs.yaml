@@ -1,34 +1,34 @@
 product: nestjs
 images: [node]
-ready:
-  - 'Nest application successfully started'
-refuses:
-  - says: "Nest can't resolve dependencies of the {class}"
+rules:
+  - match: 'Nest application successfully started'
+    role: ready
+  - match: "Nest can't resolve dependencies of the {class}"
     class: program-bug
     object: '{class}'
-    means: A module lacks an import or provider.
+    meaning: A module lacks an import or provider.
     fix: Import the module that exports it; rebuild the image if the code was changed.
     source: nestjs/nest packages/core/errors/messages.ts @00b84e4318a9
-  - says: 'Nest cannot create the module instance.'
+  - match: 'Nest cannot create the module instance.'
     class: program-bug
-    means: Two modules import each other.
+    meaning: Two modules import each other.
     fix: Use forwardRef() on both sides.
     source: nestjs/nest packages/core/errors/messages.ts @00b84e4318a9
-  - says: 'Nest cannot export a provider/module that is not a part of the currently processed module ({module}).'
+  - match: 'Nest cannot export a provider/module that is not a part of the currently processed module ({module}).'
     class: program-bug
     object: '{module}'
-    means: A module exports what it does not have.
+    meaning: A module exports what it does not have.
     fix: Add it to the providers or imports.
     source: nestjs/nest packages/core/errors/messages.ts @00b84e4318a9
-  - says: 'Unable to load @nestjs/microservices package.'
+  - match: 'Unable to load @nestjs/microservices package.'
     class: module-missing
     object: '@nestjs/microservices'
-    means: The package is not in the image.
+    meaning: The package is not in the image.
     fix: Add it to the dependencies, not to devDependencies.
     source: nestjs/nest packages/core/errors/messages.ts @00b84e4318a9
-  - says: 'Unable to connect to the database. Retrying ({cause}'
+  - match: 'Unable to connect to the database. Retrying ({cause}'
     class: connection-refused
     object: DB_HOST
-    means: The database does not answer; it tries nine more times.
+    meaning: The database does not answer; it tries nine more times.
     fix: Use the service name and wait for the database.
     source: nestjs/typeorm lib/common/typeorm.utils.ts @69d4cd8

@@ -1,49 +1,53 @@
 product: netdata
 images: [netdata/netdata, ghcr.io/netdata/netdata]
-ready:
-  - 'LISTENER: Listening on'
-  - 'NETDATA STARTUP: version {} completed in'
-refuses:
-  - says: "Required directory: '{path}' ({}) - Insufficient permissions"
-    class: path-not-permitted
-    object: '{path}'
-    means: A folder cannot be read or written by the user netdata.
-    fix: Give the mounted folder to uid 201, or use a named volume.
-    source: netdata/netdata src/daemon/environment.c @04b1cf54
-  - says: "Required directory: '{path}' ({}) - Missing or inaccessible"
-    class: file-missing
-    object: '{path}'
-    means: A folder that must be there is not.
-    fix: Mount it, or take away the mount that hides it.
-    source: netdata/netdata src/daemon/environment.c @04b1cf54
-  - says: 'Failed to initialize database at {file}, due to "{cause}"'
-    class: path-not-permitted
-    object: '{file}'
-    means: The database of the metadata cannot be opened.
-    fix: See that its folder can be written and its disk has room.
-    source: netdata/netdata src/database/sqlite/sqlite_metadata.c @04b1cf54
-  - says: "LISTENER: IPv4 bind() on ip '{ip}' port {port}, socktype {} failed."
-    class: port-taken
-    object: '{port}'
-    means: 'The port is in use, often because of network_mode: host.'
-    fix: Free it, or set another with NETDATA_LISTENER_PORT.
-    source: netdata/netdata src/libnetdata/socket/listen-sockets.c @04b1cf54
-  - says: "ACLK: TLS certificate verification failed for host '{host}': {}"
-    class: tls
-    object: '{host}'
-    means: The connection to Netdata Cloud meets a foreign certificate, mostly of a company's proxy.
-    fix: Add that proxy's authority to the container; the local dashboard works without it.
-    source: netdata/netdata src/aclk/https_client.c @04b1cf54
-harmless:
-  - says: 'Entrypoint started as non-root user.'
-    why: It runs with fewer data sources.
-  - says: 'WARNING: This Docker host appears to not properly support newer stat system calls.'
-    why: Only claiming to Netdata Cloud can fail; update Docker for that.
-  - says: 'ACLK: failed to get ACLK environment'
-    why: It has no way to Netdata Cloud; the local dashboard works.
-  - says: 'Unable to change permissions without errors.'
-    why: Ordinary in a container without that right.
 data:
   - {path: /var/lib/netdata}
   - {path: /var/cache/netdata}
   - {path: /etc/netdata}
+rules:
+  - role: ready
+    match:
+      - 'LISTENER: Listening on'
+      - 'NETDATA STARTUP: version {} completed in'
+  - match: "Required directory: '{path}' ({}) - Insufficient permissions"
+    class: path-not-permitted
+    object: '{path}'
+    meaning: A folder cannot be read or written by the user netdata.
+    fix: Give the mounted folder to uid 201, or use a named volume.
+    source: netdata/netdata src/daemon/environment.c @04b1cf54
+  - match: "Required directory: '{path}' ({}) - Missing or inaccessible"
+    class: file-missing
+    object: '{path}'
+    meaning: A folder that must be there is not.
+    fix: Mount it, or take away the mount that hides it.
+    source: netdata/netdata src/daemon/environment.c @04b1cf54
+  - match: 'Failed to initialize database at {file}, due to "{cause}"'
+    class: path-not-permitted
+    object: '{file}'
+    meaning: The database of the metadata cannot be opened.
+    fix: See that its folder can be written and its disk has room.
+    source: netdata/netdata src/database/sqlite/sqlite_metadata.c @04b1cf54
+  - match: "LISTENER: IPv4 bind() on ip '{ip}' port {port}, socktype {} failed."
+    class: port-taken
+    object: '{port}'
+    meaning: 'The port is in use, often because of network_mode: host.'
+    fix: Free it, or set another with NETDATA_LISTENER_PORT.
+    source: netdata/netdata src/libnetdata/socket/listen-sockets.c @04b1cf54
+  - match: "ACLK: TLS certificate verification failed for host '{host}': {}"
+    class: tls
+    object: '{host}'
+    meaning: The connection to Netdata Cloud meets a foreign certificate, mostly of a company's proxy.
+    fix: Add that proxy's authority to the container; the local dashboard works without it.
+    source: netdata/netdata src/aclk/https_client.c @04b1cf54
+  - match: 'Entrypoint started as non-root user.'
+    role: noise
+    meaning: It runs with fewer data sources.
+  - match: 'WARNING: This Docker host appears to not properly support newer stat system calls.'
+    role: noise
+    meaning: Only claiming to Netdata Cloud can fail; update Docker for that.
+  - match: 'ACLK: failed to get ACLK environment'
+    role: noise
+    meaning: It has no way to Netdata Cloud; the local dashboard works.
+  - match: 'Unable to change permissions without errors.'
+    role: noise
+    meaning: Ordinary in a container without that right.

@@ -1,99 +1,103 @@
 product: nextcloud
 images: [nextcloud, lscr.io/linuxserver/nextcloud, linuxserver/nextcloud]
-ready:
-  - 'ready to handle connections'
-  - 'resuming normal operations'
-  - 'AH00094: Command line: ''apache2 -D FOREGROUND'''
-refuses:
-  - says: "Can't start Nextcloud because the version of the data ({installed}) is higher than the docker image version ({image})"
-    class: data-version
-    object: '{installed}'
-    means: The files in the volume were written by a newer Nextcloud than the image.
-    fix: Set the image tag to at least the version that the message names as the data's; never go down without a backup.
-    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
-  - says: "Can't start Nextcloud because upgrading from {installed} to {image} is not supported."
-    class: data-version
-    object: '{installed}'
-    means: The image skips at least one major version.
-    fix: Set the tag to the next major version, let the upgrade finish, and repeat until you reach the wanted one.
-    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
-  - says: 'rsync: [receiver] {}: Permission denied (13)'
-    class: path-not-permitted
-    object: /var/www/html
-    means: 'The new version cannot be copied: files in the volume belong to another user, or lie on a network disk.'
-    fix: 'Give them back: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:www-data /var/www/html` and keep the program on a local disk.'
-    source: nextcloud/docker#2207; nextcloud/docker docker-entrypoint.sh @4de1eed6
-  - says: 'Another process is initializing Nextcloud. Waiting...'
-    class: data-locked
-    object: /var/www/html/nextcloud-init-sync.lock
-    means: A second container on the same volume (often the cron service) waits until the first has copied the files; it is a fault only if it never ends.
-    fix: Wait; if no other container works on the volume, restart the stack, and do not keep the volume on a file system without locks.
-    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
-  - says: 'both {variable} and {variable_file} are set (but are exclusive)'
-    class: setting-invalid
-    object: '{variable}'
-    means: A value is given directly and as a secret file.
-    fix: Keep one of the two in the environment.
-    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
-  - says: '==> Failed at executing script "{script}". Exit code:'
-    class: start-command-broken
-    object: '{script}'
-    means: A hook script of your own ended with an error and the start stops there.
-    fix: Correct the script that is mounted below /docker-entrypoint-hooks.d.
-    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
-  - says: 'Trusted domain error. "{}" tried to access using "{host}" as host.'
-    class: refused-by-policy
-    object: '{host}'
-    means: The name or address in the browser is not in trusted_domains.
-    fix: If {host} is a name of your server, add it with occ config:system:set trusted_domains N --value=NAME, where N is an unused index; NEXTCLOUD_TRUSTED_DOMAINS only counts at the installation.
-    source: nextcloud/server lib/base.php @005635b13de9
-  - says: 'Your data directory is invalid.'
-    class: file-missing
-    means: The marker file is not in the data folder, so another or an empty folder is mounted there.
-    fix: Mount the folder that really has the data; create the marker only when you are sure that it is the right folder.
-    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
-  - says: 'Your data directory is not writable.'
-    class: path-not-permitted
-    means: The web server's user may not write to the data folder.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /var/www/html/data`'
-    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
-  - says: 'Your data directory is readable by other people.'
-    class: path-not-permitted
-    means: The folder has rights for everybody and they could not be taken away, as on many network and Windows shares.
-    fix: Set mode 0770 on the host, or mount the share with such a mode.
-    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
-  - says: 'Cannot write into "config" directory.'
-    class: path-not-permitted
-    object: /var/www/html/config
-    means: The web server's user may not write the configuration.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /var/www/html/config`'
-    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
-  - says: 'PHP module {module} not installed.'
-    class: module-missing
-    object: '{module}'
-    means: The PHP in this image lacks a module.
-    fix: Go back to the official image, or build your image with that module.
-    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
-  - says: 'is in maintenance mode, no apps are loaded'
-    class: data-locked
-    object: maintenance
-    means: Maintenance mode is on, for a backup or since an upgrade that did not finish, so the site stays closed.
-    fix: If a backup or an upgrade is running, wait for it. If an upgrade broke off, back up the database, run `docker compose -f {compose-file} exec -u www-data {service} php occ upgrade` and then `docker compose -f {compose-file} exec -u www-data {service} php occ maintenance:mode --off`
-    source: nextcloud/server, writeMaintenanceModeInfo of the console; nextcloud/documentation admin_manual/maintenance/manual_upgrade.rst
-  - says: 'Console has to be executed with the user that owns the file'
-    class: path-not-permitted
-    object: config/config.php
-    means: occ or cron runs as another user than the owner of config.php, mostly as root through docker exec.
-    fix: Run occ and cron as the user that owns config.php (www-data in the official image). Change the owner of the file only if the lines that follow give 0 as its owner id.
-    source: nextcloud/server console.php
-harmless:
-  - says: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
-    why: Apache has no ServerName; it serves all the same.
-  - says: '/var/www/html/config/{} differs from the latest version of this image at /usr/src/nextcloud/config/'
-    why: A notice after an upgrade that the image has newer sample settings; compare them when convenient.
-  - says: '==> Skipped: the "{}" folder is empty (or does not exist)'
-    why: No hook scripts are in use.
-  - says: 'Next step: Access your instance to finish the web-based installation!'
-    why: The image waits for the installation in the browser because no admin user was given.
 data:
   - {path: /var/www/html, uid: 33, note: 'uid: 33 (Debian) or 82 (Alpine)'}
+rules:
+  - role: ready
+    match:
+      - 'ready to handle connections'
+      - 'resuming normal operations'
+      - 'AH00094: Command line: ''apache2 -D FOREGROUND'''
+  - match: "Can't start Nextcloud because the version of the data ({installed}) is higher than the docker image version ({image})"
+    class: data-version
+    object: '{installed}'
+    meaning: The files in the volume were written by a newer Nextcloud than the image.
+    fix: Set the image tag to at least the version that the message names as the data's; never go down without a backup.
+    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
+  - match: "Can't start Nextcloud because upgrading from {installed} to {image} is not supported."
+    class: data-version
+    object: '{installed}'
+    meaning: The image skips at least one major version.
+    fix: Set the tag to the next major version, let the upgrade finish, and repeat until you reach the wanted one.
+    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
+  - match: 'rsync: [receiver] {}: Permission denied (13)'
+    class: path-not-permitted
+    object: /var/www/html
+    meaning: 'The new version cannot be copied: files in the volume belong to another user, or lie on a network disk.'
+    fix: 'Give them back: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:www-data /var/www/html` and keep the program on a local disk.'
+    source: nextcloud/docker#2207; nextcloud/docker docker-entrypoint.sh @4de1eed6
+  - match: 'Another process is initializing Nextcloud. Waiting...'
+    class: data-locked
+    object: /var/www/html/nextcloud-init-sync.lock
+    meaning: A second container on the same volume (often the cron service) waits until the first has copied the files; it is a fault only if it never ends.
+    fix: Wait; if no other container works on the volume, restart the stack, and do not keep the volume on a file system without locks.
+    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
+  - match: 'both {variable} and {variable_file} are set (but are exclusive)'
+    class: setting-invalid
+    object: '{variable}'
+    meaning: A value is given directly and as a secret file.
+    fix: Keep one of the two in the environment.
+    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
+  - match: '==> Failed at executing script "{script}". Exit code:'
+    class: start-command-broken
+    object: '{script}'
+    meaning: A hook script of your own ended with an error and the start stops there.
+    fix: Correct the script that is mounted below /docker-entrypoint-hooks.d.
+    source: nextcloud/docker docker-entrypoint.sh @4de1eed6
+  - match: 'Trusted domain error. "{}" tried to access using "{host}" as host.'
+    class: refused-by-policy
+    object: '{host}'
+    meaning: The name or address in the browser is not in trusted_domains.
+    fix: If {host} is a name of your server, add it with occ config:system:set trusted_domains N --value=NAME, where N is an unused index; NEXTCLOUD_TRUSTED_DOMAINS only counts at the installation.
+    source: nextcloud/server lib/base.php @005635b13de9
+  - match: 'Your data directory is invalid.'
+    class: file-missing
+    meaning: The marker file is not in the data folder, so another or an empty folder is mounted there.
+    fix: Mount the folder that really has the data; create the marker only when you are sure that it is the right folder.
+    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
+  - match: 'Your data directory is not writable.'
+    class: path-not-permitted
+    meaning: The web server's user may not write to the data folder.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /var/www/html/data`'
+    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
+  - match: 'Your data directory is readable by other people.'
+    class: path-not-permitted
+    meaning: The folder has rights for everybody and they could not be taken away, as on many network and Windows shares.
+    fix: Set mode 0770 on the host, or mount the share with such a mode.
+    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
+  - match: 'Cannot write into "config" directory.'
+    class: path-not-permitted
+    object: /var/www/html/config
+    meaning: The web server's user may not write the configuration.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /var/www/html/config`'
+    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
+  - match: 'PHP module {module} not installed.'
+    class: module-missing
+    object: '{module}'
+    meaning: The PHP in this image lacks a module.
+    fix: Go back to the official image, or build your image with that module.
+    source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
+  - match: 'is in maintenance mode, no apps are loaded'
+    class: data-locked
+    object: maintenance
+    meaning: Maintenance mode is on, for a backup or since an upgrade that did not finish, so the site stays closed.
+    fix: If a backup or an upgrade is running, wait for it. If an upgrade broke off, back up the database, run `docker compose -f {compose-file} exec -u www-data {service} php occ upgrade` and then `docker compose -f {compose-file} exec -u www-data {service} php occ maintenance:mode --off`
+    source: nextcloud/server, writeMaintenanceModeInfo of the console; nextcloud/documentation admin_manual/maintenance/manual_upgrade.rst
+  - match: 'Console has to be executed with the user that owns the file'
+    class: path-not-permitted
+    object: config/config.php
+    meaning: occ or cron runs as another user than the owner of config.php, mostly as root through docker exec.
+    fix: Run occ and cron as the user that owns config.php (www-data in the official image). Change the owner of the file only if the lines that follow give 0 as its owner id.
+    source: nextcloud/server console.php
+  - match: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
+    role: noise
+    meaning: Apache has no ServerName; it serves all the same.
+  - match: '/var/www/html/config/{} differs from the latest version of this image at /usr/src/nextcloud/config/'
+    role: noise
+    meaning: A notice after an upgrade that the image has newer sample settings; compare them when convenient.
+  - match: '==> Skipped: the "{}" folder is empty (or does not exist)'
+    role: noise
+    meaning: No hook scripts are in use.
+  - match: 'Next step: Access your instance to finish the web-based installation!'
+    role: noise
+    meaning: The image waits for the installation in the browser because no admin user was given.

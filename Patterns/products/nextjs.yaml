@@ -1,30 +1,31 @@
 product: nextjs
 images: [node]
-ready:
-  - '✓ Ready in'
-  - 'started server on'
-  - 'ready - started server on'
-refuses:
-  - says: "Could not find a production build in the '{folder}' directory."
+rules:
+  - role: ready
+    match:
+      - '✓ Ready in'
+      - 'started server on'
+      - 'ready - started server on'
+  - match: "Could not find a production build in the '{folder}' directory."
     class: file-missing
     object: .next
-    means: The build was not made or not copied, or a mount hides it.
+    meaning: The build was not made or not copied, or a mount hides it.
     fix: Run next build in the Dockerfile, copy .next, and do not mount the source over it.
     source: vercel/next.js packages/next/src/export
-  - says: 'Port {port} is in use, trying {other} instead.'
+  - match: 'Port {port} is in use, trying {other} instead.'
     class: listens-elsewhere
     object: '{port}'
-    means: In development the server moves to another port than the published one.
+    meaning: In development the server moves to another port than the published one.
     fix: Stop the other program, or use another port.
     source: vercel/next.js packages/next/src/server/lib/start-server.ts @00a54b9c16b6
-  - says: 'Failed to handle request for {url}'
+  - match: 'Failed to handle request for {url}'
     class: program-bug
     object: '{url}'
-    means: A page raised an error; the trace follows.
+    meaning: A page raised an error; the trace follows.
     fix: Act on the trace, mostly a service that the server side cannot reach by localhost.
     source: vercel/next.js packages/next/src/server/lib/start-server.ts @00a54b9c16b6
-  - says: 'TypeError: fetch failed{cause}'
+  - match: 'TypeError: fetch failed{cause}'
     class: connection-refused
-    means: A call on the server side failed; the cause is in the lines below.
+    meaning: A call on the server side failed; the cause is in the lines below.
     fix: Use the service name inside the stack, the public address only in the browser.
     source: nodejs/undici lib/web/fetch/index.js @7eb7c8ec8

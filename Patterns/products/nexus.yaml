@@ -1,38 +1,39 @@
 product: nexus
 images: [sonatype/nexus3]
-ready:
-  - 'Started Sonatype Nexus {}'
-refuses:
-  - says: "mkdir: cannot create directory '../sonatype-work/nexus3/log': Permission denied"
+data:
+  - {path: /nexus-data, uid: 200}
+rules:
+  - match: 'Started Sonatype Nexus {}'
+    role: ready
+  - match: "mkdir: cannot create directory '../sonatype-work/nexus3/log': Permission denied"
     class: path-not-permitted
     object: /nexus-data
-    means: Uid 200 may not write to the mounted folder.
+    meaning: Uid 200 may not write to the mounted folder.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
     source: flytreeleft/nexus3-keycloak-plugin#46; sonatype/docker-nexus3 Dockerfile and README.md @7b38e1c8
-  - says: 'java.nio.file.AccessDeniedException: {path}'
+  - match: 'java.nio.file.AccessDeniedException: {path}'
     class: path-not-permitted
+    any-program: true
     object: '{path}'
-    means: A folder of the data volume belongs to another user.
+    meaning: A folder of the data volume belongs to another user.
     fix: 'If {path} is below /nexus-data, give that folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
     source: sonatype/chef-nexus-repository-manager#50
-  - says: "Cannot open local storage '{path}'"
+  - match: "Cannot open local storage '{path}'"
     class: data-damaged
     object: '{path}'
-    means: 'The old OrientDB store cannot be opened: wrong owner, or damage after a hard stop.'
+    meaning: 'The old OrientDB store cannot be opened: wrong owner, or damage after a hard stop.'
     fix: Check that the user of the container may write to {path}. If it may, copy the volume and restore a backup of the database.
     versions: "<3.71"
     source: sonatype/docker-nexus#96
-  - says: 'The database is read only; SQL statement'
+  - match: 'The database is read only; SQL statement'
     class: path-not-permitted
     object: nexus.mv.db
-    means: The H2 file was copied in with a wrong owner.
+    meaning: The H2 file was copied in with a wrong owner.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
     source: sonatype/nexus-public#545; sonatype/docker-nexus3 Dockerfile and README.md @7b38e1c8
-  - says: 'Unable to initialize blob store directory structure: {name}'
+  - match: 'Unable to initialize blob store directory structure: {name}'
     class: path-not-permitted
     object: '{name}'
-    means: The blob folder on the (network) disk cannot be written.
+    meaning: The blob folder on the (network) disk cannot be written.
     fix: Check that the user of the container may write to the mount of the blob store.
     source: sonatype/docker-nexus#56
-data:
-  - {path: /nexus-data, uid: 200}

@@ -1,14 +1,14 @@
 product: nginx-unit
 images: [unit, nginx/unit]
-refuses:
-  - says: "docker-entrypoint.sh: Error: HTTP response status code is '{status}'"
-    class: setting-invalid
-    object: '/docker-entrypoint.d'
-    means: Unit refused a file of the first configuration; the next lines say why.
-    fix: Correct the JSON file that was applied last.
-    source: nginx/unit pkg/docker/docker-entrypoint.sh @ad736f9f
-harmless:
-  - says: '/var/lib/unit/ is not empty, skipping initial configuration...'
-    why: The configuration of the first start counts.
 data:
   - {path: /var/lib/unit, note: 'the configuration in use'}
+rules:
+  - match: "docker-entrypoint.sh: Error: HTTP response status code is '{status}'"
+    class: setting-invalid
+    object: '/docker-entrypoint.d'
+    meaning: Unit refused a file of the first configuration; the next lines say why.
+    fix: Correct the JSON file that was applied last.
+    source: nginx/unit pkg/docker/docker-entrypoint.sh @ad736f9f
+  - match: '/var/lib/unit/ is not empty, skipping initial configuration...'
+    role: noise
+    meaning: The configuration of the first start counts.

@@ -1,35 +1,35 @@
 product: oauth2-proxy
 images: [quay.io/oauth2-proxy/oauth2-proxy, bitnami/oauth2-proxy]
-ready:
-  - 'OAuthProxy configured for'
-refuses:
-  - says: 'cookie_secret must be 16, 24, or 32 bytes'
+rules:
+  - match: 'OAuthProxy configured for'
+    role: ready
+  - match: 'cookie_secret must be 16, 24, or 32 bytes'
     class: setting-invalid
     object: OAUTH2_PROXY_COOKIE_SECRET
-    means: The secret for the cookies has the wrong length.
+    meaning: The secret for the cookies has the wrong length.
     fix: 'Make one: `openssl rand -base64 32 | tr -- "+/" "-_"`'
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951
-  - says: 'missing setting: cookie-secret'
+  - match: 'missing setting: cookie-secret'
     class: setting-missing
     object: OAUTH2_PROXY_COOKIE_SECRET
-    means: The secret for the cookies is missing.
+    meaning: The secret for the cookies is missing.
     fix: 'Make one: `openssl rand -base64 32 | tr -- "+/" "-_"`'
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951
-  - says: 'provider missing setting: client-id'
+  - match: 'provider missing setting: client-id'
     class: setting-missing
     object: OAUTH2_PROXY_CLIENT_ID
-    means: The id from the login provider is missing.
+    meaning: The id from the login provider is missing.
     fix: Set OAUTH2_PROXY_CLIENT_ID.
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951
-  - says: 'missing setting: client-secret or client-secret-file'
+  - match: 'missing setting: client-secret or client-secret-file'
     class: setting-missing
     object: OAUTH2_PROXY_CLIENT_SECRET
-    means: The secret from the login provider is missing.
+    meaning: The secret from the login provider is missing.
     fix: Set OAUTH2_PROXY_CLIENT_SECRET.
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951
-  - says: 'missing setting for email validation'
+  - match: 'missing setting for email validation'
     class: setting-missing
     object: OAUTH2_PROXY_EMAIL_DOMAINS
-    means: It is not said who may log in.
+    meaning: It is not said who may log in.
     fix: Set OAUTH2_PROXY_EMAIL_DOMAINS to your domain. * admits every account of the provider.
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951

@@ -1,34 +1,35 @@
 product: odoo
 images: [odoo, bitnami/odoo, bitnamilegacy/odoo]
-ready:
-  - 'HTTP service (werkzeug) running on'
-  - 'Evented Service (longpolling) running on'
-refuses:
-  - says: 'not initialized, you can force it with `-i base`'
-    class: database-not-prepared
-    object: '-i base'
-    means: The database exists but holds no Odoo yet.
-    fix: Check the name of the database. If it is meant to be new, run odoo -i base -d NAME --stop-after-init once.
-    source: odoo/odoo odoo/modules/loading.py
-  - says: "Using the database user '{user}' is a security risk, aborting"
-    class: refused-by-policy
-    object: '{user}'
-    means: Odoo refuses to work as the administrator of the database.
-    fix: 'Give the database its own user: the same POSTGRES_USER=odoo on one side and USER=odoo on the other.'
-    source: seen in public reports
-  - says: 'Database connection failure: {cause}'
-    class: connection-refused
-    object: HOST
-    means: Odoo waited for its database, which did not answer or refused the login.
-    fix: Set HOST to the name of the database service, and the same USER and PASSWORD on both sides.
-    source: odoo/docker 18.0/wait-for-psql.py @f7f67653
-  - says: "Permission denied: '/var/lib/odoo/{path}'"
-    class: path-not-permitted
-    object: /var/lib/odoo/{path}
-    means: The folder of the files and sessions belongs to another user.
-    fix: 'Give it back: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R odoo:odoo /var/lib/odoo`'
-    source: seen in public reports; odoo/docker 18.0/Dockerfile @f7f67653
 data:
   - {path: /var/lib/odoo, uid: odoo, note: uid 100 in newer tags; files and sessions}
   - {path: /etc/odoo}
   - {path: /mnt/extra-addons}
+rules:
+  - role: ready
+    match:
+      - 'HTTP service (werkzeug) running on'
+      - 'Evented Service (longpolling) running on'
+  - match: 'not initialized, you can force it with `-i base`'
+    class: database-not-prepared
+    object: '-i base'
+    meaning: The database exists but holds no Odoo yet.
+    fix: Check the name of the database. If it is meant to be new, run odoo -i base -d NAME --stop-after-init once.
+    source: odoo/odoo odoo/modules/loading.py
+  - match: "Using the database user '{user}' is a security risk, aborting"
+    class: refused-by-policy
+    object: '{user}'
+    meaning: Odoo refuses to work as the administrator of the database.
+    fix: 'Give the database its own user: the same POSTGRES_USER=odoo on one side and USER=odoo on the other.'
+    source: seen in public reports
+  - match: 'Database connection failure: {cause}'
+    class: connection-refused
+    object: HOST
+    meaning: Odoo waited for its database, which did not answer or refused the login.
+    fix: Set HOST to the name of the database service, and the same USER and PASSWORD on both sides.
+    source: odoo/docker 18.0/wait-for-psql.py @f7f67653
+  - match: "Permission denied: '/var/lib/odoo/{path}'"
+    class: path-not-permitted
+    object: /var/lib/odoo/{path}
+    meaning: The folder of the files and sessions belongs to another user.
+    fix: 'Give it back: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R odoo:odoo /var/lib/odoo`'
+    source: seen in public reports; odoo/docker 18.0/Dockerfile @f7f67653

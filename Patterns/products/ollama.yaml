@@ -1,52 +1,53 @@
 product: ollama
 images: [ollama/ollama]
-ready:
-  - 'Listening on {} (version {})'
-refuses:
-  - says: 'model requires more system memory ({needed}) than is available ('
-    class: out-of-memory
-    object: '{needed}'
-    means: The model does not fit into memory.
-    fix: Take a smaller model or quantisation, or raise the memory limit to more than {needed}.
-    source: seen in public reports
-  - says: 'model "{name}" not found, try pulling it first'
-    class: file-missing
-    object: '{name}'
-    means: The model is not in the volume.
-    fix: Run ollama pull in the container, and keep /root/.ollama on a volume.
-    source: ollama/ollama server/routes.go @v0.33.0-rc2
-  - says: 'llama-server process has terminated:'
-    class: out-of-memory
-    means: The process with the model ended; mostly memory, or a driver that does not fit.
-    fix: Use a smaller model or context; check free memory and the GPU driver.
-    source: ollama/ollama llm/llama_server.go @v0.33.0-rc2
-  - says: 'llama-server reported out-of-memory during startup: {message}'
-    class: out-of-memory
-    means: The model does not fit in the memory of the GPU or the machine.
-    fix: Use a smaller or more quantized model, or a smaller context.
-    source: ollama/ollama llm/llama_server.go @v0.33.0-rc2
-  - says: 'timed out waiting for llama-server to start'
-    class: limit-reached
-    object: OLLAMA_LOAD_TIMEOUT
-    means: Loading took too long, as from a slow disk.
-    fix: Raise OLLAMA_LOAD_TIMEOUT.
-    source: ollama/ollama llm/llama_server.go @v0.33.0-rc2
-  - says: 'server busy, please try again.  maximum pending requests exceeded'
-    class: limit-reached
-    object: OLLAMA_MAX_QUEUE
-    means: More requests wait than allowed.
-    fix: Raise OLLAMA_MAX_QUEUE, or ask less at once.
-    source: ollama/ollama server/sched.go @v0.33.0-rc2
-  - says: 'could not create directory {cause}'
-    class: path-not-permitted
-    object: /root/.ollama
-    means: The folder .ollama does not exist in the home folder and cannot be made there.
-    fix: 'With user: set, point HOME to a folder that this user may write, and mount the volume at .ollama below it. With read_only: true, mount a volume at /root/.ollama.'
-    source: ollama/ollama cmd/cmd.go @v0.33.0-rc2
-harmless:
-  - says: "Couldn't find '{}'. Generating new private key."
-    why: Normal at the first start.
-  - says: 'no compatible GPUs were discovered'
-    why: It computes on the processor; that is slow, but works.
 data:
   - {path: /root/.ollama}
+rules:
+  - match: 'Listening on {} (version {})'
+    role: ready
+  - match: 'model requires more system memory ({needed}) than is available ('
+    class: out-of-memory
+    object: '{needed}'
+    meaning: The model does not fit into memory.
+    fix: Take a smaller model or quantisation, or raise the memory limit to more than {needed}.
+    source: seen in public reports
+  - match: 'model "{name}" not found, try pulling it first'
+    class: file-missing
+    object: '{name}'
+    meaning: The model is not in the volume.
+    fix: Run ollama pull in the container, and keep /root/.ollama on a volume.
+    source: ollama/ollama server/routes.go @v0.33.0-rc2
+  - match: 'llama-server process has terminated:'
+    class: out-of-memory
+    meaning: The process with the model ended; mostly memory, or a driver that does not fit.
+    fix: Use a smaller model or context; check free memory and the GPU driver.
+    source: ollama/ollama llm/llama_server.go @v0.33.0-rc2
+  - match: 'llama-server reported out-of-memory during startup: {message}'
+    class: out-of-memory
+    meaning: The model does not fit in the memory of the GPU or the machine.
+    fix: Use a smaller or more quantized model, or a smaller context.
+    source: ollama/ollama llm/llama_server.go @v0.33.0-rc2
+  - match: 'timed out waiting for llama-server to start'
+    class: limit-reached
+    object: OLLAMA_LOAD_TIMEOUT
+    meaning: Loading took too long, as from a slow disk.
+    fix: Raise OLLAMA_LOAD_TIMEOUT.
+    source: ollama/ollama llm/llama_server.go @v0.33.0-rc2
+  - match: 'server busy, please try again.  maximum pending requests exceeded'
+    class: limit-reached
+    object: OLLAMA_MAX_QUEUE
+    meaning: More requests wait than allowed.
+    fix: Raise OLLAMA_MAX_QUEUE, or ask less at once.
+    source: ollama/ollama server/sched.go @v0.33.0-rc2
+  - match: 'could not create directory {cause}'
+    class: path-not-permitted
+    object: /root/.ollama
+    meaning: The folder .ollama does not exist in the home folder and cannot be made there.
+    fix: 'With user: set, point HOME to a folder that this user may write, and mount the volume at .ollama below it. With read_only: true, mount a volume at /root/.ollama.'
+    source: ollama/ollama cmd/cmd.go @v0.33.0-rc2
+  - match: "Couldn't find '{}'. Generating new private key."
+    role: noise
+    meaning: Normal at the first start.
+  - match: 'no compatible GPUs were discovered'
+    role: noise
+    meaning: It computes on the processor; that is slow, but works.

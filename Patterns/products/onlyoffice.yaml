@@ -1,51 +1,55 @@
 product: onlyoffice
 images: [onlyoffice/documentserver, onlyoffice/documentserver-ee, onlyoffice/documentserver-de]
-ready:
-  - 'Express server listening on port 8000'
-refuses:
-  - says: 'Waiting for connection to the {host} host on port {port}'
-    class: connection-refused
-    object: DB_HOST
-    means: It waits without end for this service.
-    fix: 'Check that {host} runs and is on the same network; a mount over /var/lib/postgresql or /var hides the built-in one.'
-    source: ONLYOFFICE/Docker-DocumentServer run-document-server.sh @ce582025
-  - says: 'unknown database type'
-    class: setting-invalid
-    object: DB_TYPE
-    means: The kind of database has an unknown name.
-    fix: Set DB_TYPE to postgres, mariadb, mysql, mssql or oracle.
-    source: ONLYOFFICE/Docker-DocumentServer run-document-server.sh @ce582025
-  - says: 'checkJwt error: name = JsonWebTokenError'
-    class: wrong-credentials
-    object: JWT_SECRET
-    means: The other program signs with another secret.
-    fix: Set the same JWT_SECRET here and in Nextcloud, Seafile or the like.
-    source: ONLYOFFICE/server DocService/sources/DocsCoServer.js
-  - says: 'is not allowed. Because, It is private IP address.'
-    class: refused-by-policy
-    object: ALLOW_PRIVATE_IP_ADDRESS
-    means: It may not fetch the document from an address in a private network.
-    fix: 'Set ALLOW_PRIVATE_IP_ADDRESS=true, and keep JWT on: whoever may send it requests can then reach your private network through it.'
-    source: ONLYOFFICE/DocumentServer#2268
-  - says:
-      - 'error downloadFile:url={url};attempt={number};code:DEPTH_ZERO_SELF_SIGNED_CERT'
-      - 'code:UNABLE_TO_VERIFY_LEAF_SIGNATURE'
-    class: tls
-    object: USE_UNAUTHORIZED_STORAGE
-    means: It does not trust the certificate of the program that holds the document.
-    fix: Mount the CA as extra-ca-certs.pem below /var/www/onlyoffice/Data/certs, or set USE_UNAUTHORIZED_STORAGE=true in a closed network.
-    source: ONLYOFFICE/onlyoffice-owncloud#181
-harmless:
-  - says: 'JWT is enabled by default. A random secret is generated automatically.'
-    why: Set JWT_SECRET so that it stays the same.
-  - says: 'Failed to subscribe to plugin folder updates.'
-    why: Only new plugins need a restart.
-  - says: 'Express server listening on port'
-    why: It prints this at WARN; it serves.
-  - says: 'update cluster with'
-    why: An ordinary line at WARN.
-  - says: 'Variable {} is deprecated. Use'
-    why: The old name still works.
 data:
   - {path: /var/www/onlyoffice/Data, note: 'certificates'}
   - {path: /var/lib/onlyoffice}
+rules:
+  - match: 'Express server listening on port 8000'
+    role: ready
+  - match: 'Waiting for connection to the {host} host on port {port}'
+    class: connection-refused
+    object: DB_HOST
+    meaning: It waits without end for this service.
+    fix: 'Check that {host} runs and is on the same network; a mount over /var/lib/postgresql or /var hides the built-in one.'
+    source: ONLYOFFICE/Docker-DocumentServer run-document-server.sh @ce582025
+  - match: 'unknown database type'
+    class: setting-invalid
+    object: DB_TYPE
+    meaning: The kind of database has an unknown name.
+    fix: Set DB_TYPE to postgres, mariadb, mysql, mssql or oracle.
+    source: ONLYOFFICE/Docker-DocumentServer run-document-server.sh @ce582025
+  - match: 'checkJwt error: name = JsonWebTokenError'
+    class: wrong-credentials
+    object: JWT_SECRET
+    meaning: The other program signs with another secret.
+    fix: Set the same JWT_SECRET here and in Nextcloud, Seafile or the like.
+    source: ONLYOFFICE/server DocService/sources/DocsCoServer.js
+  - match: 'is not allowed. Because, It is private IP address.'
+    class: refused-by-policy
+    object: ALLOW_PRIVATE_IP_ADDRESS
+    meaning: It may not fetch the document from an address in a private network.
+    fix: 'Set ALLOW_PRIVATE_IP_ADDRESS=true, and keep JWT on: whoever may send it requests can then reach your private network through it.'
+    source: ONLYOFFICE/DocumentServer#2268
+  - class: tls
+    match:
+      - 'error downloadFile:url={url};attempt={number};code:DEPTH_ZERO_SELF_SIGNED_CERT'
+      - 'code:UNABLE_TO_VERIFY_LEAF_SIGNATURE'
+    object: USE_UNAUTHORIZED_STORAGE
+    meaning: It does not trust the certificate of the program that holds the document.
+    fix: Mount the CA as extra-ca-certs.pem below /var/www/onlyoffice/Data/certs, or set USE_UNAUTHORIZED_STORAGE=true in a closed network.
+    source: ONLYOFFICE/onlyoffice-owncloud#181
+  - match: 'JWT is enabled by default. A random secret is generated automatically.'
+    role: noise
+    meaning: Set JWT_SECRET so that it stays the same.
+  - match: 'Failed to subscribe to plugin folder updates.'
+    role: noise
+    meaning: Only new plugins need a restart.
+  - match: 'Express server listening on port'
+    role: noise
+    meaning: It prints this at WARN; it serves.
+  - match: 'update cluster with'
+    role: noise
+    meaning: An ordinary line at WARN.
+  - match: 'Variable {} is deprecated. Use'
+    role: noise
+    meaning: The old name still works.

@@ -1,31 +1,33 @@
 product: open-webui
 images: [ghcr.io/open-webui/open-webui]
-ready:
-  - 'Uvicorn running on http'
-  - 'Application startup complete.'
-refuses:
-  - says: 'Required environment variable not found. Terminating now.'
-    class: setting-missing
-    object: WEBUI_SECRET_KEY
-    means: Logins are on and no secret key is set or could be made.
-    fix: Set WEBUI_SECRET_KEY to a long random text.
-    source: open-webui/open-webui backend/open_webui/constants.py
-  - says: "alembic.util.exc.CommandError: Can't locate revision identified by '{revision}'"
-    class: data-version
-    object: '{revision}'
-    means: The database is of a newer version than the image.
-    fix: Use the newer image again.
-    source: sqlalchemy/alembic alembic/script/base.py @20e58db0
-  - says: 'Cannot connect to host {host}:{port}'
-    class: connection-refused
-    object: '{host}:{port}'
-    means: Ollama does not answer at that address; inside a container localhost is the container itself.
-    fix: Set OLLAMA_BASE_URL=http://ollama:11434, or http://host.docker.internal:11434 when Ollama runs on the machine.
-    source: seen in public reports
-harmless:
-  - says: 'Loading WEBUI_SECRET_KEY from file, not provided as an environment variable.'
-    why: Normal; set the variable to keep logins when the container is made anew.
-  - says: "CORS_ALLOW_ORIGIN IS SET TO '*'"
-    why: Printed by every start with the default.
 data:
   - {path: /app/backend/data}
+rules:
+  - role: ready
+    match:
+      - 'Uvicorn running on http'
+      - 'Application startup complete.'
+  - match: 'Required environment variable not found. Terminating now.'
+    class: setting-missing
+    object: WEBUI_SECRET_KEY
+    meaning: Logins are on and no secret key is set or could be made.
+    fix: Set WEBUI_SECRET_KEY to a long random text.
+    source: open-webui/open-webui backend/open_webui/constants.py
+  - match: "alembic.util.exc.CommandError: Can't locate revision identified by '{revision}'"
+    class: data-version
+    object: '{revision}'
+    meaning: The database is of a newer version than the image.
+    fix: Use the newer image again.
+    source: sqlalchemy/alembic alembic/script/base.py @20e58db0
+  - match: 'Cannot connect to host {host}:{port}'
+    class: connection-refused
+    object: '{host}:{port}'
+    meaning: Ollama does not answer at that address; inside a container localhost is the container itself.
+    fix: Set OLLAMA_BASE_URL=http://ollama:11434, or http://host.docker.internal:11434 when Ollama runs on the machine.
+    source: seen in public reports
+  - match: 'Loading WEBUI_SECRET_KEY from file, not provided as an environment variable.'
+    role: noise
+    meaning: Normal; set the variable to keep logins when the container is made anew.
+  - match: "CORS_ALLOW_ORIGIN IS SET TO '*'"
+    role: noise
+    meaning: Printed by every start with the default.

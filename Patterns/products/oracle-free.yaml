@@ -1,49 +1,51 @@
 product: oracle-free
 images: [gvenzl/oracle-free, gvenzl/oracle-xe, container-registry.oracle.com/database/free, container-registry.oracle.com/database/express]
-ready:
-  - 'DATABASE IS READY TO USE!'
-refuses:
-  - says: 'Oracle Database SYS and SYSTEM passwords have to be specified at first database startup.'
-    class: setting-missing
-    object: ORACLE_PASSWORD
-    means: No password was given for the first start.
-    fix: Set ORACLE_PASSWORD or ORACLE_RANDOM_PASSWORD=yes (ORACLE_PWD in the images of Oracle itself).
-    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
-  - says: '$APP_USER has been specified without $APP_USER_PASSWORD[_FILE].'
-    class: setting-missing
-    object: APP_USER_PASSWORD
-    means: Only one of the two variables is set.
-    fix: Set both.
-    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
-  - says: 'Both ${variable} and ${} are specified but are mutually exclusive.'
-    class: setting-invalid
-    object: '{variable}'
-    means: A value is given twice, as text and as file.
-    fix: Keep one.
-    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
-  - says: 'CONTAINER: pluggable database not ready for service, aborting container start!'
-    class: not-ready-yet
-    means: The inner database did not open.
-    fix: Look at the lines above; often too little memory or disk.
-    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
-  - says: 'CONTAINER: WARNING: The container has less than 2 GB memory available to run Oracle Database Free.'
-    class: out-of-memory
-    object: memory
-    means: It may not start with so little.
-    fix: Give it 2 GB or more.
-    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
-  - says: "mkdir: cannot create directory '{path}': Permission denied"
-    class: path-not-permitted
-    object: /opt/oracle/oradata
-    means: The mounted folder belongs to somebody else.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R oracle:oinstall /opt/oracle/oradata`'
-    source: gvenzl/oci-oracle-free Dockerfile.23 and README.md @04af30b6; the text is that of mkdir
-harmless:
-  - says: 'ORACLE_PASSWORD has been specified but the database is already initialized. The password will be ignored.'
-    why: Ordinary second start.
-  - says: 'NOTICE: YOU ARE USING AN OLD IMAGE VERSION'
-    why: A hint.
-  - says: 'CONTAINER: uncompressing database data files, please wait...'
-    why: First start; takes a while.
 data:
   - {path: /opt/oracle/oradata}
+rules:
+  - match: 'DATABASE IS READY TO USE!'
+    role: ready
+  - match: 'Oracle Database SYS and SYSTEM passwords have to be specified at first database startup.'
+    class: setting-missing
+    object: ORACLE_PASSWORD
+    meaning: No password was given for the first start.
+    fix: Set ORACLE_PASSWORD or ORACLE_RANDOM_PASSWORD=yes (ORACLE_PWD in the images of Oracle itself).
+    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
+  - match: '$APP_USER has been specified without $APP_USER_PASSWORD[_FILE].'
+    class: setting-missing
+    object: APP_USER_PASSWORD
+    meaning: Only one of the two variables is set.
+    fix: Set both.
+    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
+  - match: 'Both ${variable} and ${} are specified but are mutually exclusive.'
+    class: setting-invalid
+    object: '{variable}'
+    meaning: A value is given twice, as text and as file.
+    fix: Keep one.
+    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
+  - match: 'CONTAINER: pluggable database not ready for service, aborting container start!'
+    class: not-ready-yet
+    meaning: The inner database did not open.
+    fix: Look at the lines above; often too little memory or disk.
+    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
+  - match: 'CONTAINER: WARNING: The container has less than 2 GB memory available to run Oracle Database Free.'
+    class: out-of-memory
+    object: memory
+    meaning: It may not start with so little.
+    fix: Give it 2 GB or more.
+    source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
+  - match: "mkdir: cannot create directory '{path}': Permission denied"
+    class: path-not-permitted
+    object: /opt/oracle/oradata
+    meaning: The mounted folder belongs to somebody else.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R oracle:oinstall /opt/oracle/oradata`'
+    source: gvenzl/oci-oracle-free Dockerfile.23 and README.md @04af30b6; the text is that of mkdir
+  - match: 'ORACLE_PASSWORD has been specified but the database is already initialized. The password will be ignored.'
+    role: noise
+    meaning: Ordinary second start.
+  - match: 'NOTICE: YOU ARE USING AN OLD IMAGE VERSION'
+    role: noise
+    meaning: A hint.
+  - match: 'CONTAINER: uncompressing database data files, please wait...'
+    role: noise
+    meaning: First start; takes a while.

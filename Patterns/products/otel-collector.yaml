@@ -1,54 +1,54 @@
 product: otel-collector
 images: [otel/opentelemetry-collector, otel/opentelemetry-collector-contrib, ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-contrib]
-ready:
-  - 'Everything is ready. Begin running and processing data.'
-refuses:
-  - says: "'{section}' has invalid keys: {keys}"
+rules:
+  - match: 'Everything is ready. Begin running and processing data.'
+    role: ready
+  - match: "'{section}' has invalid keys: {keys}"
     class: setting-invalid
-    means: An unknown or removed word in the configuration.
+    meaning: An unknown or removed word in the configuration.
     fix: Correct the entry that the line names.
     source: go-viper/mapstructure mapstructure.go @6ffa40ae
-  - says: 'unknown type: "{type}" for id: "{}" (valid values:'
+  - match: 'unknown type: "{type}" for id: "{}" (valid values:'
     class: setting-invalid
-    means: The component is not in this build, or was removed (logging became debug, jaeger exporter is gone).
+    meaning: The component is not in this build, or was removed (logging became debug, jaeger exporter is gone).
     fix: Use the contrib image, or the newer name.
     source: open-telemetry/opentelemetry-collector otelcol/internal/configunmarshaler/configs.go @934999fb
-  - says: 'references {} "{}" which is not configured'
+  - match: 'references {} "{}" which is not configured'
     class: setting-missing
-    means: A pipeline uses a part that is not defined above.
+    meaning: A pipeline uses a part that is not defined above.
     fix: Define it or correct the name.
     source: open-telemetry/opentelemetry-collector otelcol/config.go @934999fb
-  - says: 'unable to read the file file:{file}: open {file}: no such file or directory'
+  - match: 'unable to read the file file:{file}: open {}: no such file or directory'
     class: file-missing
     object: '{file}'
-    means: The configuration is not in the container.
+    meaning: The configuration is not in the container.
     fix: Mount it at /etc/otelcol/config.yaml, or /etc/otelcol-contrib/config.yaml for contrib.
     source: open-telemetry/opentelemetry-collector confmap/confmaptest/configtest.go @934999fb
-  - says: 'at least one config flag must be provided'
+  - match: 'at least one config flag must be provided'
     class: setting-missing
     object: '--config'
-    means: The command has no --config.
+    meaning: The command has no --config.
     fix: Keep the image's command.
     source: open-telemetry/opentelemetry-collector otelcol/command.go @934999fb
-  - says: 'failed to get config: cannot unmarshal the configuration: {cause}'
+  - match: 'failed to get config: cannot unmarshal the configuration: {cause}'
     class: setting-invalid
-    means: The file does not fit what is expected.
+    meaning: The file does not fit what is expected.
     fix: Read the lines under it.
     source: open-telemetry/opentelemetry-collector otelcol/configprovider.go @934999fb
-  - says: 'Exporting failed. Will retry the request after interval.'
+  - match: 'Exporting failed. Will retry the request after interval.'
     class: connection-refused
-    means: The target does not answer.
+    meaning: The target does not answer.
     fix: 'Correct the endpoint of the exporter by the error in the line. Set tls: insecure: true only for a target in the stack that has no TLS.'
     source: open-telemetry/opentelemetry-collector exporter/exporterhelper/internal/retry_sender.go @934999fb
-  - says: 'sending queue is full'
+  - match: 'sending queue is full'
     class: limit-reached
     object: sending_queue
-    means: The target is away for too long and data is dropped.
+    meaning: The target is away for too long and data is dropped.
     fix: Repair it; raise the queue.
     source: open-telemetry/opentelemetry-collector exporter/exporterhelper/internal/queue/queue.go @934999fb
-  - says: 'failed to start "{}" receiver: listen tcp {address}: bind: address already in use'
+  - match: 'failed to start "{}" receiver: listen tcp {address}: bind: address already in use'
     class: port-taken
     object: '4317'
-    means: Port 4317 is already in use.
+    meaning: Port 4317 is already in use.
     fix: Change the endpoint of that receiver.
     source: open-telemetry/opentelemetry-collector service/internal/graph/graph.go @934999fb

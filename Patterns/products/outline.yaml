@@ -1,57 +1,57 @@
 product: outline
 images: [outlinewiki/outline, docker.getoutline.com/outlinewiki/outline]
-ready:
-  - 'Listening on http://localhost:{} /'
-refuses:
-  - says: 'Environment configuration is invalid, please check the following:'
-    class: setting-missing
-    means: The next lines name each wrong or missing variable.
-    fix: Correct them in the environment.
-    source: outline/outline server/env.ts @d77dcdf853
-  - says: 'The SECRET_KEY environment variable must be exactly 64 hexadecimal characters'
-    class: setting-invalid
-    object: SECRET_KEY
-    means: The key has a wrong form.
-    fix: Make one with openssl rand -hex 32 and keep it; another key makes stored data unreadable.
-    source: outline/outline server/env.ts @d77dcdf853
-  - says: 'The database does not support SSL connections. Set the `PGSSLMODE` environment variable to `disable` or enable SSL on your database server.'
-    class: tls
-    object: PGSSLMODE
-    means: PostgreSQL in the stack speaks no TLS.
-    fix: Set PGSSLMODE to disable.
-    source: outline/outline server/storage/database.ts @d77dcdf853
-  - says: 'Failed to connect to database{cause}'
-    class: connection-refused
-    object: DATABASE_URL
-    means: The database does not answer or refuses the login.
-    fix: Check host, user and password; wait for the database.
-    source: outline/outline server/storage/database.ts @d77dcdf853
-  - says: 'Ensure special characters in database URL are encoded'
-    class: setting-invalid
-    object: DATABASE_URL
-    means: The address cannot be read.
-    fix: Percent-encode the password.
-    source: outline/outline server/storage/database.ts @d77dcdf853
-  - says: 'Redis maximum retries exceeded'
-    class: connection-refused
-    object: REDIS_URL
-    means: Redis does not answer.
-    fix: Set REDIS_URL=redis://redis:6379, with the name of the Redis service.
-    source: outline/outline server/storage/redis.ts @d77dcdf853
-  - says: 'Port {port} is already in use. Exiting…'
-    class: port-taken
-    object: '{port}'
-    means: Port {port} is already in use.
-    fix: Free it or set PORT.
-    source: outline/outline server/main.ts @d77dcdf853
-  - says: 'Failed to run database migration checks'
-    class: data-version
-    object: postgres
-    means: The migrations could not be checked or run.
-    fix: Read the error below it; restore the backup if a step broke off.
-    source: outline/outline server/utils/startup.ts @d77dcdf853
-harmless:
-  - says: 'Enforced https was disabled with FORCE_HTTPS env variable'
-    why: Your own setting.
 data:
   - {path: /var/lib/outline/data}
+rules:
+  - match: 'Listening on http://localhost:{} /'
+    role: ready
+  - match: 'Environment configuration is invalid, please check the following:'
+    class: setting-missing
+    meaning: The next lines name each wrong or missing variable.
+    fix: Correct them in the environment.
+    source: outline/outline server/env.ts @d77dcdf853
+  - match: 'The SECRET_KEY environment variable must be exactly 64 hexadecimal characters'
+    class: setting-invalid
+    object: SECRET_KEY
+    meaning: The key has a wrong form.
+    fix: Make one with openssl rand -hex 32 and keep it; another key makes stored data unreadable.
+    source: outline/outline server/env.ts @d77dcdf853
+  - match: 'The database does not support SSL connections. Set the `PGSSLMODE` environment variable to `disable` or enable SSL on your database server.'
+    class: tls
+    object: PGSSLMODE
+    meaning: PostgreSQL in the stack speaks no TLS.
+    fix: Set PGSSLMODE to disable.
+    source: outline/outline server/storage/database.ts @d77dcdf853
+  - match: 'Failed to connect to database{cause}'
+    class: connection-refused
+    object: DATABASE_URL
+    meaning: The database does not answer or refuses the login.
+    fix: Check host, user and password; wait for the database.
+    source: outline/outline server/storage/database.ts @d77dcdf853
+  - match: 'Ensure special characters in database URL are encoded'
+    class: setting-invalid
+    object: DATABASE_URL
+    meaning: The address cannot be read.
+    fix: Percent-encode the password.
+    source: outline/outline server/storage/database.ts @d77dcdf853
+  - match: 'Redis maximum retries exceeded'
+    class: connection-refused
+    object: REDIS_URL
+    meaning: Redis does not answer.
+    fix: Set REDIS_URL=redis://redis:6379, with the name of the Redis service.
+    source: outline/outline server/storage/redis.ts @d77dcdf853
+  - match: 'Port {port} is already in use. Exiting…'
+    class: port-taken
+    object: '{port}'
+    meaning: Port {port} is already in use.
+    fix: Free it or set PORT.
+    source: outline/outline server/main.ts @d77dcdf853
+  - match: 'Failed to run database migration checks'
+    class: data-version
+    object: postgres
+    meaning: The migrations could not be checked or run.
+    fix: Read the error below it; restore the backup if a step broke off.
+    source: outline/outline server/utils/startup.ts @d77dcdf853
+  - match: 'Enforced https was disabled with FORCE_HTTPS env variable'
+    role: noise
+    meaning: Your own setting.

@@ -1,14 +1,15 @@
 product: overseerr
 images: [sctx/overseerr, fallenbagel/jellyseerr, ghcr.io/fallenbagel/jellyseerr, lscr.io/linuxserver/overseerr, linuxserver/overseerr, ghcr.io/seerr-team/seerr]
-ready:
-  - 'Server ready on port'
-  - 'Server ready on {} port'
-refuses:
-  - says: "EACCES: permission denied, {} '/app/config/{path}'"
-    class: path-not-permitted
-    object: /app/config/{path}
-    means: The folder of the settings belongs to another user.
-    fix: 'Give /app/config to the user in user: or PUID.'
-    source: nodejs/node; sct/overseerr Dockerfile and docs/getting-started/installation.md @46a9b244
 data:
   - {path: /app/config}
+rules:
+  - role: ready
+    match:
+      - 'Server ready on port'
+      - 'Server ready on {} port'
+  - match: "EACCES: permission denied, {} '/app/config/{path}'"
+    class: path-not-permitted
+    object: /app/config/{path}
+    meaning: The folder of the settings belongs to another user.
+    fix: 'Give /app/config to the user in user: or PUID.'
+    source: nodejs/node; sct/overseerr Dockerfile and docs/getting-started/installation.md @46a9b244

@@ -1,83 +1,85 @@
 product: paperless-ngx
 images: [ghcr.io/paperless-ngx/paperless-ngx, paperlessngx/paperless-ngx]
-refuses:
-  - says: 'Failed to connect to redis using environment variable PAPERLESS_REDIS.'
-    class: connection-refused
-    object: PAPERLESS_REDIS
-    means: The broker did not answer in five tries.
-    fix: Set PAPERLESS_REDIS=redis://broker:6379, with the name of the Redis service in the place of broker.
-    source: paperless-ngx/paperless-ngx docker/rootfs/usr/local/bin/wait-for-redis.py @b0e0e8a35
-  - says: 'Unable to connect after {} seconds.'
-    class: connection-refused
-    object: PAPERLESS_DBHOST
-    means: The database did not answer.
-    fix: Set PAPERLESS_DBHOST to the service name and look at the database's own log.
-    source: paperless-ngx/paperless-ngx docker/rootfs/etc/s6-overlay/s6-rc.d/init-wait-for-db/run @b0e0e8a35
-  - says: "PAPERLESS_SECRET_KEY is not set or is the default 'change-me' value."
-    class: setting-missing
-    object: PAPERLESS_SECRET_KEY
-    means: The secret key is required.
-    fix: Set a long random text and keep it; a change logs everybody out.
-    versions: ">=3"
-    source: paperless-ngx/paperless-ngx src/paperless/settings/__init__.py @b0e0e8a35
-  - says: 'Cannot upgrade to Paperless-ngx v3 from this version.'
-    class: data-version
-    object: documents
-    means: The database is older than 2.20.15.
-    fix: Start 2.20.15 once, then version 3.
-    versions: ">=3"
-    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
-  - says: "{variable} is set but doesn't exist."
-    class: file-missing
-    object: '{variable}'
-    means: The folder that the variable names is not in the container.
-    fix: Mount it, or correct the variable.
-    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
-  - says: '{variable} is not writeable'
-    class: path-not-permitted
-    object: '{variable}'
-    means: The paperless user may not write to that folder.
-    fix: Set USERMAP_UID and USERMAP_GID to the owner of the host folder, or change its owner.
-    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
-  - says: 'The selected ocr language {language} is not installed.'
-    class: module-missing
-    object: PAPERLESS_OCR_LANGUAGE
-    means: The language pack is not in the image.
-    fix: Add it to PAPERLESS_OCR_LANGUAGES (with an s), which installs it at the start.
-    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
-  - says: 'OCR output mode "{}" is not valid'
-    class: setting-invalid
-    object: PAPERLESS_OCR_MODE
-    means: The mode is unknown to this version.
-    fix: Use one of auto, force, redo, off (version 3).
-    versions: ">=3"
-    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
-  - says: 'Timezone "{zone}" is not a valid timezone'
-    class: setting-invalid
-    object: PAPERLESS_TIME_ZONE
-    means: The name of the time zone is wrong.
-    fix: Use a name such as Europe/Berlin.
-    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
-  - says: 'auditlog table was found but audit log is disabled.'
-    class: setting-invalid
-    object: PAPERLESS_AUDIT_LOG_ENABLED
-    means: The audit log was on before and cannot be switched off like this.
-    fix: Leave it enabled.
-    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
-  - says: 'No write permission to {folder}'
-    class: path-not-permitted
-    object: '{folder}'
-    means: The container runs as a user that may not write there.
-    fix: Give the host folder to that user.
-    source: paperless-ngx/paperless-ngx docker/rootfs/etc/s6-overlay/s6-rc.d/init-folders/run @b0e0e8a35
-harmless:
-  - says: 'Redis ping #{} failed.'
-    why: Normal while Redis starts, if it stops after a few tries.
-  - says: 'No *_FILE environment found'
-    why: Normal.
-  - says: 'Attempt {} failed! Trying again in {} seconds...'
-    why: Normal while the database starts.
 data:
   - {path: /usr/src/paperless/data, note: 'uid: 1000 or USERMAP_UID'}
   - {path: /usr/src/paperless/media, note: 'uid: 1000 or USERMAP_UID'}
   - {path: /usr/src/paperless/consume, note: 'uid: 1000 or USERMAP_UID'}
+rules:
+  - match: 'Failed to connect to redis using environment variable PAPERLESS_REDIS.'
+    class: connection-refused
+    object: PAPERLESS_REDIS
+    meaning: The broker did not answer in five tries.
+    fix: Set PAPERLESS_REDIS=redis://broker:6379, with the name of the Redis service in the place of broker.
+    source: paperless-ngx/paperless-ngx docker/rootfs/usr/local/bin/wait-for-redis.py @b0e0e8a35
+  - match: 'Unable to connect after {} seconds.'
+    class: connection-refused
+    object: PAPERLESS_DBHOST
+    meaning: The database did not answer.
+    fix: Set PAPERLESS_DBHOST to the service name and look at the database's own log.
+    source: paperless-ngx/paperless-ngx docker/rootfs/etc/s6-overlay/s6-rc.d/init-wait-for-db/run @b0e0e8a35
+  - match: "PAPERLESS_SECRET_KEY is not set or is the default 'change-me' value."
+    class: setting-missing
+    object: PAPERLESS_SECRET_KEY
+    meaning: The secret key is required.
+    fix: Set a long random text and keep it; a change logs everybody out.
+    versions: ">=3"
+    source: paperless-ngx/paperless-ngx src/paperless/settings/__init__.py @b0e0e8a35
+  - match: 'Cannot upgrade to Paperless-ngx v3 from this version.'
+    class: data-version
+    object: documents
+    meaning: The database is older than 2.20.15.
+    fix: Start 2.20.15 once, then version 3.
+    versions: ">=3"
+    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
+  - match: "{variable} is set but doesn't exist."
+    class: file-missing
+    object: '{variable}'
+    meaning: The folder that the variable names is not in the container.
+    fix: Mount it, or correct the variable.
+    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
+  - match: '{variable} is not writeable'
+    class: path-not-permitted
+    object: '{variable}'
+    meaning: The paperless user may not write to that folder.
+    fix: Set USERMAP_UID and USERMAP_GID to the owner of the host folder, or change its owner.
+    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
+  - match: 'The selected ocr language {language} is not installed.'
+    class: module-missing
+    object: PAPERLESS_OCR_LANGUAGE
+    meaning: The language pack is not in the image.
+    fix: Add it to PAPERLESS_OCR_LANGUAGES (with an s), which installs it at the start.
+    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
+  - match: 'OCR output mode "{}" is not valid'
+    class: setting-invalid
+    object: PAPERLESS_OCR_MODE
+    meaning: The mode is unknown to this version.
+    fix: Use one of auto, force, redo, off (version 3).
+    versions: ">=3"
+    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
+  - match: 'Timezone "{zone}" is not a valid timezone'
+    class: setting-invalid
+    object: PAPERLESS_TIME_ZONE
+    meaning: The name of the time zone is wrong.
+    fix: Use a name such as Europe/Berlin.
+    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
+  - match: 'auditlog table was found but audit log is disabled.'
+    class: setting-invalid
+    object: PAPERLESS_AUDIT_LOG_ENABLED
+    meaning: The audit log was on before and cannot be switched off like this.
+    fix: Leave it enabled.
+    source: paperless-ngx/paperless-ngx src/paperless/checks.py @b0e0e8a35
+  - match: 'No write permission to {folder}'
+    class: path-not-permitted
+    object: '{folder}'
+    meaning: The container runs as a user that may not write there.
+    fix: Give the host folder to that user.
+    source: paperless-ngx/paperless-ngx docker/rootfs/etc/s6-overlay/s6-rc.d/init-folders/run @b0e0e8a35
+  - match: 'Redis ping #{} failed.'
+    role: noise
+    meaning: Normal while Redis starts, if it stops after a few tries.
+  - match: 'No *_FILE environment found'
+    role: noise
+    meaning: Normal.
+  - match: 'Attempt {} failed! Trying again in {} seconds...'
+    role: noise
+    meaning: Normal while the database starts.

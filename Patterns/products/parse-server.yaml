@@ -1,46 +1,46 @@
 product: parse-server
 images: [parseplatform/parse-server, bitnami/parse]
-ready:
-  - 'parse-server running on'
-refuses:
-  - says:
+rules:
+  - match: 'parse-server running on'
+    role: ready
+  - class: setting-missing
+    match:
       - 'appId and masterKey are required'
       - 'You must provide an appId!'
       - 'You must provide a masterKey!'
-    class: setting-missing
     object: PARSE_SERVER_APPLICATION_ID
-    means: The name and the key of the app are not given.
+    meaning: The name and the key of the app are not given.
     fix: Set PARSE_SERVER_APPLICATION_ID and PARSE_SERVER_MASTER_KEY.
     source: parse-community/parse-server src/ParseServer.js @7ea2a295
-  - says: 'You must provide a serverURL!'
+  - match: 'You must provide a serverURL!'
     class: setting-missing
     object: PARSE_SERVER_URL
-    means: Its own address is not given.
+    meaning: Its own address is not given.
     fix: 'Set PARSE_SERVER_URL=http://localhost:1337/parse.'
     source: parse-community/parse-server src/ParseServer.js @7ea2a295
-  - says: 'Invalid key(s) found in Parse Server configuration: {keys}'
+  - match: 'Invalid key(s) found in Parse Server configuration: {keys}'
     class: setting-invalid
-    means: These options are not known to this version.
+    meaning: These options are not known to this version.
     fix: 'Remove or rename {keys}.'
     source: parse-community/parse-server src/ParseServer.js @7ea2a295
-  - says: 'A public server url is required for e-mail verification and password resets.'
+  - match: 'A public server url is required for e-mail verification and password resets.'
     class: setting-missing
     object: PARSE_SERVER_PUBLIC_SERVER_URL
-    means: Mails to users need the public address.
+    meaning: Mails to users need the public address.
     fix: Set PARSE_PUBLIC_SERVER_URL.
     source: parse-community/parse-server src/Config.js @7ea2a295
-  - says: "Request using master key rejected as the request IP address '{address}' is not set in Parse Server option 'masterKeyIps'."
+  - match: "Request using master key rejected as the request IP address '{address}' is not set in Parse Server option 'masterKeyIps'."
     class: refused-by-policy
     object: PARSE_SERVER_MASTER_KEY_IPS
-    means: The master key was used from an address that is not allowed; by default only localhost is.
+    meaning: The master key was used from an address that is not allowed; by default only localhost is.
     fix: "Add the address of your dashboard's container to PARSE_SERVER_MASTER_KEY_IPS."
     source: parse-community/parse-server src/middlewares.js @7ea2a295
-  - says: 'Error on ParseServer.startApp: {cause}'
+  - match: 'Error on ParseServer.startApp: {cause}'
     class: connection-refused
     object: PARSE_SERVER_DATABASE_URI
-    means: It could not start, mostly because the database does not answer.
+    meaning: It could not start, mostly because the database does not answer.
     fix: Use the service name in PARSE_SERVER_DATABASE_URI.
     source: parse-community/parse-server src/ParseServer.js @7ea2a295
-harmless:
-  - says: 'DeprecationWarning: The Parse Server option'
-    why: A hint for the next major version.
+  - match: 'DeprecationWarning: The Parse Server option'
+    role: noise
+    meaning: A hint for the next major version.

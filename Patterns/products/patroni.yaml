@@ -1,48 +1,48 @@
 product: patroni
 images: [ghcr.io/zalando/spilo-17, ghcr.io/zalando/spilo-16, ghcr.io/zalando/spilo-15, registry.opensource.zalan.do/acid/spilo, patroni]
-ready:
-  - 'no action. I am'
-refuses:
-  - says:
+rules:
+  - match: 'no action. I am'
+    role: ready
+  - class: connection-refused
+    match:
       - 'Failed to get list of machines from {url}: {cause}'
       - 'Request to server {url} failed: {cause}'
-    class: connection-refused
     object: etcd
-    means: etcd does not answer, so no leader can be chosen.
+    meaning: etcd does not answer, so no leader can be chosen.
     fix: Start etcd first, and use its service name in PATRONI_ETCD3_HOSTS or ETCD3_HOSTS.
     source: patroni/patroni patroni/dcs/etcd.py @de6b22c8
-  - says: 'system ID mismatch, node {node} belongs to a different cluster: {id} != {other}'
+  - match: 'system ID mismatch, node {node} belongs to a different cluster: {id} != {other}'
     class: cluster-membership
     object: '{node}'
-    means: The data folder of this node was made by another cluster than the one that the store knows.
+    meaning: The data folder of this node was made by another cluster than the one that the store knows.
     fix: Find out which data is the right one, and copy both folders before anything else; then give the new cluster a scope of its own.
     source: patroni/patroni patroni/ha.py @de6b22c8
-  - says: "Can't start; there is already a node named '{node}' running"
+  - match: "Can't start; there is already a node named '{node}' running"
     class: cluster-membership
     object: '{node}'
-    means: Two containers have the same name in the cluster.
+    meaning: Two containers have the same name in the cluster.
     fix: Give each its own PATRONI_NAME and hostname.
     source: patroni/patroni patroni/__main__.py @de6b22c8
-  - says: 'No initialize key in DCS and PostgreSQL is running as replica, aborting start'
+  - match: 'No initialize key in DCS and PostgreSQL is running as replica, aborting start'
     class: cluster-membership
-    means: The store of the cluster is empty, and this node was a replica.
+    meaning: The store of the cluster is empty, and this node was a replica.
     fix: Start the node that was the primary first.
     source: patroni/patroni patroni/ha.py @de6b22c8
-  - says: 'Error when fetching backup: pg_basebackup exited with code={code}'
+  - match: 'Error when fetching backup: pg_basebackup exited with code={code}'
     class: wrong-credentials
     object: replication
-    means: A replica could not copy the leader; the line above says why, mostly the password or pg_hba.conf.
+    meaning: A replica could not copy the leader; the line above says why, mostly the password or pg_hba.conf.
     fix: Give all nodes the same replication password and allow the user in pg_hba.
     source: patroni/patroni patroni/postgresql/bootstrap.py @de6b22c8
-  - says: 'post_init script {script} returned non-zero code {code}'
+  - match: 'post_init script {script} returned non-zero code {code}'
     class: setting-invalid
     object: post_init
-    means: The script of the first start failed, so the new cluster was thrown away again.
+    meaning: The script of the first start failed, so the new cluster was thrown away again.
     fix: 'Correct {script}.'
     source: patroni/patroni patroni/postgresql/bootstrap.py @de6b22c8
-  - says: 'Etcd3 authentication failed: {cause}'
+  - match: 'Etcd3 authentication failed: {cause}'
     class: protocol-mismatch
     object: etcd
-    means: etcd refuses the user or password.
+    meaning: etcd refuses the user or password.
     fix: Correct PATRONI_ETCD3_USERNAME and PATRONI_ETCD3_PASSWORD.
     source: patroni/patroni patroni/dcs/etcd3.py @de6b22c8

@@ -1,30 +1,30 @@
 product: pgadmin
 images: [dpage/pgadmin4]
-ready:
-  - 'Listening at: http'
-refuses:
-  - says: 'You need to define the PGADMIN_DEFAULT_EMAIL'
-    class: setting-missing
-    object: PGADMIN_DEFAULT_EMAIL
-    means: The first user is not given.
-    fix: Set PGADMIN_DEFAULT_EMAIL and PGADMIN_DEFAULT_PASSWORD.
-    source: pgadmin-org/pgadmin4 pkg/docker/entrypoint.sh @bc58657d
-  - says: "'{email}' does not appear to be a valid email address"
-    class: setting-invalid
-    object: PGADMIN_DEFAULT_EMAIL
-    means: The name of the first user must be a real mail address; names such as admin@localhost or admin@db.local are refused.
-    fix: Set PGADMIN_DEFAULT_EMAIL to an address like admin@example.com.
-    source: pgadmin-org/pgadmin4 pkg/docker/entrypoint.sh @bc58657d
-  - says:
-      - ': Failed to create the directory {path}:'
-      - "Permission denied: '{path}/sessions'"
-    class: path-not-permitted
-    object: /var/lib/pgadmin
-    means: The data folder belongs to another user.
-    fix: Give /var/lib/pgadmin to the user that the container runs as.
-    source: pgadmin-org/pgadmin4 web/pgadmin/setup/data_directory.py @bc58657d
-harmless:
-  - says: 'postfix/postlog: starting the Postfix mail system'
-    why: Ordinary at the start.
 data:
   - {path: /var/lib/pgadmin}
+rules:
+  - match: 'Listening at: http'
+    role: ready
+  - match: 'You need to define the PGADMIN_DEFAULT_EMAIL'
+    class: setting-missing
+    object: PGADMIN_DEFAULT_EMAIL
+    meaning: The first user is not given.
+    fix: Set PGADMIN_DEFAULT_EMAIL and PGADMIN_DEFAULT_PASSWORD.
+    source: pgadmin-org/pgadmin4 pkg/docker/entrypoint.sh @bc58657d
+  - match: "'{email}' does not appear to be a valid email address"
+    class: setting-invalid
+    object: PGADMIN_DEFAULT_EMAIL
+    meaning: The name of the first user must be a real mail address; names such as admin@localhost or admin@db.local are refused.
+    fix: Set PGADMIN_DEFAULT_EMAIL to an address like admin@example.com.
+    source: pgadmin-org/pgadmin4 pkg/docker/entrypoint.sh @bc58657d
+  - class: path-not-permitted
+    match:
+      - ': Failed to create the directory {path}:'
+      - "Permission denied: '{path}/sessions'"
+    object: /var/lib/pgadmin
+    meaning: The data folder belongs to another user.
+    fix: Give /var/lib/pgadmin to the user that the container runs as.
+    source: pgadmin-org/pgadmin4 web/pgadmin/setup/data_directory.py @bc58657d
+  - match: 'postfix/postlog: starting the Postfix mail system'
+    role: noise
+    meaning: Ordinary at the start.

@@ -1,21 +1,22 @@
 product: phpmyadmin
 images: [phpmyadmin, phpmyadmin/phpmyadmin]
-ready:
-  - 'resuming normal operations'
-  - 'ready to handle connections'
-refuses:
-  - says: 'mysqli::real_connect(): (HY000/2002)'
+rules:
+  - role: ready
+    match:
+      - 'resuming normal operations'
+      - 'ready to handle connections'
+  - match: 'mysqli::real_connect(): (HY000/2002)'
     class: connection-refused
     object: PMA_HOST
-    means: The database does not answer at that address.
+    meaning: The database does not answer at that address.
     fix: Set PMA_HOST to the name of the database service on the same network.
     source: seen in public reports
-  - says: 'mysqli::real_connect(): (HY000/1045)'
+  - match: 'mysqli::real_connect(): (HY000/1045)'
     class: wrong-credentials
     object: PMA_USER
-    means: The database refuses the login.
+    meaning: The database refuses the login.
     fix: Log in with the user and password of the database; a changed MYSQL_ROOT_PASSWORD does not reach a database that already exists.
     source: seen in public reports
-harmless:
-  - says: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
-    why: Printed by every Apache without a ServerName.
+  - match: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
+    role: noise
+    meaning: Printed by every Apache without a ServerName.

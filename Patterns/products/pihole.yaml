@@ -1,53 +1,55 @@
 product: pihole
 images: [pihole/pihole]
-refuses:
-  - says: 'failed to create listening socket for port 53: Address in use'
-    class: port-taken
-    object: '53'
-    means: Another DNS server has the port, on the host mostly systemd-resolved.
-    fix: Set DNSStubListener=no in resolved.conf and restart it, or publish on one address such as 192.168.1.2:53:53. When the engine itself refuses the port it is the same cause.
-    source: pi-hole/FTL src/dnsmasq/network.c @8d1add8d
-  - says: 'DNS resolution is currently unavailable'
-    class: name-not-resolved
-    means: The container cannot look names up while it loads its lists.
-    fix: 'Set dns: 127.0.0.1 and 1.1.1.1 for the service, as it asks itself before it runs.'
-    source: seen in public reports
-  - says: 'DHCP requested but NET_ADMIN is not available. DHCP will not be started.'
-    class: kernel-setting
-    object: NET_ADMIN
-    means: DHCP needs a right.
-    fix: 'Add cap_add: NET_ADMIN.'
-    source: pi-hole/docker-pi-hole src/bash_functions.sh @dd91b484
-  - says: '[!] ERROR: Unable to set capabilities for pihole-FTL. Cannot run as non-root.'
-    class: kernel-setting
-    object: capabilities
-    means: The container may not give rights to its server.
-    fix: 'Remove cap_drop from the service: the image runs setcap on its server at each start.'
-    source: pi-hole/docker-pi-hole src/bash_functions.sh @dd91b484
-  - says: 'Cannot parse config file: {cause}'
-    class: setting-invalid
-    object: pihole.toml
-    means: The settings file is damaged.
-    fix: Correct the line or restore a copy.
-    source: pi-hole/FTL src/config/toml_reader.c @8d1add8d
-  - says: 'ignoring query from non-local network {} (logged only once)'
-    class: refused-by-policy
-    object: FTLCONF_dns_listeningMode
-    means: Queries from other networks are dropped, as seen through Docker's address translation.
-    fix: 'Set FTLCONF_dns_listeningMode=all, but only if port 53 is closed to the internet: it then answers everybody.'
-    source: pi-hole/FTL src/dnsmasq/forward.c @8d1add8d
-  - says: 'Rate-limiting {client} for at least {} seconds'
-    class: refused-by-policy
-    object: FTLCONF_dns_rateLimit_count
-    means: One client asks too often; with translation all look like one.
-    fix: Raise the limit or find the client.
-    source: pi-hole/FTL src/database/message-table.c @8d1add8d
-harmless:
-  - says: 'No password set in environment or config file, assigning random password:'
-    why: Read it there, or set FTLCONF_webserver_api_password.
-  - says: 'v5 files detected that have not yet been migrated to v6'
-    why: It converts them once.
-  - says: 'No DNS upstream set in environment or config file, defaulting to Google DNS'
-    why: Set FTLCONF_dns_upstreams.
 data:
   - {path: /etc/pihole, uid: 1000}
+rules:
+  - match: 'failed to create listening socket for port 53: Address in use'
+    class: port-taken
+    object: '53'
+    meaning: Another DNS server has the port, on the host mostly systemd-resolved.
+    fix: Set DNSStubListener=no in resolved.conf and restart it, or publish on one address such as 192.168.1.2:53:53. When the engine itself refuses the port it is the same cause.
+    source: pi-hole/FTL src/dnsmasq/network.c @8d1add8d
+  - match: 'DNS resolution is currently unavailable'
+    class: name-not-resolved
+    meaning: The container cannot look names up while it loads its lists.
+    fix: 'Set dns: 127.0.0.1 and 1.1.1.1 for the service, as it asks itself before it runs.'
+    source: seen in public reports
+  - match: 'DHCP requested but NET_ADMIN is not available. DHCP will not be started.'
+    class: kernel-setting
+    object: NET_ADMIN
+    meaning: DHCP needs a right.
+    fix: 'Add cap_add: NET_ADMIN.'
+    source: pi-hole/docker-pi-hole src/bash_functions.sh @dd91b484
+  - match: '[!] ERROR: Unable to set capabilities for pihole-FTL. Cannot run as non-root.'
+    class: kernel-setting
+    object: capabilities
+    meaning: The container may not give rights to its server.
+    fix: 'Remove cap_drop from the service: the image runs setcap on its server at each start.'
+    source: pi-hole/docker-pi-hole src/bash_functions.sh @dd91b484
+  - match: 'Cannot parse config file: {cause}'
+    class: setting-invalid
+    object: pihole.toml
+    meaning: The settings file is damaged.
+    fix: Correct the line or restore a copy.
+    source: pi-hole/FTL src/config/toml_reader.c @8d1add8d
+  - match: 'ignoring query from non-local network {} (logged only once)'
+    class: refused-by-policy
+    object: FTLCONF_dns_listeningMode
+    meaning: Queries from other networks are dropped, as seen through Docker's address translation.
+    fix: 'Set FTLCONF_dns_listeningMode=all, but only if port 53 is closed to the internet: it then answers everybody.'
+    source: pi-hole/FTL src/dnsmasq/forward.c @8d1add8d
+  - match: 'Rate-limiting {client} for at least {} seconds'
+    class: refused-by-policy
+    object: FTLCONF_dns_rateLimit_count
+    meaning: One client asks too often; with translation all look like one.
+    fix: Raise the limit or find the client.
+    source: pi-hole/FTL src/database/message-table.c @8d1add8d
+  - match: 'No password set in environment or config file, assigning random password:'
+    role: noise
+    meaning: Read it there, or set FTLCONF_webserver_api_password.
+  - match: 'v5 files detected that have not yet been migrated to v6'
+    role: noise
+    meaning: It converts them once.
+  - match: 'No DNS upstream set in environment or config file, defaulting to Google DNS'
+    role: noise
+    meaning: Set FTLCONF_dns_upstreams.

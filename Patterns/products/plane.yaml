@@ -1,33 +1,34 @@
 product: plane
 images: [makeplane/plane-backend, makeplane/plane-aio-community, artifacts.plane.so/makeplane]
-ready:
-  - 'Application startup complete.'
-refuses:
-  - says: 'Database unavailable, waititng 1 second...'
+rules:
+  - match: 'Application startup complete.'
+    role: ready
+  - match: 'Database unavailable, waititng 1 second...'
     class: connection-refused
     object: DATABASE_URL
-    means: PostgreSQL does not answer yet.
+    meaning: PostgreSQL does not answer yet.
     fix: It tries again; if that does not end, check POSTGRES_HOST and DATABASE_URL in plane.env.
     source: makeplane/plane apps/api/plane/db/management/commands/wait_for_db.py @4ca6d6c7
-  - says: 'Waiting for database migrations to complete...'
+  - match: 'Waiting for database migrations to complete...'
     class: not-ready-yet
     object: migrator
-    means: It waits for the container migrator, which makes the tables.
+    meaning: It waits for the container migrator, which makes the tables.
     fix: Look at the log of migrator; start it again if it ended with an error.
     source: makeplane/plane apps/api/plane/db/management/commands/wait_for_migrations.py @4ca6d6c7
-  - says: "Access to the bucket '{name}' is forbidden."
+  - match: "Access to the bucket '{name}' is forbidden."
     class: wrong-credentials
     object: '{name}'
-    means: The storage refuses the key.
+    meaning: The storage refuses the key.
     fix: Give AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY the values of MinIO's root user.
     source: makeplane/plane apps/api/plane/db/management/commands/create_bucket.py @4ca6d6c7
-  - says: 'Failed to check bucket: {cause}'
+  - match: 'Failed to check bucket: {cause}'
     class: connection-refused
-    means: The storage does not answer.
+    meaning: The storage does not answer.
     fix: Check the address of the storage in the settings and that its service runs.
     source: makeplane/plane apps/api/plane/db/management/commands/create_bucket.py @4ca6d6c7
-harmless:
-  - says: 'configuration already exists'
-    why: Ordinary at each later start.
-  - says: 'Error checking for latest version'
-    why: It has no way to the internet; only the update hint needs it.
+  - match: 'configuration already exists'
+    role: noise
+    meaning: Ordinary at each later start.
+  - match: 'Error checking for latest version'
+    role: noise
+    meaning: It has no way to the internet; only the update hint needs it.

@@ -1,36 +1,36 @@
 product: plausible
 images: [ghcr.io/plausible/community-edition, plausible/analytics]
-ready:
-  - 'Running PlausibleWeb.Endpoint with'
-refuses:
-  - says: 'BASE_URL configuration option is required.'
+rules:
+  - match: 'Running PlausibleWeb.Endpoint with'
+    role: ready
+  - match: 'BASE_URL configuration option is required.'
     class: setting-missing
     object: BASE_URL
-    means: The public address is missing.
+    meaning: The public address is missing.
     fix: Set BASE_URL with its scheme.
     source: plausible/analytics config/runtime.exs @0054c9fc9661
-  - says: 'BASE_URL must start with `http` or `https`.'
+  - match: 'BASE_URL must start with `http` or `https`.'
     class: setting-invalid
     object: BASE_URL
-    means: The scheme is missing.
+    meaning: The scheme is missing.
     fix: Write https://name.
     source: plausible/analytics config/runtime.exs @0054c9fc9661
-  - says: 'SECRET_KEY_BASE configuration option is required.'
+  - match: 'SECRET_KEY_BASE configuration option is required.'
     class: setting-missing
     object: SECRET_KEY_BASE
-    means: The secret is missing.
+    meaning: The secret is missing.
     fix: Make one with openssl rand -base64 48.
     source: plausible/analytics config/runtime.exs @0054c9fc9661
-  - says: 'SECRET_KEY_BASE must be at least 64 bytes long.'
+  - match: 'SECRET_KEY_BASE must be at least 64 bytes long.'
     class: setting-invalid
     object: SECRET_KEY_BASE
-    means: The secret is too short.
+    meaning: The secret is too short.
     fix: Make one of 64 characters.
     versions: "=1"
     source: plausible/analytics config/runtime.exs @0054c9fc9661
-  - says: 'Unknown mailer_adapter; expected SMTPAdapter or PostmarkAdapter'
+  - match: 'Unknown mailer_adapter; expected SMTPAdapter or PostmarkAdapter'
     class: setting-invalid
     object: MAILER_ADAPTER
-    means: The name of the mail way is unknown.
+    meaning: The name of the mail way is unknown.
     fix: Correct MAILER_ADAPTER.
     source: plausible/analytics config/runtime.exs @0054c9fc9661

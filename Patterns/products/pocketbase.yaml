@@ -1,19 +1,19 @@
 product: pocketbase
 images: [ghcr.io/muchobien/pocketbase, muchobien/pocketbase, spectado/pocketbase, adrianmusante/pocketbase, elestio/pocketbase]
-ready:
-  - 'Server started at http'
-refuses:
-  - says: 'mkdir {path}/pb_data: permission denied'
-    class: path-not-permitted
-    object: pb_data
-    means: The data folder cannot be made by the user of the container.
-    fix: Check that the user of the container may write to {path}.
-    source: pocketbase/pocketbase core/base.go @5d217ddb
-  - says: 'failed to apply migration {file}: {cause}'
-    class: data-version
-    object: pb_migrations
-    means: A migration of the schema fails, mostly after an upgrade from 0.22 or older, or because the collection is there already.
-    fix: 'Restore the copy of pb_data with the version that it had, correct {file}, then try again.'
-    source: pocketbase/pocketbase core/migrations_runner.go @5d217ddb
 data:
   - {path: /pb_data, note: 'the path depends on the image'}
+rules:
+  - match: 'Server started at http'
+    role: ready
+  - match: 'mkdir {path}/pb_data: permission denied'
+    class: path-not-permitted
+    object: pb_data
+    meaning: The data folder cannot be made by the user of the container.
+    fix: Check that the user of the container may write to {path}.
+    source: pocketbase/pocketbase core/base.go @5d217ddb
+  - match: 'failed to apply migration {file}: {cause}'
+    class: data-version
+    object: pb_migrations
+    meaning: A migration of the schema fails, mostly after an upgrade from 0.22 or older, or because the collection is there already.
+    fix: 'Restore the copy of pb_data with the version that it had, correct {file}, then try again.'
+    source: pocketbase/pocketbase core/migrations_runner.go @5d217ddb

@@ -1,73 +1,75 @@
 product: portainer
 images: [portainer/portainer-ce, portainer/portainer-ee, portainer/agent, portainer/portainer]
-ready:
-  - 'starting HTTP server'
-  - 'starting HTTPS server'
-refuses:
-  - says: 'The database schema version does not align with the server version. Please consider reverting to the previous server version or'
-    class: data-version
-    object: portainer.db
-    means: The data was used by a newer version.
-    fix: Use the newer image tag again, or restore a copy from /data/backups.
-    source: portainer/portainer api/cmd/portainer/main.go @cc751674
-  - says: 'is set for Portainer Business Edition'
-    class: data-version
-    object: edition
-    means: The data is from the business edition.
-    fix: Use portainer-ee, or go back with the documented way.
-    source: portainer/portainer api/dataservices/errors/errors.go @cc751674
-  - says: 'failed migration'
-    class: data-version
-    object: portainer.db
-    means: The upgrade of the data failed.
-    fix: Restore the copy from /data/backups and go up in smaller steps.
-    source: portainer/portainer api/cmd/portainer/main.go @cc751674
-  - says: 'failed opening store{cause}'
-    class: data-locked
-    object: portainer.db
-    means: With error timeout another container has the file open.
-    fix: Stop the other container that mounts the same /data.
-    source: portainer/portainer api/cmd/portainer/main.go @cc751674
-  - says: 'database is currently in updating state. Failed prior upgrade. Please restore from backup or delete'
-    class: data-damaged
-    object: updating
-    means: An upgrade was cut off.
-    fix: Restore the copy; a new file loses users and settings, not the containers.
-    source: portainer/portainer api/dataservices/errors/errors.go @cc751674
-  - says: 'The portainer database is encrypted, but no secret was loaded'
-    class: wrong-credentials
-    object: portainer secret
-    means: The secret that encrypts the data is missing.
-    fix: Add the secret named portainer again.
-    source: portainer/portainer api/database/boltdb/db.go @cc751674
-  - says: 'Cannot use --admin-password with --admin-password-file'
-    class: setting-invalid
-    object: '--admin-password'
-    means: Both options are given.
-    fix: Keep one; write $ of the hash as $$ in a compose file.
-    source: portainer/portainer api/cli/cli.go @cc751674
-  - says: 'Unable to locate Unix socket or named pipe'
-    class: file-missing
-    object: /var/run/docker.sock
-    means: The Docker socket is not mounted.
-    fix: Mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
-    source: portainer/portainer api/cli/cli.go @cc751674
-  - says: 'the Portainer instance timed out for security purposes. To re-enable your Portainer instance, you will need to restart Portainer.'
-    class: not-ready-yet
-    object: administrator
-    means: Nobody made the first user within five minutes.
-    fix: Restart it and open the page at once.
-    source: portainer/portainer api/adminmonitor/admin_monitor.go @cc751674
-  - says: 'client version {} is too old. Minimum supported API version is'
-    class: protocol-mismatch
-    object: /var/run/docker.sock
-    means: An older Portainer with Engine 29 or later.
-    fix: Update Portainer to a release made after Engine 29 (end of 2025).
-    source: moby/moby daemon/server/middleware/version.go @b985e231
-harmless:
-  - says: 'encryption key file not present'
-    why: Ordinary without encryption.
-  - says: 'proceeding without encryption key'
-    why: The same.
 data:
   - {path: /data}
+rules:
+  - role: ready
+    match:
+      - 'starting HTTP server'
+      - 'starting HTTPS server'
+  - match: 'The database schema version does not align with the server version. Please consider reverting to the previous server version or'
+    class: data-version
+    object: portainer.db
+    meaning: The data was used by a newer version.
+    fix: Use the newer image tag again, or restore a copy from /data/backups.
+    source: portainer/portainer api/cmd/portainer/main.go @cc751674
+  - match: 'is set for Portainer Business Edition'
+    class: data-version
+    object: edition
+    meaning: The data is from the business edition.
+    fix: Use portainer-ee, or go back with the documented way.
+    source: portainer/portainer api/dataservices/errors/errors.go @cc751674
+  - match: 'failed migration'
+    class: data-version
+    object: portainer.db
+    meaning: The upgrade of the data failed.
+    fix: Restore the copy from /data/backups and go up in smaller steps.
+    source: portainer/portainer api/cmd/portainer/main.go @cc751674
+  - match: 'failed opening store{cause}'
+    class: data-locked
+    object: portainer.db
+    meaning: With error timeout another container has the file open.
+    fix: Stop the other container that mounts the same /data.
+    source: portainer/portainer api/cmd/portainer/main.go @cc751674
+  - match: 'database is currently in updating state. Failed prior upgrade. Please restore from backup or delete'
+    class: data-damaged
+    object: updating
+    meaning: An upgrade was cut off.
+    fix: Restore the copy; a new file loses users and settings, not the containers.
+    source: portainer/portainer api/dataservices/errors/errors.go @cc751674
+  - match: 'The portainer database is encrypted, but no secret was loaded'
+    class: wrong-credentials
+    object: portainer secret
+    meaning: The secret that encrypts the data is missing.
+    fix: Add the secret named portainer again.
+    source: portainer/portainer api/database/boltdb/db.go @cc751674
+  - match: 'Cannot use --admin-password with --admin-password-file'
+    class: setting-invalid
+    object: '--admin-password'
+    meaning: Both options are given.
+    fix: Keep one; write $ of the hash as $$ in a compose file.
+    source: portainer/portainer api/cli/cli.go @cc751674
+  - match: 'Unable to locate Unix socket or named pipe'
+    class: file-missing
+    object: /var/run/docker.sock
+    meaning: The Docker socket is not mounted.
+    fix: Mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
+    source: portainer/portainer api/cli/cli.go @cc751674
+  - match: 'the Portainer instance timed out for security purposes. To re-enable your Portainer instance, you will need to restart Portainer.'
+    class: not-ready-yet
+    object: administrator
+    meaning: Nobody made the first user within five minutes.
+    fix: Restart it and open the page at once.
+    source: portainer/portainer api/adminmonitor/admin_monitor.go @cc751674
+  - match: 'client version {} is too old. Minimum supported API version is'
+    class: protocol-mismatch
+    object: /var/run/docker.sock
+    meaning: An older Portainer with Engine 29 or later.
+    fix: Update Portainer to a release made after Engine 29 (end of 2025).
+    source: moby/moby daemon/server/middleware/version.go @b985e231
+  - match: 'encryption key file not present'
+    role: noise
+    meaning: Ordinary without encryption.
+  - match: 'proceeding without encryption key'
+    role: noise
+    meaning: The same.

@@ -1,35 +1,35 @@
 product: powerdns
 images: [powerdns/pdns-auth-master, powerdns/pdns-auth-49, powerdns/pdns-auth-50, powerdns/pdns-auth-48, powerdns/pdns-auth-47, pschiffe/pdns-mysql, pschiffe/pdns-pgsql, psitrax/powerdns]
-ready:
-  - 'Done launching threads, ready to distribute questions'
-refuses:
-  - says: "Unable to bind UDP socket to '{address}': {cause}"
+rules:
+  - match: 'Done launching threads, ready to distribute questions'
+    role: ready
+  - match: "Unable to bind UDP socket to '{address}': {cause}"
     class: port-taken
     object: '53'
-    means: 'Port 53 is in use, mostly by systemd-resolved with network_mode: host, or may not be opened by this user.'
+    meaning: 'Port 53 is in use, mostly by systemd-resolved with network_mode: host, or may not be opened by this user.'
     fix: Publish another port, or turn off the stub listener of systemd-resolved on the host.
     source: PowerDNS/pdns pdns/nameserver.cc @20096dc7
-  - says: 'Unable to launch {backend} connection: {cause}'
+  - match: 'Unable to launch {backend} connection: {cause}'
     class: connection-refused
     object: gmysql-host
-    means: The database cannot be opened.
+    meaning: The database cannot be opened.
     fix: Check host, name, user and password of the backend, and that its tables were made.
     source: PowerDNS/pdns modules @20096dc7
-  - says: "Trying to set unknown setting '{setting}'"
+  - match: "Trying to set unknown setting '{setting}'"
     class: setting-invalid
     object: '{setting}'
-    means: 'This version does not know {setting}.'
+    meaning: 'This version does not know {setting}.'
     fix: 'Remove {setting} from pdns.conf or the command.'
     source: PowerDNS/pdns pdns/arguments.cc @20096dc7
-  - says: 'No database backends configured for launch, unable to function'
+  - match: 'No database backends configured for launch, unable to function'
     class: setting-missing
     object: launch
-    means: No backend is chosen.
+    meaning: No backend is chosen.
     fix: Add launch=gsqlite3, gmysql, gpgsql or bind.
     source: PowerDNS/pdns pdns/dnsbackend.cc @20096dc7
-  - says: "Unable to launch backend '{backend}'"
+  - match: "Unable to launch backend '{backend}'"
     class: module-missing
     object: '{backend}'
-    means: The backend is not in this image, or its settings are wrong.
+    meaning: The backend is not in this image, or its settings are wrong.
     fix: 'Use an image that has {backend}, or correct the line above.'
     source: PowerDNS/pdns pdns/dnsbackend.cc @20096dc7

@@ -1,14 +1,15 @@
 product: prefect
 images: [prefecthq/prefect, prefecthq/prefect-client]
-ready:
-  - 'Check out the dashboard at'
-  - 'Uvicorn running on http'
-refuses:
-  - says: 'Failed to reach API at {url}'
-    class: connection-refused
-    object: '{url}'
-    means: The worker does not reach the server.
-    fix: Set PREFECT_API_URL=http://prefect-server:4200/api with the name of the server.
-    source: PrefectHQ/prefect @ce79dd3d
 data:
   - {path: /root/.prefect}
+rules:
+  - role: ready
+    match:
+      - 'Check out the dashboard at'
+      - 'Uvicorn running on http'
+  - match: 'Failed to reach API at {url}'
+    class: connection-refused
+    object: '{url}'
+    meaning: The worker does not reach the server.
+    fix: Set PREFECT_API_URL=http://prefect-server:4200/api with the name of the server.
+    source: PrefectHQ/prefect @ce79dd3d

@@ -1,16 +1,17 @@
 product: prometheus-exporters
 images: [prom/node-exporter, quay.io/prometheus/node-exporter, prom/blackbox-exporter, quay.io/prometheus/blackbox-exporter, prom/mysqld-exporter, prometheuscommunity/postgres-exporter, quay.io/prometheuscommunity/postgres-exporter, oliver006/redis_exporter, prom/snmp-exporter, prom/pushgateway]
-ready:
-  - 'msg="Listening on"'
-  - '"msg":"Listening on"'
-  - 'Providing metrics at'
-refuses:
-  - says: 'Error opening connection to database{cause}'
+rules:
+  - role: ready
+    match:
+      - 'msg="Listening on"'
+      - '"msg":"Listening on"'
+      - 'Providing metrics at'
+  - match: 'Error opening connection to database{cause}'
     class: connection-refused
     object: DATA_SOURCE_NAME
-    means: The database does not answer or refuses the login.
+    meaning: The database does not answer or refuses the login.
     fix: Correct DATA_SOURCE_NAME; add ?sslmode=disable when PostgreSQL has no TLS.
     source: prometheus-community/postgres_exporter
-harmless:
-  - says: 'TLS is disabled'
-    why: Ordinary inside a stack.
+  - match: 'TLS is disabled'
+    role: noise
+    meaning: Ordinary inside a stack.

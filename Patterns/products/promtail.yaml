@@ -1,41 +1,41 @@
 product: promtail
 images: [grafana/promtail]
-ready:
-  - 'Starting Promtail'
-refuses:
-  - says: 'Unable to parse config: {cause}'
-    class: setting-invalid
-    means: The configuration is missing or has an error.
-    fix: Mount it at /etc/promtail/config.yml and correct the named field.
-    source: grafana/loki clients/cmd/promtail/main.go @v3.6.0
-  - says: 'error sending batch, will retry'
-    class: connection-refused
-    means: Loki does not answer; the error field has the reason. It tries again, and later gives up on that batch.
-    fix: Use http://loki:3100/loki/api/v1/push and let both share a network.
-    source: grafana/loki clients/pkg/promtail/client/client.go @v3.6.0
-  - says: 'final error sending batch'
-    class: setting-invalid
-    means: Loki refused a batch for good, with 400 (old or wrong lines), 429 (too much) or 404 (wrong address).
-    fix: Read the answer in the error field.
-    source: grafana/loki clients/pkg/promtail/client/client.go @v3.6.0
-  - says: 'error creating promtail{cause}'
-    class: setting-invalid
-    means: A section of the configuration cannot be started.
-    fix: Correct what the rest of the line names in the configuration.
-    source: grafana/loki clients/cmd/promtail/main.go @v3.6.0
-  - says: 'failed to tail file'
-    class: path-not-permitted
-    means: A log file cannot be opened.
-    fix: Check that the file is mounted, and that the user of the container may read it.
-    source: grafana/loki clients/pkg/promtail/targets/file/filetarget.go @v3.6.0
-  - says: 'Unable to refresh target groups{cause}'
-    class: path-not-permitted
-    object: /var/run/docker.sock
-    means: Service discovery fails, so no new targets are found.
-    fix: Read the error in the line. With docker_sd_configs, mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
-    source: prometheus/prometheus discovery/refresh/refresh.go
-harmless:
-  - says: 'finished transferring logs'
-    why: A container stopped.
 data:
   - {path: /tmp/positions.yaml, note: 'keep it on a volume, else all logs are read again'}
+rules:
+  - match: 'Starting Promtail'
+    role: ready
+  - match: 'Unable to parse config: {cause}'
+    class: setting-invalid
+    meaning: The configuration is missing or has an error.
+    fix: Mount it at /etc/promtail/config.yml and correct the named field.
+    source: grafana/loki clients/cmd/promtail/main.go @v3.6.0
+  - match: 'error sending batch, will retry'
+    class: connection-refused
+    meaning: Loki does not answer; the error field has the reason. It tries again, and later gives up on that batch.
+    fix: Use http://loki:3100/loki/api/v1/push and let both share a network.
+    source: grafana/loki clients/pkg/promtail/client/client.go @v3.6.0
+  - match: 'final error sending batch'
+    class: setting-invalid
+    meaning: Loki refused a batch for good, with 400 (old or wrong lines), 429 (too much) or 404 (wrong address).
+    fix: Read the answer in the error field.
+    source: grafana/loki clients/pkg/promtail/client/client.go @v3.6.0
+  - match: 'error creating promtail{cause}'
+    class: setting-invalid
+    meaning: A section of the configuration cannot be started.
+    fix: Correct what the rest of the line names in the configuration.
+    source: grafana/loki clients/cmd/promtail/main.go @v3.6.0
+  - match: 'failed to tail file'
+    class: path-not-permitted
+    meaning: A log file cannot be opened.
+    fix: Check that the file is mounted, and that the user of the container may read it.
+    source: grafana/loki clients/pkg/promtail/targets/file/filetarget.go @v3.6.0
+  - match: 'Unable to refresh target groups{cause}'
+    class: path-not-permitted
+    object: /var/run/docker.sock
+    meaning: Service discovery fails, so no new targets are found.
+    fix: Read the error in the line. With docker_sd_configs, mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
+    source: prometheus/prometheus discovery/refresh/refresh.go
+  - match: 'finished transferring logs'
+    role: noise
+    meaning: A container stopped.

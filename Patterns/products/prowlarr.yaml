@@ -1,39 +1,40 @@
 product: prowlarr
 images: [lscr.io/linuxserver/prowlarr, linuxserver/prowlarr, ghcr.io/hotio/prowlarr]
-ready:
-  - 'Now listening on: http'
-  - 'Application started. Press Ctrl+C to shut down.'
-  - 'Application started'
-refuses:
-  - says: 'AppFolder {path} is not writable'
-    class: path-not-permitted
-    object: '{path}'
-    means: The user of PUID may not write to the config folder.
-    fix: Give the host folder to PUID:PGID.
-    source: Prowlarr/Prowlarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @0ffcfccf1
-  - says: 'This can happen if another instance of Prowlarr is already running another application is using the same port (default: 9696) or the user has insufficient permissions'
-    class: port-taken
-    object: '9696'
-    means: Port 9696 is already in use.
-    fix: Give each application of a shared network its own port.
-    source: Prowlarr/Prowlarr src/NzbDrone.Console/ConsoleApp.cs @0ffcfccf1
-  - says: '{file} is corrupt. Please delete the config file and Prowlarr will recreate it.'
-    class: data-damaged
-    object: config.xml
-    means: The settings file was cut off.
-    fix: Put back config.xml from the Backups folder.
-    source: Prowlarr/Prowlarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0ffcfccf1
-  - says: 'Error creating main database{cause}'
-    class: data-damaged
-    object: prowlarr.db
-    means: The database is locked, damaged or newer.
-    fix: Keep /config off network shares; restore a backup if it is malformed.
-    source: Prowlarr/Prowlarr src/NzbDrone.Core/Datastore/DbFactory.cs @0ffcfccf1
-  - says: "Access to the path '{path}' is denied"
-    class: path-not-permitted
-    object: '{path}'
-    means: The folder belongs to another user.
-    fix: Set PUID and PGID to the owner of the folder on the host.
-    source: dotnet/runtime; linuxserver/docker-documentation docs/general/understanding-puid-and-pgid.md @002af3ee
 data:
   - {path: /config, note: 'uid: PUID'}
+rules:
+  - role: ready
+    match:
+      - 'Now listening on: http'
+      - 'Application started. Press Ctrl+C to shut down.'
+      - 'Application started'
+  - match: 'AppFolder {path} is not writable'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The user of PUID may not write to the config folder.
+    fix: Give the host folder to PUID:PGID.
+    source: Prowlarr/Prowlarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @0ffcfccf1
+  - match: 'This can happen if another instance of Prowlarr is already running another application is using the same port (default: 9696) or the user has insufficient permissions'
+    class: port-taken
+    object: '9696'
+    meaning: Port 9696 is already in use.
+    fix: Give each application of a shared network its own port.
+    source: Prowlarr/Prowlarr src/NzbDrone.Console/ConsoleApp.cs @0ffcfccf1
+  - match: '{file} is corrupt. Please delete the config file and Prowlarr will recreate it.'
+    class: data-damaged
+    object: config.xml
+    meaning: The settings file was cut off.
+    fix: Put back config.xml from the Backups folder.
+    source: Prowlarr/Prowlarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0ffcfccf1
+  - match: 'Error creating main database{cause}'
+    class: data-damaged
+    object: prowlarr.db
+    meaning: The database is locked, damaged or newer.
+    fix: Keep /config off network shares; restore a backup if it is malformed.
+    source: Prowlarr/Prowlarr src/NzbDrone.Core/Datastore/DbFactory.cs @0ffcfccf1
+  - match: "Access to the path '{path}' is denied"
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The folder belongs to another user.
+    fix: Set PUID and PGID to the owner of the folder on the host.
+    source: dotnet/runtime; linuxserver/docker-documentation docs/general/understanding-puid-and-pgid.md @002af3ee

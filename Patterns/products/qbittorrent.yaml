@@ -1,58 +1,59 @@
 product: qbittorrent
 images: [lscr.io/linuxserver/qbittorrent, linuxserver/qbittorrent, qbittorrentofficial/qbittorrent-nox]
-ready:
-  - 'To control qBittorrent, access the WebUI at:'
-  - 'WebUI: Now listening on IP: {}, port:'
-refuses:
-  - says: 'Unable to bind to IP: {address}, port: {port}. Reason: {cause}'
-    class: port-taken
-    object: '{port}'
-    means: The web page cannot open its port or address.
-    fix: Set WEBUI_PORT to a free port and publish the same number; in a shared VPN container no other program may use it.
-    source: qbittorrent/qBittorrent src/webui/webui.cpp @0402289ea
-  - says: 'WebUI: HTTPS setup failed, fallback to HTTP'
-    class: tls
-    means: The certificate or key cannot be used, so the page is plain http.
-    fix: Mount a valid pair that the user may read, or switch https off.
-    source: qbittorrent/qBittorrent src/webui/webui.cpp @0402289ea
-  - says: "WebUI: Invalid Host header, port mismatch. Request source IP: '{}'. Server port: '{port}'. Received Host header: '{host}'"
-    class: refused-by-policy
-    object: '{host}'
-    means: The published port differs from the port inside, and the page refuses the request.
-    fix: Publish the same number on both sides and set WEBUI_PORT to it.
-    source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
-  - says: "WebUI: Invalid Host header. Request source IP: '{}'. Received Host header: '{host}'"
-    class: refused-by-policy
-    object: '{host}'
-    means: The name is not among the allowed server domains.
-    fix: If {host} is a name of your server, add it to the server domains of the web settings.
-    source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
-  - says: "WebUI: Referer header & Target origin mismatch! Source IP: '{}'. Referer header: '{referer}'. Target origin: '{target}'"
-    class: refused-by-policy
-    object: '{target}'
-    means: The proxy hands on another host name than the browser uses.
-    fix: Let the proxy pass the Host header and X-Forwarded-Host.
-    source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
-  - says: 'Your IP address has been banned after too many failed authentication attempts.'
-    class: refused-by-policy
-    means: Too many wrong logins, often by an *arr application with an old password.
-    fix: Correct the password there and restart the container.
-    source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
-  - says: 'An access error occurred while trying to write the configuration file.'
-    class: path-not-permitted
-    object: /config/qBittorrent
-    means: The settings cannot be saved.
-    fix: Give the config folder to PUID:PGID.
-    source: qbittorrent/qBittorrent src/base/settingsstorage.cpp @0402289ea
-  - says: 'The WebUI is disabled! To enable the WebUI, edit the config file manually.'
-    class: setting-invalid
-    object: qBittorrent.conf
-    means: The web page is switched off in the settings.
-    fix: Enable it in qBittorrent.conf while the container is stopped.
-    source: qbittorrent/qBittorrent src/app/application.cpp @0402289ea
-harmless:
-  - says: 'The WebUI administrator password was not set. A temporary password is provided for this session:'
-    why: 'Not an error: log in with it and set your own password, or it changes at each start.'
 data:
   - {path: /config, note: 'uid: PUID'}
   - {path: /downloads, note: 'uid: PUID'}
+rules:
+  - role: ready
+    match:
+      - 'To control qBittorrent, access the WebUI at:'
+      - 'WebUI: Now listening on IP: {}, port:'
+  - match: 'Unable to bind to IP: {address}, port: {port}. Reason: {cause}'
+    class: port-taken
+    object: '{port}'
+    meaning: The web page cannot open its port or address.
+    fix: Set WEBUI_PORT to a free port and publish the same number; in a shared VPN container no other program may use it.
+    source: qbittorrent/qBittorrent src/webui/webui.cpp @0402289ea
+  - match: 'WebUI: HTTPS setup failed, fallback to HTTP'
+    class: tls
+    meaning: The certificate or key cannot be used, so the page is plain http.
+    fix: Mount a valid pair that the user may read, or switch https off.
+    source: qbittorrent/qBittorrent src/webui/webui.cpp @0402289ea
+  - match: "WebUI: Invalid Host header, port mismatch. Request source IP: '{}'. Server port: '{port}'. Received Host header: '{host}'"
+    class: refused-by-policy
+    object: '{host}'
+    meaning: The published port differs from the port inside, and the page refuses the request.
+    fix: Publish the same number on both sides and set WEBUI_PORT to it.
+    source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
+  - match: "WebUI: Invalid Host header. Request source IP: '{}'. Received Host header: '{host}'"
+    class: refused-by-policy
+    object: '{host}'
+    meaning: The name is not among the allowed server domains.
+    fix: If {host} is a name of your server, add it to the server domains of the web settings.
+    source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
+  - match: "WebUI: Referer header & Target origin mismatch! Source IP: '{}'. Referer header: '{referer}'. Target origin: '{target}'"
+    class: refused-by-policy
+    object: '{target}'
+    meaning: The proxy hands on another host name than the browser uses.
+    fix: Let the proxy pass the Host header and X-Forwarded-Host.
+    source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
+  - match: 'Your IP address has been banned after too many failed authentication attempts.'
+    class: refused-by-policy
+    meaning: Too many wrong logins, often by an *arr application with an old password.
+    fix: Correct the password there and restart the container.
+    source: qbittorrent/qBittorrent src/webui/webapplication.cpp @0402289ea
+  - match: 'An access error occurred while trying to write the configuration file.'
+    class: path-not-permitted
+    object: /config/qBittorrent
+    meaning: The settings cannot be saved.
+    fix: Give the config folder to PUID:PGID.
+    source: qbittorrent/qBittorrent src/base/settingsstorage.cpp @0402289ea
+  - match: 'The WebUI is disabled! To enable the WebUI, edit the config file manually.'
+    class: setting-invalid
+    object: qBittorrent.conf
+    meaning: The web page is switched off in the settings.
+    fix: Enable it in qBittorrent.conf while the container is stopped.
+    source: qbittorrent/qBittorrent src/app/application.cpp @0402289ea
+  - match: 'The WebUI administrator password was not set. A temporary password is provided for this session:'
+    role: noise
+    meaning: 'Not an error: log in with it and set your own password, or it changes at each start.'

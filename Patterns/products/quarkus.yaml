@@ -1,29 +1,29 @@
 product: quarkus
 images: [quay.io/quarkus/quarkus-micro-image, registry.access.redhat.com/ubi9/openjdk-21]
-ready:
-  - '(powered by Quarkus {}) started in'
-refuses:
-  - says: 'Port {port} seems to be in use by another process.'
+rules:
+  - match: '(powered by Quarkus {}) started in'
+    role: ready
+  - match: 'Port {port} seems to be in use by another process.'
     class: port-taken
     object: '{port}'
-    means: Port {port} is already in use.
+    meaning: Port {port} is already in use.
     fix: Set QUARKUS_HTTP_PORT or stop the other process.
     source: quarkusio/quarkus core/runtime/src/main/java/io/quarkus/runtime/ApplicationLifecycleManager.java @01c11a03b5fb
-  - says: 'One or more of the following ports: {ports} seem to be in use by another process.'
+  - match: 'One or more of the following ports: {ports} seem to be in use by another process.'
     class: port-taken
     object: '{ports}'
-    means: One of the ports is in use.
+    meaning: One of the ports is in use.
     fix: Free them or change them.
     source: quarkusio/quarkus core/runtime/src/main/java/io/quarkus/runtime/ApplicationLifecycleManager.java @01c11a03b5fb
-  - says: "Unable to find a JDBC driver corresponding to the database kind '{kind}'"
+  - match: "Unable to find a JDBC driver corresponding to the database kind '{kind}'"
     class: module-missing
     object: '{kind}'
-    means: The extension for that database is not in the build.
+    meaning: The extension for that database is not in the build.
     fix: Add the quarkus-jdbc extension and build again.
     source: seen in public reports
-  - says: "Datasource '{name}' was deactivated automatically because its URL is not set"
+  - match: "Datasource '{name}' was deactivated automatically because its URL is not set"
     class: setting-missing
     object: '{name}'
-    means: No database address is given.
+    meaning: No database address is given.
     fix: Set QUARKUS_DATASOURCE_JDBC_URL.
     source: seen in public reports

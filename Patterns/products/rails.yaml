@@ -1,72 +1,75 @@
 product: rails
 images: [ruby]
-ready:
-  - '* Listening on http://{}:'
-  - 'Use Ctrl-C to stop'
-refuses:
-  - says: 'A server is already running (pid: {}, file: {path}).'
+rules:
+  - match: '* Listening on http://{}:'
+    role: ready
+  - match: 'Use Ctrl-C to stop'
+    role: ready
+    any-program: true
+  - match: 'A server is already running (pid: {}, file: {path}).'
     class: data-locked
+    any-program: true
     object: tmp/pids/server.pid
-    means: The pid file names a process that exists; in a container, a new process often gets the pid of the former run.
+    meaning: The pid file names a process that exists; in a container, a new process often gets the pid of the former run.
     fix: If no other container runs a server from this folder, put rm -f tmp/pids/server.pid before the server in the start command.
     source: rack/rackup lib/rackup/server.rb @v2.3.1
-  - says: 'Database not found: {name}.'
+  - match: 'Database not found: {name}.'
     class: database-not-prepared
     object: '{name}'
-    means: The database does not exist.
+    meaning: The database does not exist.
     fix: 'Check the name and the volume of the database. If it is a new one, create it: `docker compose -f {compose-file} run --rm {service} bin/rails db:prepare`'
     source: rails/rails activerecord/lib/active_record/errors.rb @2a2db1e8d6d
-  - says: 'There is an issue connecting with your hostname: {host}.'
+  - match: 'There is an issue connecting with your hostname: {host}.'
     class: connection-refused
     object: DATABASE_URL
-    means: The database host is not found or does not answer.
+    meaning: The database host is not found or does not answer.
     fix: Use the service name and wait for the database.
     source: rails/rails activerecord/lib/active_record/errors.rb @2a2db1e8d6d
-  - says: 'There is an issue connecting to your database with your username/password, username: {user}.'
+  - match: 'There is an issue connecting to your database with your username/password, username: {user}.'
     class: wrong-credentials
     object: '{user}'
-    means: The login is refused.
+    meaning: The login is refused.
     fix: Make user and password equal to those of the database container.
     source: rails/rails activerecord/lib/active_record/errors.rb @2a2db1e8d6d
-  - says: 'Migrations are pending. To resolve this issue, run:'
+  - match: 'Migrations are pending. To resolve this issue, run:'
     class: database-not-prepared
     object: db:migrate
-    means: The schema is older than the code.
+    meaning: The schema is older than the code.
     fix: 'Run the migrations: `docker compose -f {compose-file} exec {service} bin/rails db:migrate`'
     source: rails/rails activerecord/lib/active_record/migration.rb @2a2db1e8d6d
-  - says: "Missing `secret_key_base` for '{environment}' environment, set this string with `bin/rails credentials:edit`"
+  - match: "Missing `secret_key_base` for '{environment}' environment, set this string with `bin/rails credentials:edit`"
     class: setting-missing
     object: SECRET_KEY_BASE
-    means: The secret key is missing in production.
+    meaning: The secret key is missing in production.
     fix: Set SECRET_KEY_BASE or RAILS_MASTER_KEY.
     source: rails/rails railties/lib/rails/application/configuration.rb @2a2db1e8d6d
-  - says: 'Missing encryption key to decrypt file with.'
+  - match: 'Missing encryption key to decrypt file with.'
     class: setting-missing
     object: RAILS_MASTER_KEY
-    means: The key for the credentials is not in the image.
+    meaning: The key for the credentials is not in the image.
     fix: Set RAILS_MASTER_KEY.
     source: rails/rails activesupport/lib/active_support/encrypted_file.rb @2a2db1e8d6d
-  - says: 'Blocked hosts: {host}'
+  - match: 'Blocked hosts: {host}'
     class: refused-by-policy
     object: config.hosts
-    means: The request's host name is not allowed.
+    meaning: The request's host name is not allowed.
     fix: If {host} is a name of your site or service, add it to config.hosts.
     source: rails/rails actionpack/lib/action_dispatch/middleware/host_authorization.rb @2a2db1e8d6d
-  - says: 'Could not load database configuration. No such file - {path}'
+  - match: 'Could not load database configuration. No such file - {path}'
     class: file-missing
     object: config/database.yml
-    means: The file is not in the image, often because of .dockerignore.
+    meaning: The file is not in the image, often because of .dockerignore.
     fix: Copy it in, or set DATABASE_URL.
     source: rails/rails railties/lib/rails/application/configuration.rb @2a2db1e8d6d
-  - says: 'No application configured, nothing to run'
+  - match: 'No application configured, nothing to run'
     class: file-missing
     object: config.ru
-    means: Puma finds no application.
+    meaning: Puma finds no application.
     fix: Set working_dir, or copy config.ru.
     source: puma/puma lib/puma/cluster.rb @ff2e2126
-  - says: 'in locally installed gems'
+  - match: 'in locally installed gems'
     class: module-missing
     object: Gemfile.lock
-    means: A gem is not installed, or a mounted folder hides the gems of the image.
+    meaning: A gem is not installed, or a mounted folder hides the gems of the image.
     fix: Build the image again after a change of the Gemfile.
     source: rubygems/bundler

@@ -1,33 +1,33 @@
 product: rclone
 images: [rclone/rclone]
-refuses:
-  - says: "didn't find section in config file"
-    class: file-missing
-    object: '/config/rclone/rclone.conf'
-    means: The remote is not in the configuration that the container sees.
-    fix: Mount the folder of rclone.conf at /config/rclone, and write the name of the remote as in the file.
-    source: rclone/rclone fs/fs.go @64ab1ac3
-  - says: 'Failed to create file system for "{remote}": {cause}'
-    class: setting-invalid
-    object: '{remote}'
-    means: The remote cannot be opened; the rest of the line says why.
-    fix: Correct this remote with rclone config.
-    source: rclone/rclone cmd/cmd.go @64ab1ac3
-  - says: 'Failed to load config file "{file}": {cause}'
-    class: setting-invalid
-    object: '{file}'
-    means: 'The configuration cannot be read: wrong password or rights.'
-    fix: Give read rights, and RCLONE_CONFIG_PASS if it is encrypted.
-    source: rclone/rclone fs/config/config.go @64ab1ac3
-  - says: 'fusermount{}: mount failed:'
-    class: kernel-setting
-    object: '/dev/fuse'
-    means: The container may not mount.
-    fix: 'Add devices: /dev/fuse, cap_add: SYS_ADMIN and security_opt: apparmor:unconfined to the service. These rights remove much of its isolation from the host.'
-    source: rclone/rclone cmd/mountlib/mount.md @64ab1ac3
-harmless:
-  - says: 'not found - using defaults'
-    why: Fine when the remotes are given by the environment.
 data:
   - {path: /config/rclone}
   - {path: /data}
+rules:
+  - match: "didn't find section in config file"
+    class: file-missing
+    object: '/config/rclone/rclone.conf'
+    meaning: The remote is not in the configuration that the container sees.
+    fix: Mount the folder of rclone.conf at /config/rclone, and write the name of the remote as in the file.
+    source: rclone/rclone fs/fs.go @64ab1ac3
+  - match: 'Failed to create file system for "{remote}": {cause}'
+    class: setting-invalid
+    object: '{remote}'
+    meaning: The remote cannot be opened; the rest of the line says why.
+    fix: Correct this remote with rclone config.
+    source: rclone/rclone cmd/cmd.go @64ab1ac3
+  - match: 'Failed to load config file "{file}": {cause}'
+    class: setting-invalid
+    object: '{file}'
+    meaning: 'The configuration cannot be read: wrong password or rights.'
+    fix: Give read rights, and RCLONE_CONFIG_PASS if it is encrypted.
+    source: rclone/rclone fs/config/config.go @64ab1ac3
+  - match: 'fusermount{}: mount failed:'
+    class: kernel-setting
+    object: '/dev/fuse'
+    meaning: The container may not mount.
+    fix: 'Add devices: /dev/fuse, cap_add: SYS_ADMIN and security_opt: apparmor:unconfined to the service. These rights remove much of its isolation from the host.'
+    source: rclone/rclone cmd/mountlib/mount.md @64ab1ac3
+  - match: 'not found - using defaults'
+    role: noise
+    meaning: Fine when the remotes are given by the environment.

@@ -1,30 +1,30 @@
 product: redash
 images: [redash/redash, getredash/redash]
-ready:
-  - 'Listening at: http://0.0.0.0:5000'
-refuses:
-  - says: 'You must set the REDASH_COOKIE_SECRET environment variable.'
+rules:
+  - match: 'Listening at: http://0.0.0.0:5000'
+    role: ready
+  - match: 'You must set the REDASH_COOKIE_SECRET environment variable.'
     class: setting-missing
     object: REDASH_COOKIE_SECRET
-    means: There is no key for the logins.
+    meaning: There is no key for the logins.
     fix: Set REDASH_COOKIE_SECRET and REDASH_SECRET_KEY to long random texts, the same for server, scheduler and workers.
     source: getredash/redash redash/settings/__init__.py @ca79fe98
-  - says:
+  - class: database-not-prepared
+    match:
       - 'relation "organizations" does not exist'
       - 'relation "queries" does not exist'
-    class: database-not-prepared
     object: create_db
-    means: The tables were not made.
+    meaning: The tables were not made.
     fix: 'Check that it points to the right database. For a new one, make the tables once; this does nothing if it has any table: `docker compose -f {compose-file} run --rm {service} create_db`'
     source: getredash/redash#5591; getredash/redash redash/cli/database.py @ca79fe98
-  - says:
+  - class: wrong-credentials
+    match:
       - 'raised unexpected: InvalidToken()'
       - 'cryptography.fernet.InvalidToken'
-    class: wrong-credentials
     object: REDASH_SECRET_KEY
-    means: The settings of the data sources were written with another key.
+    meaning: The settings of the data sources were written with another key.
     fix: Set REDASH_SECRET_KEY back to the earlier value.
     source: getredash/redash#3761
-harmless:
-  - says: 'DEPRECATED: Celery has been replaced with RQ'
-    why: An old name of the command.
+  - match: 'DEPRECATED: Celery has been replaced with RQ'
+    role: noise
+    meaning: An old name of the command.

@@ -1,179 +1,689 @@
 product: redis
 images: [redis, redis/redis-stack, redis/redis-stack-server, bitnami/redis, bitnamilegacy/redis, bitnami/redis-sentinel, redislabs/redisearch, redislabs/rejson]
-ready:
-  - 'Ready to accept connections'
-  - 'The server is now ready to accept connections'
-refuses:
-  - says: 'NOAUTH Authentication required.'
-    class: wrong-credentials
-    object: requirepass
-    means: The server has a password and the client sent none.
-    fix: Put the password in the client's address (redis://:password@redis:6379).
-    source: redis/redis src/server.c @4f8cdc2a
-  - says: 'WRONGPASS invalid username-password pair or user is disabled.'
-    class: wrong-credentials
-    means: The password or the ACL user is wrong.
-    fix: Use the password given to --requirepass; leave out the user name or use default when no ACL is set.
-    source: redis/redis src/acl.c @4f8cdc2a
-  - says: 'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?'
-    class: wrong-credentials
-    object: requirepass
-    means: The client sends a password, but the server has none.
-    fix: 'Add command: redis-server --requirepass ..., as the official image does not read REDIS_PASSWORD.'
-    source: redis/redis src/acl.c @4f8cdc2a
-  - says: "Fatal error, can't open config file '{path}': No such file or directory"
-    class: file-missing
-    object: '{path}'
-    means: 'The config file named in command: is not in the container, or a folder was made in its place by a bind mount.'
-    fix: Create the file on the host before the first up, and mount the file or its folder.
-    source: redis/redis src/config.c @4f8cdc2a
-  - says: '*** FATAL CONFIG FILE ERROR (Redis {version}) ***'
-    class: setting-invalid
-    means: 'A line of the config or an option of command: is refused; the next lines quote it and give the reason.'
-    fix: Correct that option; with an empty ${REDIS_PASSWORD} the reason is a wrong number of arguments.
-    source: redis/redis src/config.c @4f8cdc2a
-  - says: "Can't handle RDB format version {version}"
-    class: data-version
-    object: '{version}'
-    means: dump.rdb was written by a newer server (or by Valkey or KeyDB of another line).
-    fix: Use an image at least as new as the one that wrote the file. Do not delete dump.rdb.
-    source: redis/redis src/rdb.c @4f8cdc2a
-  - says: 'Fatal error loading the DB, check server logs. Exiting.'
-    class: data-damaged
-    object: dump.rdb
-    means: The snapshot cannot be read; the lines above tell why.
-    fix: Restore a good dump.rdb, or check the file with redis-check-rdb; removing it loses the data.
-    source: redis/redis src/server.c @4f8cdc2a
-  - says: 'Bad file format reading the append only file {file}: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>'
-    class: data-damaged
-    object: '{file}'
-    means: The append-only log has a damaged part, mostly after a hard stop or a full disk.
-    fix: Copy the volume, run redis-check-aof --fix on the file in a throw-away container; what follows the damage is lost.
-    source: redis/redis src/aof.c @4f8cdc2a
-  - says: "Can't open or create append-only dir {path}: Permission denied"
-    class: path-not-permitted
-    object: '{path}'
-    means: The redis user may not write in the data folder.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R redis:redis /data`'
-    versions: ">=7.0"
-    source: redis/redis src/aof.c @4f8cdc2a; redis/docker-library-redis docker-entrypoint.sh @e5650da9
-  - says: 'Failed opening the temp RDB file {file} (in server root dir {path}) for saving: Permission denied'
-    class: path-not-permitted
-    object: '{path}'
-    means: The server cannot write its snapshot into the data folder.
-    fix: 'Correct the owner of the folder that is mounted at /data. If the line names another folder, somebody changed it through an open port: close the port and restart the container.'
-    source: redis/redis src/rdb.c @4f8cdc2a; redis/docker-library-redis docker-entrypoint.sh @e5650da9
-  - says: 'MISCONF Redis is configured to save RDB snapshots'
-    class: disk-full
-    object: stop-writes-on-bgsave-error
-    means: 'Writes are refused because the last snapshot failed: no space, no rights, or no memory for the fork.'
-    fix: Look in the server log for the reason of the failed save and repair that; switching the option off only hides it.
-    source: redis/redis src/script.c @4f8cdc2a
-  - says: "Can't save in background: fork: Cannot allocate memory"
-    class: out-of-memory
-    object: overcommit_memory
-    means: The kernel refuses the copy of the process that writes the snapshot.
-    fix: Set vm.overcommit_memory=1 on the host and leave memory free; it cannot be set in the compose file.
-    source: redis/redis src/rdb.c @4f8cdc2a
-  - says: "OOM command not allowed when used memory > 'maxmemory'."
-    class: out-of-memory
-    object: maxmemory
-    means: The memory limit of the server is reached and its policy forbids eviction.
-    fix: Raise maxmemory, or set maxmemory-policy allkeys-lru where it is only a cache.
-    source: redis/redis src/server.c @4f8cdc2a
-  - says: 'Failed listening on port {port} ({type}), aborting.'
-    class: port-taken
-    object: '{port}'
-    means: The port is in use in this network namespace; the warning just above has the reason.
-    fix: 'Remove network_mode: host, or stop the other Redis.'
-    versions: ">=7.2"
-    source: redis/redis src/cluster_legacy.c @4f8cdc2a
-  - says: 'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user.'
-    class: refused-by-policy
-    object: protected-mode
-    means: Without a password and a bind line the server only answers itself.
-    fix: Set a password with --requirepass, and give it to the clients.
-    source: redis/redis src/networking.c @4f8cdc2a
-  - says: 'Module {path} failed to load:'
-    class: module-missing
-    object: '{path}'
-    means: A loadmodule line names a library that is missing or does not fit.
-    fix: Use redis/redis-stack-server or Redis 8, which bring the modules, and correct the path.
-    source: redis/redis src/module.c @4f8cdc2a
-  - says: '<jemalloc>: Unsupported system page size'
-    class: wrong-platform
-    object: page size
-    means: The memory allocator was built for 4 KB pages, but the kernel uses larger ones (Raspberry Pi 5, some ARM hosts).
-    fix: Use a newer tag or the Alpine or Debian variant with a fitting build, or boot the 4 KB kernel (kernel=kernel8.img).
-    source: jemalloc/jemalloc src/pages.c @295e4894
-  - says: 'LOADING Redis is loading the dataset in memory'
-    class: not-ready-yet
-    means: The server is up but still reads its data; clients are told to wait.
-    fix: 'Let clients retry or use depends_on with condition: service_healthy and redis-cli ping as the check.'
-    source: redis/redis src/server.c @4f8cdc2a
-  - says: 'environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes'
-    class: setting-missing
-    object: ALLOW_EMPTY_PASSWORD
-    means: The Bitnami image wants a password before it starts.
-    fix: Set REDIS_PASSWORD.
-    source: bitnami/containers
-  - says: 'Wrong signature trying to load DB from file'
-    class: data-damaged
-    object: dump.rdb
-    means: 'The saved data file is no Redis file: it is damaged or was replaced by something else.'
-    fix: Put a backup of dump.rdb in its place. If the port was open to the internet without a password, treat the machine as attacked.
-    source: redis/redis src/rdb.c
-  - says: 'Short read or OOM loading DB. Unrecoverable error, aborting now'
-    class: data-damaged
-    object: dump.rdb
-    means: The saved data file ends too early, mostly after a full disk or a cut-off copy.
-    fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
-    source: redis/redis src/rdb.c
-  - says: 'Unexpected end of file reading the append only file'
-    class: data-damaged
-    object: appendonlydir
-    means: The last write to the append-only file was cut off.
-    fix: Copy the file, then repair it with redis-check-aof --fix; the last commands can be lost.
-    source: redis/redis src/aof.c; redis/redis src/redis-check-aof.c @4f8cdc2a
-  - says: "Can't open the log file"
-    class: path-not-permitted
-    object: logfile
-    means: The file of the option logfile cannot be written.
-    fix: Remove the option logfile, so that the log goes to docker logs, or give the folder to the user of the server.
-    source: redis/redis src/config.c
-  - says: "READONLY You can't write against a read only replica"
-    class: setting-invalid
-    object: replicaof
-    means: A client writes to a copy, not to the main server.
-    fix: Let the client connect to the main server; `docker compose -f {compose-file} exec {service} redis-cli info replication` names it.
-    source: redis/redis src/server.c
-  - says: 'CLUSTERDOWN The cluster is down'
-    class: cluster-membership
-    object: cluster
-    means: Some of the slots of the cluster are served by nobody.
-    fix: Start the missing members; `docker compose -f {compose-file} exec {service} redis-cli cluster nodes` lists them.
-    source: redis/redis src/cluster.c
-  - says: 'Error condition on socket for SYNC'
-    class: connection-refused
-    object: replicaof
-    means: The copy does not reach the main server.
-    fix: Check that the main server runs, and the host and port in replicaof.
-    source: redis/redis src/replication.c
-harmless:
-  - says: 'Memory overcommit must be enabled!'
-    why: A hint on a host setting; the server works, only snapshots may fail when memory is short.
-  - says: 'no config file specified, using the default config.'
-    why: Ordinary in containers.
-  - says: 'The TCP backlog setting of {} cannot be enforced because /proc/sys/net/core/somaxconn is set to the lower value of'
-    why: A performance hint.
-  - says: 'Possible SECURITY ATTACK detected.'
-    why: Something spoke HTTP to the port, often a health check or a browser; serious only when the port is open to the internet.
-  - says: 'User requested shutdown...'
-    why: Somebody stopped the container.
-  - says: 'Increased maximum number of open files to'
-    why: Ordinary at the start.
-  - says: 'Error accepting a client connection:'
-    why: One client spoke without TLS, or TLS to a plain port; the server is well.
 data:
   - {path: /data, uid: 999, note: dump.rdb and appendonlydir}
   - {path: /bitnami/redis/data, uid: 1001, note: Bitnami images}
+rules:
+  - match: 'The server is now ready to accept connections'
+    role: ready
+  - match: 'NOAUTH Authentication required.'
+    class: wrong-credentials
+    any-program: true
+    object: requirepass
+    meaning: The server has a password and the client sent none.
+    fix: Put the password in the client's address (redis://:password@redis:6379).
+    source: redis/redis src/server.c @4f8cdc2a
+  - match: 'WRONGPASS invalid username-password pair or user is disabled.'
+    class: wrong-credentials
+    any-program: true
+    meaning: The password or the ACL user is wrong.
+    fix: Use the password given to --requirepass; leave out the user name or use default when no ACL is set.
+    source: redis/redis src/acl.c @4f8cdc2a
+  - match: 'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?'
+    class: wrong-credentials
+    any-program: true
+    object: requirepass
+    meaning: The client sends a password, but the server has none.
+    fix: 'Add command: redis-server --requirepass ..., as the official image does not read REDIS_PASSWORD.'
+    source: redis/redis src/acl.c @4f8cdc2a
+  - match: "Fatal error, can't open config file '{path}': No such file or directory"
+    class: file-missing
+    object: '{path}'
+    meaning: 'The config file named in command: is not in the container, or a folder was made in its place by a bind mount.'
+    fix: Create the file on the host before the first up, and mount the file or its folder.
+    source: redis/redis src/config.c @4f8cdc2a
+  - match: '*** FATAL CONFIG FILE ERROR (Redis {version}) ***'
+    class: setting-invalid
+    meaning: 'A line of the config or an option of command: is refused; the next lines quote it and give the reason.'
+    fix: Correct that option; with an empty ${REDIS_PASSWORD} the reason is a wrong number of arguments.
+    source: redis/redis src/config.c @4f8cdc2a
+  - match: 'Fatal error loading the DB, check server logs. Exiting.'
+    class: data-damaged
+    object: dump.rdb
+    meaning: The snapshot cannot be read; the lines above tell why.
+    fix: Restore a good dump.rdb, or check the file with redis-check-rdb; removing it loses the data.
+    source: redis/redis src/server.c @4f8cdc2a
+  - match: 'Bad file format reading the append only file {file}: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>'
+    class: data-damaged
+    any-program: true
+    object: '{file}'
+    meaning: The append-only log has a damaged part, mostly after a hard stop or a full disk.
+    fix: Copy the volume, run redis-check-aof --fix on the file in a throw-away container; what follows the damage is lost.
+    source: redis/redis src/aof.c @4f8cdc2a
+  - match: "Can't open or create append-only dir {path}: Permission denied"
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The redis user may not write in the data folder.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R redis:redis /data`'
+    versions: ">=7.0"
+    source: redis/redis src/aof.c @4f8cdc2a; redis/docker-library-redis docker-entrypoint.sh @e5650da9
+  - match: 'Failed opening the temp RDB file {file} (in server root dir {path}) for saving: Permission denied'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The server cannot write its snapshot into the data folder.
+    fix: 'Correct the owner of the folder that is mounted at /data. If the line names another folder, somebody changed it through an open port: close the port and restart the container.'
+    source: redis/redis src/rdb.c @4f8cdc2a; redis/docker-library-redis docker-entrypoint.sh @e5650da9
+  - match: "Can't save in background: fork: Cannot allocate memory"
+    class: out-of-memory
+    object: overcommit_memory
+    meaning: The kernel refuses the copy of the process that writes the snapshot.
+    fix: Set vm.overcommit_memory=1 on the host and leave memory free; it cannot be set in the compose file.
+    source: redis/redis src/rdb.c @4f8cdc2a
+  - match: "OOM command not allowed when used memory > 'maxmemory'."
+    class: out-of-memory
+    any-program: true
+    object: maxmemory
+    meaning: The memory limit of the server is reached and its policy forbids eviction.
+    fix: Raise maxmemory, or set maxmemory-policy allkeys-lru where it is only a cache.
+    source: redis/redis src/server.c @4f8cdc2a
+  - match: 'Failed listening on port {port} ({type}), aborting.'
+    class: port-taken
+    object: '{port}'
+    meaning: The port is in use in this network namespace; the warning just above has the reason.
+    fix: 'Remove network_mode: host, or stop the other Redis.'
+    versions: ">=7.2"
+    source: redis/redis src/cluster_legacy.c @4f8cdc2a
+  - match: 'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user.'
+    class: refused-by-policy
+    any-program: true
+    object: protected-mode
+    meaning: Without a password and a bind line the server only answers itself.
+    fix: Set a password with --requirepass, and give it to the clients.
+    source: redis/redis src/networking.c @4f8cdc2a
+  - match: 'Module {path} failed to load:'
+    class: module-missing
+    object: '{path}'
+    meaning: A loadmodule line names a library that is missing or does not fit.
+    fix: Use redis/redis-stack-server or Redis 8, which bring the modules, and correct the path.
+    source: redis/redis src/module.c @4f8cdc2a
+  - match: '<jemalloc>: Unsupported system page size'
+    class: wrong-platform
+    object: page size
+    meaning: The memory allocator was built for 4 KB pages, but the kernel uses larger ones (Raspberry Pi 5, some ARM hosts).
+    fix: Use a newer tag or the Alpine or Debian variant with a fitting build, or boot the 4 KB kernel (kernel=kernel8.img).
+    source: jemalloc/jemalloc src/pages.c @295e4894
+  - match: 'environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes'
+    class: setting-missing
+    object: ALLOW_EMPTY_PASSWORD
+    meaning: The Bitnami image wants a password before it starts.
+    fix: Set REDIS_PASSWORD.
+    source: bitnami/containers
+  - match: 'Short read or OOM loading DB. Unrecoverable error, aborting now'
+    class: data-damaged
+    object: dump.rdb
+    meaning: The saved data file ends too early, mostly after a full disk or a cut-off copy.
+    fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
+    source: redis/redis src/rdb.c
+  - match: 'Unexpected end of file reading the append only file'
+    class: data-damaged
+    object: appendonlydir
+    meaning: The last write to the append-only file was cut off.
+    fix: Copy the file, then repair it with redis-check-aof --fix; the last commands can be lost.
+    source: redis/redis src/aof.c; redis/redis src/redis-check-aof.c @4f8cdc2a
+  - match: "Can't open the log file"
+    class: path-not-permitted
+    object: logfile
+    meaning: The file of the option logfile cannot be written.
+    fix: Remove the option logfile, so that the log goes to docker logs, or give the folder to the user of the server.
+    source: redis/redis src/config.c
+  - match: "READONLY You can't write against a read only replica"
+    class: setting-invalid
+    object: replicaof
+    meaning: A client writes to a copy, not to the main server.
+    fix: Let the client connect to the main server; `docker compose -f {compose-file} exec {service} redis-cli info replication` names it.
+    source: redis/redis src/server.c
+  - match: 'CLUSTERDOWN The cluster is down'
+    class: cluster-membership
+    any-program: true
+    object: cluster
+    meaning: Some of the slots of the cluster are served by nobody.
+    fix: Start the missing members; `docker compose -f {compose-file} exec {service} redis-cli cluster nodes` lists them.
+    source: redis/redis src/cluster.c
+  - match: 'Error condition on socket for SYNC'
+    class: connection-refused
+    object: replicaof
+    meaning: The copy does not reach the main server.
+    fix: Check that the main server runs, and the host and port in replicaof.
+    source: redis/redis src/replication.c
+  - match: 'Memory overcommit must be enabled!'
+    role: noise
+    meaning: A hint on a host setting; the server works, only snapshots may fail when memory is short.
+  - match: 'no config file specified, using the default config.'
+    role: noise
+    meaning: Ordinary in containers.
+  - match: 'The TCP backlog setting of {} cannot be enforced because /proc/sys/net/core/somaxconn is set to the lower value of'
+    role: noise
+    meaning: A performance hint.
+  - match: 'Possible SECURITY ATTACK detected.'
+    role: noise
+    meaning: Something spoke HTTP to the port, often a health check or a browser; serious only when the port is open to the internet.
+  - match: 'User requested shutdown...'
+    role: noise
+    meaning: Somebody stopped the container.
+  - match: 'Increased maximum number of open files to'
+    role: noise
+    meaning: Ordinary at the start.
+  - match: 'Error accepting a client connection:'
+    role: noise
+    meaning: One client spoke without TLS, or TLS to a plain port; the server is well.
+
+  - id: redis/aof-corrupt
+    title: 'The append-only file of Redis is damaged or missing'
+    severity: error
+    match:
+      - 'Bad file format reading the append only file {file:word}'
+      - 'Unexpected end of file reading the append only file {file:word}'
+      - 'AOF manifest file is not valid'
+      - 'The AOF file appendonly.aof{} doesn''t exist'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # Bad file format reading the append only file appendonly.aof.1.incr.aof: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>'
+        - '1:M 05 Jan 2026 10:00:00.000 # Unexpected end of file reading the append only file appendonly.aof.1.incr.aof. You can: 1) Make a backup of your AOF file'
+        - '1:M 05 Jan 2026 10:00:00.000 # AOF manifest file is not valid'
+        - '1:M 05 Jan 2026 10:00:00.000 # The AOF file appendonly.aof.1.base.rdb doesn''t exist'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/aof-truncated
+    title: 'Redis removed an incomplete entry from its append-only file and started'
+    severity: info
+    match:
+      - 'AOF loaded anyway because aof-load-truncated is enabled'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # AOF loaded anyway because aof-load-truncated is enabled'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/auth-failed
+    title: 'A password for Redis is wrong'
+    severity: error
+    match:
+      - 'WRONGPASS invalid username-password pair'
+      - 'ERR invalid password'
+    unless:
+      - 'MASTER'
+      - 'Master '
+      - 'from master'
+    proves: 'The password or user that a client sends is not what the server wants.'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.ResponseError: WRONGPASS invalid username-password pair or user is disabled.'
+        - 'redis.exceptions.ResponseError: ERR invalid password'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/auth-not-configured
+    title: 'A client sends a password to a Redis that has none'
+    severity: error
+    match:
+      - 'AUTH <password> called without any password configured'
+      - 'Client sent AUTH, but no password is set'
+    unless:
+      - 'MASTER'
+      - 'Master '
+      - 'from master'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.AuthenticationError: AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?'
+        - 'ERR Client sent AUTH, but no password is set'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/auth-required
+    title: 'Redis requires a password, but a client sends none'
+    severity: error
+    match:
+      - 'NOAUTH Authentication required'
+      - 'NOAUTH HELLO must be called'
+      - 'redis.exceptions.AuthenticationError: Authentication required'
+    unless:
+      - 'MASTER'
+      - 'Master '
+      - 'from master'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'ReplyError: NOAUTH Authentication required.'
+        - 'NOAUTH HELLO must be called with the client already authenticated'
+        - 'redis.exceptions.AuthenticationError: Authentication required.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/background-save-failed
+    title: 'Redis could not save in the background'
+    severity: warning
+    match:
+      - 'Background saving error'
+      - 'Can''t save in background: fork: {why}'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # Background saving error'
+        - '1:M 05 Jan 2026 10:00:00.000 # Can''t save in background: fork: Cannot allocate memory'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/cluster-down
+    title: 'The Redis cluster is down'
+    severity: error
+    match:
+      - 'CLUSTERDOWN {why:rest}'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.ClusterDownError: CLUSTERDOWN The cluster is down'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/config-invalid
+    title: 'The Redis configuration is invalid or unreadable'
+    severity: error
+    match:
+      - 'FATAL CONFIG FILE ERROR'
+      - 'Fatal error, can''t open config file ''{path}'''
+    unless:
+      - 'Can''t chdir'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***'
+        - '1:C 05 Jan 2026 10:00:00.000 # Fatal error, can''t open config file ''/usr/local/etc/redis/redis.conf'': Permission denied'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/connection-lost
+    title: 'A client lost its connection to Redis'
+    severity: neutral
+    match:
+      - 'Connection closed by server.'
+      - 'Error while reading from {peer}: (104, '
+      - 'Socket closed unexpectedly'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.ConnectionError: Connection closed by server.'
+        - 'redis.exceptions.ConnectionError: Error while reading from redis:6379 : (104, ''Connection reset by peer'')'
+        - 'SocketClosedUnexpectedlyError: Socket closed unexpectedly'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/data-version
+    title: 'The data was written by a newer Redis than this one'
+    severity: error
+    match:
+      - match: 'Can''t handle RDB format version {version:int}'
+        class: data-version
+        any-program: true
+        object: '{version}'
+        meaning: dump.rdb was written by a newer server (or by Valkey or KeyDB of another line).
+        fix: Use an image at least as new as the one that wrote the file. Do not delete dump.rdb.
+        source: redis/redis src/rdb.c @4f8cdc2a
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # Can''t handle RDB format version 12'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/exiting
+    title: 'Redis exits cleanly'
+    severity: neutral
+    match:
+      - 'Redis is now ready to exit, bye bye...'
+    proves: 'The process finished any required save and exits.'
+    proves-not: 'Why it ends.'
+    source: 'redis/redis src/server.c @7.0, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # Redis is now ready to exit, bye bye...'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/listening
+    title: 'Redis is listening'
+    severity: info
+    match:
+      - 'Running mode={mode:word} port={listening:port}.'
+    identifies: true
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Running mode=standalone, port=6379.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/loading
+    title: 'Redis is still loading its data'
+    severity: neutral
+    match:
+      - match: 'LOADING Redis is loading the dataset in memory'
+        class: not-ready-yet
+        any-program: true
+        meaning: The server is up but still reads its data; clients are told to wait.
+        fix: 'Let clients retry or use depends_on with condition: service_healthy and redis-cli ping as the check.'
+        source: redis/redis src/server.c @4f8cdc2a
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.BusyLoadingError: LOADING Redis is loading the dataset in memory'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/master-unreachable
+    title: 'A Redis replica cannot reach its master'
+    severity: warning
+    match:
+      - 'Error condition on socket for SYNC: {why}'
+      - 'Unable to connect to MASTER: {why}'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:S 05 Jan 2026 10:00:00.000 # Error condition on socket for SYNC: Connection refused'
+        - '1:S 05 Jan 2026 10:00:00.000 # Unable to connect to MASTER: Resource temporarily unavailable'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/max-clients
+    title: 'All Redis connections are in use'
+    severity: error
+    match:
+      - 'max number of clients reached'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.ConnectionError: max number of clients reached'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/memory-limit
+    title: 'Redis is at maxmemory and refuses writes'
+    severity: error
+    match:
+      - 'OOM command not allowed when used memory'
+    proves-not: 'That the kernel killed something; this is Redis'' own limit.'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.OutOfMemoryError: OOM command not allowed when used memory > ''maxmemory''.'
+        - 'ReplyError: OOM command not allowed when used memory > ''maxmemory''.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/nofile
+    title: 'The open file limit is too low for Redis'
+    severity: warning
+    match:
+      - 'You requested maxclients of {wanted:int} requiring at least'
+      - 'Current maximum open files is {limit:int}. maxclients has been reduced'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # You requested maxclients of 10000 requiring at least 10032 max file descriptors.'
+        - '1:M 05 Jan 2026 10:00:00.000 # Current maximum open files is 1024. maxclients has been reduced to 992 to compensate for low ulimit.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/overcommit
+    title: 'Redis asks for memory overcommit on the host'
+    severity: neutral
+    match:
+      - 'emory overcommit must be enabled!'
+      - 'overcommit_memory is set to 0!'
+    proves-not: 'That anything is wrong now.'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # WARNING Memory overcommit must be enabled! Without it, a background save or replication may fail under low memory condition.'
+        - '1:M 05 Jan 2026 10:00:00.000 # WARNING overcommit_memory is set to 0! Background save may fail under low memory condition.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/port-in-use
+    title: 'Redis cannot bind its port'
+    severity: error
+    match:
+      - 'Could not create server TCP listening socket {address:word} bind: Address already in use'
+      - 'Failed listening on port {port:port}'
+    also: [app/port-in-use]
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # Warning: Could not create server TCP listening socket *:6379: bind: Address already in use'
+        - '1:M 05 Jan 2026 10:00:00.000 # Failed listening on port 6379 (tcp), aborting.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/protected-mode
+    title: 'Redis accepts only local connections: protected mode'
+    severity: error
+    match:
+      - 'DENIED Redis is running in protected mode'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.ResponseError: DENIED Redis is running in protected mode because protected mode is enabled'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/read-only-replica
+    title: 'A client writes to a Redis replica'
+    severity: warning
+    match:
+      - 'READONLY You can''t write against a read only'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.ReadOnlyError: READONLY You can''t write against a read only replica.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/ready
+    title: 'Redis accepts connections'
+    severity: info
+    match:
+      - match: 'Ready to accept connections'
+        role: ready
+        any-program: true
+    identifies: true
+    ends: ['redis/background-save-failed', 'redis/aof-corrupt', 'redis/loading']
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Ready to accept connections tcp'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/replica-auth
+    title: 'A Redis replica cannot log in to its master'
+    severity: error
+    match:
+      - 'MASTER aborted replication with an error: NOAUTH Authentication required'
+      - 'Unable to AUTH to MASTER: {reason}'
+      - '(Non critical) Master does not understand REPLCONF{}NOAUTH'
+      - 'Error reply to PING from master: {}NOAUTH'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:S 05 Jan 2026 10:00:00.000 # MASTER aborted replication with an error: NOAUTH Authentication required.'
+        - '1:S 05 Jan 2026 10:00:00.000 # Unable to AUTH to MASTER: -WRONGPASS invalid username-password pair or user is disabled.'
+        - '1:S 05 Jan 2026 10:00:00.000 * (Non critical) Master does not understand REPLCONF listening-port: -NOAUTH Authentication required.'
+        - '1:S 05 Jan 2026 10:00:00.000 # Error reply to PING from master: ''-NOAUTH Authentication required.'''
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/replicating
+    title: 'A Redis replica is in sync with its master'
+    severity: info
+    match:
+      - 'MASTER <-> REPLICA sync: Finished with success'
+      - 'Successful partial resynchronization with master'
+    ends: ['redis/replica-auth', 'redis/master-unreachable']
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:S 05 Jan 2026 10:00:00.000 * MASTER <-> REPLICA sync: Finished with success'
+        - '1:S 05 Jan 2026 10:00:00.000 * Successful partial resynchronization with master.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/save-no-space
+    title: 'Redis cannot save: its volume is full'
+    severity: error
+    match:
+      - 'Write error saving DB on disk{}No space left on device'
+      - 'Error writing to the AOF file: No space left on device'
+      - 'for saving: No space left on device'
+      - 'Short write while writing to the AOF file'
+    also: [app/no-space]
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '20:C 05 Jan 2026 10:00:00.000 # Write error saving DB on disk(rdbSaveRio): No space left on device'
+        - '1:M 05 Jan 2026 10:00:00.000 # Error writing to the AOF file: No space left on device'
+        - '20:C 05 Jan 2026 10:00:00.000 # Failed opening the temp RDB file temp-20.rdb (in server root dir /data) for saving: No space left on device'
+        - '1:M 05 Jan 2026 10:00:00.000 # Short write while writing to the AOF file: (nwritten=10, expected=90)'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/save-not-permitted
+    title: 'Redis cannot write to its data folder'
+    severity: error
+    match:
+      - 'for saving: Permission denied'
+      - 'for saving: Read-only file system'
+      - 'Can''t open the append-only file{}Permission denied'
+      - 'Can''t open or create append-only dir {path:path}: {why}'
+      - 'Can''t chdir to ''{path}'': {why}'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '20:C 05 Jan 2026 10:00:00.000 # Failed opening the temp RDB file temp-20.rdb (in server root dir /data) for saving: Permission denied'
+        - '20:C 05 Jan 2026 10:00:00.000 # Failed opening the temp RDB file temp-20.rdb (in server root dir /data) for saving: Read-only file system'
+        - '1:M 05 Jan 2026 10:00:00.000 # Can''t open the append-only file: Permission denied'
+        - '1:M 05 Jan 2026 10:00:00.000 # Can''t open or create append-only dir appendonlydir: Permission denied'
+        - '*** FATAL CONFIG FILE ERROR (Redis 7.0.15) *** Can''t chdir to ''/data'': Permission denied'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/saved
+    title: 'Redis saved its data'
+    severity: info
+    match:
+      - 'Background saving terminated with success'
+      - 'DB saved on disk'
+    ends: ['redis/background-save-failed', 'redis/save-no-space', 'redis/save-not-permitted']
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving terminated with success'
+        - '1:M 05 Jan 2026 10:00:00.000 * DB saved on disk'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/saves-into-system-folder
+    title: 'Redis was told to save to a system folder'
+    severity: error
+    match:
+      - 'in server root dir /etc{}) for saving'
+      - 'in server root dir /var/spool{}) for saving'
+      - 'in server root dir /root{}) for saving'
+      - 'in server root dir /home{}) for saving'
+      - 'in server root dir /usr{}) for saving'
+      - 'in server root dir /var/www{}) for saving'
+    also: [redis/save-not-permitted, redis/save-no-space]
+    proves: >-
+      Someone changed its data folder at run time. Attackers do this to install cron jobs and SSH keys
+      through an open Redis.
+    source: 'redis/redis src/rdb.c, and a public report'
+    examples:
+      match:
+        - '27:C 15 Feb 2020 11:14:51.066 # Failed opening the RDB file dump.rdb (in server root dir /etc/crontabs) for saving: Permission denied'
+        - '27:C 15 Feb 2020 11:14:51.066 # Failed opening the RDB file root (in server root dir /var/spool/cron) for saving: Permission denied'
+      no-match:
+        - '20:C 05 Jan 2026 10:00:00.000 # Failed opening the temp RDB file temp-20.rdb (in server root dir /data) for saving: Permission denied'
+
+  - id: redis/shut-down
+    title: 'Redis was asked to stop'
+    severity: neutral
+    match:
+      - 'Received SIGTERM scheduling shutdown'
+      - 'User requested shutdown'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:signal-handler (1767607200) Received SIGTERM scheduling shutdown...'
+        - '1:M 05 Jan 2026 10:00:00.000 # User requested shutdown...'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/snapshot-corrupt
+    title: 'The snapshot of Redis cannot be read'
+    severity: error
+    match:
+      - 'Short read or OOM loading DB'
+      - match: 'Wrong signature trying to load DB from file'
+        class: data-damaged
+        object: dump.rdb
+        meaning: 'The saved data file is no Redis file: it is damaged or was replaced by something else.'
+        fix: Put a backup of dump.rdb in its place. If the port was open to the internet without a password, treat the machine as attacked.
+        source: redis/redis src/rdb.c
+      - 'Fatal error loading the DB'
+      - 'Wrong RDB checksum'
+    unless:
+      - 'Can''t handle RDB format'
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # Short read or OOM loading DB. Unrecoverable error, aborting now.'
+        - '1:M 05 Jan 2026 10:00:00.000 # Wrong signature trying to load DB from file'
+        - '1:M 05 Jan 2026 10:00:00.000 # Fatal error loading the DB, check server logs. Exiting.'
+        - '1:M 05 Jan 2026 10:00:00.000 # Wrong RDB checksum expected: (12) but got (13). Aborting now.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+
+  - id: redis/starting
+    title: 'Redis starts'
+    severity: neutral
+    match:
+      - 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo'
+      - '# Redis version={version}, bits={bits:int}, commit='
+      - '# Configuration loaded$'
+      - '# Server initialized$'
+    proves: 'A Redis process starts; it writes these lines as warnings each time.'
+    proves-not: 'That anything is wrong.'
+    source: 'redis/redis src/server.c @7.0, and recordings of 7.0'
+    examples:
+      match:
+        - '1:C 05 Jan 2026 10:00:00.000 # oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo'
+        - '1:C 05 Jan 2026 10:00:00.000 # Redis version=7.0.15, bits=64, commit=00000000, modified=0, pid=1, just started'
+        - '1:C 05 Jan 2026 10:00:00.000 # Configuration loaded'
+        - '1:M 05 Jan 2026 10:00:00.000 # Server initialized'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
+        - 'Configuration loaded from /etc/app.conf'
+        - '1:M 05 Jan 2026 10:00:00.000 # Server initialized too late'
+
+  - id: redis/writes-refused
+    title: 'Redis refuses writes because it cannot save to disk'
+    severity: error
+    match:
+      - match: 'MISCONF Redis is configured to save RDB snapshots'
+        class: disk-full
+        object: stop-writes-on-bgsave-error
+        meaning: 'Writes are refused because the last snapshot failed: no space, no rights, or no memory for the fork.'
+        fix: Look in the server log for the reason of the failed save and repair that; switching the option off only hides it.
+        source: redis/redis src/script.c @4f8cdc2a
+      - 'MISCONF Errors writing to the AOF file'
+    also: [app/no-space]
+    source: 'redis/redis src, and recordings of 7.0'
+    examples:
+      match:
+        - 'redis.exceptions.ResponseError: MISCONF Redis is configured to save RDB snapshots, but it''s currently unable to persist to disk.'
+        - 'MISCONF Errors writing to the AOF file: No space left on device'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'

@@ -1,54 +1,57 @@
 product: registry
 images: [registry, distribution/distribution, docker.io/library/registry]
-ready:
-  - 'listening on'
-refuses:
-  - says: 'configuration error: {cause}'
-    class: setting-invalid
-    means: The configuration is missing or has an error; 3.0 looks in another path than 2.8.
-    fix: Mount it at /etc/distribution/config.yml for 3, /etc/docker/registry/config.yml for 2.
-    source: distribution/distribution registry/registry.go @0d6b721d
-  - says: 'must provide exactly one storage type. Provided:'
-    class: setting-invalid
-    object: storage
-    means: Two kinds of storage are set, often one by variable and one by file.
-    fix: Keep one; REGISTRY_STORAGE replaces the section.
-    source: distribution/distribution configuration/configuration.go @0d6b721d
-  - says: 'filesystem: mkdir {path}: permission denied'
-    class: path-not-permitted
-    object: /var/lib/registry
-    means: Images cannot be stored; clients see an unknown error.
-    fix: Check that the user of the container may write to {path}.
-    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
-  - says: 'The operation is unsupported.'
-    class: refused-by-policy
-    object: REGISTRY_STORAGE_DELETE_ENABLED
-    means: Deleting is off.
-    fix: If a client tried to delete and shall be able to, set REGISTRY_STORAGE_DELETE_ENABLED=true.
-    source: distribution/distribution registry/api/errcode/register.go @0d6b721d
-  - says: 'http: server gave HTTP response to HTTPS client'
-    class: protocol-mismatch
-    object: https
-    means: The Docker engine wants TLS from any registry but localhost.
-    fix: Give it a certificate. In a trusted network, insecure-registries on each engine works too, but images then travel unencrypted.
-    source: tailscale/go src/net/http/client.go @32975027
-  - says: 'tls: failed to find any PEM data in certificate input'
-    class: tls
-    means: The certificate file is empty or of another kind.
-    fix: Mount a PEM file with the whole chain.
-    source: tailscale/go src/crypto/tls/tls.go @32975027
-  - says: 'listen tcp {address}: bind: address already in use'
-    class: port-taken
-    object: '5000'
-    means: The port is in use; on macOS by AirPlay.
-    fix: Publish another port.
-    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
-harmless:
-  - says: 'No HTTP secret provided - generated random secret.'
-    why: Only matters with more than one registry behind a balancer.
-  - says: 'redis not configured'
-    why: Ordinary.
-  - says: 'error authorizing context: basic authentication challenge for realm {}: invalid authorization credential'
-    why: Each docker login begins with a request without a password.
 data:
   - {path: /var/lib/registry}
+rules:
+  - match: 'listening on'
+    role: ready
+    any-program: true
+  - match: 'configuration error: {cause}'
+    class: setting-invalid
+    meaning: The configuration is missing or has an error; 3.0 looks in another path than 2.8.
+    fix: Mount it at /etc/distribution/config.yml for 3, /etc/docker/registry/config.yml for 2.
+    source: distribution/distribution registry/registry.go @0d6b721d
+  - match: 'must provide exactly one storage type. Provided:'
+    class: setting-invalid
+    object: storage
+    meaning: Two kinds of storage are set, often one by variable and one by file.
+    fix: Keep one; REGISTRY_STORAGE replaces the section.
+    source: distribution/distribution configuration/configuration.go @0d6b721d
+  - match: 'filesystem: mkdir {path}: permission denied'
+    class: path-not-permitted
+    object: /var/lib/registry
+    meaning: Images cannot be stored; clients see an unknown error.
+    fix: Check that the user of the container may write to {path}.
+    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
+  - match: 'The operation is unsupported.'
+    class: refused-by-policy
+    object: REGISTRY_STORAGE_DELETE_ENABLED
+    meaning: Deleting is off.
+    fix: If a client tried to delete and shall be able to, set REGISTRY_STORAGE_DELETE_ENABLED=true.
+    source: distribution/distribution registry/api/errcode/register.go @0d6b721d
+  - match: 'http: server gave HTTP response to HTTPS client'
+    class: protocol-mismatch
+    object: https
+    meaning: The Docker engine wants TLS from any registry but localhost.
+    fix: Give it a certificate. In a trusted network, insecure-registries on each engine works too, but images then travel unencrypted.
+    source: tailscale/go src/net/http/client.go @32975027
+  - match: 'tls: failed to find any PEM data in certificate input'
+    class: tls
+    meaning: The certificate file is empty or of another kind.
+    fix: Mount a PEM file with the whole chain.
+    source: tailscale/go src/crypto/tls/tls.go @32975027
+  - match: 'listen tcp {address}: bind: address already in use'
+    class: port-taken
+    object: '5000'
+    meaning: The port is in use; on macOS by AirPlay.
+    fix: Publish another port.
+    source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
+  - match: 'No HTTP secret provided - generated random secret.'
+    role: noise
+    meaning: Only matters with more than one registry behind a balancer.
+  - match: 'redis not configured'
+    role: noise
+    meaning: Ordinary.
+  - match: 'error authorizing context: basic authentication challenge for realm {}: invalid authorization credential'
+    role: noise
+    meaning: Each docker login begins with a request without a password.

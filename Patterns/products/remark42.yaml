@@ -1,49 +1,52 @@
 product: remark42
 images: [umputun/remark42, ghcr.io/umputun/remark42]
-ready:
-  - 'activate http rest server on'
-  - 'activate https server in'
-refuses:
-  - says: "/srv/var doesn't exist, which means that state of the application"
-    class: file-missing
-    object: '/srv/var'
-    means: The folder for comments is not mounted, so it stops.
-    fix: Mount a volume or folder at /srv/var.
-    source: umputun/remark42 docker-init.sh @4793c1cd
-  - says:
-      - 'invalid remark42 url {url}'
-      - "can't parse Remark42 URL"
-    class: setting-invalid
-    object: REMARK_URL
-    means: 'The public address is missing or has no https:// in front.'
-    fix: 'Set REMARK_URL=https://comments.example.com, without a slash at the end.'
-    source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
-  - says:
-      - 'failed to create bolt store: {cause}'
-      - 'failed to make data store engine: {cause}'
-    class: path-not-permitted
-    object: '/srv/var'
-    means: 'The database file cannot be opened: rights, or another container has it open.'
-    fix: 'Let only one container use the folder. If the reason is permission denied, give it to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R app:app /srv/var`'
-    source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
-  - says: "the required flag `--secret' was not specified"
-    class: setting-missing
-    object: SECRET
-    means: There is no key for the logins.
-    fix: Set SECRET to a long random text and keep it.
-    source: umputun/remark42 backend/vendor/github.com/jessevdk/go-flags/parser.go @4793c1cd
-  - says: 'custom oauth provider configuration is incomplete, missing: {settings}'
-    class: setting-missing
-    object: AUTH_CUSTOM
-    means: The own login provider is set up in part.
-    fix: Set what the line names, or none of it.
-    source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
-harmless:
-  - says: 'no auth providers defined'
-    why: It serves; nobody can write before a login such as AUTH_ANON is set.
-  - says: '--trusted-proxy not set: forwarding headers are trusted from any client'
-    why: A hint on safety.
-  - says: '/srv/var ownership change failed, if application will fail that might be the reason'
-    why: Harmless where the user can write.
 data:
   - {path: /srv/var}
+rules:
+  - role: ready
+    match:
+      - 'activate http rest server on'
+      - 'activate https server in'
+  - match: "/srv/var doesn't exist, which means that state of the application"
+    class: file-missing
+    object: '/srv/var'
+    meaning: The folder for comments is not mounted, so it stops.
+    fix: Mount a volume or folder at /srv/var.
+    source: umputun/remark42 docker-init.sh @4793c1cd
+  - class: setting-invalid
+    match:
+      - 'invalid remark42 url {url}'
+      - "can't parse Remark42 URL"
+    object: REMARK_URL
+    meaning: 'The public address is missing or has no https:// in front.'
+    fix: 'Set REMARK_URL=https://comments.example.com, without a slash at the end.'
+    source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
+  - class: path-not-permitted
+    match:
+      - 'failed to create bolt store: {cause}'
+      - 'failed to make data store engine: {cause}'
+    object: '/srv/var'
+    meaning: 'The database file cannot be opened: rights, or another container has it open.'
+    fix: 'Let only one container use the folder. If the reason is permission denied, give it to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R app:app /srv/var`'
+    source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
+  - match: "the required flag `--secret' was not specified"
+    class: setting-missing
+    object: SECRET
+    meaning: There is no key for the logins.
+    fix: Set SECRET to a long random text and keep it.
+    source: umputun/remark42 backend/vendor/github.com/jessevdk/go-flags/parser.go @4793c1cd
+  - match: 'custom oauth provider configuration is incomplete, missing: {settings}'
+    class: setting-missing
+    object: AUTH_CUSTOM
+    meaning: The own login provider is set up in part.
+    fix: Set what the line names, or none of it.
+    source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
+  - match: 'no auth providers defined'
+    role: noise
+    meaning: It serves; nobody can write before a login such as AUTH_ANON is set.
+  - match: '--trusted-proxy not set: forwarding headers are trusted from any client'
+    role: noise
+    meaning: A hint on safety.
+  - match: '/srv/var ownership change failed, if application will fail that might be the reason'
+    role: noise
+    meaning: Harmless where the user can write.

@@ -1,32 +1,33 @@
 product: rocketchat
 images: [registry.rocket.chat/rocketchat/rocket.chat, rocket.chat, rocketchat/rocket.chat]
-ready:
-  - 'SERVER RUNNING'
-refuses:
-  - says: 'OPLOG / REPLICASET IS REQUIRED TO RUN ROCKET.CHAT, MORE INFORMATION AT:'
-    class: cluster-membership
-    object: rs0
-    means: MongoDB runs alone and not as a replica set.
-    fix: Start mongod with --replSet rs0, run rs.initiate() once, and add ?replicaSet=rs0 to MONGO_URL.
-    source: RocketChat/Rocket.Chat apps/meteor/server/startup/serverRunning.js @08bd686f9c5d
-  - says: 'YOUR CURRENT MONGODB VERSION IS NOT SUPPORTED,'
-    class: protocol-mismatch
-    means: MongoDB is too old.
-    fix: Raise MongoDB one major version at a time, with setFeatureCompatibilityVersion in between.
-    source: RocketChat/Rocket.Chat apps/meteor/server/startup/serverRunning.js @08bd686f9c5d
-  - says: 'YOUR CURRENT NODEJS VERSION IS NOT SUPPORTED,'
-    class: protocol-mismatch
-    means: 'Only in own builds: the Node.js version does not fit.'
-    fix: Use the official image.
-    source: RocketChat/Rocket.Chat apps/meteor/server/startup/serverRunning.js @08bd686f9c5d
-  - says: 'MongoServerSelectionError: getaddrinfo ENOTFOUND {host}'
-    class: name-not-resolved
-    object: MONGO_URL
-    means: The MongoDB host is not found; with a replica set also when the member's name is unknown outside the database container.
-    fix: Use the service name in MONGO_URL and in the replica set's member list.
-    source: mongodb/node-mongodb-native src/error.ts @bb35ded18a
-harmless:
-  - says: 'YOUR CURRENT MONGODB VERSION ({}) IS DEPRECATED.'
-    why: It still runs; plan the upgrade.
 data:
   - {path: /app/uploads}
+rules:
+  - match: 'SERVER RUNNING'
+    role: ready
+    any-program: true
+  - match: 'OPLOG / REPLICASET IS REQUIRED TO RUN ROCKET.CHAT, MORE INFORMATION AT:'
+    class: cluster-membership
+    object: rs0
+    meaning: MongoDB runs alone and not as a replica set.
+    fix: Start mongod with --replSet rs0, run rs.initiate() once, and add ?replicaSet=rs0 to MONGO_URL.
+    source: RocketChat/Rocket.Chat apps/meteor/server/startup/serverRunning.js @08bd686f9c5d
+  - match: 'YOUR CURRENT MONGODB VERSION IS NOT SUPPORTED,'
+    class: protocol-mismatch
+    meaning: MongoDB is too old.
+    fix: Raise MongoDB one major version at a time, with setFeatureCompatibilityVersion in between.
+    source: RocketChat/Rocket.Chat apps/meteor/server/startup/serverRunning.js @08bd686f9c5d
+  - match: 'YOUR CURRENT NODEJS VERSION IS NOT SUPPORTED,'
+    class: protocol-mismatch
+    meaning: 'Only in own builds: the Node.js version does not fit.'
+    fix: Use the official image.
+    source: RocketChat/Rocket.Chat apps/meteor/server/startup/serverRunning.js @08bd686f9c5d
+  - match: 'MongoServerSelectionError: getaddrinfo ENOTFOUND {host}'
+    class: name-not-resolved
+    object: MONGO_URL
+    meaning: The MongoDB host is not found; with a replica set also when the member's name is unknown outside the database container.
+    fix: Use the service name in MONGO_URL and in the replica set's member list.
+    source: mongodb/node-mongodb-native src/error.ts @bb35ded18a
+  - match: 'YOUR CURRENT MONGODB VERSION ({}) IS DEPRECATED.'
+    role: noise
+    meaning: It still runs; plan the upgrade.

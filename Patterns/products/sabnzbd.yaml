@@ -1,13 +1,13 @@
 product: sabnzbd
 images: [lscr.io/linuxserver/sabnzbd, linuxserver/sabnzbd, ghcr.io/hotio/sabnzbd]
-ready:
-  - 'Serving on http'
-refuses:
-  - says: 'Refused connection with hostname "{host}" from:'
-    class: refused-by-policy
-    object: '{host}'
-    means: The page is opened under a name that is not allowed.
-    fix: If {host} is a name of your server, add it to host_whitelist in /config/sabnzbd.ini and restart.
-    source: sabnzbd/sabnzbd @5f933ddc
 data:
   - {path: /config, note: PUID}
+rules:
+  - match: 'Serving on http'
+    role: ready
+  - match: 'Refused connection with hostname "{host}" from:'
+    class: refused-by-policy
+    object: '{host}'
+    meaning: The page is opened under a name that is not allowed.
+    fix: If {host} is a name of your server, add it to host_whitelist in /config/sabnzbd.ini and restart.
+    source: sabnzbd/sabnzbd @5f933ddc

@@ -1,17 +1,17 @@
 product: schema-registry
 images: [confluentinc/cp-schema-registry]
-ready:
-  - 'Server started, listening for requests'
-refuses:
-  - says: 'Timed out trying to create or validate schema topic configuration'
+rules:
+  - match: 'Server started, listening for requests'
+    role: ready
+  - match: 'Timed out trying to create or validate schema topic configuration'
     class: connection-refused
     object: SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS
-    means: Kafka does not answer, or names an address that this container cannot reach.
+    meaning: Kafka does not answer, or names an address that this container cannot reach.
     fix: Set SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS to the inner listener of Kafka, for instance PLAINTEXT://kafka:29092.
     source: confluentinc/schema-registry core/src/main/java/io/confluent/kafka/schemaregistry @794611bd
-  - says: 'Failed trying to create or validate schema topic configuration'
+  - match: 'Failed trying to create or validate schema topic configuration'
     class: connection-refused
     object: _schemas
-    means: The topic for the schemas cannot be made; the next lines say why.
+    meaning: The topic for the schemas cannot be made; the next lines say why.
     fix: With one broker, set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 on Kafka.
     source: confluentinc/schema-registry core/src/main/java/io/confluent/kafka/schemaregistry @794611bd

@@ -1,40 +1,40 @@
 product: scylladb
 images: [scylladb/scylla, scylladb/scylla-enterprise]
-ready:
-  - 'initialization completed.'
-refuses:
-  - says: 'MiB per shard; this is below the recommended minimum of 1 GiB/shard; terminating.'
-    class: out-of-memory
-    object: '--smp'
-    means: It has too little memory for the number of processors that it uses.
-    fix: Add --smp 1 --memory 1G to the command, or --developer-mode 1 on a test machine.
-    source: scylladb/scylladb main.cc @f4a4091c
-  - says: 'NOFILE rlimit too low (recommended setting {recommended}, minimum setting {minimum}; refusing to start.'
-    class: limit-reached
-    object: ulimits
-    means: Too few files may be open.
-    fix: 'Set ulimits: nofile: 200000 for the service.'
-    source: scylladb/scylladb main.cc @f4a4091c
-  - says: 'If rpc_address is set to a wildcard address {address}, then you must set broadcast_rpc_address'
-    class: setting-invalid
-    object: '--broadcast-rpc-address'
-    means: Clients must be told an address of this node.
-    fix: Add --broadcast-rpc-address with the address of the node.
-    source: scylladb/scylladb main.cc @f4a4091c
-  - says: "Bad configuration: invalid value in 'seeds': '{seed}': {cause}"
-    class: setting-invalid
-    object: '--seeds'
-    means: The first node cannot be found under this name.
-    fix: Give the service name of a node that runs.
-    source: scylladb/scylladb init.cc @f4a4091c
-  - says: 'Could not read configuration file {file}: {cause}'
-    class: file-missing
-    object: '{file}'
-    means: The mounted configuration cannot be read.
-    fix: 'Mount the file itself at {file}, and give read rights.'
-    source: scylladb/scylladb main.cc @f4a4091c
-harmless:
-  - says: 'continuing since running in developer mode'
-    why: Fine on a test machine.
 data:
   - {path: /var/lib/scylla}
+rules:
+  - match: 'initialization completed.'
+    role: ready
+  - match: 'MiB per shard; this is below the recommended minimum of 1 GiB/shard; terminating.'
+    class: out-of-memory
+    object: '--smp'
+    meaning: It has too little memory for the number of processors that it uses.
+    fix: Add --smp 1 --memory 1G to the command, or --developer-mode 1 on a test machine.
+    source: scylladb/scylladb main.cc @f4a4091c
+  - match: 'NOFILE rlimit too low (recommended setting {recommended}, minimum setting {minimum}; refusing to start.'
+    class: limit-reached
+    object: ulimits
+    meaning: Too few files may be open.
+    fix: 'Set ulimits: nofile: 200000 for the service.'
+    source: scylladb/scylladb main.cc @f4a4091c
+  - match: 'If rpc_address is set to a wildcard address {address}, then you must set broadcast_rpc_address'
+    class: setting-invalid
+    object: '--broadcast-rpc-address'
+    meaning: Clients must be told an address of this node.
+    fix: Add --broadcast-rpc-address with the address of the node.
+    source: scylladb/scylladb main.cc @f4a4091c
+  - match: "Bad configuration: invalid value in 'seeds': '{seed}': {cause}"
+    class: setting-invalid
+    object: '--seeds'
+    meaning: The first node cannot be found under this name.
+    fix: Give the service name of a node that runs.
+    source: scylladb/scylladb init.cc @f4a4091c
+  - match: 'Could not read configuration file {file}: {cause}'
+    class: file-missing
+    object: '{file}'
+    meaning: The mounted configuration cannot be read.
+    fix: 'Mount the file itself at {file}, and give read rights.'
+    source: scylladb/scylladb main.cc @f4a4091c
+  - match: 'continuing since running in developer mode'
+    role: noise
+    meaning: Fine on a test machine.

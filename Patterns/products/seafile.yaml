@@ -1,36 +1,36 @@
 product: seafile
 images: [seafileltd/seafile-mc, seafileltd/seafile-pro-mc, seafileltd/seafile, docker.seafile.top/seafileltd/seafile-pro-mc, ggogel/seafile-server]
-ready:
-  - 'seafile server is running now.'
-refuses:
-  - says: 'waiting for mysql server to be ready: {cause}'
-    class: connection-refused
-    object: DB_HOST
-    means: It waits for MySQL or MariaDB and says why it cannot log in.
-    fix: Set DB_HOST to the service name; after the first start the password in /shared/seafile/conf/seafile.conf counts, not the one of the compose file.
-    source: haiwen/seafile-docker scripts/scripts_11.0/utils.py @7ab3682f
-  - says:
-      - 'Failed to connect to mysql database {database}: {cause}'
-      - 'Failed to check mysql user {user}@{host}: {cause}'
-    class: wrong-credentials
-    object: '{user}'
-    means: The database refuses the account at the setup.
-    fix: Give the root password that the database was first made with.
-    source: haiwen/seafile-docker scripts/scripts_11.0/setup-seafile-mysql.py @7ab3682f
-  - says: 'Using root is not allowed for security reasons. Please specify a different database user.'
-    class: setting-invalid
-    object: DB_USER
-    means: The account of Seafile in the database may not be root.
-    fix: Set SEAFILE_MYSQL_DB_USER to another name.
-    source: haiwen/seafile-docker scripts/scripts_11.0/setup-seafile-mysql.py @7ab3682f
-  - says: 'You should set CLUSTER_INIT_MODE to true in .env at first time running the image.'
-    class: setting-missing
-    object: CLUSTER_INIT_MODE
-    means: A cluster has no configuration yet.
-    fix: Mount the folder with the existing configuration. Only for a new cluster, set CLUSTER_INIT_MODE=true for one start, then remove it.
-    source: haiwen/seafile-docker scripts @7ab3682f
-harmless:
-  - says: 'Skip running setup-seafile-mysql.py because there is existing seafile-data folder.'
-    why: The ordinary start with data.
 data:
   - {path: /shared}
+rules:
+  - match: 'seafile server is running now.'
+    role: ready
+  - match: 'waiting for mysql server to be ready: {cause}'
+    class: connection-refused
+    object: DB_HOST
+    meaning: It waits for MySQL or MariaDB and says why it cannot log in.
+    fix: Set DB_HOST to the service name; after the first start the password in /shared/seafile/conf/seafile.conf counts, not the one of the compose file.
+    source: haiwen/seafile-docker scripts/scripts_11.0/utils.py @7ab3682f
+  - class: wrong-credentials
+    match:
+      - 'Failed to connect to mysql database {database}: {cause}'
+      - 'Failed to check mysql user {user}@{host}: {cause}'
+    object: '{user}'
+    meaning: The database refuses the account at the setup.
+    fix: Give the root password that the database was first made with.
+    source: haiwen/seafile-docker scripts/scripts_11.0/setup-seafile-mysql.py @7ab3682f
+  - match: 'Using root is not allowed for security reasons. Please specify a different database user.'
+    class: setting-invalid
+    object: DB_USER
+    meaning: The account of Seafile in the database may not be root.
+    fix: Set SEAFILE_MYSQL_DB_USER to another name.
+    source: haiwen/seafile-docker scripts/scripts_11.0/setup-seafile-mysql.py @7ab3682f
+  - match: 'You should set CLUSTER_INIT_MODE to true in .env at first time running the image.'
+    class: setting-missing
+    object: CLUSTER_INIT_MODE
+    meaning: A cluster has no configuration yet.
+    fix: Mount the folder with the existing configuration. Only for a new cluster, set CLUSTER_INIT_MODE=true for one start, then remove it.
+    source: haiwen/seafile-docker scripts @7ab3682f
+  - match: 'Skip running setup-seafile-mysql.py because there is existing seafile-data folder.'
+    role: noise
+    meaning: The ordinary start with data.

@@ -1,48 +1,49 @@
 product: semaphore
 images: [semaphoreui/semaphore, ansiblesemaphore/semaphore, public.ecr.aws/semaphore/pro/server]
-ready:
-  - 'Server is running'
-refuses:
-  - says: 'Could not connect to database server. Exiting.'
-    class: connection-refused
-    object: SEMAPHORE_DB_HOST
-    means: "Nothing answered at the database's address for half a minute."
-    fix: Set SEMAPHORE_DB_HOST to the service name of the database, and SEMAPHORE_DB_PORT to its port in the container.
-    source: semaphoreui/semaphore deployment/docker/server/server-wrapper @d4a27137
-  - says:
-      - 'Unknown database dialect: {dialect}'
-      - 'Unsupported database dialect: {dialect}'
-    class: setting-invalid
-    object: SEMAPHORE_DB_DIALECT
-    means: The kind of database has a name that it does not know.
-    fix: Set SEMAPHORE_DB_DIALECT to postgres, mysql, bolt or, in new versions, sqlite.
-    source: semaphoreui/semaphore deployment/docker/server/server-wrapper @d4a27137
-  - says: 'cannot decrypt access key, perhaps encryption key was changed'
-    class: wrong-credentials
-    object: SEMAPHORE_ACCESS_KEY_ENCRYPTION
-    means: The stored keys were written with another encryption key.
-    fix: Set SEMAPHORE_ACCESS_KEY_ENCRYPTION back to the earlier value; it also stands in the old config.json.
-    source: semaphoreui/semaphore db/AccessKey.go @d4a27137
-  - says:
-      - "Can't create Semaphore data path {path}."
-      - "Can't create Semaphore config path {path}."
-      - "Can't create Semaphore tmp path {path}."
-    class: path-not-permitted
-    object: SEMAPHORE_DB_PATH
-    means: A mounted folder does not let the user of the image, 1001, write.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1001:0 /var/lib/semaphore`'
-    source: semaphoreui/semaphore deployment/docker/server/server-wrapper @d4a27137
-  - says: 'Can not read configuration'
-    class: file-missing
-    object: config.json
-    means: There is no configuration file where it looks.
-    fix: "Mount /etc/semaphore as a volume, or let the image's own command make the file."
-    source: semaphoreui/semaphore db/factory/store.go @d4a27137
-  - says: 'database configuration not found'
-    class: setting-missing
-    means: The configuration names no database.
-    fix: Set SEMAPHORE_DB_DIALECT and the settings that belong to it.
-    source: semaphoreui/semaphore util/config.go @d4a27137
 data:
   - {path: /var/lib/semaphore, uid: 1001, note: 'the database of bolt and sqlite'}
   - {path: /etc/semaphore, uid: 1001, note: 'config.json with the encryption keys'}
+rules:
+  - match: 'Server is running'
+    role: ready
+    any-program: true
+  - match: 'Could not connect to database server. Exiting.'
+    class: connection-refused
+    object: SEMAPHORE_DB_HOST
+    meaning: "Nothing answered at the database's address for half a minute."
+    fix: Set SEMAPHORE_DB_HOST to the service name of the database, and SEMAPHORE_DB_PORT to its port in the container.
+    source: semaphoreui/semaphore deployment/docker/server/server-wrapper @d4a27137
+  - class: setting-invalid
+    match:
+      - 'Unknown database dialect: {dialect}'
+      - 'Unsupported database dialect: {dialect}'
+    object: SEMAPHORE_DB_DIALECT
+    meaning: The kind of database has a name that it does not know.
+    fix: Set SEMAPHORE_DB_DIALECT to postgres, mysql, bolt or, in new versions, sqlite.
+    source: semaphoreui/semaphore deployment/docker/server/server-wrapper @d4a27137
+  - match: 'cannot decrypt access key, perhaps encryption key was changed'
+    class: wrong-credentials
+    object: SEMAPHORE_ACCESS_KEY_ENCRYPTION
+    meaning: The stored keys were written with another encryption key.
+    fix: Set SEMAPHORE_ACCESS_KEY_ENCRYPTION back to the earlier value; it also stands in the old config.json.
+    source: semaphoreui/semaphore db/AccessKey.go @d4a27137
+  - class: path-not-permitted
+    match:
+      - "Can't create Semaphore data path {path}."
+      - "Can't create Semaphore config path {path}."
+      - "Can't create Semaphore tmp path {path}."
+    object: SEMAPHORE_DB_PATH
+    meaning: A mounted folder does not let the user of the image, 1001, write.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1001:0 /var/lib/semaphore`'
+    source: semaphoreui/semaphore deployment/docker/server/server-wrapper @d4a27137
+  - match: 'Can not read configuration'
+    class: file-missing
+    object: config.json
+    meaning: There is no configuration file where it looks.
+    fix: "Mount /etc/semaphore as a volume, or let the image's own command make the file."
+    source: semaphoreui/semaphore db/factory/store.go @d4a27137
+  - match: 'database configuration not found'
+    class: setting-missing
+    meaning: The configuration names no database.
+    fix: Set SEMAPHORE_DB_DIALECT and the settings that belong to it.
+    source: semaphoreui/semaphore util/config.go @d4a27137

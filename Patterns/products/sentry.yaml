@@ -1,56 +1,56 @@
 product: sentry
 images: [getsentry/sentry, ghcr.io/getsentry/sentry]
-ready:
-  - "You're all done! Run the following command to get Sentry running:"
-refuses:
-  - says: 'FAIL: Required minimum RAM available to Docker is {needed} MB, found {found} MB'
+rules:
+  - match: "You're all done! Run the following command to get Sentry running:"
+    role: ready
+  - match: 'FAIL: Required minimum RAM available to Docker is {needed} MB, found {found} MB'
     class: out-of-memory
     object: '{found}'
-    means: The machine has too little memory for the whole set.
+    meaning: The machine has too little memory for the whole set.
     fix: Give more memory, or set COMPOSE_PROFILES to errors-only.
     source: getsentry/self-hosted install/check-minimum-requirements.sh @89a143f8
-  - says: 'FAIL: Required minimum CPU cores available to Docker is {needed}, found {found}'
+  - match: 'FAIL: Required minimum CPU cores available to Docker is {needed}, found {found}'
     class: limit-reached
     object: '{found}'
-    means: Too few processors.
+    meaning: Too few processors.
     fix: Give more.
     source: getsentry/self-hosted install/check-minimum-requirements.sh @89a143f8
-  - says: 'The CPU your machine is running on does not support the SSE 4.2 instruction set'
+  - match: 'The CPU your machine is running on does not support the SSE 4.2 instruction set'
     class: wrong-platform
     object: SSE 4.2
-    means: ClickHouse cannot run on this (virtual) processor.
+    meaning: ClickHouse cannot run on this (virtual) processor.
     fix: Give the virtual machine the host's processor type.
     source: getsentry/self-hosted install/check-minimum-requirements.sh @89a143f8
-  - says: 'FAIL: Expected minimum docker version to be {needed} but found {found}'
+  - match: 'FAIL: Expected minimum docker version to be {needed} but found {found}'
     class: engine
     object: '{found}'
-    means: Docker is too old.
+    meaning: Docker is too old.
     fix: Upgrade it.
     source: getsentry/self-hosted install/check-minimum-requirements.sh @89a143f8
-  - says: 'FAIL: Expected minimum {compose} version to be {needed} but found {found}'
+  - match: 'FAIL: Expected minimum {compose} version to be {needed} but found {found}'
     class: engine
     object: '{found}'
-    means: Compose is too old.
+    meaning: Compose is too old.
     fix: Install the new plugin.
     source: getsentry/self-hosted install/check-minimum-requirements.sh @89a143f8
-  - says: 'Seems like you are not using the latest commit from the self-hosted repository.'
+  - match: 'Seems like you are not using the latest commit from the self-hosted repository.'
     class: data-version
     object: master
-    means: The folder is behind.
+    meaning: The folder is behind.
     fix: Use a release tag, or --skip-commit-check.
     source: getsentry/self-hosted install/check-latest-commit.sh @89a143f8
-  - says: "`system.secret-key` MUST be set. Use 'sentry config generate-secret-key' to get one."
+  - match: "`system.secret-key` MUST be set. Use 'sentry config generate-secret-key' to get one."
     class: setting-missing
     object: system.secret-key
-    means: The secret is missing.
+    meaning: The secret is missing.
     fix: Run install.sh, which makes it, or set it in config.yml.
     source: getsentry/sentry src/sentry/runner/initializer.py @002f48ad5d24
-  - says: 'PyMemcacheCache is no longer safe to use.'
+  - match: 'PyMemcacheCache is no longer safe to use.'
     class: setting-invalid
     object: sentry.conf.py
-    means: An old cache setting can stop the consumers.
+    meaning: An old cache setting can stop the consumers.
     fix: Let the installer change it, or replace the name by hand.
     source: getsentry/self-hosted install/check-memcached-backend.sh @89a143f8
-harmless:
-  - says: 'sentry/requirements.txt is deprecated, use sentry/enhance-image.sh'
-    why: Old way of adding packages.
+  - match: 'sentry/requirements.txt is deprecated, use sentry/enhance-image.sh'
+    role: noise
+    meaning: Old way of adding packages.

@@ -1,51 +1,51 @@
 product: sftpgo
 images: [drakkan/sftpgo, ghcr.io/drakkan/sftpgo]
-ready:
-  - 'server listener registered, address'
-refuses:
-  - says: 'error creating host key "{file}": {cause}'
+data:
+  - {path: /srv/sftpgo, uid: 1000, note: 'files of the users'}
+  - {path: /var/lib/sftpgo, uid: 1000, note: 'host keys and the SQLite database'}
+rules:
+  - match: 'server listener registered, address'
+    role: ready
+  - match: 'error creating host key "{file}": {cause}'
     class: path-not-permitted
     object: '/var/lib/sftpgo'
-    means: The home folder cannot be written, so it cannot keep its SSH keys.
+    meaning: The home folder cannot be written, so it cannot keep its SSH keys.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/sftpgo /srv/sftpgo`'
     source: drakkan/sftpgo internal/sftpd/server.go @42f7a4d4
-  - says: 'database schema version {version} is newer than the supported one: {supported}'
+  - match: 'database schema version {version} is newer than the supported one: {supported}'
     class: data-version
-    means: The database was written by a newer version.
+    meaning: The database was written by a newer version.
     fix: Use the newer image, or run sftpgo revertprovider with it first; copy the database before.
     source: drakkan/sftpgo internal/dataprovider/pgsql.go @42f7a4d4
-  - says: 'database query error, did you forgot to run the "initprovider" command?'
+  - match: 'database query error, did you forgot to run the "initprovider" command?'
     class: database-not-prepared
     object: initprovider
-    means: The tables are missing and are not made at the start.
+    meaning: The tables are missing and are not made at the start.
     fix: Run sftpgo initprovider once, or set SFTPGO_DATA_PROVIDER__UPDATE_MODE=0.
     source: drakkan/sftpgo internal/dataprovider/sqlcommon.go @42f7a4d4
-  - says: 'error initializing data provider: {cause}'
+  - match: 'error initializing data provider: {cause}'
     class: connection-refused
     object: SFTPGO_DATA_PROVIDER__HOST
-    means: The database cannot be opened.
+    meaning: The database cannot be opened.
     fix: Check SFTPGO_DATA_PROVIDER__HOST, name and password, and wait for the database.
     source: drakkan/sftpgo internal/service/service.go @42f7a4d4
-  - says: 'error parsing configuration file: {cause}'
+  - match: 'error parsing configuration file: {cause}'
     class: setting-invalid
     object: sftpgo.json
-    means: The configuration file is not valid.
+    meaning: The configuration file is not valid.
     fix: Correct what the line names.
     source: drakkan/sftpgo internal/config/config.go @42f7a4d4
-  - says:
+  - class: port-taken
+    match:
       - 'could not start SFTP server: {cause}'
       - 'could not start HTTP server: {cause}'
       - 'could not start FTP server: {cause}'
       - 'could not start WebDAV server: {cause}'
-    class: port-taken
-    means: One of the servers cannot listen.
+    meaning: One of the servers cannot listen.
     fix: Give it a free port above 1024, or correct its certificate if the line names one.
     source: drakkan/sftpgo internal/service/service.go @42f7a4d4
-  - says: 'unable to load initial data: {cause}'
+  - match: 'unable to load initial data: {cause}'
     class: file-missing
-    means: The file given for loading at the start is missing or not valid.
+    meaning: The file given for loading at the start is missing or not valid.
     fix: Correct SFTPGO_LOADDATA_FROM, or remove it after the first start.
     source: drakkan/sftpgo internal/service/service.go @42f7a4d4
-data:
-  - {path: /srv/sftpgo, uid: 1000, note: 'files of the users'}
-  - {path: /var/lib/sftpgo, uid: 1000, note: 'host keys and the SQLite database'}

@@ -1,32 +1,32 @@
 product: sidekiq
 images: [ruby]
-ready:
-  - 'Starting processing, hit Ctrl-C to stop'
-refuses:
-  - says: 'You are connected to Redis {version}, Sidekiq requires Redis 7.0.0 or greater'
+rules:
+  - match: 'Starting processing, hit Ctrl-C to stop'
+    role: ready
+  - match: 'You are connected to Redis {version}, Sidekiq requires Redis 7.0.0 or greater'
     class: protocol-mismatch
     object: '{version}'
-    means: The Redis server is too old.
+    meaning: The Redis server is too old.
     fix: Use a newer Redis tag; its data file is taken over.
     source: sidekiq/sidekiq lib/sidekiq/cli.rb @v8.1.7
-  - says: "Your Redis configuration uses the namespace '{name}' but this feature is no longer supported in Sidekiq 7+."
+  - match: "Your Redis configuration uses the namespace '{name}' but this feature is no longer supported in Sidekiq 7+."
     class: setting-invalid
     object: '{name}'
-    means: The namespace option was removed.
+    meaning: The namespace option was removed.
     fix: Use another Redis database number instead.
     source: sidekiq/sidekiq lib/sidekiq/redis_client_adapter.rb @v8.1.7
-  - says: 'REDIS_PROVIDER should be set to the name of the variable which contains the Redis URL, not a URL itself.'
+  - match: 'REDIS_PROVIDER should be set to the name of the variable which contains the Redis URL, not a URL itself.'
     class: setting-invalid
     object: REDIS_PROVIDER
-    means: The variable has an address instead of a name.
+    meaning: The variable has an address instead of a name.
     fix: Set REDIS_URL and take REDIS_PROVIDER away.
     source: sidekiq/sidekiq lib/sidekiq/redis_connection.rb @v8.1.7
-  - says: 'Please point Sidekiq to a Rails application or a Ruby file'
+  - match: 'Please point Sidekiq to a Rails application or a Ruby file'
     class: start-command-broken
     object: '-r'
-    means: The application is not found.
+    meaning: The application is not found.
     fix: Set working_dir or give -r.
     source: sidekiq/sidekiq lib/sidekiq/cli.rb @v8.1.7
-harmless:
-  - says: 'Upgrade to Sidekiq Pro for more features and support'
-    why: Advertisement.
+  - match: 'Upgrade to Sidekiq Pro for more features and support'
+    role: noise
+    meaning: Advertisement.

@@ -1,72 +1,73 @@
 product: sonarr
 images: [lscr.io/linuxserver/sonarr, linuxserver/sonarr, ghcr.io/hotio/sonarr]
-ready:
-  - 'Now listening on: http'
-  - 'Application started. Press Ctrl+C to shut down.'
-  - 'Application started'
-refuses:
-  - says: 'AppFolder {path} is not writable'
-    class: path-not-permitted
-    object: '{path}'
-    means: The user of PUID may not write to the config folder.
-    fix: Give the host folder to PUID:PGID.
-    source: Sonarr/Sonarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @49df353fa
-  - says: 'Cannot create AppFolder, Access to the path {path} is denied'
-    class: path-not-permitted
-    object: '{path}'
-    means: The config folder cannot be made or opened.
-    fix: Give the mounted folder to PUID:PGID.
-    source: Sonarr/Sonarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @49df353fa
-  - says: 'This can happen if another instance of Sonarr is already running another application is using the same port (default: 8989) or the user has insufficient permissions'
-    class: port-taken
-    object: '8989'
-    means: Port 8989 is already in use.
-    fix: With network_mode host or a shared VPN container, give each application its own port or stop the other one.
-    source: Sonarr/Sonarr src/NzbDrone.Console/ConsoleApp.cs @49df353fa
-  - says: '{file} is corrupt. Please delete the config file and Sonarr will recreate it.'
-    class: data-damaged
-    object: config.xml
-    means: The settings file was cut off, mostly by a full disk or a hard stop.
-    fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login, not the series.
-    source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
-  - says: '{file} is empty. Please delete the config file and Sonarr will recreate it.'
-    class: data-damaged
-    object: config.xml
-    means: The settings file has no content.
-    fix: Free the disk, then delete the empty file or put back the one of the backup.
-    source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
-  - says: 'Error creating main database{cause}'
-    class: data-damaged
-    object: sonarr.db
-    means: The database cannot be opened or migrated; the inner exception says whether it is locked, damaged or newer.
-    fix: Stop every other user of the file, keep it off network shares, and restore a backup if it is malformed.
-    source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
-  - says: 'Error creating log database'
-    class: data-damaged
-    object: logs.db
-    means: Only the log database cannot be opened.
-    fix: Check that /config is writable and has free space. Only if the exception says that logs.db is corrupt, move that file away; it holds old log lines.
-    source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
-  - says: 'Postgres MainDbConnectionString is set but LogDbConnectionString is not. Both must be set or neither.'
-    class: setting-missing
-    object: LogDbConnectionString
-    means: Only one of the two databases is configured.
-    fix: Set both.
-    source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/ConnectionStringFactory.cs @49df353fa
-  - says: 'Unable to write PID file {file}'
-    class: path-not-permitted
-    object: '{file}'
-    means: The config folder is read-only for the user.
-    fix: Give the folder to PUID:PGID.
-    source: Sonarr/Sonarr src/NzbDrone.Common/Processes/PidFileProvider.cs @49df353fa
-  - says: "Access to the path '{path}' is denied"
-    class: path-not-permitted
-    object: '{path}'
-    means: The folder belongs to another user.
-    fix: Set PUID and PGID to the owner of the folder on the host.
-    source: dotnet/runtime; linuxserver/docker-documentation docs/general/understanding-puid-and-pgid.md @002af3ee
-harmless:
-  - says: 'Non-recoverable failure, waiting for user intervention...'
-    why: Not the cause; it follows the fatal line and keeps the container alive.
 data:
   - {path: /config, note: 'uid: PUID'}
+rules:
+  - role: ready
+    match:
+      - 'Now listening on: http'
+      - 'Application started. Press Ctrl+C to shut down.'
+      - 'Application started'
+  - match: 'AppFolder {path} is not writable'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The user of PUID may not write to the config folder.
+    fix: Give the host folder to PUID:PGID.
+    source: Sonarr/Sonarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @49df353fa
+  - match: 'Cannot create AppFolder, Access to the path {path} is denied'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The config folder cannot be made or opened.
+    fix: Give the mounted folder to PUID:PGID.
+    source: Sonarr/Sonarr src/NzbDrone.Common/EnvironmentInfo/AppFolderFactory.cs @49df353fa
+  - match: 'This can happen if another instance of Sonarr is already running another application is using the same port (default: 8989) or the user has insufficient permissions'
+    class: port-taken
+    object: '8989'
+    meaning: Port 8989 is already in use.
+    fix: With network_mode host or a shared VPN container, give each application its own port or stop the other one.
+    source: Sonarr/Sonarr src/NzbDrone.Console/ConsoleApp.cs @49df353fa
+  - match: '{file} is corrupt. Please delete the config file and Sonarr will recreate it.'
+    class: data-damaged
+    object: config.xml
+    meaning: The settings file was cut off, mostly by a full disk or a hard stop.
+    fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login, not the series.
+    source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
+  - match: '{file} is empty. Please delete the config file and Sonarr will recreate it.'
+    class: data-damaged
+    object: config.xml
+    meaning: The settings file has no content.
+    fix: Free the disk, then delete the empty file or put back the one of the backup.
+    source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
+  - match: 'Error creating main database{cause}'
+    class: data-damaged
+    object: sonarr.db
+    meaning: The database cannot be opened or migrated; the inner exception says whether it is locked, damaged or newer.
+    fix: Stop every other user of the file, keep it off network shares, and restore a backup if it is malformed.
+    source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
+  - match: 'Error creating log database'
+    class: data-damaged
+    object: logs.db
+    meaning: Only the log database cannot be opened.
+    fix: Check that /config is writable and has free space. Only if the exception says that logs.db is corrupt, move that file away; it holds old log lines.
+    source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/DbFactory.cs @49df353fa
+  - match: 'Postgres MainDbConnectionString is set but LogDbConnectionString is not. Both must be set or neither.'
+    class: setting-missing
+    object: LogDbConnectionString
+    meaning: Only one of the two databases is configured.
+    fix: Set both.
+    source: Sonarr/Sonarr src/NzbDrone.Core/Datastore/ConnectionStringFactory.cs @49df353fa
+  - match: 'Unable to write PID file {file}'
+    class: path-not-permitted
+    object: '{file}'
+    meaning: The config folder is read-only for the user.
+    fix: Give the folder to PUID:PGID.
+    source: Sonarr/Sonarr src/NzbDrone.Common/Processes/PidFileProvider.cs @49df353fa
+  - match: "Access to the path '{path}' is denied"
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The folder belongs to another user.
+    fix: Set PUID and PGID to the owner of the folder on the host.
+    source: dotnet/runtime; linuxserver/docker-documentation docs/general/understanding-puid-and-pgid.md @002af3ee
+  - match: 'Non-recoverable failure, waiting for user intervention...'
+    role: noise
+    meaning: Not the cause; it follows the fatal line and keeps the container alive.

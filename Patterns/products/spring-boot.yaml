@@ -1,79 +1,87 @@
 product: spring-boot
 images: [eclipse-temurin, openjdk]
-ready:
-  - 'Started {} in {} seconds (process running for {})'
-  - "Tomcat started on port {} (http) with context path '{}'"
-refuses:
-  - says: "Failed to configure a DataSource: 'url' attribute is not specified and no embedded datasource could be configured."
+rules:
+  - role: ready
+    match:
+      - 'Started {} in {} seconds (process running for {})'
+      - "Tomcat started on port {} (http) with context path '{}'"
+  - match: "Failed to configure a DataSource: 'url' attribute is not specified and no embedded datasource could be configured."
     class: setting-missing
+    any-program: true
     object: SPRING_DATASOURCE_URL
-    means: No database address reaches the application.
+    meaning: No database address reaches the application.
     fix: Set SPRING_DATASOURCE_URL, or check SPRING_PROFILES_ACTIVE.
     source: spring-projects/spring-boot module/spring-boot-jdbc/src/main/java/org/springframework/boot/jdbc/autoconfigure/DataSourceBeanCreationFailureAnalyzer.java @c329ffa25dc
-  - says: 'Web server failed to start. Port {port} was already in use.'
+  - match: 'Web server failed to start. Port {port} was already in use.'
     class: port-taken
+    any-program: true
     object: '{port}'
-    means: Port {port} is already in use.
+    meaning: Port {port} is already in use.
     fix: Set SERVER_PORT or stop the other process.
     source: spring-projects/spring-boot module/spring-boot-web-server/src/main/java/org/springframework/boot/web/server/PortInUseFailureAnalyzer.java @c329ffa25dc
-  - says: 'The Tomcat connector configured to listen on port {port} failed to start.'
+  - match: 'The Tomcat connector configured to listen on port {port} failed to start.'
     class: port-taken
     object: '{port}'
-    means: The port is in use or its TLS settings are wrong.
+    meaning: The port is in use or its TLS settings are wrong.
     fix: Free the port; check server.ssl.
     source: spring-projects/spring-boot module/spring-boot-tomcat/src/main/java/org/springframework/boot/tomcat/ConnectorStartFailureAnalyzer.java @c329ffa25dc
-  - says: 'Config data {reference} does not exist'
+  - match: 'Config data {reference} does not exist'
     class: file-missing
     object: '{reference}'
-    means: An imported configuration file or folder is missing.
+    meaning: An imported configuration file or folder is missing.
     fix: 'Mount it, or write optional: before it.'
     source: spring-projects/spring-boot core/spring-boot/src/main/java/org/springframework/boot/context/config/ConfigDataNotFoundFailureAnalyzer.java @c329ffa25dc
-  - says: 'Binding to target {target} failed:'
+  - match: 'Binding to target {target} failed:'
     class: setting-invalid
-    means: A property has a value of the wrong kind; the next lines name it.
+    meaning: A property has a value of the wrong kind; the next lines name it.
     fix: Correct the property that the next lines name.
     source: spring-projects/spring-boot core/spring-boot/src/main/java/org/springframework/boot/diagnostics/analyzer/UnboundConfigurationPropertyFailureAnalyzer.java @c329ffa25dc
-  - says: '{component} required {bean} that could not be found.'
+  - match: '{component} required {bean} that could not be found.'
     class: program-bug
     object: '{bean}'
-    means: A part of the application is not there, often because a profile or property switches it off.
+    meaning: A part of the application is not there, often because a profile or property switches it off.
     fix: Set the profile or property that makes it.
     source: spring-projects/spring-boot core/spring-boot-autoconfigure/src/main/java/org/springframework/boot/autoconfigure/diagnostics/analyzer/NoSuchBeanDefinitionFailureAnalyzer.java @c329ffa25dc
-  - says: 'The dependencies of some of the beans in the application context form a cycle:'
+  - match: 'The dependencies of some of the beans in the application context form a cycle:'
     class: program-bug
-    means: Two parts need each other.
+    meaning: Two parts need each other.
     fix: Correct the code; spring.main.allow-circular-references=true as a stopgap.
     source: spring-projects/spring-boot core/spring-boot/src/main/java/org/springframework/boot/diagnostics/analyzer/BeanCurrentlyInCreationFailureAnalyzer.java @c329ffa25dc
-  - says: "Could not resolve placeholder '{name}'"
+  - match: "Could not resolve placeholder '{name}'"
     class: setting-missing
+    any-program: true
     object: '{name}'
-    means: A property has no value.
+    meaning: A property has no value.
     fix: Set {name}.
     source: spring-projects/spring-framework spring-core/src/main/java/org/springframework/util/PlaceholderParser.java @91eb42645e2
-  - says: 'org.postgresql.util.PSQLException: Connection to {host}:{port} refused.'
+  - match: 'org.postgresql.util.PSQLException: Connection to {host}:{port} refused.'
     class: connection-refused
     object: '{host}:{port}'
-    means: The database does not listen there.
+    meaning: The database does not listen there.
     fix: Use the service name and wait for it.
     source: pgjdbc/pgjdbc pgjdbc/src/main/java/org/postgresql/core/v3/ConnectionFactoryImpl.java @3a699d57d
-  - says: 'Unable to access jarfile {path}'
+  - match: 'Unable to access jarfile {path}'
     class: file-missing
     object: '{path}'
-    means: The program file is not in the image at that path.
+    meaning: The program file is not in the image at that path.
     fix: Correct the COPY line and the command in the Dockerfile.
     source: openjdk/jdk
-  - says: 'has been compiled by a more recent version of the Java Runtime'
+  - match: 'has been compiled by a more recent version of the Java Runtime'
     class: protocol-mismatch
     object: java
-    means: The program needs a newer Java than the one in the image.
+    meaning: The program needs a newer Java than the one in the image.
     fix: Use a base image with the Java version that built it.
     source: seen in public reports
-harmless:
-  - says: 'No active profile set, falling back to {} default profile:'
-    why: Only a notice, unless you expect a profile.
-  - says: 'An illegal reflective access operation has occurred'
-    why: A hint for the developer.
-  - says: 'Sharing is only supported for boot loader classes'
-    why: Ordinary with an agent.
-  - says: 'SLF4J: Failed to load class'
-    why: Nothing more than missing log lines.
+  - match: 'No active profile set, falling back to {} default profile:'
+    role: noise
+    meaning: Only a notice, unless you expect a profile.
+  - match: 'An illegal reflective access operation has occurred'
+    role: noise
+    meaning: A hint for the developer.
+  - match: 'Sharing is only supported for boot loader classes'
+    role: noise
+    any-program: true
+    meaning: Ordinary with an agent.
+  - match: 'SLF4J: Failed to load class'
+    role: noise
+    meaning: Nothing more than missing log lines.

@@ -1,73 +1,74 @@
 product: sqlserver
 images: [mcr.microsoft.com/mssql/server, mcr.microsoft.com/azure-sql-edge, microsoft/mssql-server-linux]
-ready:
-  - 'SQL Server is now ready for client connections'
-refuses:
-  - says: 'Unable to set system administrator password: Password validation failed.'
+data:
+  - {path: /var/opt/mssql, uid: 10001, note: group 0}
+rules:
+  - match: 'SQL Server is now ready for client connections'
+    role: ready
+  - match: 'Unable to set system administrator password: Password validation failed.'
     class: setting-invalid
     object: MSSQL_SA_PASSWORD
-    means: 'The password breaks the rules: 8 characters and three of upper case, lower case, digits and signs.'
+    meaning: 'The password breaks the rules: 8 characters and three of upper case, lower case, digits and signs.'
     fix: Set a stronger MSSQL_SA_PASSWORD (older name SA_PASSWORD); write $ as $$ in a compose file.
     source: microsoft/mssql-docker#776
-  - says: 'You must accept the EULA'
+  - match: 'You must accept the EULA'
     class: setting-missing
     object: ACCEPT_EULA
-    means: The licence variable is missing or has another value; newer versions show a longer text on the licence terms.
+    meaning: The licence variable is missing or has another value; newer versions show a longer text on the licence terms.
     fix: 'Set ACCEPT_EULA: "Y", with the quotes.'
     source: microsoft/mssql-docker#20
-  - says: 'Invalid mapping of address'
+  - match: 'Invalid mapping of address'
     class: wrong-platform
     object: linux/amd64
-    means: The x86 program runs under emulation on an ARM machine.
+    meaning: The x86 program runs under emulation on an ARM machine.
     fix: Use a system with Rosetta turned on, or azure-sql-edge for old versions.
     source: seen in public reports
-  - says: 'sqlservr: This program requires a machine with at least 2000 megabytes of memory.'
+  - match: 'sqlservr: This program requires a machine with at least 2000 megabytes of memory.'
     class: out-of-memory
     object: 2000 megabytes
-    means: The host, the virtual machine or the container's limit is too small.
+    meaning: The host, the virtual machine or the container's limit is too small.
     fix: Give it 2 GB or more.
     source: microsoft/mssql-docker#452
-  - says: 'Setup FAILED copying system data file ''C:\templatedata\master.mdf'' to ''{path}'':  5(Access is denied.)'
+  - match: 'Setup FAILED copying system data file ''C:\templatedata\master.mdf'' to ''{path}'':  5(Access is denied.)'
     class: path-not-permitted
     object: '{path}'
-    means: From 2019 on the server runs as the user mssql, who may not write the folder.
+    meaning: From 2019 on the server runs as the user mssql, who may not write the folder.
     fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
     versions: ">=2019"
     source: microsoft/mssql-docker#739; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
-  - says: 'Setup FAILED copying system data file ''C:\templatedata\master.mdf'' to ''{path}'':  2(The system cannot find the file specified.)'
+  - match: 'Setup FAILED copying system data file ''C:\templatedata\master.mdf'' to ''{path}'':  2(The system cannot find the file specified.)'
     class: file-missing
     object: '{path}'
-    means: The folder is not there or the file system does not fit.
+    meaning: The folder is not there or the file system does not fit.
     fix: Mount the volume at /var/opt/mssql.
     source: microsoft/mssql-docker#542
-  - says: '/opt/mssql/bin/sqlservr: Error: The system directory [/.system] could not be created. File: {file} [Status: 0xC0000022 Access Denied errno = 0xD(13) Permission denied]'
+  - match: '/opt/mssql/bin/sqlservr: Error: The system directory [/.system] could not be created. File: {file} [Status: 0xC0000022 Access Denied errno = 0xD(13) Permission denied]'
     class: path-not-permitted
     object: /.system
-    means: The container runs as a user without a home.
+    meaning: The container runs as a user without a home.
     fix: Remove user:, or use 10001.
     source: microsoft/mssql-docker#735; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
-  - says: 'sqlservr: Unable to open /var/opt/mssql/.system/instance_id: File: {file} [Status: 0xC0000022 Access Denied errno = 0xD(13) Permission denied]'
+  - match: 'sqlservr: Unable to open /var/opt/mssql/.system/instance_id: File: {file} [Status: 0xC0000022 Access Denied errno = 0xD(13) Permission denied]'
     class: path-not-permitted
     object: instance_id
-    means: Files of an earlier run belong to root or another user.
+    meaning: Files of an earlier run belong to root or another user.
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
     source: dotnet-architecture/eShopOnContainers#1660; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
-  - says: "Error 5(Access is denied.) occurred while opening file '{path}' to obtain configuration information at startup."
+  - match: "Error 5(Access is denied.) occurred while opening file '{path}' to obtain configuration information at startup."
     class: path-not-permitted
     object: master.mdf
-    means: The master database cannot be read.
+    meaning: The master database cannot be read.
     fix: Check that the user of the container may write to {path}, and that no other container uses the folder.
     source: bitwarden/desktop#282
-  - says: "Login failed for user '{user}'. Reason: Password did not match that for the login provided. [CLIENT: {}]"
+  - match: "Login failed for user '{user}'. Reason: Password did not match that for the login provided. [CLIENT: {}]"
     class: wrong-credentials
     object: sa
-    means: A client has another password; the variable only counts on the first start.
+    meaning: A client has another password; the variable only counts on the first start.
     fix: Change it with ALTER LOGIN, or give the client the old one.
     source: seen in public reports
-harmless:
-  - says: 'This is an evaluation version'
-    why: No licence key is set.
-  - says: 'will run as non-root by default'
-    why: Ordinary at the start.
-data:
-  - {path: /var/opt/mssql, uid: 10001, note: group 0}
+  - match: 'This is an evaluation version'
+    role: noise
+    meaning: No licence key is set.
+  - match: 'will run as non-root by default'
+    role: noise
+    meaning: Ordinary at the start.

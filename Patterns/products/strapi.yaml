@@ -1,35 +1,35 @@
 product: strapi
 images: [node, strapi/strapi]
-ready:
-  - 'Strapi started successfully'
-refuses:
-  - says: 'App keys are required. Please set app.keys in config/server.js'
+rules:
+  - match: 'Strapi started successfully'
+    role: ready
+  - match: 'App keys are required. Please set app.keys in config/server.js'
     class: setting-missing
     object: APP_KEYS
-    means: No keys for the session.
+    meaning: No keys for the session.
     fix: Set APP_KEYS to two or more texts with commas.
     source: strapi/strapi packages/core/core/src/middlewares/session.ts @2e081d225b9c
-  - says: 'Missing jwtSecret. Please, set configuration variable "jwtSecret" for the users-permissions plugin in config/plugins.js'
+  - match: 'Missing jwtSecret. Please, set configuration variable "jwtSecret" for the users-permissions plugin in config/plugins.js'
     class: setting-missing
     object: JWT_SECRET
-    means: The secret for the users is missing.
+    meaning: The secret for the users is missing.
     fix: Set JWT_SECRET.
     source: strapi/strapi packages/plugins/users-permissions/server (bootstrap)
-  - says: 'Missing admin.auth.secret configuration. The SessionManager requires a JWT secret'
+  - match: 'Missing admin.auth.secret configuration. The SessionManager requires a JWT secret'
     class: setting-missing
     object: ADMIN_JWT_SECRET
-    means: The secret of the admin panel is missing.
+    meaning: The secret of the admin panel is missing.
     fix: Set ADMIN_JWT_SECRET.
     source: strapi/strapi packages/core/admin
-  - says: 'connect ECONNREFUSED {address}:{port}'
+  - match: 'connect ECONNREFUSED {address}:{port}'
     class: connection-refused
     object: DATABASE_HOST
-    means: The database does not answer.
+    meaning: The database does not answer.
     fix: Use the service name and wait for it.
     source: libuv/libuv include/uv.h @6179e7af8
-  - says: 'Missing apiToken.salt'
+  - match: 'Missing apiToken.salt'
     class: setting-missing
     object: API_TOKEN_SALT
-    means: The salt is missing.
+    meaning: The salt is missing.
     fix: Set API_TOKEN_SALT.
     source: seen in public reports

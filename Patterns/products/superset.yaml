@@ -1,32 +1,32 @@
 product: superset
 images: [apache/superset]
-ready:
-  - 'Listening at: http'
-refuses:
-  - says: 'A Default SECRET_KEY was detected, please use superset_config.py to override it.'
+data:
+  - {path: /app/superset_home}
+rules:
+  - match: 'Listening at: http'
+    role: ready
+  - match: 'A Default SECRET_KEY was detected, please use superset_config.py to override it.'
     class: setting-missing
     object: SUPERSET_SECRET_KEY
-    means: No own secret key is set.
+    meaning: No own secret key is set.
     fix: Set SUPERSET_SECRET_KEY to a long random text and keep it.
     source: apache/superset superset/initialization/__init__.py
-  - says: 'Refusing to start due to insecure SECRET_KEY'
+  - match: 'Refusing to start due to insecure SECRET_KEY'
     class: setting-missing
     object: SUPERSET_SECRET_KEY
-    means: Outside of debug mode the default key ends the start.
+    meaning: Outside of debug mode the default key ends the start.
     fix: Set SUPERSET_SECRET_KEY.
     versions: ">=2.1"
     source: apache/superset superset/initialization/__init__.py
-  - says: 'ValueError: Invalid decryption key'
+  - match: 'ValueError: Invalid decryption key'
     class: setting-invalid
     object: SUPERSET_SECRET_KEY
-    means: The secret key was changed, and stored passwords cannot be read.
+    meaning: The secret key was changed, and stored passwords cannot be read.
     fix: Put back the old key, or run re-encrypt-secrets with PREVIOUS_SECRET_KEY.
     source: seen in public reports
-  - says: "ModuleNotFoundError: No module named 'psycopg2'"
+  - match: "ModuleNotFoundError: No module named 'psycopg2'"
     class: module-missing
     object: psycopg2
-    means: Newer images have no database drivers.
+    meaning: Newer images have no database drivers.
     fix: 'Build your own image with the driver: pip install psycopg2-binary'
     source: apache/superset
-data:
-  - {path: /app/superset_home}

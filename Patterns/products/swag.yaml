@@ -1,48 +1,50 @@
 product: swag
 images: [lscr.io/linuxserver/swag, linuxserver/swag, ghcr.io/linuxserver/swag]
-refuses:
-  - says: 'Please pass your URL as an environment variable in your docker run command. See docker info for more details.'
-    class: setting-missing
-    object: URL
-    means: The domain is not given, and it waits forever.
-    fix: Set URL=example.com.
-    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-require-url/run @bc02502e
-  - says: 'Cert does not exist! Please see the validation error above. The issue may be due to incorrect dns or port forwarding settings.'
-    class: peer-unreachable
-    object: ports 80 and 443
-    means: "Let's Encrypt could not reach this container under the domain, so there is no certificate and nginx is not started."
-    fix: Let the name point to your address and forward port 80 to this container, or use VALIDATION=dns; try with STAGING=true because tries are limited.
-    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
-  - says: 'Cert does not exist! Please see the validation error above. Make sure you entered correct credentials into the {file} file.'
-    class: wrong-credentials
-    object: '/config/dns-conf'
-    means: The DNS provider refused the key, so there is no certificate and nginx is not started.
-    fix: 'Write a valid key with the right to edit DNS records into {file}.'
-    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
-  - says: 'Please set the DNSPLUGIN variable to one of the following:'
-    class: setting-invalid
-    object: DNSPLUGIN
-    means: The DNS plugin is missing or has an unknown name.
-    fix: Set DNSPLUGIN to a name from the list that follows.
-    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
-  - says: 'ZeroSSL is selected as the cert provider, but the e-mail address has not been entered.'
-    class: setting-missing
-    object: EMAIL
-    means: ZeroSSL needs an e-mail address, and it waits forever.
-    fix: "Set EMAIL, or remove CERTPROVIDER to use Let's Encrypt."
-    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
-  - says: 'Unable to retrieve EAB credentials from ZeroSSL.'
-    class: peer-unreachable
-    object: api.zerossl.com
-    means: The container has no way to ZeroSSL, or its names are not resolved.
-    fix: Check DNS and the way to the internet from the container.
-    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
-harmless:
-  - says: 'No e-mail address entered or address invalid'
-    why: It only means no mail about the certificate.
-  - says: 'are using certificates from the obsolete location'
-    why: They still work; change the paths.
-  - says: 'The cert is either expired or it expires within the next day. Attempting to renew.'
-    why: Renewal follows.
 data:
   - {path: /config, note: 'uid: PUID'}
+rules:
+  - match: 'Please pass your URL as an environment variable in your docker run command. See docker info for more details.'
+    class: setting-missing
+    object: URL
+    meaning: The domain is not given, and it waits forever.
+    fix: Set URL=example.com.
+    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-require-url/run @bc02502e
+  - match: 'Cert does not exist! Please see the validation error above. The issue may be due to incorrect dns or port forwarding settings.'
+    class: peer-unreachable
+    object: ports 80 and 443
+    meaning: "Let's Encrypt could not reach this container under the domain, so there is no certificate and nginx is not started."
+    fix: Let the name point to your address and forward port 80 to this container, or use VALIDATION=dns; try with STAGING=true because tries are limited.
+    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
+  - match: 'Cert does not exist! Please see the validation error above. Make sure you entered correct credentials into the {file} file.'
+    class: wrong-credentials
+    object: '/config/dns-conf'
+    meaning: The DNS provider refused the key, so there is no certificate and nginx is not started.
+    fix: 'Write a valid key with the right to edit DNS records into {file}.'
+    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
+  - match: 'Please set the DNSPLUGIN variable to one of the following:'
+    class: setting-invalid
+    object: DNSPLUGIN
+    meaning: The DNS plugin is missing or has an unknown name.
+    fix: Set DNSPLUGIN to a name from the list that follows.
+    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
+  - match: 'ZeroSSL is selected as the cert provider, but the e-mail address has not been entered.'
+    class: setting-missing
+    object: EMAIL
+    meaning: ZeroSSL needs an e-mail address, and it waits forever.
+    fix: "Set EMAIL, or remove CERTPROVIDER to use Let's Encrypt."
+    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
+  - match: 'Unable to retrieve EAB credentials from ZeroSSL.'
+    class: peer-unreachable
+    object: api.zerossl.com
+    meaning: The container has no way to ZeroSSL, or its names are not resolved.
+    fix: Check DNS and the way to the internet from the container.
+    source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
+  - match: 'No e-mail address entered or address invalid'
+    role: noise
+    meaning: It only means no mail about the certificate.
+  - match: 'are using certificates from the obsolete location'
+    role: noise
+    meaning: They still work; change the paths.
+  - match: 'The cert is either expired or it expires within the next day. Attempting to renew.'
+    role: noise
+    meaning: Renewal follows.

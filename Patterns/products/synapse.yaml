@@ -1,37 +1,37 @@
 product: synapse
 images: [matrixdotorg/synapse, ghcr.io/element-hq/synapse]
-ready:
-  - 'Synapse now listening on TCP port'
-refuses:
-  - says: "Config file '{file}' does not exist"
-    class: file-missing
-    object: '{file}'
-    means: The configuration is not mounted, or was never made.
-    fix: Mount the folder with the existing homeserver.yaml at /data. Only for a new server, run the image once with the command generate, SYNAPSE_REPORT_STATS and your SYNAPSE_SERVER_NAME, which cannot be changed later.
-    source: element-hq/synapse docker/start.py @a58ad44e
-  - says: "Environment variable '{variable}' is mandatory in `generate` mode"
-    class: setting-missing
-    object: '{variable}'
-    means: A setting for the first configuration is missing.
-    fix: Set {variable}.
-    source: element-hq/synapse docker/start.py @a58ad44e
-  - says: 'Database has incorrect collation of'
-    class: setting-invalid
-    object: LC_COLLATE
-    means: The PostgreSQL database sorts texts in a way that Synapse does not accept.
-    fix: Create a new database with ENCODING 'UTF8' LC_COLLATE='C' LC_CTYPE='C' template=template0; if the old one has data, dump it and load it there.
-    source: element-hq/synapse synapse/storage/engines/postgres.py @a58ad44e
-  - says: 'Database has incorrect encoding:'
-    class: setting-invalid
-    object: UTF8
-    means: The PostgreSQL database does not use UTF8.
-    fix: Create a new database with ENCODING 'UTF8' LC_COLLATE='C' LC_CTYPE='C' template=template0; if the old one has data, dump it and load it there.
-    source: element-hq/synapse synapse/storage/engines/postgres.py @a58ad44e
-  - says: "Permission denied: '/data/{file}'"
-    class: path-not-permitted
-    object: /data/{file}
-    means: The data folder belongs to another user.
-    fix: 'Give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 991:991 /data`'
-    source: seen in public reports; element-hq/synapse docker/start.py @a58ad44e
 data:
   - {path: /data, uid: 991, note: UID and GID change it}
+rules:
+  - match: 'Synapse now listening on TCP port'
+    role: ready
+  - match: "Config file '{file}' does not exist"
+    class: file-missing
+    object: '{file}'
+    meaning: The configuration is not mounted, or was never made.
+    fix: Mount the folder with the existing homeserver.yaml at /data. Only for a new server, run the image once with the command generate, SYNAPSE_REPORT_STATS and your SYNAPSE_SERVER_NAME, which cannot be changed later.
+    source: element-hq/synapse docker/start.py @a58ad44e
+  - match: "Environment variable '{variable}' is mandatory in `generate` mode"
+    class: setting-missing
+    object: '{variable}'
+    meaning: A setting for the first configuration is missing.
+    fix: Set {variable}.
+    source: element-hq/synapse docker/start.py @a58ad44e
+  - match: 'Database has incorrect collation of'
+    class: setting-invalid
+    object: LC_COLLATE
+    meaning: The PostgreSQL database sorts texts in a way that Synapse does not accept.
+    fix: Create a new database with ENCODING 'UTF8' LC_COLLATE='C' LC_CTYPE='C' template=template0; if the old one has data, dump it and load it there.
+    source: element-hq/synapse synapse/storage/engines/postgres.py @a58ad44e
+  - match: 'Database has incorrect encoding:'
+    class: setting-invalid
+    object: UTF8
+    meaning: The PostgreSQL database does not use UTF8.
+    fix: Create a new database with ENCODING 'UTF8' LC_COLLATE='C' LC_CTYPE='C' template=template0; if the old one has data, dump it and load it there.
+    source: element-hq/synapse synapse/storage/engines/postgres.py @a58ad44e
+  - match: "Permission denied: '/data/{file}'"
+    class: path-not-permitted
+    object: /data/{file}
+    meaning: The data folder belongs to another user.
+    fix: 'Give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 991:991 /data`'
+    source: seen in public reports; element-hq/synapse docker/start.py @a58ad44e

@@ -1,22 +1,23 @@
 product: syncthing
 images: [syncthing/syncthing, lscr.io/linuxserver/syncthing, linuxserver/syncthing]
-ready:
-  - 'GUI and API listening on'
-  - 'GUI and API listening (address='
-  - 'Ready to synchronize'
-refuses:
-  - says: 'Failed to acquire lock: is another Syncthing instance already running?'
-    class: data-locked
-    object: config
-    means: Another Syncthing uses the same folder.
-    fix: Let only one container mount this configuration.
-    source: syncthing/syncthing cmd/syncthing/main.go @328d910a
-  - says: 'folder marker missing'
-    class: file-missing
-    object: .stfolder
-    means: The folder that is synchronised is empty or not mounted; it stops so that nothing gets deleted elsewhere.
-    fix: Mount the right folder. Create .stfolder in it only when it is really the right one.
-    source: syncthing/syncthing lib/config/folderconfiguration.go @328d910a
 data:
   - {path: /var/syncthing, uid: 1000, note: PUID}
   - {path: /config, uid: 911, note: 'linuxserver, PUID'}
+rules:
+  - role: ready
+    match:
+      - 'GUI and API listening on'
+      - 'GUI and API listening (address='
+      - 'Ready to synchronize'
+  - match: 'Failed to acquire lock: is another Syncthing instance already running?'
+    class: data-locked
+    object: config
+    meaning: Another Syncthing uses the same folder.
+    fix: Let only one container mount this configuration.
+    source: syncthing/syncthing cmd/syncthing/main.go @328d910a
+  - match: 'folder marker missing'
+    class: file-missing
+    object: .stfolder
+    meaning: The folder that is synchronised is empty or not mounted; it stops so that nothing gets deleted elsewhere.
+    fix: Mount the right folder. Create .stfolder in it only when it is really the right one.
+    source: syncthing/syncthing lib/config/folderconfiguration.go @328d910a

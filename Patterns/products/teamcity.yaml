@@ -1,19 +1,19 @@
 product: teamcity
 images: [jetbrains/teamcity-server, jetbrains/teamcity-agent, jetbrains/teamcity-minimal-agent]
-refuses:
-  - says: "Permission problem: {variable} '{path}' is not a writeable directory"
-    class: path-not-permitted
-    object: '{path}'
-    means: The mounted folder does not belong to the user of the image, 1000.
-    fix: Give {path} to the container's user (uid 1000 in the image).
-    source: JetBrains/teamcity-docker-images#13; JetBrains/teamcity-docker-images context/check-server-volumes.sh @1f03ce8d
-  - says: 'TeamCity URL is not provided, but is required.'
-    class: setting-missing
-    object: SERVER_URL
-    means: The agent does not know its server.
-    fix: 'Set SERVER_URL to the service name of the server, such as http://teamcity:8111.'
-    source: JetBrains/teamcity-docker-images context/run-agent.sh @1f03ce8d
 data:
   - {path: /data/teamcity_server/datadir, uid: 1000, note: 'of the server'}
   - {path: /opt/teamcity/logs, uid: 1000, note: 'of the server'}
   - {path: /data/teamcity_agent/conf, uid: 1000, note: 'of the agent'}
+rules:
+  - match: "Permission problem: {variable} '{path}' is not a writeable directory"
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The mounted folder does not belong to the user of the image, 1000.
+    fix: Give {path} to the container's user (uid 1000 in the image).
+    source: JetBrains/teamcity-docker-images#13; JetBrains/teamcity-docker-images context/check-server-volumes.sh @1f03ce8d
+  - match: 'TeamCity URL is not provided, but is required.'
+    class: setting-missing
+    object: SERVER_URL
+    meaning: The agent does not know its server.
+    fix: 'Set SERVER_URL to the service name of the server, such as http://teamcity:8111.'
+    source: JetBrains/teamcity-docker-images context/run-agent.sh @1f03ce8d

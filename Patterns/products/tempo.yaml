@@ -1,19 +1,19 @@
 product: tempo
 images: [grafana/tempo]
-ready:
-  - 'Tempo started'
-refuses:
-  - says: 'failed parsing config: {cause}'
-    class: setting-invalid
-    object: tempo.yaml
-    means: The configuration is not accepted; the rest of the line names the option.
-    fix: Correct that option; many moved between versions.
-    source: grafana/tempo cmd/tempo/main.go @ad33aa8f
-  - says: 'mkdir {path}: permission denied'
-    class: path-not-permitted
-    object: '{path}'
-    means: The data folder belongs to another user.
-    fix: Mount the data at /var/tempo and keep the storage paths below it. Give a folder of the host, or a volume that an older image wrote as root, to uid 10001.
-    source: golang/go; grafana/tempo cmd/tempo/Dockerfile
 data:
   - {path: /var/tempo}
+rules:
+  - match: 'Tempo started'
+    role: ready
+  - match: 'failed parsing config: {cause}'
+    class: setting-invalid
+    object: tempo.yaml
+    meaning: The configuration is not accepted; the rest of the line names the option.
+    fix: Correct that option; many moved between versions.
+    source: grafana/tempo cmd/tempo/main.go @ad33aa8f
+  - match: 'mkdir {path}: permission denied'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The data folder belongs to another user.
+    fix: Mount the data at /var/tempo and keep the storage paths below it. Give a folder of the host, or a volume that an older image wrote as root, to uid 10001.
+    source: golang/go; grafana/tempo cmd/tempo/Dockerfile

@@ -1,44 +1,44 @@
 product: thanos
 images: [thanosio/thanos, quay.io/thanos/thanos, bitnami/thanos]
-ready:
-  - 'msg="changing probe status" status=ready'
-refuses:
-  - says: 'no external labels configured on Prometheus server, uniquely identifying external labels must be configured'
+rules:
+  - match: 'msg="changing probe status" status=ready'
+    role: ready
+  - match: 'no external labels configured on Prometheus server, uniquely identifying external labels must be configured'
     class: setting-missing
     object: external_labels
-    means: Prometheus has no labels that tell its data from others.
+    meaning: Prometheus has no labels that tell its data from others.
     fix: 'Add global: external_labels: to prometheus.yml.'
     source: thanos-io/thanos cmd/thanos/sidecar.go @e103a81b
-  - says: 'no external labels configured for receive, uniquely identifying external labels must be configured'
+  - match: 'no external labels configured for receive, uniquely identifying external labels must be configured'
     class: setting-missing
     object: '--label'
-    means: The receiver has no labels that tell its data from others.
+    meaning: The receiver has no labels that tell its data from others.
     fix: 'Add --label=''receive_replica="0"'' to the command.'
     source: thanos-io/thanos cmd/thanos/receive.go @e103a81b
-  - says: 'Compaction needs to be disabled (storage.tsdb.min-block-duration = storage.tsdb.max-block-duration)'
+  - match: 'Compaction needs to be disabled (storage.tsdb.min-block-duration = storage.tsdb.max-block-duration)'
     class: setting-invalid
     object: '--storage.tsdb.max-block-duration'
-    means: Prometheus joins its blocks before the sidecar has sent them.
+    meaning: Prometheus joins its blocks before the sidecar has sent them.
     fix: Start Prometheus with both values at 2h.
     source: thanos-io/thanos cmd/thanos/sidecar.go @e103a81b
-  - says: 'critical error detected; halting'
+  - match: 'critical error detected; halting'
     class: data-damaged
     object: bucket
-    means: The compactor found blocks that overlap or are broken, and stopped; the err field names them.
+    meaning: The compactor found blocks that overlap or are broken, and stopped; the err field names them.
     fix: Run only one compactor for each bucket, and mark the named block with thanos tools bucket mark --marker=no-compact-mark.json.
     source: thanos-io/thanos cmd/thanos/compact.go @e103a81b
-  - says: 'failed to fetch initial external labels. Is Prometheus running? Retrying'
+  - match: 'failed to fetch initial external labels. Is Prometheus running? Retrying'
     class: connection-refused
     object: '--prometheus.url'
-    means: Prometheus does not answer.
+    meaning: Prometheus does not answer.
     fix: Use its service name in --prometheus.url.
     source: thanos-io/thanos cmd/thanos/sidecar.go @e103a81b
-  - says: 'raw resolution must be higher than the minimum block size after which 5m resolution downsampling will occur (40 hours)'
+  - match: 'raw resolution must be higher than the minimum block size after which 5m resolution downsampling will occur (40 hours)'
     class: setting-invalid
     object: '--retention.resolution-raw'
-    means: The retention is too short for downsampling.
+    meaning: The retention is too short for downsampling.
     fix: Raise it above 40 hours, or add --downsampling.disable.
     source: thanos-io/thanos cmd/thanos/compact.go @e103a81b
-harmless:
-  - says: 'no supported bucket was configured, uploads will be disabled'
-    why: It works for queries only.
+  - match: 'no supported bucket was configured, uploads will be disabled'
+    role: noise
+    meaning: It works for queries only.

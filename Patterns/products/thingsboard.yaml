@@ -1,13 +1,14 @@
 product: thingsboard
 images: [thingsboard/tb-postgres, thingsboard/tb-node, thingsboard/tb-cassandra]
-ready:
-  - 'Started ThingsBoard in'
-refuses:
-  - says: 'relation "{table}" does not exist'
-    class: database-not-prepared
-    object: '{table}'
-    means: The tables were not made yet.
-    fix: Check that it points to the right database. A new one needs the installation step of the image first.
-    source: postgres/postgres
 data:
   - {path: /data}
+rules:
+  - match: 'Started ThingsBoard in'
+    role: ready
+  - match: 'relation "{table}" does not exist'
+    class: database-not-prepared
+    any-program: true
+    object: '{table}'
+    meaning: The tables were not made yet.
+    fix: Check that it points to the right database. A new one needs the installation step of the image first.
+    source: postgres/postgres

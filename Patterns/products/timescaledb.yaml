@@ -1,21 +1,21 @@
 product: timescaledb
 images: [timescale/timescaledb, timescale/timescaledb-ha]
-refuses:
-  - says: 'extension "timescaledb" version mismatch: shared library version {library}; SQL version {sql}'
+rules:
+  - match: 'extension "timescaledb" version mismatch: shared library version {library}; SQL version {sql}'
     class: data-version
     object: timescaledb
-    means: The image has a newer extension than the database.
+    meaning: The image has a newer extension than the database.
     fix: After a backup run ALTER EXTENSION timescaledb UPDATE as the first command of a new psql -X session.
     source: timescale/timescaledb src/extension.c @4bf70ffa
-  - says: 'extension "timescaledb" must be preloaded'
+  - match: 'extension "timescaledb" must be preloaded'
     class: module-missing
     object: shared_preload_libraries
-    means: The library is not loaded at the start, mostly with a postgresql.conf of your own.
+    meaning: The library is not loaded at the start, mostly with a postgresql.conf of your own.
     fix: "Add shared_preload_libraries = 'timescaledb' and start the server again."
     source: timescale/timescaledb src/extension_utils.c @4bf70ffa
-  - says: 'could not access file "$libdir/timescaledb-{version}": No such file or directory'
+  - match: 'could not access file "$libdir/timescaledb-{version}": No such file or directory'
     class: file-missing
     object: '$libdir/timescaledb-{version}'
-    means: The database uses a version of the extension that is not in this image.
+    meaning: The database uses a version of the extension that is not in this image.
     fix: 'Use an image that has version {version}, update the extension there, then change the image.'
     source: timescale/timescaledb#2277

@@ -1,26 +1,27 @@
 product: tomcat
 images: [tomcat, bitnami/tomcat]
-ready:
-  - 'Server startup in [{}] milliseconds'
-refuses:
-  - says: 'One or more listeners failed to start. Full details will be found in the appropriate container log file'
-    class: program-bug
-    means: A part of the web application raised an error at its start.
-    fix: Read localhost.{date}.log in the logs folder, which does not go to docker logs.
-    source: apache/tomcat java/org/apache/catalina/core/LocalStrings.properties @84ac9af072
-  - says: 'Failed to initialize component [{component}]'
-    class: port-taken
-    means: A connector could not open its port or read its certificate.
-    fix: Free the port; check the keystore path and its rights.
-    source: apache/tomcat java/org/apache/catalina/util/LocalStrings.properties @84ac9af072
-  - says: 'Failed to create server shutdown socket on address [{address}] and port [{port}]'
-    class: port-taken
-    object: '{port}'
-    means: The shutdown port (8005) is in use.
-    fix: Give each Tomcat on the host network its own.
-    source: apache/tomcat java/org/apache/catalina/core/LocalStrings.properties @84ac9af072
-harmless:
-  - says: 'The web application [{}] appears to have started a thread named [{}] but has failed to stop it.'
-    why: A leak at a stop; harmless for the run.
 data:
   - {path: /usr/local/tomcat/webapps}
+rules:
+  - match: 'Server startup in [{}] milliseconds'
+    role: ready
+    any-program: true
+  - match: 'One or more listeners failed to start. Full details will be found in the appropriate container log file'
+    class: program-bug
+    meaning: A part of the web application raised an error at its start.
+    fix: Read localhost.{date}.log in the logs folder, which does not go to docker logs.
+    source: apache/tomcat java/org/apache/catalina/core/LocalStrings.properties @84ac9af072
+  - match: 'Failed to initialize component [{component}]'
+    class: port-taken
+    meaning: A connector could not open its port or read its certificate.
+    fix: Free the port; check the keystore path and its rights.
+    source: apache/tomcat java/org/apache/catalina/util/LocalStrings.properties @84ac9af072
+  - match: 'Failed to create server shutdown socket on address [{address}] and port [{port}]'
+    class: port-taken
+    object: '{port}'
+    meaning: The shutdown port (8005) is in use.
+    fix: Give each Tomcat on the host network its own.
+    source: apache/tomcat java/org/apache/catalina/core/LocalStrings.properties @84ac9af072
+  - match: 'The web application [{}] appears to have started a thread named [{}] but has failed to stop it.'
+    role: noise
+    meaning: A leak at a stop; harmless for the run.

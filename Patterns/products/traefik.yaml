@@ -1,140 +1,142 @@
 product: traefik
 images: [traefik]
-ready:
-  - 'Starting provider aggregator'
-refuses:
-  - says: 'permissions {} for {file} are too open, please use 600'
+data:
+  - {path: /letsencrypt, note: or wherever storage= points; acme.json with mode 600}
+rules:
+  - match: 'Starting provider aggregator'
+    role: ready
+  - match: 'permissions {} for {file} are too open, please use 600'
     class: path-not-permitted
     object: acme.json
-    means: The file with certificates may be read by others; the resolver is skipped and the default certificate is served.
+    meaning: The file with certificates may be read by others; the resolver is skipped and the default certificate is served.
     fix: chmod 600 acme.json, or keep it in a named volume; on Windows mounts modes cannot be kept.
     source: traefik/traefik pkg/provider/acme/local_store_unix.go @fd5a576d
-  - says: 'client version {} is too old. Minimum supported API version is {}, please upgrade your client to a newer version'
+  - match: 'client version {} is too old. Minimum supported API version is {}, please upgrade your client to a newer version'
     class: protocol-mismatch
     object: /var/run/docker.sock
-    means: The Docker client inside an old Traefik speaks an API that Engine 29 no longer takes.
+    meaning: The Docker client inside an old Traefik speaks an API that Engine 29 no longer takes.
     fix: Use Traefik 3.6.1 or later (2.11.31 in the 2 series).
     source: moby/moby daemon/server/middleware/version.go @b985e231
-  - says: 'permission denied while trying to connect to the {} at unix:///var/run/docker.sock'
+  - match: 'permission denied while trying to connect to the {} at unix:///var/run/docker.sock'
     class: path-not-permitted
     object: /var/run/docker.sock
-    means: The user in the container may not use the socket, or SELinux forbids it.
+    meaning: The user in the container may not use the socket, or SELinux forbids it.
     fix: Use a socket proxy, or add the group of the socket with group_add:. The socket gives control of the host, also with :ro.
     source: moby/moby client/request.go @b985e231
-  - says: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock'
+  - match: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock'
     class: file-missing
     object: /var/run/docker.sock
-    means: Traefik cannot ask Docker for the containers.
+    meaning: Traefik cannot ask Docker for the containers.
     fix: Mount /var/run/docker.sock, or use a socket proxy. The socket gives control of the host, also with :ro.
     source: seen in public reports; traefik/traefik docs/content/reference/install-configuration/providers/docker.md @fd5a576d
-  - says: 'Failed to retrieve information of the docker client and server host'
+  - match: 'Failed to retrieve information of the docker client and server host'
     class: connection-refused
     object: /var/run/docker.sock
-    means: The Docker engine cannot be reached; the reason follows.
+    meaning: The Docker engine cannot be reached; the reason follows.
     fix: 'Read the reason in the line: the socket or its proxy is unreachable, or the engine is too new for this Traefik.'
     source: traefik/traefik pkg/provider/docker/pdocker.go @fd5a576d
-  - says: 'field not found, node: {option}'
+  - match: 'field not found, node: {option}'
     class: setting-invalid
     object: '{option}'
-    means: A label or a line of the configuration has a name that this version does not know.
+    meaning: A label or a line of the configuration has a name that this version does not know.
     fix: Correct {option}; many names changed from version 2 to 3.
     source: traefik/traefik docs/content/getting-started/faq.md @fd5a576d
-  - says: 'is skipped from the resolvers list'
+  - match: 'is skipped from the resolvers list'
     class: path-not-permitted
     object: acme.json
-    means: The store of the certificates cannot be used, so no certificate is made.
+    meaning: The store of the certificates cannot be used, so no certificate is made.
     fix: Set mode 600 on acme.json on the host; it must be a file, not a folder.
     source: traefik/traefik cmd/traefik/traefik.go @fd5a576d
-  - says: 'Docker provider `swarmMode` option has been removed in v3, please use the Swarm Provider instead.'
+  - match: 'Docker provider `swarmMode` option has been removed in v3, please use the Swarm Provider instead.'
     class: setting-invalid
-    means: Start options of version 2 are still set; there are similar lines for pilot, marathon, rancher, jaeger and others.
+    meaning: Start options of version 2 are still set; there are similar lines for pilot, marathon, rancher, jaeger and others.
     fix: Remove or rename the option that is named.
     versions: ">=3"
     source: traefik/traefik pkg/cli/deprecation.go @fd5a576d
-  - says: 'Unable to obtain ACME certificate for domains'
+  - match: 'Unable to obtain ACME certificate for domains'
     class: tls
-    means: 'The certificate authority refused or could not reach the server: name points elsewhere, port 80 or 443 closed, or too many tries.'
+    meaning: 'The certificate authority refused or could not reach the server: name points elsewhere, port 80 or 443 closed, or too many tries.'
     fix: Read the reason behind it; check DNS and the port, and test with the staging server.
     source: traefik/traefik pkg/provider/acme/provider.go @fd5a576d
-  - says: 'Router uses a nonexistent certificate resolver'
+  - match: 'Router uses a nonexistent certificate resolver'
     class: setting-invalid
-    means: A label names a certresolver that the start configuration does not define, or one that was skipped because of acme.json.
+    meaning: A label names a certresolver that the start configuration does not define, or one that was skipped because of acme.json.
     fix: Use the same name in both places and look for an earlier error on that resolver.
     source: traefik/traefik cmd/traefik/traefik.go @fd5a576d
-  - says: "EntryPoint doesn't exist"
+  - match: "EntryPoint doesn't exist"
     class: setting-invalid
-    means: A router asks for an entry point that is not defined.
+    meaning: A router asks for an entry point that is not defined.
     fix: Use a name from --entrypoints.; spelling counts.
     source: traefik/traefik pkg/config/runtime/runtime_http.go @fd5a576d
-  - says: "Could not find network named {network} for container {container}. Maybe you're missing the project's prefix in the label?"
+  - match: "Could not find network named {network} for container {container}. Maybe you're missing the project's prefix in the label?"
     class: name-not-resolved
     object: '{network}'
-    means: The label traefik.docker.network names a network that Docker calls otherwise.
+    meaning: The label traefik.docker.network names a network that Docker calls otherwise.
     fix: Use the full name (project_network) or give the network a fixed name:.
     source: traefik/traefik pkg/provider/docker/config.go @fd5a576d
-  - says: 'port is missing'
+  - match: 'port is missing'
     class: listens-elsewhere
-    means: The container exposes no port, so the service has no address.
+    meaning: The container exposes no port, so the service has no address.
     fix: Add the label traefik.http.services.<name>.loadbalancer.server.port.
     source: traefik/traefik pkg/provider/docker/config.go @fd5a576d
-  - says: 'error while parsing rule {rule}'
+  - match: 'error while parsing rule {rule}'
     class: setting-invalid
     object: '{rule}'
-    means: A rule is not valid, often version 2 style with more names in one Host().
+    meaning: A rule is not valid, often version 2 style with more names in one Host().
     fix: Write Host(`a`) || Host(`b`), with backticks.
     source: traefik/traefik pkg/muxer/http/mux.go @fd5a576d
-  - says: 'middleware "{name}" does not exist'
+  - match: 'middleware "{name}" does not exist'
     class: setting-invalid
-    means: A router uses a middleware that was not found, often because the suffix @file or @docker is missing.
+    meaning: A router uses a middleware that was not found, often because the suffix @file or @docker is missing.
     fix: Add the provider's suffix or define it.
     source: traefik/traefik pkg/server/middleware/middlewares.go @fd5a576d
-  - says: 'error opening listener: listen tcp {address}: bind: address already in use'
+  - match: 'error opening listener: listen tcp {address}: bind: address already in use'
     class: port-taken
-    means: The port is in use in this network namespace.
+    meaning: The port is in use in this network namespace.
     fix: Stop the other server, or change the entry point.
     source: traefik/traefik pkg/server/server_entrypoint_tcp.go @fd5a576d
-  - says: 'acme:error:rateLimited'
+  - match: 'acme:error:rateLimited'
     class: limit-reached
     object: Let's Encrypt
-    means: Too many certificates were asked for in a short time.
+    meaning: Too many certificates were asked for in a short time.
     fix: Wait until the time that the line names, keep the stored certificates in a volume, and test with the staging server.
     source: letsencrypt/boulder
-  - says: 'Timeout during connect (likely firewall problem)'
+  - match: 'Timeout during connect (likely firewall problem)'
     class: peer-unreachable
     object: '80'
-    means: The certificate authority does not reach this machine from outside.
+    meaning: The certificate authority does not reach this machine from outside.
     fix: Open ports 80 and 443 in the firewall and forward them in the router; the DNS name must point to this machine.
     source: letsencrypt/boulder
-  - says: 'DNS problem: NXDOMAIN looking up'
+  - match: 'DNS problem: NXDOMAIN looking up'
     class: name-not-resolved
     object: DNS
-    means: The domain does not exist in public DNS.
+    meaning: The domain does not exist in public DNS.
     fix: Create the DNS record for that name, then try again.
     source: letsencrypt/boulder
-  - says: 'Invalid response from http'
+  - match: 'Invalid response from http'
     class: refused-by-policy
     object: /.well-known/acme-challenge
-    means: Another server or a redirect answers in place of this one.
+    meaning: Another server or a redirect answers in place of this one.
     fix: Check that the DNS name points to this machine and that port 80 arrives at this container.
     source: letsencrypt/boulder
-  - says: 'error adding file watcher: no such file or directory'
+  - match: 'error adding file watcher: no such file or directory'
     class: file-missing
     object: providers.file
-    means: The file or folder of the file provider is not in the container, so its routes are missing.
+    meaning: The file or folder of the file provider is not in the container, so its routes are missing.
     fix: Mount it, or correct providers.file.filename or providers.file.directory.
     source: output of Traefik 3.7.1
-  - says: 'the service "{name}" does not exist'
+  - match: 'the service "{name}" does not exist'
     class: setting-invalid
     object: '{name}'
-    means: A router names a service that its provider does not define; visitors see 404.
+    meaning: A router names a service that its provider does not define; visitors see 404.
     fix: Define the service, or correct its name in the router.
     source: output of Traefik 3.7.1
-harmless:
-  - says: 'Traefik can reject some encoded characters in the request path.'
-    why: Hint on a default of newer versions.
-  - says: 'Could not enable Watchdog'
-    why: Only for systemd.
-  - says: 'Error while Peeking first byte'
-    why: A port probe opened a connection and closed it.
-data:
-  - {path: /letsencrypt, note: or wherever storage= points; acme.json with mode 600}
+  - match: 'Traefik can reject some encoded characters in the request path.'
+    role: noise
+    meaning: Hint on a default of newer versions.
+  - match: 'Could not enable Watchdog'
+    role: noise
+    meaning: Only for systemd.
+  - match: 'Error while Peeking first byte'
+    role: noise
+    meaning: A port probe opened a connection and closed it.

@@ -1,42 +1,43 @@
 product: trilium
 images: [triliumnext/trilium, triliumnext/notes, zadam/trilium, ghcr.io/triliumnext/trilium]
-ready:
-  - 'Listening on port'
-refuses:
-  - says: 'which means that it was created by a newer and incompatible version of Trilium.'
-    class: data-version
-    object: document.db
-    means: The database was written by a newer version.
-    fix: Use the newest image.
-    source: TriliumNext/Notes translations/en/server.json @841fddb2
-  - says: 'Direct migration from your current version is not supported. Please upgrade to the latest v0.60.4 first'
-    class: data-version
-    object: document.db
-    means: The database is too old for a single step.
-    fix: Start the image 0.60.4 once with a copy of the data, then this one.
-    source: TriliumNext/Notes translations/en/server.json @841fddb2
-  - says: 'Error during migration to version {version}: {cause}'
-    class: data-damaged
-    object: document.db
-    means: The upgrade of the database failed.
-    fix: Put back the copy from the backup folder with the earlier image.
-    source: TriliumNext/Notes translations/en/server.json @841fddb2
-  - says: 'Port {port} is already in use. Most likely, another Trilium process is already running.'
-    class: port-taken
-    object: '{port}'
-    means: Something else listens on this port in the same network namespace.
-    fix: Set TRILIUM_PORT to a free port.
-    source: TriliumNext/Notes src/www.ts @841fddb2
-  - says: "Unable to start the server on host '{host}'."
-    class: listens-elsewhere
-    object: TRILIUM_HOST
-    means: This address is not one of the container.
-    fix: Set TRILIUM_HOST=0.0.0.0.
-    source: TriliumNext/Notes src/www.ts @841fddb2
-harmless:
-  - says: 'No USER_UID specified, leaving 1000'
-    why: The default.
-  - says: 'No USER_GID specified, leaving 1000'
-    why: The default.
 data:
   - {path: /home/node/trilium-data, note: 'uid: USER_UID'}
+rules:
+  - match: 'Listening on port'
+    role: ready
+  - match: 'which means that it was created by a newer and incompatible version of Trilium.'
+    class: data-version
+    object: document.db
+    meaning: The database was written by a newer version.
+    fix: Use the newest image.
+    source: TriliumNext/Notes translations/en/server.json @841fddb2
+  - match: 'Direct migration from your current version is not supported. Please upgrade to the latest v0.60.4 first'
+    class: data-version
+    object: document.db
+    meaning: The database is too old for a single step.
+    fix: Start the image 0.60.4 once with a copy of the data, then this one.
+    source: TriliumNext/Notes translations/en/server.json @841fddb2
+  - match: 'Error during migration to version {version}: {cause}'
+    class: data-damaged
+    object: document.db
+    meaning: The upgrade of the database failed.
+    fix: Put back the copy from the backup folder with the earlier image.
+    source: TriliumNext/Notes translations/en/server.json @841fddb2
+  - match: 'Port {port} is already in use. Most likely, another Trilium process is already running.'
+    class: port-taken
+    object: '{port}'
+    meaning: Something else listens on this port in the same network namespace.
+    fix: Set TRILIUM_PORT to a free port.
+    source: TriliumNext/Notes src/www.ts @841fddb2
+  - match: "Unable to start the server on host '{host}'."
+    class: listens-elsewhere
+    object: TRILIUM_HOST
+    meaning: This address is not one of the container.
+    fix: Set TRILIUM_HOST=0.0.0.0.
+    source: TriliumNext/Notes src/www.ts @841fddb2
+  - match: 'No USER_UID specified, leaving 1000'
+    role: noise
+    meaning: The default.
+  - match: 'No USER_GID specified, leaving 1000'
+    role: noise
+    meaning: The default.

@@ -1,34 +1,34 @@
 product: trino
 images: [trinodb/trino, starburstdata/starburst-enterprise]
-ready:
-  - '======== SERVER STARTED ========'
-refuses:
-  - says: "Configuration property '{property}' was not used"
+rules:
+  - match: '======== SERVER STARTED ========'
+    role: ready
+  - match: "Configuration property '{property}' was not used"
     class: setting-invalid
     object: '{property}'
-    means: 'This version does not know {property}, so it does not start.'
+    meaning: 'This version does not know {property}, so it does not start.'
     fix: 'Remove {property} from the file of the catalog or from config.properties, or use its new name.'
     source: trinodb/trino#17781
-  - says: "Invalid value '{value}' for type {type} (property '{property}')"
+  - match: "Invalid value '{value}' for type {type} (property '{property}')"
     class: setting-invalid
     object: '{property}'
-    means: '{property} does not take this value.'
+    meaning: '{property} does not take this value.'
     fix: Correct it in the file of the catalog.
     source: trinodb/trino#17781
-  - says:
+  - class: file-missing
+    match:
       - 'Config file is missing: {file}'
       - 'JVM config file is missing: {file}'
-    class: file-missing
     object: '{file}'
-    means: The mounted folder hides the configuration of the image.
+    meaning: The mounted folder hides the configuration of the image.
     fix: Mount single files below /etc/trino, or add all files that the image has there.
     source: bitsondatadev/trino-getting-started#19
-  - says: 'Invalid configuration property {property}: file does not exist: {file}'
+  - match: 'Invalid configuration property {property}: file does not exist: {file}'
     class: file-missing
     object: '{property}'
-    means: A setting names a file that is not in the container.
+    meaning: A setting names a file that is not in the container.
     fix: 'Mount {file}, or correct {property}.'
     source: trinodb/trino#15980
-harmless:
-  - says: Configuration property '{}' has been replaced. Use
-    why: The old name still works in this version.
+  - match: Configuration property '{}' has been replaced. Use
+    role: noise
+    meaning: The old name still works in this version.

@@ -1,42 +1,42 @@
 product: unbound
 images: [mvance/unbound, klutchell/unbound, alpinelinux/unbound]
-ready:
-  - 'start of service'
-refuses:
-  - says: "can't bind socket: Address already in use for {address} port {port}"
-    class: port-taken
-    object: '53'
-    means: Port 53 is already in use.
-    fix: Free it, or use another port inside; pihole and unbound together need different ones.
-    source: NLnetLabs/unbound services/listen_dnsport.c @7fb79b06
-  - says: "can't bind socket: Permission denied for {address} port {port}"
-    class: path-not-permitted
-    object: '53'
-    means: The user may not open port 53.
-    fix: Listen on a port above 1023, such as 5335. If the container starts as root with cap_drop, add NET_BIND_SERVICE to cap_add.
-    source: NLnetLabs/unbound services/listen_dnsport.c @7fb79b06
-  - says: 'error: syntax error'
-    class: setting-invalid
-    means: The configuration has an error at that line.
-    fix: Correct it; unbound-checkconf tests it.
-    source: NLnetLabs/unbound util/config_file.c @7fb79b06
-  - says: 'Could not read config file: {file}. Maybe try unbound -dd, it stays on the commandline to see more errors, or unbound-checkconf'
-    class: setting-invalid
-    object: '{file}'
-    means: The file is missing, a folder, or has errors.
-    fix: Mount it at the path of that image.
-    source: NLnetLabs/unbound daemon/unbound.c @7fb79b06
-  - says: 'could not open autotrust file for writing, {file}:'
-    class: file-missing
-    object: '{file}'
-    means: The file of the root key cannot be renewed.
-    fix: Give the folder to the unbound user; or it cannot check signatures for long.
-    source: NLnetLabs/unbound validator/autotrust.c @7fb79b06
-  - says: 'so-rcvbuf {} was not granted. Got {}. To fix: start with root permissions(linux) or sysctl bigger net.core.rmem_max(linux) or kern.ipc.maxsockbuf(bsd) values.'
-    class: kernel-setting
-    object: so-rcvbuf
-    means: 'A warning: the wished buffer is larger than allowed.'
-    fix: Lower so-rcvbuf, or raise net.core.rmem_max on the host.
-    source: NLnetLabs/unbound services/listen_dnsport.c @7fb79b06
 data:
   - {path: /opt/unbound/etc/unbound, note: path of mvance; others differ}
+rules:
+  - match: 'start of service'
+    role: ready
+  - match: "can't bind socket: Address already in use for {address} port {port}"
+    class: port-taken
+    object: '53'
+    meaning: Port 53 is already in use.
+    fix: Free it, or use another port inside; pihole and unbound together need different ones.
+    source: NLnetLabs/unbound services/listen_dnsport.c @7fb79b06
+  - match: "can't bind socket: Permission denied for {address} port {port}"
+    class: path-not-permitted
+    object: '53'
+    meaning: The user may not open port 53.
+    fix: Listen on a port above 1023, such as 5335. If the container starts as root with cap_drop, add NET_BIND_SERVICE to cap_add.
+    source: NLnetLabs/unbound services/listen_dnsport.c @7fb79b06
+  - match: 'error: syntax error'
+    class: setting-invalid
+    meaning: The configuration has an error at that line.
+    fix: Correct it; unbound-checkconf tests it.
+    source: NLnetLabs/unbound util/config_file.c @7fb79b06
+  - match: 'Could not read config file: {file}. Maybe try unbound -dd, it stays on the commandline to see more errors, or unbound-checkconf'
+    class: setting-invalid
+    object: '{file}'
+    meaning: The file is missing, a folder, or has errors.
+    fix: Mount it at the path of that image.
+    source: NLnetLabs/unbound daemon/unbound.c @7fb79b06
+  - match: 'could not open autotrust file for writing, {file}:'
+    class: file-missing
+    object: '{file}'
+    meaning: The file of the root key cannot be renewed.
+    fix: Give the folder to the unbound user; or it cannot check signatures for long.
+    source: NLnetLabs/unbound validator/autotrust.c @7fb79b06
+  - match: 'so-rcvbuf {} was not granted. Got {}. To fix: start with root permissions(linux) or sysctl bigger net.core.rmem_max(linux) or kern.ipc.maxsockbuf(bsd) values.'
+    class: kernel-setting
+    object: so-rcvbuf
+    meaning: 'A warning: the wished buffer is larger than allowed.'
+    fix: Lower so-rcvbuf, or raise net.core.rmem_max on the host.
+    source: NLnetLabs/unbound services/listen_dnsport.c @7fb79b06

@@ -1,22 +1,22 @@
 product: unleash
 images: [unleashorg/unleash-server, unleashorg/unleash-enterprise, ghcr.io/unleash/unleash]
-ready:
-  - 'Unleash has started.'
-refuses:
-  - says: 'Failed to migrate db {cause}'
+rules:
+  - match: 'Unleash has started.'
+    role: ready
+  - match: 'Failed to migrate db {cause}'
     class: connection-refused
     object: DATABASE_HOST
-    means: The database cannot be reached or refuses the login.
+    meaning: The database cannot be reached or refuses the login.
     fix: Set DATABASE_HOST to the service name and DATABASE_SSL=false for a database without TLS, and wait until it is healthy.
     source: Unleash/unleash src/lib/server-impl.ts @ceeb5a9c
-  - says:
+  - class: setting-invalid
+    match:
       - 'Admin token cannot be scoped to single project'
       - 'Admin token cannot be scoped to single environment'
-    class: setting-invalid
     object: INIT_ADMIN_API_TOKENS
-    means: The token for the start has the wrong form.
+    meaning: The token for the start has the wrong form.
     fix: 'Write it as *:*.long-random-text.'
     source: Unleash/unleash src/lib/types/models/api-token.ts @ceeb5a9c
-harmless:
-  - says: 'Could not check newest version'
-    why: It has no way to the internet.
+  - match: 'Could not check newest version'
+    role: noise
+    meaning: It has no way to the internet.

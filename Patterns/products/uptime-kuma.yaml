@@ -1,63 +1,65 @@
 product: uptime-kuma
 images: [louislam/uptime-kuma, ghcr.io/louislam/uptime-kuma]
-ready:
-  - 'Listening on:'
-refuses:
-  - says: 'Failed to prepare your database: {cause}'
+data:
+  - {path: /app/data, note: 'uid: 1000 (rootless) or 0'}
+rules:
+  - match: 'Listening on:'
+    role: ready
+  - match: 'Failed to prepare your database: {cause}'
     class: data-damaged
     object: /app/data/kuma.db
-    means: The database cannot be opened; the text tells whether it is rights, a lock or damage.
+    meaning: The database cannot be opened; the text tells whether it is rights, a lock or damage.
     fix: Keep /app/data on a local disk, not on NFS, and give it to the right user; restore a backup if it is malformed.
     source: louislam/uptime-kuma server/server.js @6398a9581
-  - says: 'Cannot listen: {cause}'
+  - match: 'Cannot listen: {cause}'
     class: port-taken
     object: '3001'
-    means: Port 3001 is already in use.
+    meaning: Port 3001 is already in use.
     fix: Free it or set UPTIME_KUMA_PORT.
     source: louislam/uptime-kuma server/server.js @6398a9581
-  - says: 'Start Uptime-Kuma failed due to issue patching the database'
+  - match: 'Start Uptime-Kuma failed due to issue patching the database'
     class: data-version
     object: kuma.db
-    means: A change of the schema failed.
+    meaning: A change of the schema failed.
     fix: Put back the backup of the data folder and start the old version; then upgrade again.
     source: louislam/uptime-kuma server/database.js @6398a9581
-  - says: 'Database migration failed, you may be downgrading Uptime Kuma.'
+  - match: 'Database migration failed, you may be downgrading Uptime Kuma.'
     class: data-version
     object: kuma.db
-    means: The database is of a newer version than the program.
+    meaning: The database is of a newer version than the program.
     fix: Use the newer image tag again.
     versions: ">=2"
     source: louislam/uptime-kuma server/database.js @6398a9581
-  - says: 'Both {variable} and {variable}_FILE are set. Please use only one.'
+  - match: 'Both {variable} and {}_FILE are set. Please use only one.'
     class: setting-invalid
     object: '{variable}'
-    means: A value is given twice.
+    meaning: A value is given twice.
     fix: Keep one.
     source: louislam/uptime-kuma server/setup-database.js @6398a9581
-  - says: 'Your Node.js version: {version} is not supported, please upgrade your Node.js to {needed}.'
+  - match: 'Your Node.js version: {version} is not supported, please upgrade your Node.js to {needed}.'
     class: protocol-mismatch
     object: '{version}'
-    means: 'Only in own builds: Node is too old.'
+    meaning: 'Only in own builds: Node is too old.'
     fix: Use the official image.
     source: louislam/uptime-kuma server/server.js @6398a9581
-  - says: 'Unknown Database type: {type}'
+  - match: 'Unknown Database type: {type}'
     class: setting-invalid
     object: UPTIME_KUMA_DB_TYPE
-    means: The type in db-config.json is unknown.
+    meaning: The type in db-config.json is unknown.
     fix: Use sqlite, mariadb or embedded-mariadb.
     source: louislam/uptime-kuma server/database.js @6398a9581
-  - says: 'Connection to Docker daemon timed out.'
+  - match: 'Connection to Docker daemon timed out.'
     class: path-not-permitted
     object: /var/run/docker.sock
-    means: The Docker monitor gets no answer.
+    meaning: The Docker monitor gets no answer.
     fix: Check the address of the Docker host in the settings, and that its engine answers.
     source: louislam/uptime-kuma server/docker.js @6398a9581
-harmless:
-  - says: 'JWT secret is not found, generate one.'
-    why: Normal at the first start.
-  - says: 'No user, need setup'
-    why: Normal until the first login.
-  - says: 'Migrating Aggregate Table'
-    why: The first start of version 2 with old data can take hours; do not stop it.
-data:
-  - {path: /app/data, note: 'uid: 1000 (rootless) or 0'}
+  - match: 'JWT secret is not found, generate one.'
+    role: noise
+    meaning: Normal at the first start.
+  - match: 'No user, need setup'
+    role: noise
+    meaning: Normal until the first login.
+  - match: 'Migrating Aggregate Table'
+    role: noise
+    meaning: The first start of version 2 with old data can take hours; do not stop it.

@@ -1,177 +1,184 @@
 product: valkey
 images: [valkey/valkey, valkey/valkey-bundle, bitnami/valkey, bitnamilegacy/valkey]
-ready:
-  - 'Ready to accept connections'
-  - 'The server is now ready to accept connections'
-refuses:
-  - says: 'NOAUTH Authentication required.'
-    class: wrong-credentials
-    object: requirepass
-    means: The server has a password and the client sent none.
-    fix: Put the password in the client's address (redis://:password@redis:6379).
-    source: valkey-io/valkey src/server.c @55bbbe09
-  - says: 'WRONGPASS invalid username-password pair or user is disabled.'
-    class: wrong-credentials
-    means: The password or the ACL user is wrong.
-    fix: Use the password given to --requirepass; leave out the user name or use default when no ACL is set.
-    source: valkey-io/valkey src/acl.c @55bbbe09
-  - says: 'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?'
-    class: wrong-credentials
-    object: requirepass
-    means: The client sends a password, but the server has none.
-    fix: 'Add command: valkey-server --requirepass ..., or VALKEY_EXTRA_FLAGS with the same option, as the image has no password variable.'
-    source: valkey-io/valkey src/acl.c @55bbbe09
-  - says: "Fatal error, can't open config file '{path}': No such file or directory"
-    class: file-missing
-    object: '{path}'
-    means: 'The config file named in command: is not in the container, or a folder was made in its place by a bind mount.'
-    fix: Create the file on the host before the first up, and mount the file or its folder.
-    source: valkey-io/valkey src/config.c @55bbbe09
-  - says: '*** FATAL CONFIG FILE ERROR (Version {version}) ***'
-    class: setting-invalid
-    means: 'A line of the config or an option of command: is refused; the next lines quote it and give the reason.'
-    fix: Correct that option; with an empty ${REDIS_PASSWORD} the reason is a wrong number of arguments.
-    source: valkey-io/valkey src/config.c @55bbbe09
-  - says: "Can't handle RDB format version {version}"
-    class: data-version
-    object: '{version}'
-    means: dump.rdb was written by a newer server (or by Redis 7.4 and later, whose files Valkey does not read).
-    fix: Use an image at least as new as the one that wrote the file. Do not delete dump.rdb.
-    source: valkey-io/valkey src/rdb.c @55bbbe09
-  - says: 'Fatal error loading the DB, check server logs. Exiting.'
-    class: data-damaged
-    object: dump.rdb
-    means: The snapshot cannot be read; the lines above tell why.
-    fix: Restore a good dump.rdb, or check the file with valkey-check-rdb; removing it loses the data.
-    source: valkey-io/valkey src/server.c @55bbbe09
-  - says: 'Bad file format reading the append only file {file}: make a backup of your AOF file, then use ./valkey-check-aof --fix <filename.manifest>'
-    class: data-damaged
-    object: '{file}'
-    means: The append-only log has a damaged part, mostly after a hard stop or a full disk.
-    fix: Copy the volume, run valkey-check-aof --fix on the file in a throw-away container; what follows the damage is lost.
-    source: valkey-io/valkey src/aof.c @55bbbe09
-  - says: "Can't open or create append-only dir {path}: Permission denied"
-    class: path-not-permitted
-    object: '{path}'
-    means: The valkey user may not write in the data folder.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R valkey:valkey /data`'
-    source: valkey-io/valkey src/aof.c @55bbbe09
-  - says: 'Failed opening the temp RDB file {file} (in server root dir {path}) for saving: Permission denied'
-    class: path-not-permitted
-    object: '{path}'
-    means: The server cannot write its snapshot into the data folder.
-    fix: 'Correct the owner of the folder that is mounted at /data. If the line names another folder, somebody changed it through an open port: close the port and restart the container.'
-    source: valkey-io/valkey src/rdb.c @55bbbe09
-  - says: 'MISCONF Valkey is configured to save RDB snapshots'
-    class: disk-full
-    object: stop-writes-on-bgsave-error
-    means: 'Writes are refused because the last snapshot failed: no space, no rights, or no memory for the fork.'
-    fix: Look in the server log for the reason of the failed save and repair that; switching the option off only hides it.
-    source: valkey-io/valkey src/script.c @55bbbe09
-  - says: "Can't save in background: fork: Cannot allocate memory"
-    class: out-of-memory
-    object: overcommit_memory
-    means: The kernel refuses the copy of the process that writes the snapshot.
-    fix: Set vm.overcommit_memory=1 on the host and leave memory free; it cannot be set in the compose file.
-    source: valkey-io/valkey src/rdb.c @55bbbe09
-  - says: "OOM command not allowed when used memory > 'maxmemory'."
-    class: out-of-memory
-    object: maxmemory
-    means: The memory limit of the server is reached and its policy forbids eviction.
-    fix: Raise maxmemory, or set maxmemory-policy allkeys-lru where it is only a cache.
-    source: valkey-io/valkey src/server.c @55bbbe09
-  - says: 'Failed listening on port {port} ({type}), aborting.'
-    class: port-taken
-    object: '{port}'
-    means: The port is in use in this network namespace; the warning just above has the reason.
-    fix: 'Remove network_mode: host, or stop the other server.'
-    source: valkey-io/valkey src/cluster_legacy.c @55bbbe09
-  - says: 'DENIED Running in protected mode because protected mode is enabled and no password is set for the default user.'
-    class: refused-by-policy
-    object: protected-mode
-    means: Without a password and a bind line the server only answers itself.
-    fix: Set a password with --requirepass, and give it to the clients.
-    source: valkey-io/valkey src/networking.c @55bbbe09
-  - says: 'Module {path} failed to load:'
-    class: module-missing
-    object: '{path}'
-    means: A loadmodule line names a library that is missing or does not fit.
-    fix: Use valkey/valkey-bundle, which brings the modules, and correct the path.
-    source: valkey-io/valkey src/module.c @55bbbe09
-  - says: '<jemalloc>: Unsupported system page size'
-    class: wrong-platform
-    object: page size
-    means: The memory allocator was built for 4 KB pages, but the kernel uses larger ones (Raspberry Pi 5, some ARM hosts).
-    fix: Use a newer tag or the Alpine or Debian variant with a fitting build, or boot the 4 KB kernel (kernel=kernel8.img).
-    source: jemalloc/jemalloc src/pages.c @295e4894
-  - says: 'LOADING Valkey is loading the dataset in memory'
-    class: not-ready-yet
-    means: The server is up but still reads its data; clients are told to wait.
-    fix: 'Let clients retry or use depends_on with condition: service_healthy and valkey-cli ping as the check.'
-    source: valkey-io/valkey src/server.c @55bbbe09
-  - says: 'environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes'
-    class: setting-missing
-    object: ALLOW_EMPTY_PASSWORD
-    means: The Bitnami image wants a password before it starts.
-    fix: Set VALKEY_PASSWORD.
-    source: bitnami/containers
-  - says: 'Wrong signature trying to load DB from file'
-    class: data-damaged
-    object: dump.rdb
-    means: 'The saved data file is no Valkey file: it is damaged or was replaced by something else.'
-    fix: Put a backup of dump.rdb in its place. If the port was open to the internet without a password, treat the machine as attacked.
-    source: valkey-io/valkey src/rdb.c
-  - says: 'Short read or OOM loading DB. Unrecoverable error, aborting now'
-    class: data-damaged
-    object: dump.rdb
-    means: The saved data file ends too early, mostly after a full disk or a cut-off copy.
-    fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
-    source: valkey-io/valkey src/rdb.c
-  - says: 'Unexpected end of file reading the append only file'
-    class: data-damaged
-    object: appendonlydir
-    means: The last write to the append-only file was cut off.
-    fix: Copy the file, then repair it with valkey-check-aof --fix; the last commands can be lost.
-    source: valkey-io/valkey src/aof.c
-  - says: "Can't open the log file"
-    class: path-not-permitted
-    object: logfile
-    means: The file of the option logfile cannot be written.
-    fix: Remove the option logfile, so that the log goes to docker logs, or give the folder to the user of the server.
-    source: valkey-io/valkey src/config.c
-  - says: "READONLY You can't write against a read only replica"
-    class: setting-invalid
-    object: replicaof
-    means: A client writes to a copy, not to the main server.
-    fix: Let the client connect to the main server; `docker compose -f {compose-file} exec {service} valkey-cli info replication` names it.
-    source: valkey-io/valkey src/server.c
-  - says: 'CLUSTERDOWN The cluster is down'
-    class: cluster-membership
-    object: cluster
-    means: Some of the slots of the cluster are served by nobody.
-    fix: Start the missing members; `docker compose -f {compose-file} exec {service} valkey-cli cluster nodes` lists them.
-    source: valkey-io/valkey src/cluster.c
-  - says: 'Error condition on socket for SYNC'
-    class: connection-refused
-    object: replicaof
-    means: The copy does not reach the main server.
-    fix: Check that the main server runs, and the host and port in replicaof.
-    source: valkey-io/valkey src/replication.c
-harmless:
-  - says: 'Memory overcommit must be enabled!'
-    why: A hint on a host setting; the server works, only snapshots may fail when memory is short.
-  - says: 'no config file specified, using the default config.'
-    why: Ordinary in containers.
-  - says: 'The TCP backlog setting of {} cannot be enforced because /proc/sys/net/core/somaxconn is set to the lower value of'
-    why: A performance hint.
-  - says: 'Possible SECURITY ATTACK detected.'
-    why: Something spoke HTTP to the port, often a health check or a browser; serious only when the port is open to the internet.
-  - says: 'User requested shutdown...'
-    why: Somebody stopped the container.
-  - says: 'Increased maximum number of open files to'
-    why: Ordinary at the start.
-  - says: 'Error accepting a client connection:'
-    why: One client spoke without TLS, or TLS to a plain port; the server is well.
 data:
   - {path: /data, uid: 999, note: dump.rdb and appendonlydir}
   - {path: /bitnami/valkey/data, uid: 1001, note: Bitnami images}
+rules:
+  - role: ready
+    match:
+      - 'Ready to accept connections'
+      - 'The server is now ready to accept connections'
+  - match: 'NOAUTH Authentication required.'
+    class: wrong-credentials
+    object: requirepass
+    meaning: The server has a password and the client sent none.
+    fix: Put the password in the client's address (redis://:password@redis:6379).
+    source: valkey-io/valkey src/server.c @55bbbe09
+  - match: 'WRONGPASS invalid username-password pair or user is disabled.'
+    class: wrong-credentials
+    meaning: The password or the ACL user is wrong.
+    fix: Use the password given to --requirepass; leave out the user name or use default when no ACL is set.
+    source: valkey-io/valkey src/acl.c @55bbbe09
+  - match: 'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?'
+    class: wrong-credentials
+    object: requirepass
+    meaning: The client sends a password, but the server has none.
+    fix: 'Add command: valkey-server --requirepass ..., or VALKEY_EXTRA_FLAGS with the same option, as the image has no password variable.'
+    source: valkey-io/valkey src/acl.c @55bbbe09
+  - match: "Fatal error, can't open config file '{path}': No such file or directory"
+    class: file-missing
+    object: '{path}'
+    meaning: 'The config file named in command: is not in the container, or a folder was made in its place by a bind mount.'
+    fix: Create the file on the host before the first up, and mount the file or its folder.
+    source: valkey-io/valkey src/config.c @55bbbe09
+  - match: '*** FATAL CONFIG FILE ERROR (Version {version}) ***'
+    class: setting-invalid
+    meaning: 'A line of the config or an option of command: is refused; the next lines quote it and give the reason.'
+    fix: Correct that option; with an empty ${REDIS_PASSWORD} the reason is a wrong number of arguments.
+    source: valkey-io/valkey src/config.c @55bbbe09
+  - match: "Can't handle RDB format version {version}"
+    class: data-version
+    object: '{version}'
+    meaning: dump.rdb was written by a newer server (or by Redis 7.4 and later, whose files Valkey does not read).
+    fix: Use an image at least as new as the one that wrote the file. Do not delete dump.rdb.
+    source: valkey-io/valkey src/rdb.c @55bbbe09
+  - match: 'Fatal error loading the DB, check server logs. Exiting.'
+    class: data-damaged
+    object: dump.rdb
+    meaning: The snapshot cannot be read; the lines above tell why.
+    fix: Restore a good dump.rdb, or check the file with valkey-check-rdb; removing it loses the data.
+    source: valkey-io/valkey src/server.c @55bbbe09
+  - match: 'Bad file format reading the append only file {file}: make a backup of your AOF file, then use ./valkey-check-aof --fix <filename.manifest>'
+    class: data-damaged
+    object: '{file}'
+    meaning: The append-only log has a damaged part, mostly after a hard stop or a full disk.
+    fix: Copy the volume, run valkey-check-aof --fix on the file in a throw-away container; what follows the damage is lost.
+    source: valkey-io/valkey src/aof.c @55bbbe09
+  - match: "Can't open or create append-only dir {path}: Permission denied"
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The valkey user may not write in the data folder.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R valkey:valkey /data`'
+    source: valkey-io/valkey src/aof.c @55bbbe09
+  - match: 'Failed opening the temp RDB file {file} (in server root dir {path}) for saving: Permission denied'
+    class: path-not-permitted
+    object: '{path}'
+    meaning: The server cannot write its snapshot into the data folder.
+    fix: 'Correct the owner of the folder that is mounted at /data. If the line names another folder, somebody changed it through an open port: close the port and restart the container.'
+    source: valkey-io/valkey src/rdb.c @55bbbe09
+  - match: 'MISCONF Valkey is configured to save RDB snapshots'
+    class: disk-full
+    object: stop-writes-on-bgsave-error
+    meaning: 'Writes are refused because the last snapshot failed: no space, no rights, or no memory for the fork.'
+    fix: Look in the server log for the reason of the failed save and repair that; switching the option off only hides it.
+    source: valkey-io/valkey src/script.c @55bbbe09
+  - match: "Can't save in background: fork: Cannot allocate memory"
+    class: out-of-memory
+    object: overcommit_memory
+    meaning: The kernel refuses the copy of the process that writes the snapshot.
+    fix: Set vm.overcommit_memory=1 on the host and leave memory free; it cannot be set in the compose file.
+    source: valkey-io/valkey src/rdb.c @55bbbe09
+  - match: "OOM command not allowed when used memory > 'maxmemory'."
+    class: out-of-memory
+    object: maxmemory
+    meaning: The memory limit of the server is reached and its policy forbids eviction.
+    fix: Raise maxmemory, or set maxmemory-policy allkeys-lru where it is only a cache.
+    source: valkey-io/valkey src/server.c @55bbbe09
+  - match: 'Failed listening on port {port} ({type}), aborting.'
+    class: port-taken
+    object: '{port}'
+    meaning: The port is in use in this network namespace; the warning just above has the reason.
+    fix: 'Remove network_mode: host, or stop the other server.'
+    source: valkey-io/valkey src/cluster_legacy.c @55bbbe09
+  - match: 'DENIED Running in protected mode because protected mode is enabled and no password is set for the default user.'
+    class: refused-by-policy
+    object: protected-mode
+    meaning: Without a password and a bind line the server only answers itself.
+    fix: Set a password with --requirepass, and give it to the clients.
+    source: valkey-io/valkey src/networking.c @55bbbe09
+  - match: 'Module {path} failed to load:'
+    class: module-missing
+    object: '{path}'
+    meaning: A loadmodule line names a library that is missing or does not fit.
+    fix: Use valkey/valkey-bundle, which brings the modules, and correct the path.
+    source: valkey-io/valkey src/module.c @55bbbe09
+  - match: '<jemalloc>: Unsupported system page size'
+    class: wrong-platform
+    object: page size
+    meaning: The memory allocator was built for 4 KB pages, but the kernel uses larger ones (Raspberry Pi 5, some ARM hosts).
+    fix: Use a newer tag or the Alpine or Debian variant with a fitting build, or boot the 4 KB kernel (kernel=kernel8.img).
+    source: jemalloc/jemalloc src/pages.c @295e4894
+  - match: 'LOADING Valkey is loading the dataset in memory'
+    class: not-ready-yet
+    meaning: The server is up but still reads its data; clients are told to wait.
+    fix: 'Let clients retry or use depends_on with condition: service_healthy and valkey-cli ping as the check.'
+    source: valkey-io/valkey src/server.c @55bbbe09
+  - match: 'environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes'
+    class: setting-missing
+    object: ALLOW_EMPTY_PASSWORD
+    meaning: The Bitnami image wants a password before it starts.
+    fix: Set VALKEY_PASSWORD.
+    source: bitnami/containers
+  - match: 'Wrong signature trying to load DB from file'
+    class: data-damaged
+    object: dump.rdb
+    meaning: 'The saved data file is no Valkey file: it is damaged or was replaced by something else.'
+    fix: Put a backup of dump.rdb in its place. If the port was open to the internet without a password, treat the machine as attacked.
+    source: valkey-io/valkey src/rdb.c
+  - match: 'Short read or OOM loading DB. Unrecoverable error, aborting now'
+    class: data-damaged
+    object: dump.rdb
+    meaning: The saved data file ends too early, mostly after a full disk or a cut-off copy.
+    fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
+    source: valkey-io/valkey src/rdb.c
+  - match: 'Unexpected end of file reading the append only file'
+    class: data-damaged
+    object: appendonlydir
+    meaning: The last write to the append-only file was cut off.
+    fix: Copy the file, then repair it with valkey-check-aof --fix; the last commands can be lost.
+    source: valkey-io/valkey src/aof.c
+  - match: "Can't open the log file"
+    class: path-not-permitted
+    object: logfile
+    meaning: The file of the option logfile cannot be written.
+    fix: Remove the option logfile, so that the log goes to docker logs, or give the folder to the user of the server.
+    source: valkey-io/valkey src/config.c
+  - match: "READONLY You can't write against a read only replica"
+    class: setting-invalid
+    object: replicaof
+    meaning: A client writes to a copy, not to the main server.
+    fix: Let the client connect to the main server; `docker compose -f {compose-file} exec {service} valkey-cli info replication` names it.
+    source: valkey-io/valkey src/server.c
+  - match: 'CLUSTERDOWN The cluster is down'
+    class: cluster-membership
+    object: cluster
+    meaning: Some of the slots of the cluster are served by nobody.
+    fix: Start the missing members; `docker compose -f {compose-file} exec {service} valkey-cli cluster nodes` lists them.
+    source: valkey-io/valkey src/cluster.c
+  - match: 'Error condition on socket for SYNC'
+    class: connection-refused
+    object: replicaof
+    meaning: The copy does not reach the main server.
+    fix: Check that the main server runs, and the host and port in replicaof.
+    source: valkey-io/valkey src/replication.c
+  - match: 'Memory overcommit must be enabled!'
+    role: noise
+    meaning: A hint on a host setting; the server works, only snapshots may fail when memory is short.
+  - match: 'no config file specified, using the default config.'
+    role: noise
+    meaning: Ordinary in containers.
+  - match: 'The TCP backlog setting of {} cannot be enforced because /proc/sys/net/core/somaxconn is set to the lower value of'
+    role: noise
+    meaning: A performance hint.
+  - match: 'Possible SECURITY ATTACK detected.'
+    role: noise
+    meaning: Something spoke HTTP to the port, often a health check or a browser; serious only when the port is open to the internet.
+  - match: 'User requested shutdown...'
+    role: noise
+    meaning: Somebody stopped the container.
+  - match: 'Increased maximum number of open files to'
+    role: noise
+    meaning: Ordinary at the start.
+  - match: 'Error accepting a client connection:'
+    role: noise
+    meaning: One client spoke without TLS, or TLS to a plain port; the server is well.

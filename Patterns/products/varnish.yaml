@@ -1,41 +1,41 @@
 product: varnish
 images: [varnish, varnish/varnish, ghcr.io/varnish/varnish, wodby/varnish]
-ready:
-  - 'Child launched OK'
-refuses:
-  - says: 'could not be resolved to an IP address:'
+rules:
+  - match: 'Child launched OK'
+    role: ready
+  - match: 'could not be resolved to an IP address:'
     class: name-not-resolved
     object: default.vcl
-    means: The name of the backend in the VCL is not known when Varnish starts.
+    meaning: The name of the backend in the VCL is not known when Varnish starts.
     fix: Write the service name of the backend, and start it before with depends_on.
     source: varnishcache/varnish-cache lib/libvcc @27d2ce15
-  - says: "Cannot read -f file '{file}'"
+  - match: "Cannot read -f file '{file}'"
     class: file-missing
     object: '{file}'
-    means: The VCL is not in the container.
+    meaning: The VCL is not in the container.
     fix: 'Mount it at {file}.'
     source: varnishcache/varnish-cache bin/varnishd/mgt/mgt_main.c @27d2ce15
-  - says: 'VCL compilation failed'
+  - match: 'VCL compilation failed'
     class: setting-invalid
     object: default.vcl
-    means: The VCL has an error; the lines above point at it.
+    meaning: The VCL has an error; the lines above point at it.
     fix: Correct it; the first line must be vcl 4.1;.
     source: varnishcache/varnish-cache bin/varnishd/mgt/mgt_vcc.c @27d2ce15
-  - says: 'Could not get socket {address}: {cause}'
+  - match: 'Could not get socket {address}: {cause}'
     class: port-taken
     object: '{address}'
-    means: 'It cannot listen there: the port is in use, or below 1024 without the right.'
+    meaning: 'It cannot listen there: the port is in use, or below 1024 without the right.'
     fix: Use a free port, and publish it as 80 on the host.
     source: varnishcache/varnish-cache bin/varnishd/acceptor/mgt_acceptor_tcp.c @27d2ce15
-  - says: "Neither -b nor -f given. (use -f '' to override)"
+  - match: "Neither -b nor -f given. (use -f '' to override)"
     class: setting-missing
     object: VARNISH_BACKEND_HOST
-    means: No backend is given.
+    meaning: No backend is given.
     fix: Mount a default.vcl or set VARNISH_BACKEND_HOST.
     source: varnishcache/varnish-cache bin/varnishd/mgt/mgt_main.c @27d2ce15
-  - says: 'Only one of -b or -f can be specified'
+  - match: 'Only one of -b or -f can be specified'
     class: setting-invalid
     object: command
-    means: Backend and VCL are both given in the command.
+    meaning: Backend and VCL are both given in the command.
     fix: Keep one of the two.
     source: varnishcache/varnish-cache bin/varnishd/mgt/mgt_main.c @27d2ce15

@@ -1,56 +1,58 @@
 product: vault
 images: [hashicorp/vault, vault]
-ready:
-  - 'Vault server started!'
-refuses:
-  - says: 'error loading configuration from {file}: {cause}'
-    class: setting-invalid
-    object: '{file}'
-    means: The configuration has an error.
-    fix: Correct {file}.
-    source: openbao/openbao internal/command/agent.go @df6ce2ce
-  - says: 'A storage backend must be specified'
-    class: setting-missing
-    object: storage
-    means: 'There is no storage section: the configuration was not read, or server runs without -dev.'
-    fix: 'Mount the file into /vault/config and keep command: server.'
-    source: openbao/openbao internal/command/server.go @df6ce2ce
-  - says: 'Error initializing storage of type {type}: {cause}'
-    class: path-not-permitted
-    means: The data folder cannot be made or written, or its service does not answer.
-    fix: 'Start the storage service first, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R vault:vault /vault/file`'
-    source: openbao/openbao internal/command/server.go @df6ce2ce
-  - says: 'Error initializing listener of type {type}: {cause}'
-    class: port-taken
-    object: '8200'
-    means: The port or the certificate cannot be used.
-    fix: Free the port, or correct the paths of certificate and key.
-    source: openbao/openbao internal/command/server.go @df6ce2ce
-  - says: 'Vault is sealed'
-    class: not-ready-yet
-    object: sealed
-    means: After each start it must be unsealed before it answers.
-    fix: Set up automatic unsealing, or enter the keys at the prompt of `vault operator unseal`.
-    source: openbao/openbao internal/command/format.go @df6ce2ce
-  - says: 'http: server gave HTTP response to HTTPS client'
-    class: protocol-mismatch
-    object: VAULT_ADDR
-    means: The client uses https and the server runs without TLS.
-    fix: Set VAULT_ADDR=http://vault:8200.
-    source: tailscale/go src/net/http/client.go @32975027
-  - says: 'Failed to lock memory'
-    class: kernel-setting
-    object: IPC_LOCK
-    means: Vault wants to keep its memory out of swap, and the container does not allow it.
-    fix: 'Add cap_add: [IPC_LOCK]. disable_mlock = true in its configuration works too, but lets secrets reach swap.'
-    source: hashicorp/vault
-harmless:
-  - says: 'Could not chown /vault/config (may not have appropriate permissions)'
-    why: A read-only mount; fine if it can be read.
-  - says: 'You may need to set the following environment variables'
-    why: Printed in dev mode.
-  - says: Couldn't start vault with IPC_LOCK. Disabling IPC_LOCK, please use --cap-add IPC_LOCK
-    why: The entrypoint prints it whenever the capability is missing, and goes on.
 data:
   - {path: /vault/file, uid: 100}
   - {path: /vault/logs, uid: 100}
+rules:
+  - match: 'Vault server started!'
+    role: ready
+  - match: 'error loading configuration from {file}: {cause}'
+    class: setting-invalid
+    object: '{file}'
+    meaning: The configuration has an error.
+    fix: Correct {file}.
+    source: openbao/openbao internal/command/agent.go @df6ce2ce
+  - match: 'A storage backend must be specified'
+    class: setting-missing
+    object: storage
+    meaning: 'There is no storage section: the configuration was not read, or server runs without -dev.'
+    fix: 'Mount the file into /vault/config and keep command: server.'
+    source: openbao/openbao internal/command/server.go @df6ce2ce
+  - match: 'Error initializing storage of type {type}: {cause}'
+    class: path-not-permitted
+    meaning: The data folder cannot be made or written, or its service does not answer.
+    fix: 'Start the storage service first, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R vault:vault /vault/file`'
+    source: openbao/openbao internal/command/server.go @df6ce2ce
+  - match: 'Error initializing listener of type {type}: {cause}'
+    class: port-taken
+    object: '8200'
+    meaning: The port or the certificate cannot be used.
+    fix: Free the port, or correct the paths of certificate and key.
+    source: openbao/openbao internal/command/server.go @df6ce2ce
+  - match: 'Vault is sealed'
+    class: not-ready-yet
+    object: sealed
+    meaning: After each start it must be unsealed before it answers.
+    fix: Set up automatic unsealing, or enter the keys at the prompt of `vault operator unseal`.
+    source: openbao/openbao internal/command/format.go @df6ce2ce
+  - match: 'http: server gave HTTP response to HTTPS client'
+    class: protocol-mismatch
+    object: VAULT_ADDR
+    meaning: The client uses https and the server runs without TLS.
+    fix: Set VAULT_ADDR=http://vault:8200.
+    source: tailscale/go src/net/http/client.go @32975027
+  - match: 'Failed to lock memory'
+    class: kernel-setting
+    object: IPC_LOCK
+    meaning: Vault wants to keep its memory out of swap, and the container does not allow it.
+    fix: 'Add cap_add: [IPC_LOCK]. disable_mlock = true in its configuration works too, but lets secrets reach swap.'
+    source: hashicorp/vault
+  - match: 'Could not chown /vault/config (may not have appropriate permissions)'
+    role: noise
+    meaning: A read-only mount; fine if it can be read.
+  - match: 'You may need to set the following environment variables'
+    role: noise
+    meaning: Printed in dev mode.
+  - match: Couldn't start vault with IPC_LOCK. Disabling IPC_LOCK, please use --cap-add IPC_LOCK
+    role: noise
+    meaning: The entrypoint prints it whenever the capability is missing, and goes on.

@@ -1,55 +1,55 @@
 product: vector
 images: [timberio/vector]
-ready:
-  - 'Vector has started.'
-refuses:
-  - says: 'Configuration error.{cause}'
-    class: setting-invalid
-    means: The configuration is refused; the error field has the place and reason.
-    fix: Correct it; vector validate tests it.
-    source: vectordotdev/vector src/cli.rs @c3445d42
-  - says: 'Config file not found in path.'
-    class: file-missing
-    object: /etc/vector/vector.yaml
-    means: No configuration was found at the given path.
-    fix: Mount it at /etc/vector/vector.yaml; from 0.34 on the default is no longer vector.toml.
-    source: vectordotdev/vector src/config/loading/mod.rs @c3445d42
-  - says: 'No sources defined in the config.'
-    class: setting-missing
-    object: sources
-    means: Nothing is to be read.
-    fix: Add a source.
-    source: vectordotdev/vector src/config/validation.rs @c3445d42
-  - says: 'No sinks defined in the config.'
-    class: setting-missing
-    object: sinks
-    means: Nothing tells where to send.
-    fix: Add a sink.
-    source: vectordotdev/vector src/config/validation.rs @c3445d42
-  - says: 'data_dir "{path}" does not exist'
-    class: path-not-permitted
-    object: data_dir
-    means: The folder for its state is missing.
-    fix: Mount a volume at /var/lib/vector.
-    source: vectordotdev/vector lib/vector-core/src/config/global_options.rs @c3445d42
-  - says: 'data_dir "{path}" is not writable'
-    class: path-not-permitted
-    object: data_dir
-    means: The folder cannot be written.
-    fix: Check that the user of the container may write to {path}, and that it is not mounted read-only.
-    source: vectordotdev/vector lib/vector-core/src/config/global_options.rs @c3445d42
-  - says: 'Missing environment variable'
-    class: setting-missing
-    means: A ${VARIABLE} in the configuration is not set.
-    fix: Set it or give a default with ${NAME:-value}.
-    source: vectordotdev/vector src/config/vars.rs @c3445d42
-  - says: 'Healthcheck failed.'
-    class: connection-refused
-    means: A target did not answer at the start; it keeps trying unless --require-healthy is set.
-    fix: Check the endpoint of that sink, and that both are on the same network.
-    source: vectordotdev/vector src/topology/builder.rs @c3445d42
-harmless:
-  - says: 'Healthcheck disabled.'
-    why: As configured.
 data:
   - {path: /var/lib/vector}
+rules:
+  - match: 'Vector has started.'
+    role: ready
+  - match: 'Configuration error.{cause}'
+    class: setting-invalid
+    meaning: The configuration is refused; the error field has the place and reason.
+    fix: Correct it; vector validate tests it.
+    source: vectordotdev/vector src/cli.rs @c3445d42
+  - match: 'Config file not found in path.'
+    class: file-missing
+    object: /etc/vector/vector.yaml
+    meaning: No configuration was found at the given path.
+    fix: Mount it at /etc/vector/vector.yaml; from 0.34 on the default is no longer vector.toml.
+    source: vectordotdev/vector src/config/loading/mod.rs @c3445d42
+  - match: 'No sources defined in the config.'
+    class: setting-missing
+    object: sources
+    meaning: Nothing is to be read.
+    fix: Add a source.
+    source: vectordotdev/vector src/config/validation.rs @c3445d42
+  - match: 'No sinks defined in the config.'
+    class: setting-missing
+    object: sinks
+    meaning: Nothing tells where to send.
+    fix: Add a sink.
+    source: vectordotdev/vector src/config/validation.rs @c3445d42
+  - match: 'data_dir "{path}" does not exist'
+    class: path-not-permitted
+    object: data_dir
+    meaning: The folder for its state is missing.
+    fix: Mount a volume at /var/lib/vector.
+    source: vectordotdev/vector lib/vector-core/src/config/global_options.rs @c3445d42
+  - match: 'data_dir "{path}" is not writable'
+    class: path-not-permitted
+    object: data_dir
+    meaning: The folder cannot be written.
+    fix: Check that the user of the container may write to {path}, and that it is not mounted read-only.
+    source: vectordotdev/vector lib/vector-core/src/config/global_options.rs @c3445d42
+  - match: 'Missing environment variable'
+    class: setting-missing
+    meaning: A ${VARIABLE} in the configuration is not set.
+    fix: Set it or give a default with ${NAME:-value}.
+    source: vectordotdev/vector src/config/vars.rs @c3445d42
+  - match: 'Healthcheck failed.'
+    class: connection-refused
+    meaning: A target did not answer at the start; it keeps trying unless --require-healthy is set.
+    fix: Check the endpoint of that sink, and that both are on the same network.
+    source: vectordotdev/vector src/topology/builder.rs @c3445d42
+  - match: 'Healthcheck disabled.'
+    role: noise
+    meaning: As configured.

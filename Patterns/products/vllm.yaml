@@ -1,32 +1,34 @@
 product: vllm
 images: [vllm/vllm-openai, rocm/vllm]
-ready:
-  - 'Application startup complete.'
-  - 'Uvicorn running on http'
-refuses:
-  - says: 'No available memory for the cache blocks'
-    class: out-of-memory
-    object: '--gpu-memory-utilization'
-    means: After the model is loaded nothing is left on the GPU for its work.
-    fix: Stop other programs on the GPU, raise --gpu-memory-utilization, or take a smaller model.
-    source: seen in public reports
-  - says: 'is larger than the maximum number of tokens that can be stored in KV cache'
-    class: out-of-memory
-    object: '--max-model-len'
-    means: The longest text that the model allows does not fit into the memory of the GPU.
-    fix: Add --max-model-len 8192 to command:.
-    source: seen in public reports
-  - says: 'You are trying to access a gated repo'
-    class: wrong-credentials
-    object: HF_TOKEN
-    means: The model is only given to people who accepted its terms.
-    fix: Accept the terms on the page of the model and set HF_TOKEN.
-    source: seen in public reports
-  - says: 'torch.OutOfMemoryError: CUDA out of memory'
-    class: out-of-memory
-    object: GPU
-    means: The model does not fit into the memory of the GPU.
-    fix: Take a smaller or quantised model, or more GPUs with --tensor-parallel-size.
-    source: seen in public reports
 data:
   - {path: /root/.cache/huggingface}
+rules:
+  - role: ready
+    match:
+      - 'Application startup complete.'
+      - 'Uvicorn running on http'
+  - match: 'No available memory for the cache blocks'
+    class: out-of-memory
+    any-program: true
+    object: '--gpu-memory-utilization'
+    meaning: After the model is loaded nothing is left on the GPU for its work.
+    fix: Stop other programs on the GPU, raise --gpu-memory-utilization, or take a smaller model.
+    source: seen in public reports
+  - match: 'is larger than the maximum number of tokens that can be stored in KV cache'
+    class: out-of-memory
+    object: '--max-model-len'
+    meaning: The longest text that the model allows does not fit into the memory of the GPU.
+    fix: Add --max-model-len 8192 to command:.
+    source: seen in public reports
+  - match: 'You are trying to access a gated repo'
+    class: wrong-credentials
+    object: HF_TOKEN
+    meaning: The model is only given to people who accepted its terms.
+    fix: Accept the terms on the page of the model and set HF_TOKEN.
+    source: seen in public reports
+  - match: 'torch.OutOfMemoryError: CUDA out of memory'
+    class: out-of-memory
+    object: GPU
+    meaning: The model does not fit into the memory of the GPU.
+    fix: Take a smaller or quantised model, or more GPUs with --tensor-parallel-size.
+    source: seen in public reports

@@ -1,14 +1,14 @@
 product: wallabag
 images: [wallabag/wallabag]
-ready:
-  - 'wallabag is ready!'
-refuses:
-  - says: 'An exception occurred in the driver: {cause}'
-    class: connection-refused
-    object: SYMFONY__ENV__DATABASE_HOST
-    means: The database does not answer or refuses the login.
-    fix: Check the variables SYMFONY__ENV__DATABASE_HOST, _USER and _PASSWORD.
-    source: doctrine/dbal
 data:
   - {path: /var/www/wallabag/data}
   - {path: /var/www/wallabag/web/assets/images}
+rules:
+  - match: 'wallabag is ready!'
+    role: ready
+  - match: 'An exception occurred in the driver: {cause}'
+    class: connection-refused
+    object: SYMFONY__ENV__DATABASE_HOST
+    meaning: The database does not answer or refuses the login.
+    fix: Check the variables SYMFONY__ENV__DATABASE_HOST, _USER and _PASSWORD.
+    source: doctrine/dbal

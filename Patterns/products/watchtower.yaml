@@ -1,25 +1,25 @@
 product: watchtower
 images: [containrrr/watchtower, beatkind/watchtower, nickfedor/watchtower]
-ready:
-  - 'Scheduling first run:'
-refuses:
-  - says: 'client version {old} is too old. Minimum supported API version is'
-    class: protocol-mismatch
-    object: DOCKER_API_VERSION
-    means: This version is too old for the Docker on the machine.
-    fix: Use the maintained image nickfedor/watchtower, or set DOCKER_API_VERSION to the version that the line asks for.
-    source: moby/moby
-  - says: 'Only schedule or interval can be defined, not both'
-    class: setting-invalid
-    object: WATCHTOWER_SCHEDULE
-    means: Two settings for the same thing are given.
-    fix: Remove WATCHTOWER_SCHEDULE or WATCHTOWER_POLL_INTERVAL.
-    source: containrrr/watchtower internal/flags/flags.go @ca0e86e8
-  - says: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock'
-    class: file-missing
-    object: /var/run/docker.sock
-    means: It cannot speak with Docker.
-    fix: Mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
-    source: moby/moby; containrrr/watchtower docs/usage-overview.md @ca0e86e8
 data:
   - {path: /var/run/docker.sock}
+rules:
+  - match: 'Scheduling first run:'
+    role: ready
+  - match: 'client version {old} is too old. Minimum supported API version is'
+    class: protocol-mismatch
+    object: DOCKER_API_VERSION
+    meaning: This version is too old for the Docker on the machine.
+    fix: Use the maintained image nickfedor/watchtower, or set DOCKER_API_VERSION to the version that the line asks for.
+    source: moby/moby
+  - match: 'Only schedule or interval can be defined, not both'
+    class: setting-invalid
+    object: WATCHTOWER_SCHEDULE
+    meaning: Two settings for the same thing are given.
+    fix: Remove WATCHTOWER_SCHEDULE or WATCHTOWER_POLL_INTERVAL.
+    source: containrrr/watchtower internal/flags/flags.go @ca0e86e8
+  - match: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock'
+    class: file-missing
+    object: /var/run/docker.sock
+    meaning: It cannot speak with Docker.
+    fix: Mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
+    source: moby/moby; containrrr/watchtower docs/usage-overview.md @ca0e86e8

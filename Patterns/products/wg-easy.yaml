@@ -1,46 +1,46 @@
 product: wg-easy
 images: [ghcr.io/wg-easy/wg-easy, weejewel/wg-easy]
-ready:
-  - 'Server Listening on http://0.0.0.0:51821'
-refuses:
-  - says: 'WireGuard exited with the error: Cannot find device "wg0"'
+data:
+  - {path: /etc/wireguard}
+rules:
+  - match: 'Server Listening on http://0.0.0.0:51821'
+    role: ready
+  - match: 'WireGuard exited with the error: Cannot find device "wg0"'
     class: kernel-setting
     object: wireguard
-    means: The kernel of the host has no WireGuard, or the container may not make the interface.
+    meaning: The kernel of the host has no WireGuard, or the container may not make the interface.
     fix: 'Run modprobe wireguard on the host, and add wireguard to /etc/modules so that it stays after a restart. The service needs cap_add: NET_ADMIN.'
     source: wg-easy/wg-easy#364; wg-easy/wg-easy docs/content/faq.md and docker-compose.yml @bc05e0ea
-  - says: "can't initialize iptables table `{table}': Table does not exist (do you need to insmod?)"
+  - match: "can't initialize iptables table `{table}': Table does not exist (do you need to insmod?)"
     class: kernel-setting
     object: iptable_nat
-    means: The old firewall module is not loaded on the host.
+    meaning: The old firewall module is not loaded on the host.
     fix: Run modprobe iptable_nat ip6table_nat there and keep it in /etc/modules.
     source: wg-easy/wg-easy#1196
-  - says: "can't initialize iptables table `{table}': Permission denied (you must be root)"
+  - match: "can't initialize iptables table `{table}': Permission denied (you must be root)"
     class: kernel-setting
     object: NET_ADMIN
-    means: The container lacks rights, for instance with rootless engines.
+    meaning: The container lacks rights, for instance with rootless engines.
     fix: Add NET_ADMIN to cap_add, and on Podman also NET_RAW.
     source: wg-easy/wg-easy#1554
-  - says: 'DO NOT USE PASSWORD ENVIRONMENT VARIABLE. USE PASSWORD_HASH INSTEAD.'
+  - match: 'DO NOT USE PASSWORD ENVIRONMENT VARIABLE. USE PASSWORD_HASH INSTEAD.'
     class: setting-invalid
     object: PASSWORD
-    means: Version 14 takes only a hash.
+    meaning: Version 14 takes only a hash.
     fix: Make one with the image's wgpw command and write each $ as $$ in the compose file.
     versions: "14"
     source: wg-easy/wg-easy src/lib/Server.js @v14.0.0
-  - says: 'WG_HOST Environment Variable Not Set!'
+  - match: 'WG_HOST Environment Variable Not Set!'
     class: setting-missing
     object: WG_HOST
-    means: Up to version 14 the public name must be given.
+    meaning: Up to version 14 the public name must be given.
     fix: Set WG_HOST; version 15 asks for it on the page.
     versions: "<15"
     source: wg-easy/wg-easy src/lib/WireGuard.js @v14.0.0
-  - says: "You can't log in with an insecure connection. Use HTTPS."
+  - match: "You can't log in with an insecure connection. Use HTTPS."
     class: refused-by-policy
     object: INSECURE
-    means: Version 15 refuses logins over plain http.
+    meaning: Version 15 refuses logins over plain http.
     fix: Put a proxy with TLS in front of it.
     versions: ">=15"
     source: wg-easy/wg-easy src/i18n/locales/en.json @bc05e0ea (shown on the page)
-data:
-  - {path: /etc/wireguard}

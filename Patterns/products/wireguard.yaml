@@ -1,48 +1,48 @@
 product: wireguard
 images: [lscr.io/linuxserver/wireguard, linuxserver/wireguard, ghcr.io/linuxserver/wireguard]
-ready:
-  - '**** All tunnels are now active ****'
-refuses:
-  - says: '**** The wireguard module is not active. If you believe that your kernel should have wireguard support already'
-    class: device-missing
-    object: wireguard kernel module
-    means: The kernel of the host has no WireGuard loaded.
-    fix: 'Run modprobe wireguard on the host. Mounting /lib/modules with cap_add: SYS_MODULE works too, but lets the container load any code into the kernel.'
-    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/init-wireguard-module/run @684a0dd1; linuxserver/docker-documentation docs/images/docker-wireguard.md @002af3ee
-  - says: '**** Tunnel {file} failed, will stop all others! ****'
-    class: setting-invalid
-    object: '/config/wg_confs'
-    means: This tunnel could not be brought up; the command that failed stands above.
-    fix: 'Correct {file}, and add cap_add: NET_ADMIN and the sysctl that the failing command asks for.'
-    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/svc-wireguard/run @684a0dd1
-  - says: '**** No valid tunnel config found. Please create a valid config and restart the container ****'
-    class: file-missing
-    object: '/config/wg_confs'
-    means: In client mode there is no usable file in wg_confs.
-    fix: Put wg0.conf into /config/wg_confs, or set PEERS to run a server.
-    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/svc-wireguard/run @684a0dd1
-  - says: "**** Found WG conf {file}, but it doesn't seem to be valid, skipping. ****"
-    class: setting-invalid
-    object: '{file}'
-    means: The file has no complete tunnel.
-    fix: 'Correct {file}.'
-    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/svc-wireguard/run @684a0dd1
-  - says:
-      - 'sysctl: setting key "net.ipv4.conf.all.src_valid_mark": Read-only file system'
-      - "sysctl: error setting key 'net.ipv4.conf.all.src_valid_mark': Read-only file system"
-    class: kernel-setting
-    object: net.ipv4.conf.all.src_valid_mark
-    means: wg-quick wants to set a value that only Docker may set for the container.
-    fix: 'Add sysctls: net.ipv4.conf.all.src_valid_mark=1 to the service.'
-    source: linuxserver/docker-wireguard#206
-  - says: 'resolvconf: command not found'
-    class: module-missing
-    object: resolvconf
-    means: A DNS line of the tunnel needs a program that is not usable here.
-    fix: 'Remove the DNS = line from the [Interface] part, or set DNS at the service.'
-    source: cmulk/wireguard-docker#5
-harmless:
-  - says: 'contains non-alphanumeric characters and thus will be skipped.'
-    why: Only this peer has no file; use letters and digits.
 data:
   - {path: /config, note: 'uid: PUID'}
+rules:
+  - match: '**** All tunnels are now active ****'
+    role: ready
+  - match: '**** The wireguard module is not active. If you believe that your kernel should have wireguard support already'
+    class: device-missing
+    object: wireguard kernel module
+    meaning: The kernel of the host has no WireGuard loaded.
+    fix: 'Run modprobe wireguard on the host. Mounting /lib/modules with cap_add: SYS_MODULE works too, but lets the container load any code into the kernel.'
+    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/init-wireguard-module/run @684a0dd1; linuxserver/docker-documentation docs/images/docker-wireguard.md @002af3ee
+  - match: '**** Tunnel {file} failed, will stop all others! ****'
+    class: setting-invalid
+    object: '/config/wg_confs'
+    meaning: This tunnel could not be brought up; the command that failed stands above.
+    fix: 'Correct {file}, and add cap_add: NET_ADMIN and the sysctl that the failing command asks for.'
+    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/svc-wireguard/run @684a0dd1
+  - match: '**** No valid tunnel config found. Please create a valid config and restart the container ****'
+    class: file-missing
+    object: '/config/wg_confs'
+    meaning: In client mode there is no usable file in wg_confs.
+    fix: Put wg0.conf into /config/wg_confs, or set PEERS to run a server.
+    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/svc-wireguard/run @684a0dd1
+  - match: "**** Found WG conf {file}, but it doesn't seem to be valid, skipping. ****"
+    class: setting-invalid
+    object: '{file}'
+    meaning: The file has no complete tunnel.
+    fix: 'Correct {file}.'
+    source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/svc-wireguard/run @684a0dd1
+  - class: kernel-setting
+    match:
+      - 'sysctl: setting key "net.ipv4.conf.all.src_valid_mark": Read-only file system'
+      - "sysctl: error setting key 'net.ipv4.conf.all.src_valid_mark': Read-only file system"
+    object: net.ipv4.conf.all.src_valid_mark
+    meaning: wg-quick wants to set a value that only Docker may set for the container.
+    fix: 'Add sysctls: net.ipv4.conf.all.src_valid_mark=1 to the service.'
+    source: linuxserver/docker-wireguard#206
+  - match: 'resolvconf: command not found'
+    class: module-missing
+    object: resolvconf
+    meaning: A DNS line of the tunnel needs a program that is not usable here.
+    fix: 'Remove the DNS = line from the [Interface] part, or set DNS at the service.'
+    source: cmulk/wireguard-docker#5
+  - match: 'contains non-alphanumeric characters and thus will be skipped.'
+    role: noise
+    meaning: Only this peer has no file; use letters and digits.

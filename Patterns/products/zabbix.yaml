@@ -1,35 +1,36 @@
 product: zabbix
 images: [zabbix/zabbix-server-mysql, zabbix/zabbix-server-pgsql, zabbix/zabbix-web-nginx-mysql, zabbix/zabbix-web-nginx-pgsql, zabbix/zabbix-web-apache-mysql, zabbix/zabbix-web-apache-pgsql, zabbix/zabbix-agent, zabbix/zabbix-agent2, zabbix/zabbix-proxy-sqlite3, zabbix/zabbix-proxy-mysql, zabbix/zabbix-appliance]
-ready:
-  - 'server #0 started [main process]'
-  - 'agent #0 started [main process]'
-  - 'proxy #0 started [main process]'
-  - 'ready to handle connections'
-refuses:
-  - says: 'does not match Zabbix database. Current database version'
+rules:
+  - role: ready
+    match:
+      - 'server #0 started [main process]'
+      - 'agent #0 started [main process]'
+      - 'proxy #0 started [main process]'
+      - 'ready to handle connections'
+  - match: 'does not match Zabbix database. Current database version'
     class: data-version
     object: dbversion
-    means: Server or web page and the database are of different versions.
+    meaning: Server or web page and the database are of different versions.
     fix: Use the same version for all Zabbix images; the server upgrades the database by itself, but never back.
     source: seen in public reports
-  - says: 'table is empty (is this the Zabbix proxy database?)'
+  - match: 'table is empty (is this the Zabbix proxy database?)'
     class: database-not-prepared
     object: DB_SERVER_DBNAME
-    means: The first start was cut off before the database was filled.
+    meaning: The first start was cut off before the database was filled.
     fix: Check that the server points to its own database and not to that of a proxy, and that the first import of the schema has finished.
     source: seen in public reports
-  - says: 'server is not available. Waiting {} seconds...'
+  - match: 'server is not available. Waiting {} seconds...'
     class: connection-refused
     object: DB_SERVER_HOST
-    means: Zabbix waits for its database.
+    meaning: Zabbix waits for its database.
     fix: Normal for a minute; if it stays, check DB_SERVER_HOST and the login.
     source: zabbix/zabbix-docker Dockerfiles/server-pgsql/alpine/docker-entrypoint.sh @66a0efd5
-  - says: '**** Secret file "{file}" is not found'
+  - match: '**** Secret file "{file}" is not found'
     class: file-missing
     object: '{file}'
-    means: A password file is not mounted.
+    meaning: A password file is not mounted.
     fix: Mount {file}, or set the variable without _FILE.
     source: zabbix/zabbix-docker Dockerfiles/server-pgsql/alpine/docker-entrypoint.sh @66a0efd5
-harmless:
-  - says: 'Impossible to enable SSL support for Nginx. Certificates are missed'
-    why: The page has no https of its own; fine behind a proxy.
+  - match: 'Impossible to enable SSL support for Nginx. Certificates are missed'
+    role: noise
+    meaning: The page has no https of its own; fine behind a proxy.

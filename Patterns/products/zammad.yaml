@@ -1,32 +1,32 @@
 product: zammad
 images: [ghcr.io/zammad/zammad, zammad/zammad-docker-compose, zammad/zammad]
-ready:
-  - 'Listening on http'
-refuses:
-  - says: 'waiting for postgresql server to be ready...'
+rules:
+  - match: 'Listening on http'
+    role: ready
+  - match: 'waiting for postgresql server to be ready...'
     class: connection-refused
     object: POSTGRESQL_HOST
-    means: It waits without end for PostgreSQL.
+    meaning: It waits without end for PostgreSQL.
     fix: Look why the database service is not up, and that POSTGRESQL_HOST is its name.
     source: zammad/zammad bin/docker-entrypoint
-  - says: 'zammad-init waiting for elasticsearch server to be ready'
+  - match: 'zammad-init waiting for elasticsearch server to be ready'
     class: connection-refused
     object: ELASTICSEARCH_HOST
-    means: Elasticsearch does not answer, so the set-up does not finish.
+    meaning: Elasticsearch does not answer, so the set-up does not finish.
     fix: Look at the log of elasticsearch, often memory or vm.max_map_count; or set ELASTICSEARCH_ENABLED=false.
     source: zammad/zammad bin/docker-entrypoint
-  - says: 'waiting for init container to finish install or update...'
+  - match: 'waiting for init container to finish install or update...'
     class: not-ready-yet
     object: zammad-init
-    means: This service starts only after zammad-init has finished.
+    meaning: This service starts only after zammad-init has finished.
     fix: Look at the log of zammad-init; it says what it waits for.
     source: zammad/zammad bin/docker-entrypoint
-  - says: 'waiting for restore to finish...'
+  - match: 'waiting for restore to finish...'
     class: not-ready-yet
     object: restore
-    means: The folder of a restore is not empty.
+    meaning: The folder of a restore is not empty.
     fix: 'Wait if you started a restore. Otherwise move the files out of the restore folder before the backup service starts: it replaces the database with them.'
     source: zammad/zammad bin/docker-entrypoint
-harmless:
-  - says: 'Elasticsearch index does not exist yet, create it now'
-    why: The first start.
+  - match: 'Elasticsearch index does not exist yet, create it now'
+    role: noise
+    meaning: The first start.

@@ -1,21 +1,21 @@
 product: zitadel
 images: [ghcr.io/zitadel/zitadel, zitadel/zitadel]
-refuses:
-  - says: 'masterkey must be 32 bytes, but is {length}'
+rules:
+  - match: 'masterkey must be 32 bytes, but is {length}'
     class: setting-invalid
     object: '--masterkey'
-    means: 'The master key has {length} letters instead of 32.'
+    meaning: 'The master key has {length} letters instead of 32.'
     fix: Give exactly 32 letters; for an existing database the key that it was made with.
     source: zitadel/zitadel cmd/key
-  - says: 'Instance not found. Make sure you got the domain right.'
+  - match: 'Instance not found. Make sure you got the domain right.'
     class: refused-by-policy
     object: ZITADEL_EXTERNALDOMAIN
-    means: It was asked under another name or port than the one that it was set up for.
+    meaning: It was asked under another name or port than the one that it was set up for.
     fix: Open it under ZITADEL_EXTERNALDOMAIN; after a change of that value run the command setup again.
     source: zitadel/zitadel-charts#544
-  - says: 'Errors.Database.Connection.Failed Parent=({cause})'
+  - match: 'Errors.Database.Connection.Failed Parent=({cause})'
     class: connection-refused
     object: ZITADEL_DATABASE_POSTGRES_HOST
-    means: The database cannot be reached or refuses the login.
+    meaning: The database cannot be reached or refuses the login.
     fix: Check ZITADEL_DATABASE_POSTGRES_HOST and the two accounts, USER and ADMIN.
     source: zitadel/zitadel-charts#56

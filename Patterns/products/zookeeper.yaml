@@ -1,86 +1,90 @@
 product: zookeeper
 images: [zookeeper, confluentinc/cp-zookeeper, bitnami/zookeeper, bitnamilegacy/zookeeper, wurstmeister/zookeeper]
-ready:
-  - 'binding to port'
-refuses:
-  - says: 'Unable to access datadir, exiting abnormally'
-    class: path-not-permitted
-    means: The data or log folder cannot be created or written.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R zookeeper:zookeeper /data /datalog`'
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServerMain.java @53a78e36
-  - says: 'Invalid config, exiting abnormally'
-    class: setting-invalid
-    means: zoo.cfg is not accepted; the exception below names the key.
-    fix: Correct ZOO_SERVERS or the mounted file; each entry has the form server.1=host:2888:3888;2181.
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServerMain.java @53a78e36
-  - says: 'No snapshot found, but there are log entries. Something is broken!'
-    class: data-damaged
-    means: 'Logs are there without a snapshot: one of two volumes was lost, or the data is from 3.4 and never made a snapshot.'
-    fix: Mount /data and /datalog of the same server; for an upgrade from 3.4 set snapshot.trust.empty=true for one start.
-    versions: ">=3.5"
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnSnapLog.java @53a78e36
-  - says: 'Unable to load database on disk'
-    class: data-damaged
-    means: The stored tree cannot be read, mostly after a full disk.
-    fix: 'Read the exception after this line: a wrong owner or a full disk gives it too. Copy /data and /datalog before you change anything; restore a backup if they are damaged.'
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
-  - says: 'My id {} not in the peer list'
-    class: setting-invalid
-    object: myid
-    means: ZOO_MY_ID (or the myid file kept on the volume) has no server. line.
-    fix: Make both fit; the file /data/myid wins over the variable once it is there.
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
-  - says: '{path}/myid file is missing'
-    class: setting-missing
-    object: myid
-    means: An ensemble is configured but this member has no number.
-    fix: Set ZOO_MY_ID or write the file.
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeerConfig.java @53a78e36
-  - says: 'Cannot open channel to {id} at election address {address}'
-    class: cluster-membership
-    object: '{id}'
-    means: Another member cannot be reached yet, or its name or port is wrong.
-    fix: Normal while the others start; if it stays, check the names in ZOO_SERVERS, port 3888, and use 0.0.0.0 for the member itself on old versions.
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumCnxManager.java @53a78e36
-  - says: 'We got a connection request from a server with our own ID.'
-    class: cluster-membership
-    means: Two members have the same number.
-    fix: Give each its own ZOO_MY_ID and its own volume.
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumCnxManager.java @53a78e36
-  - says: 'Address unresolved: {host}:{port}'
-    class: name-not-resolved
-    object: '{host}'
-    means: A host in the client address part cannot be resolved.
-    fix: Correct the name; members must share a network.
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
-  - says: 'Too many connections from {} - max is'
-    class: limit-reached
-    object: maxClientCnxns
-    means: One address opened more connections than allowed, 60 by default.
-    fix: Look for a client that does not close them, or raise ZOO_MAX_CLIENT_CNXNS.
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/NIOServerCnxnFactory.java @53a78e36
-  - says: '{command} is not executed because it is not in the whitelist.'
-    class: refused-by-policy
-    object: 4lw.commands.whitelist
-    means: A health check uses ruok, stat or mntr, which are off.
-    fix: 'Set ZOO_4LW_COMMANDS_WHITELIST: ruok,srvr,mntr, or use zkServer.sh status.'
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/NIOServerCnxn.java @53a78e36
-  - says: 'ZooKeeperServer not running'
-    class: connection-refused
-    object: ZooKeeperServer
-    means: The port answers but the member has no quorum yet.
-    fix: Start enough members; wait for the election.
-    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/NIOServerCnxn.java @53a78e36
-harmless:
-  - says: 'Ignoring exception reading or writing challenge:'
-    why: A port probe.
-  - says: 'Len error. A message from {} with advertised length of {} is either a malformed message or too large to process'
-    why: Something spoke another protocol to the port.
-  - says: 'likely client has closed socket'
-    why: A health check or client closed its connection.
-  - says: Unable to read additional data from client, it probably closed the socket
-    why: A health check or client closed its connection.
 data:
   - {path: /data, uid: 1000}
   - {path: /datalog, uid: 1000, note: transaction logs; keep it together with /data}
   - {path: /var/lib/zookeeper/data, uid: 1000, note: 'Confluent images, with /var/lib/zookeeper/log'}
+rules:
+  - match: 'binding to port'
+    role: ready
+  - match: 'Unable to access datadir, exiting abnormally'
+    class: path-not-permitted
+    meaning: The data or log folder cannot be created or written.
+    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R zookeeper:zookeeper /data /datalog`'
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServerMain.java @53a78e36
+  - match: 'Invalid config, exiting abnormally'
+    class: setting-invalid
+    meaning: zoo.cfg is not accepted; the exception below names the key.
+    fix: Correct ZOO_SERVERS or the mounted file; each entry has the form server.1=host:2888:3888;2181.
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServerMain.java @53a78e36
+  - match: 'No snapshot found, but there are log entries. Something is broken!'
+    class: data-damaged
+    meaning: 'Logs are there without a snapshot: one of two volumes was lost, or the data is from 3.4 and never made a snapshot.'
+    fix: Mount /data and /datalog of the same server; for an upgrade from 3.4 set snapshot.trust.empty=true for one start.
+    versions: ">=3.5"
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnSnapLog.java @53a78e36
+  - match: 'Unable to load database on disk'
+    class: data-damaged
+    any-program: true
+    meaning: The stored tree cannot be read, mostly after a full disk.
+    fix: 'Read the exception after this line: a wrong owner or a full disk gives it too. Copy /data and /datalog before you change anything; restore a backup if they are damaged.'
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
+  - match: 'My id {} not in the peer list'
+    class: setting-invalid
+    object: myid
+    meaning: ZOO_MY_ID (or the myid file kept on the volume) has no server. line.
+    fix: Make both fit; the file /data/myid wins over the variable once it is there.
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
+  - match: '{path}/myid file is missing'
+    class: setting-missing
+    object: myid
+    meaning: An ensemble is configured but this member has no number.
+    fix: Set ZOO_MY_ID or write the file.
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeerConfig.java @53a78e36
+  - match: 'Cannot open channel to {id} at election address {address}'
+    class: cluster-membership
+    object: '{id}'
+    meaning: Another member cannot be reached yet, or its name or port is wrong.
+    fix: Normal while the others start; if it stays, check the names in ZOO_SERVERS, port 3888, and use 0.0.0.0 for the member itself on old versions.
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumCnxManager.java @53a78e36
+  - match: 'We got a connection request from a server with our own ID.'
+    class: cluster-membership
+    meaning: Two members have the same number.
+    fix: Give each its own ZOO_MY_ID and its own volume.
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumCnxManager.java @53a78e36
+  - match: 'Address unresolved: {host}:{port}'
+    class: name-not-resolved
+    object: '{host}'
+    meaning: A host in the client address part cannot be resolved.
+    fix: Correct the name; members must share a network.
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
+  - match: 'Too many connections from {} - max is'
+    class: limit-reached
+    object: maxClientCnxns
+    meaning: One address opened more connections than allowed, 60 by default.
+    fix: Look for a client that does not close them, or raise ZOO_MAX_CLIENT_CNXNS.
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/NIOServerCnxnFactory.java @53a78e36
+  - match: '{command} is not executed because it is not in the whitelist.'
+    class: refused-by-policy
+    object: 4lw.commands.whitelist
+    meaning: A health check uses ruok, stat or mntr, which are off.
+    fix: 'Set ZOO_4LW_COMMANDS_WHITELIST: ruok,srvr,mntr, or use zkServer.sh status.'
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/NIOServerCnxn.java @53a78e36
+  - match: 'ZooKeeperServer not running'
+    class: connection-refused
+    object: ZooKeeperServer
+    meaning: The port answers but the member has no quorum yet.
+    fix: Start enough members; wait for the election.
+    source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/NIOServerCnxn.java @53a78e36
+  - match: 'Ignoring exception reading or writing challenge:'
+    role: noise
+    meaning: A port probe.
+  - match: 'Len error. A message from {} with advertised length of {} is either a malformed message or too large to process'
+    role: noise
+    meaning: Something spoke another protocol to the port.
+  - match: 'likely client has closed socket'
+    role: noise
+    meaning: A health check or client closed its connection.
+  - match: Unable to read additional data from client, it probably closed the socket
+    role: noise
+    meaning: A health check or client closed its connection.

@@ -4,24 +4,23 @@ import Diagnosis
 import Docker
 import Failures
 import Findings
+import LogStream
 import ReportModel
+import Rules
 import Signatures
 import Templates
 import YAML
 
 /// From evidence to a report: everything that is decided, nothing that is read.
 package struct TriageConclusion {
-  private let library: SignatureLibrary
-  private let causes: Lazy<CauseLibrary>
-  private let failures: Lazy<FailureKnowledge>
+  private let knowledge: TriageKnowledge
   /// The cause or service whose judgement `--explain` asks for.
   private let explained: String?
-  /// What `--ignore` names.
-  private let ignored: [String]
+
+  private var library: RuleLibrary { knowledge.library }
 
   package init(_ knowledge: TriageKnowledge, explained: String? = nil) {
-    (library, causes, failures) = (knowledge.library, knowledge.causes, knowledge.failures)
-    ignored = knowledge.ignored
+    self.knowledge = knowledge
     self.explained = explained
   }
 
@@ -41,12 +40,12 @@ package struct TriageConclusion {
       project: evidence.project, inspections: engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
     let nodes = Set(product.nodes.map(\.service))
-    let ignored = IgnoreList(ignored, evidence.project, causes.value)
+    let ignored = IgnoreList(knowledge.ignored, evidence.project, knowledge.causes)
     var judged = judge(findings, evidence, pass, clusterNodes: nodes, ignored)
     judged.addDerived { product.findings(linkedTo: $0, evidence) }
     findings = judged.all
-    let causes = ignored.remaining(of: causes.value)
-    var base = base(judged.weighed, evidence, pass, stack, product, causes)
+    let causes = ignored.remaining(of: knowledge.causes)
+    var base = base(judged.weighed, evidence, pass, stack, product)
     (base.health, base.ended, base.incidental) = (judged.health, judged.ended, judged.incidental)
     (base.clusterNodes, base.isStopExpected) = (nodes, evidence.isStopExpected)
     let unchecked = engine.checks.isEmpty ? [] : engine.checkCoverage(for: judged.current)
@@ -61,6 +60,10 @@ package struct TriageConclusion {
     notices += unchecked.prefix(4).map { "\($0.what) was not observable; --exec may decide" }
     notices += product.complete(&assessment)
     notices += completeRemedies(of: &assessment, evidence, base, causes)
+    let untrusted = knowledge.untrustedCauses(in: assessment)
+    for (index, remedy) in assessment.remedies.enumerated() where untrusted.contains(remedy.cause) {
+      assessment.remedies[index].isAutomatic = false
+    }
     var report = TriageReport(
       toolVersion: Release.version, patternsDigest: library.digest,
       assessment: assessment, findings: findings.all,
@@ -76,6 +79,7 @@ package struct TriageConclusion {
       log.troubles.map { TriageReport.Troubles(service: log.service, histogram: $0) }
     }
     report.novelty = novelty?.summary
+    report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
     report.notes += [judged.ignoredNote].compactMap { $0 }
     if let selection = evidence.selection { report.restrict(to: selection) }
     report.cluster = product.clusterMap
@@ -99,9 +103,10 @@ package struct TriageConclusion {
     _ ignored: IgnoreList
   ) -> JudgedFindings {
     let rules = library.endings.merging(evidence.product.resolutionRules, uniquingKeysWith: +)
-    let signatures = FindingSymptoms(findings, rules: rules, causes: causes.value, ignored: ignored)
+    let signatures = FindingSymptoms(
+      findings, rules: rules, causes: knowledge.causes, ignored: ignored)
     let timelines = StackTimelines(
-      evidence, pass, findings, clusterNodes: clusterNodes, analyzer: LogAnalyzer(failures.value),
+      evidence, pass, findings, clusterNodes: clusterNodes, analyzer: LogAnalyzer(library),
       signatures: signatures)
     let engine = evidence.engine
     var judged = JudgedFindings(findings, timelines, signatures)
@@ -127,7 +132,7 @@ package struct TriageConclusion {
     findings.merge(
       FindingSet(
         DataBesideVolume.findings(
-          in: project, failures.value, inspections: engine.inspections.values,
+          in: project, library, inspections: engine.inspections.values,
           readFile: evidence.readFile)))
     findings.merge(
       FindingSet(
@@ -138,7 +143,7 @@ package struct TriageConclusion {
 
   private func base(
     _ findings: FindingSet, _ evidence: StackEvidence, _ pass: LogPass, _ stack: StackFacts,
-    _ product: any ProductAnalyzer, _ causes: CauseLibrary
+    _ product: any ProductAnalyzer
   ) -> EvidenceBase {
     let products = products(stack, pass, findings, loggingVersions: product.name)
     return EvidenceBase(
@@ -146,27 +151,17 @@ package struct TriageConclusion {
       coverage: coverage(product.coverage, stack, pass.logs, isPart: evidence.selection != nil),
       services: stack.services, logs: pass.logs, products: products,
       inputs: kinds(evidence, pass.logs),
-      lineIDs: Set(library.ids),
-      lineLevels: lineLevels(findings, products.keys, causes))
+      lineIDs: Set(library.signatures.map(\.id)),
+      lineLevels: lineLevels(findings))
   }
 
   // MARK: What was there
 
   /// The levels of the lines that causes look for and that are not there.
-  ///
-  /// Those of the products that the stack runs are all asked for, so they are found out at once on
-  /// all processors; those of others hardly ever.
-  private func lineLevels(
-    _ findings: FindingSet, _ products: some Sequence<String>, _ causes: CauseLibrary
-  ) -> LineLevels {
+  private func lineLevels(_ findings: FindingSet) -> LineLevels {
     let present = Set(findings.all.map(\.id))
-    let products = Set(products)
-    let asked = Set(causes.causes.flatMap { $0.evidence.map(\.finding) }).subtracting(present)
-      .filter { products.contains(String($0.prefix { $0 != "/" })) }
-    let levels = library.lineLevels(of: asked)
-    return LineLevels { [library] finding in
-      if present.contains(finding) { return nil }
-      return asked.contains(finding) ? levels[finding] : library.lineLevel(of: finding)
+    return LineLevels { [library] id in
+      present.contains(id) ? nil : library.signature(id)?.minLevel?.rawValue
     }
   }
 

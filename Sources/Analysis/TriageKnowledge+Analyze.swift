@@ -5,9 +5,6 @@ import Signatures
 import YAML
 
 extension TriageKnowledge {
-  /// From so many bytes of logs on, causes and index are prepared at once: something will be found.
-  private static let largeInput = 1 << 16
-
   /// Analyses the files, folders and bundles at some paths; `-` is standard input.
   package func analyze(_ paths: [String], _ options: AnalysisOptions, product: any ProductAnalyzer)
     throws(AnalysisError) -> BundleReading
@@ -28,9 +25,6 @@ extension TriageKnowledge {
       throw .noEvidence(
         intake.problems.isEmpty
           ? ["\(list): nothing in it is a log, a compose file or a saved answer"] : intake.problems)
-    }
-    if intake.logBytes >= Self.largeInput {
-      _ = Parallel.both({ [causes] in causes.value.causes.count }, { [index] in index.prepare() })
     }
     let outcome = TriageRun(intake, self, options, product: product).run()
     if options.isCancelled() { throw .cancelled }

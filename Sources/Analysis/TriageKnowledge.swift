@@ -1,86 +1,70 @@
 package import Diagnosis
-import EvidenceFiles
-package import Failures
+import Failures
+package import Rules
 package import Signatures
-import Templates
-package import YAML
+import YAML
 
-/// What the program knows before it sees any input: signatures and causes, with what is wrong with
-/// their files.
+/// What the program knows before it sees any input: rules and causes, with what is wrong with their
+/// files.
 package struct TriageKnowledge: Sendable {
-  package let library: SignatureLibrary
-  /// The causes, which are read when something was found that they may explain.
-  package let causes: Lazy<CauseLibrary>
-  /// How programs word their failures.
-  package let failures: Lazy<FailureKnowledge>
+  package let library: RuleLibrary
+  package let causes: CauseLibrary
   /// The signatures, compiled.
   package let index: SignatureIndex
+  /// One message for each mistake in a pattern file, whatever the input.
+  package let problems: [String]
+  /// The `.logtriage` folders that were loaded.
+  private(set) var projectFolders: [String] = []
   /// The findings and causes that `--ignore` names.
   package var ignored: [String] = []
-  private let folders: [PatternFolder]
 
-  /// One message for each mistake in the user's pattern files, whatever the input.
-  package var problems: [String] { Self.problems(of: library, failures.value, in: folders) }
+  private static let builtIn = TriageKnowledge(RuleLibrary([.builtIn]))
 
-  /// The same as lines for standard error.
+  /// The problems as lines for standard error.
   package var warnings: String { problems.map { "warning: \($0)\n" }.joined() }
 
-  /// The folder that the environment names is not there.
-  package struct Missing: Error {
-    package var message: String
-
-    package init(message: String) {
-      self.message = message
-    }
-  }
-
   /// Reads the built-in patterns and those that the user adds; later ones win.
-  package init(_ environment: [String: String], adding added: [String]) throws(Missing) {
-    let sources: PatternSources
-    do {
-      sources = try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: added)
-    } catch {
-      throw Missing(message: error.message)
-    }
-    let folders = sources.folders
-    let failures = Lazy { Self.failures(SignatureLibrary.knowledgeFiles(in: folders)) }
-    // The first line of a log needs both, and they are half of a short run.
-    let (library, phrases) = Parallel.both(
-      { SignatureLibrary(folders, .matching) }, { KnownPhrases(failures.value) })
+  ///
+  /// With `inputs`, the `.logtriage` folder that belongs to them is read too.
+  package init(_ environment: [String: String], adding added: [String], inputs: [String]? = nil)
+    throws(PatternSources.Missing)
+  {
+    var sources = try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: added)
+    if let inputs { sources.addProjectFolders(of: inputs) }
+    self.init(sources)
+  }
+
+  package init(_ sources: PatternSources) {
+    self = sources.isBuiltIn ? Self.builtIn : TriageKnowledge(RuleLibrary(sources.folders))
+    projectFolders = sources.ofProject
+  }
+
+  package init(_ library: RuleLibrary) {
     self.library = library
-    self.folders = folders
-    causes = Lazy { CauseLibrary(Self.causes(library.causeFiles).compactMap { try? $0.get() }) }
-    self.failures = failures
-    index = SignatureIndex(of: library, phrases: Lazy(made: phrases))
-  }
-
-  /// The mistakes in the signatures, causes, products and wordings that were read from some folders.
-  package static func problems(
-    of library: SignatureLibrary, _ failures: FailureKnowledge, in folders: [PatternFolder]
-  ) -> [String] {
-    UserPatterns.distinct(
-      library.problems.map(\.description) + UserPatterns.problems(in: folders)
-        + failures.problems.map(\.description))
-  }
-
-  package static func failures(_ speech: [SignatureFile]) -> FailureKnowledge {
-    func files(below folder: String) -> [KnowledgeFile] {
-      speech.filter { $0.id.hasPrefix(folder) }.map { file in
-        file.document.map { KnowledgeFile(path: file.path, document: $0) }
-          ?? KnowledgeFile(path: file.path, bytes: file.bytes)
+    index = SignatureIndex(library.signatures, phrases: Lazy { KnownPhrases(library) })
+    var problems = library.problems.map(\.description)
+    var causes: [Cause] = []
+    for file in library.causeFiles {
+      do {
+        causes.append(try CauseFile.read(try file.root(), id: file.id, path: file.path))
+      } catch {
+        problems.append("\(error)")
       }
     }
-    return FailureKnowledge(products: files(below: "products/"), wordings: files(below: "wording/"))
+    let ids = Set(causes.map(\.id))
+    for rule in library.signatures where rule.meaning != nil && !ids.contains(rule.id) {
+      causes.append(
+        Cause(ofRule: rule.id, title: rule.title, failureClass: rule.failureClass, fix: rule.fix))
+    }
+    self.causes = CauseLibrary(causes)
+    self.problems = problems
   }
 
-  private static func causes(_ files: [SignatureFile]) -> [Result<Cause, CauseFileError>] {
-    Parallel.map(files, inOneRun: files.last?.document != nil) { file in
-      Result { () throws(CauseFileError) in
-        if let document = file.document {
-          return try CauseFile.readForWeighing(document, id: file.id, path: file.path)
-        }
-        return try CauseFile.readForWeighing(file.bytes, id: file.id, path: file.path)
-      }
+  /// The causes of an assessment that a `.logtriage` folder has a part in; their steps are only shown.
+  package func untrustedCauses(in assessment: Assessment) -> Set<String> {
+    let causes = assessment.causes.filter {
+      !library.projectIDs.isDisjoint(with: [$0.id] + $0.supporting)
     }
+    return library.projectIDs.union(causes.map(\.id))
   }
 }

@@ -8,9 +8,9 @@ package enum BuiltInPatterns {
   package struct File: Sendable {
     /// Its path below `Patterns/` without `.yaml`.
     package let id: String
-    /// What it holds, byte for byte, as a scalar.
-    package var source: PackedYAML { BuiltInPatterns.sources[place] }
-    fileprivate let place: Int
+    /// What it holds, byte for byte.
+    package var bytes: [UInt8] { BuiltInPatterns.sources[index].withScalar { Array($0) } }
+    fileprivate let index: Int
     /// The same, parsed.
     package let document: PackedYAML
   }
@@ -19,9 +19,7 @@ package enum BuiltInPatterns {
   fileprivate static let sources = PackedYAML(packedSources).members.map(\.value)
 
   /// All files, sorted by id.
-  package static var files: [File] {
-    PackedYAML(packedDocuments).members.enumerated().map {
-      File(id: $1.key, place: $0, document: $1.value)
-    }
+  package static let files: [File] = PackedYAML(packedDocuments).members.enumerated().map {
+    File(id: $1.key, index: $0, document: $1.value)
   }
 }

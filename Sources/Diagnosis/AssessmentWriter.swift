@@ -104,7 +104,7 @@ struct AssessmentWriter {
   }
 
   private func risk(after episode: CauseScore) -> Risk? {
-    let words = text.joined(library.cause(episode.id)?.details.afterwards ?? [])
+    let words = text.joined(library.cause(episode.id)?.afterwards ?? [])
     return words.isEmpty
       ? nil : Risk(id: episode.id, explanation: words, evidence: episode.supporting)
   }

@@ -1,4 +1,5 @@
 import Findings
+import Rules
 
 /// What a signature with a rate remembers of one source of one service.
 ///
@@ -22,7 +23,7 @@ struct RateRun: Codable {
   private var total = 0
 
   /// Adds a match; those that count by it, each told once.
-  mutating func add(_ sighting: MatchSample, rate: Signature.Rate) -> [MatchSample] {
+  mutating func add(_ sighting: MatchSample, rate: Rule.Rate) -> [MatchSample] {
     guard sighting.nanoseconds != nil else { return [] }
     let kept = rate.count - 1
     if tail.count > 64, tail.count > 2 * kept { tail.removeFirst(tail.count - kept) }
@@ -44,7 +45,7 @@ struct RateRun: Codable {
   }
 
   /// Appends the run of the part that follows; the matches that count only by both together.
-  mutating func append(_ next: RateRun, rate: Signature.Rate) -> [MatchSample] {
+  mutating func append(_ next: RateRun, rate: Rule.Rate) -> [MatchSample] {
     let kept = rate.count - 1
     var next = next
     if tail.count > kept { tail.removeFirst(tail.count - kept) }

@@ -1,4 +1,5 @@
 import Findings
+import Rules
 
 /// What a signature with a sequence remembers of one source of one service.
 ///
@@ -22,7 +23,7 @@ struct SequenceRun: Codable {
   ///
   /// - Returns: The sightings that are now shown to hold: where the line is wanted those that it
   ///   follows in time, else those that it follows too late.
-  mutating func sequel(at time: Int64, _ sequence: Signature.Sequence) -> [MatchSample] {
+  mutating func sequel(at time: Int64, _ sequence: Rule.Sequence) -> [MatchSample] {
     if firstSequel == nil { firstSequel = time }
     let late = overdue(at: time, sequence)
     let inTime = pending
@@ -33,7 +34,7 @@ struct SequenceRun: Codable {
   /// Takes out what has waited longer than it may at a time.
   ///
   /// - Returns: The sightings that are now shown to hold: none where the line is wanted.
-  mutating func overdue(at time: Int64, _ sequence: Signature.Sequence) -> [MatchSample] {
+  mutating func overdue(at time: Int64, _ sequence: Rule.Sequence) -> [MatchSample] {
     let late = pending.filter { time - ($0.nanoseconds ?? time) > sequence.within }
     guard !late.isEmpty else { return [] }
     pending.removeAll { time - ($0.nanoseconds ?? time) > sequence.within }
@@ -41,7 +42,7 @@ struct SequenceRun: Codable {
   }
 
   /// Appends the run of the part that follows; the sightings that its first awaited line decides.
-  mutating func append(_ next: SequenceRun, _ sequence: Signature.Sequence) -> [MatchSample] {
+  mutating func append(_ next: SequenceRun, _ sequence: Rule.Sequence) -> [MatchSample] {
     let shown = next.firstSequel.map { sequel(at: $0, sequence) } ?? []
     pending += next.pending.prefix(max(0, Self.maxPending - pending.count))
     return shown

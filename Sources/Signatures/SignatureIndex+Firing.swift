@@ -1,12 +1,13 @@
 import Findings
 package import LogStream
 import Matching
+package import Rules
 
 extension SignatureIndex {
   /// The signatures that match one record, whatever the service and earlier records are.
   ///
   /// A version that the record itself states counts; others are unknown.
-  package func firing(on record: Record) -> [Signature] {
+  package func firing(on record: Record) -> [Rule] {
     let texts = SearchedTexts(record)
     var found: [TemplateIndex.Use] = []
     var scanners = Scanners()
@@ -20,9 +21,9 @@ extension SignatureIndex {
   }
 }
 
-extension Signature {
+extension Rule {
   /// Why the signature does not match a record, for the one who writes it.
-  package func refusal(of record: Record) -> String {
+  package func mismatch(of record: Record) -> String {
     if let levels, !(record.level.map(levels.contains) ?? false) {
       return "its level is \(record.level?.rawValue ?? "unknown")"
     }
@@ -46,7 +47,7 @@ extension Signature {
 
 extension SignatureIndex {
   /// The signatures some literal of which stands in a record, whether they match it or not.
-  package func near(_ record: Record) -> [Signature] {
+  package func near(_ record: Record) -> [Rule] {
     var found: [TemplateIndex.Use] = []
     var scanners = Scanners()
     candidates(record, SearchedTexts(record), &scanners, into: &found)
@@ -54,7 +55,7 @@ extension SignatureIndex {
   }
 }
 
-extension Signature {
+extension Rule {
   /// What its placeholders take of a record; empty when it does not match.
   package func captured(from record: Record) -> [(name: String, value: String)] {
     CompiledSignature(self).match(record, SearchedTexts(record))?.captures.map {

@@ -1,6 +1,7 @@
 package import Failures
 import LogStream
 import Matching
+package import Rules
 package import YAML
 
 /// Signatures compiled for matching.
@@ -14,7 +15,7 @@ package final class SignatureIndex: Sendable {
   }
 
   /// Sorted by id; a signature's number is its place here.
-  private let listed: [ListedSignature]
+  private let listed: [CompiledSignature]
   /// Those that are searched in messages and errors, and those that are in whole records.
   private let messages: TemplateIndex
   private let texts: TemplateIndex
@@ -24,26 +25,15 @@ package final class SignatureIndex: Sendable {
   package let phrases: Lazy<KnownPhrases>
 
   /// Compiles signatures.
-  package convenience init(_ signatures: [Signature]) {
-    self.init(signatures.map(ListedSignature.init), Lazy { .none })
-  }
-
-  /// Compiles a library's signatures, each when a line first needs it.
-  package convenience init(
-    of library: SignatureLibrary, phrases: Lazy<KnownPhrases> = Lazy { .none }
-  ) {
-    self.init(library.listed, phrases)
-  }
-
-  private init(_ listed: [ListedSignature], _ phrases: Lazy<KnownPhrases>) {
+  package init(_ signatures: [Rule], phrases: Lazy<KnownPhrases> = Lazy { .none }) {
     self.phrases = phrases
-    self.listed = listed
-    messages = TemplateIndex(listed, .message)
-    texts = TemplateIndex(listed, .text)
-    prefilter = SignaturePrefilter(listed.map(\.compiled.signature), phrases: phrases)
+    listed = signatures.map(CompiledSignature.init)
+    messages = TemplateIndex(signatures, .message)
+    texts = TemplateIndex(signatures, .text)
+    prefilter = SignaturePrefilter(signatures, phrases: phrases)
   }
 
-  subscript(number: Int) -> CompiledSignature { listed[number].compiled }
+  subscript(number: Int) -> CompiledSignature { listed[number] }
 
   var numbers: Range<Int> { listed.indices }
 
@@ -64,5 +54,5 @@ package final class SignatureIndex: Sendable {
   }
 
   /// The id of each number.
-  package var ids: [String] { listed.map(\.id) }
+  package var ids: [String] { listed.map(\.signature.id) }
 }

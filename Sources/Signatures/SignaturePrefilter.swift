@@ -1,6 +1,7 @@
 package import Failures
 package import LogStream
 import Matching
+package import Rules
 package import YAML
 
 /// Marks the places of a block at which the literal of some signature stands, a known wording or a word
@@ -16,7 +17,7 @@ package struct SignaturePrefilter: Prefilter {
   private var scanner: LiteralScanner?
 
   package init(
-    _ signatures: @autoclosure @escaping @Sendable () -> [Signature],
+    _ signatures: @autoclosure @escaping @Sendable () -> [Rule],
     phrases: Lazy<KnownPhrases> = Lazy { .none }
   ) {
     self.phrases = phrases
@@ -46,7 +47,7 @@ package struct SignaturePrefilter: Prefilter {
       + phrases.value.literals
   }
 
-  private static func isLookedFor(_ signature: Signature) -> Bool {
+  private static func isLookedFor(_ signature: Rule) -> Bool {
     guard signature.sequence == nil, let levels = signature.levels else { return true }
     return !levels.allSatisfy { $0 >= .warning || $0 < .info }
   }

@@ -1,5 +1,6 @@
 import LogStream
 import Matching
+import Rules
 import YAML
 import Synchronization
 
@@ -18,18 +19,18 @@ final class TemplateIndex: Sendable {
   private let uses: [Use]
 
   /// Takes the signatures that search one kind of text.
-  init(_ signatures: [ListedSignature], _ scope: Signature.Scope) {
+  init(_ signatures: [Rule], _ scope: Rule.Scope) {
     var all: [[UInt8]] = []
     var uses: [Use] = []
     for number in signatures.indices where signatures[number].scope == scope {
-      func enter(_ literals: [[UInt8]], isSequence: Bool) {
-        for literal in literals {
-          all.append(literal)
+      func enter(_ templates: [Template], isSequence: Bool) {
+        for template in templates {
+          all.append(template.longestLiteral)
           uses.append(Use(signature: number, isSequence: isSequence))
         }
       }
-      enter(signatures[number].literals, isSequence: false)
-      enter(signatures[number].sequenceLiterals, isSequence: true)
+      enter(signatures[number].match, isSequence: false)
+      enter(signatures[number].sequence?.templates ?? [], isSequence: true)
     }
     scanner = Lazy { [all] in LiteralScanner(all) }
     self.uses = uses

@@ -1,6 +1,7 @@
 import Analysis
 import Foundation
 import ReportModel
+import Rules
 import Synchronization
 import WeaviateTriage
 

@@ -15,13 +15,6 @@ package final class Lazy<Value: Sendable>: Sendable {
   /// Takes a value that is there already.
   package init(made value: Value) { state = Mutex(.made(value)) }
 
-  /// Whether the value is there already.
-  package var isMade: Bool {
-    state.withLock { state in
-      if case .made = state { true } else { false }
-    }
-  }
-
   /// The value; who asks first waits while it is made.
   package var value: Value {
     state.withLock { state in

@@ -1,15 +1,7 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
-
 /// A YAML document that was parsed when the program was built, packed into a text.
 ///
-/// Reading it takes a small part of the time that parsing takes, and an entry that is left out costs
-/// nothing. A node is its kind, its line and its content; collections begin with their count, and the
+/// Reading it takes a small part of the time that parsing takes.
+/// A node is its kind, its line and its content; collections begin with their count, and the
 /// value of a key with its size. The text is one of the program's own, so it is not checked again.
 package struct PackedYAML: Sendable {
   private let text: StaticString
@@ -46,45 +38,8 @@ package struct PackedYAML: Sendable {
     }
   }
 
-  /// The value of a key of a mapping.
-  package subscript(key: StaticString) -> PackedYAML? {
-    read { reader in
-      guard reader.kind() == .mapping else { return nil }
-      for _ in 0..<reader.number() {
-        let (name, value) = reader.entry()
-        if PackedReader.isSame(key, name) { return part(value) }
-      }
-      return nil
-    }
-  }
-
-  /// The items of a sequence, packed still.
-  package var items: [PackedYAML] {
-    read { reader in
-      guard reader.kind() == .sequence else { return [] }
-      return (0..<reader.number()).map { _ in
-        let start = reader.place
-        reader.skip()
-        return part(start..<reader.place)
-      }
-    }
-  }
-
-  /// The text of a scalar; empty for a collection.
-  package var scalar: String { withScalar { String(decoding: $0, as: UTF8.self) } }
-
-  /// A scalar as a list of one, or the scalars of a sequence.
-  package var scalars: [String] {
-    let items = items
-    return items.isEmpty ? [scalar].filter { !$0.isEmpty } : items.map(\.scalar)
-  }
-
-  /// The tree, without some keys of its root.
-  ///
-  /// Its nodes know their lines, but neither columns nor ranges.
-  package func node(leavingOut keys: [StaticString] = []) -> YAMLNode {
-    read { $0.node(leavingOut: keys) }
-  }
+  /// The tree; its nodes know their lines, but neither columns nor ranges.
+  package var node: YAMLNode { read { $0.node() } }
 
   private func part(_ inner: Range<Int>) -> PackedYAML {
     PackedYAML(text, (range.lowerBound + inner.lowerBound)..<(range.lowerBound + inner.upperBound))
@@ -149,16 +104,7 @@ private struct PackedReader {
     return (key, (place - size)..<place)
   }
 
-  /// Passes a node.
-  mutating func skip() {
-    switch kind() {
-    case .sequence: for _ in 0..<number() { skip() }
-    case .mapping: for _ in 0..<number() { _ = entry() }
-    default: _ = bytes()
-    }
-  }
-
-  mutating func node(leavingOut keys: [StaticString] = []) -> YAMLNode {
+  mutating func node() -> YAMLNode {
     let kind = PackedKind(rawValue: byte())
     let line = number()
     switch kind {
@@ -172,11 +118,7 @@ private struct PackedReader {
       for _ in 0..<count {
         let key = bytes()
         let keyLine = number()
-        let size = number()
-        if keys.contains(where: { Self.isSame($0, key) }) {
-          place += size
-          continue
-        }
+        _ = number()
         let name = String(decoding: key, as: UTF8.self)
         entries.append(
           YAMLNode.Entry(
@@ -188,11 +130,6 @@ private struct PackedReader {
       let text = String(decoding: bytes(), as: UTF8.self)
       return YAMLNode(.scalar(text, kind == .plain ? .plain : .singleQuoted), line: line)
     }
-  }
-
-  static func isSame(_ known: StaticString, _ key: UnsafeRawBufferPointer) -> Bool {
-    guard known.utf8CodeUnitCount == key.count, let start = key.baseAddress else { return false }
-    return memcmp(known.utf8Start, start, key.count) == 0
   }
 }
 

@@ -1,27 +1,9 @@
 import Findings
+import Rules
 import Testing
-
-@testable import Failures
 
 /// Which advice of a product file applies, and which values go into it.
 @Suite struct ProductAdviceTests {
-  @Test(arguments: [
-    ("refused host: 192.168.1.5:3000. Hint: allow it.", "192.168.1.5:3000"),
-    ("refused host: shop.example.org.", "shop.example.org"),
-    ("{\"msg\":\"refused host: a.b.\"}", "a.b"),
-    ("refused host: ../a/.env.", "../a/.env"),
-    ("refused host: db. See docs.example.org.", "db"),
-  ])
-  func aFinalDotEndsTheSentence(line: String, value: String) {
-    let match = Wording("refused host: {host}.")?.match(in: FoldedText(line))
-    #expect(match?.values.map(\.text) == [value])
-  }
-
-  @Test func aDotBetweenTwoNamesIsTheFirst() {
-    let match = Wording("no table {schema}.{table}")?.match(in: FoldedText("no table shop.a.b"))
-    #expect(match?.values.map(\.text) == ["shop", "a.b"])
-  }
-
   @Test(arguments: [
     ("'shop.test:80'", "Allow shop.test:80: `allow shop.test:80`"),
     ("--all", "Allow --all: `allow {host}`"),
@@ -29,10 +11,9 @@ import Testing
     ("$(id)", "Allow {host}: `allow {host}`"),
   ])
   func onlyPlainValuesGoIntoAdvice(value: String, fix: String) {
-    let refusal = ProductKnowledge.Refusal(
-      product: "shop", says: [], failureClass: .refusedByPolicy, means: "",
-      fix: "Allow {host}: `allow {host}`")
-    #expect(refusal.filled(with: [("host", value)]).fix == fix)
+    let file = "match: 'refused {host}'\nmeaning: M\nfix: 'Allow {host}: `allow {host}`'"
+    let rule = Speech.library(["a": file]).signature("a")
+    #expect(rule?.filled(with: [("host", value)]).fix == fix)
   }
 
   private static func hasAdvice(versions: String, image: String) -> Bool {
@@ -44,11 +25,8 @@ import Testing
       refuses:
         - {says: 'the till is jammed shut', class: data-damaged, means: Jammed., fix: Oil it., versions: '\(versions)'}
       """
-    let knowledge = FailureKnowledge(products: [
-      KnowledgeFile(path: "shop.yaml", bytes: Array(file.utf8))
-    ])
-    guard let product = knowledge.products.first else { return false }
-    return product.refusals.contains { product.applies($0, to: [image]) }
+    let library = Speech.library(["products/shop": file])
+    return library.rules.contains { library.isForVersion($0, of: [image]) }
   }
 
   @Test(arguments: [

@@ -1,39 +1,37 @@
 import Findings
 import Health
+import Rules
 
 @testable import Failures
 
 /// Made-up knowledge and logs.
 enum Speech {
-  static let knowledge = FailureKnowledge(
-    products: [
-      KnowledgeFile(
-        path: "shop.yaml",
-        bytes: Array(
-          """
-          product: shop
-          images: [acme/shop]
-          ready: ['shop is open']
-          refuses:
-            - {says: 'no till in {path}', class: file-missing, object: '{path}', means: No till., fix: Put one there.}
-          harmless:
-            - {says: 'error while sweeping the floor', why: It is swept later.}
-          """.utf8))
-    ],
-    wordings: [
-      list("path-not-permitted", says: "'open {path}: permission denied'", words: "not writable"),
-      list(
-        "connection-refused", says: "'dial tcp {address}: connection refused'", words: "refused"),
-      list("aside", says: "'see the log'", words: "exiting"),
-      list("ready", says: "'ready to serve'", words: "listening on"),
-    ])
+  static let knowledge = library([
+    "products/shop": """
+    product: shop
+    images: [acme/shop]
+    rules:
+      - {match: shop is open, role: ready}
+      - {match: 'no till in {path}', class: file-missing, object: '{path}', meaning: No till., fix: Put one there.}
+      - {match: error while sweeping the floor, role: noise}
+    """,
+    "general/all": """
+    rules:
+      - {match: 'open {path}: permission denied', class: path-not-permitted}
+      - {match: not writable, role: hint, class: path-not-permitted}
+      - {match: 'dial tcp {address}: connection refused', class: connection-refused}
+      - {match: refused, role: hint, class: connection-refused}
+      - {match: see the log, role: pointer}
+      - {match: exiting, role: summary}
+      - {match: [ready to serve, listening on], role: ready}
+    """,
+  ])
 
   private static let phrases = KnownPhrases(knowledge)
 
-  private static func list(_ name: String, says: String, words: String) -> KnowledgeFile {
-    KnowledgeFile(
-      path: "\(name).yaml",
-      bytes: Array("class: \(name)\ntitle: \(name)\nsays: [\(says)]\nwords: [\(words)]\n".utf8))
+  /// The rules of some files, by their ids.
+  static func library(_ files: [String: String]) -> RuleLibrary {
+    RuleLibrary([PatternFolder(files.map { PatternFile(path: $0, id: $0, bytes: Array($1.utf8)) })])
   }
 
   /// What a container kept of these lines.

@@ -1,5 +1,6 @@
 import LogStream
 import Matching
+import Rules
 import Signatures
 import TestSupport
 import Testing
@@ -56,10 +57,10 @@ import Testing
         default: bytes.insert(bytes[random.below(bytes.count)], at: place)
         }
       }
-      var problems: [PatternProblem] = []
-      let file = SignatureFile(path: "a", id: "x/a", bytes: bytes)
-      let signature = file.read(problems: &problems)
-      #expect(signature != nil || !problems.isEmpty, "\(String(decoding: bytes, as: UTF8.self))")
+      let file = PatternFile(path: "a", id: "x/a", bytes: bytes)
+      let read = RuleFile(file)
+      #expect(
+        !read.rules.isEmpty || !read.problems.isEmpty, "\(String(decoding: bytes, as: UTF8.self))")
     }
   }
 }

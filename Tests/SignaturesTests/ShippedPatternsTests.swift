@@ -1,4 +1,5 @@
 import Findings
+import Rules
 import Signatures
 import Foundation
 import TestSupport
@@ -6,20 +7,14 @@ import Testing
 
 /// Every file that ships, held against its own examples and all others.
 @Suite struct ShippedPatternsTests {
-  private static let shipped = SignatureLibrary(folders: [Repository.patterns.path()])
+  private static let shipped = RuleLibrary([.builtIn])
 
   @Test func thereAreSignatures() {
     #expect(Self.shipped.signatures.count > 100)
   }
 
   @Test func theCheckFindsNoProblem() {
-    #expect(SignatureCheck(Self.shipped).problems.map(\.description) == [])
-  }
-
-  @Test func theCheckIsFast() {
-    let elapsed = ContinuousClock().measure { _ = SignatureCheck(Self.shipped) }
-    // A debug build on a busy machine; a release build takes a tenth.
-    #expect(elapsed < .seconds(5))
+    #expect(RuleCheck(Self.shipped).problems.map(\.description) == [])
   }
 
   @Test func whatEndsAFindingNamesAFinding() {
@@ -35,14 +30,16 @@ import Testing
     }
   }
 
-  @Test func theExampleOfTheReadMeIsSound() throws {
+  @Test func theExamplesOfTheReadMeAreSound() throws {
     let text = try String(
       contentsOf: Repository.patterns.appending(path: "README.md"), encoding: .utf8)
-    let start = try #require(text.range(of: "```yaml\n"))
-    let end = try #require(text.range(of: "\n```", range: start.upperBound..<text.endIndex))
-    let yaml = String(text[start.upperBound..<end.lowerBound])
-    let example = library([("weaviate/example", yaml)])
-    #expect(SignatureCheck(example).problems.map(\.description) == [])
+    let blocks = text.prefix(upTo: try #require(text.range(of: "\n## Causes")).lowerBound)
+      .split(separator: "```yaml\n").dropFirst().map { $0.split(separator: "```")[0] }
+    #expect(blocks.count == 3)
+    for block in blocks {
+      let file = PatternFile(path: "README.md", id: "example", bytes: Array(block.utf8))
+      #expect(RuleCheck(RuleLibrary([PatternFolder([file])])).problems.map(\.description) == [])
+    }
   }
 
   /// The services of the recordings in which nothing was wrong.

@@ -1,4 +1,5 @@
 import Findings
+import Rules
 import Signatures
 import Testing
 

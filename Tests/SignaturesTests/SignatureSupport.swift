@@ -1,17 +1,21 @@
 import LogStream
+import Rules
 import Signatures
 
 /// Reads signatures from YAML, given as id and text; examples and source are filled in.
-func library(_ files: [(id: String, yaml: String)]) -> SignatureLibrary {
+func library(_ files: [(id: String, yaml: String)]) -> RuleLibrary {
   let frame = "source: a test\nexamples: {match: [a], no-match: [b]}\n"
-  var folder = PatternFolder()
-  for (id, yaml) in files {
+  let files = files.map { id, yaml in
     let head = yaml.contains("title:") ? "" : "title: \(id)\n"
     let severity = yaml.contains("severity:") ? "" : "severity: warning\n"
     let text = head + severity + yaml + "\n" + (yaml.contains("examples:") ? "" : frame)
-    folder.add(SignatureFile(path: "Patterns/\(id).yaml", id: id, bytes: Array(text.utf8)))
+    return PatternFile(path: "Patterns/\(id).yaml", id: id, bytes: Array(text.utf8))
   }
-  return SignatureLibrary([folder])
+  return RuleLibrary([PatternFolder(files)])
+}
+
+extension RuleLibrary {
+  init(folders: [String]) { self.init(folders.map { PatternFolder($0) }) }
 }
 
 extension SignatureMatcher {

@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct PatternsCommandTests {
   private static func run(_ arguments: String...) -> CommandLineProgram.Outcome {
-    run(arguments, ["LOGTRIAGE_PATTERNS": Repository.patterns.path()])
+    run(arguments, [:])
   }
 
   private static func run(
@@ -53,29 +53,20 @@ import Testing
     let outcome = Self.run("explain", line)
     #expect(outcome.output.contains("weaviate/raft/leader-elected"))
     let other = Self.run("explain", "nothing that anybody knows")
-    #expect(other.output == "no signature matches\n" && other.status == 1)
+    #expect(other.output == "no rule matches\n" && other.status == 1)
   }
 
-  @Test func draftsASignatureThatChecks() throws {
-    let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
-    defer { try? FileManager.default.removeItem(at: folder) }
-    let product = folder.appending(path: "Patterns/x")
-    try FileManager.default.createDirectory(at: product, withIntermediateDirectories: true)
-    let log = folder.appending(path: "app.log")
-    let line = #"2026-01-02 03:04:05 ERROR worker 12 lost "it's {a}" from 10.0.0.7 after 3.5 s"#
-    try Data("first\n\(line)\n".utf8).write(to: log)
-    let draft = Self.run("new", "\(log.path()):2")
-    #expect(draft.status == 0)
-    #expect(draft.output.contains("worker {int:int} lost"))
-    try Data(draft.output.utf8).write(to: product.appending(path: "a.yaml"))
-    let check = Self.run("check", folder.appending(path: "Patterns").path())
-    #expect(check.output == "1 signatures, 0 causes, no problems\n", "\(check.output)")
+  @Test func knowsRulesWithoutAnID() throws {
+    let explained = Self.run("explain", "GF_PATHS_DATA='/data' is not writable.").output
+    let id = try #require(explained.firstMatch(of: #/products/grafana:\d+/#)).output
+    #expect(Self.run("show", String(id)).output.contains("\nclass     path-not-permitted\n"))
+    #expect(Self.run("list", "grafana").output.contains("failure  \(id)  "))
   }
 
   @Test(
     arguments: [
-      ("class: file-missing", "0 signatures, 0 causes, 1 products, no problems\n"),
-      ("class: no-such-class", "refuses.yaml:3: `class` is one of "),
+      ("class: file-missing", "0 signatures, 0 causes, 1 products, 1 other rules, no problems\n"),
+      ("class: no-such-class", "refuses.yaml:3: class: \"no-such-class\" is none of "),
     ])
   func checksWhatProductsSay(kind: String, told: String) throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
@@ -103,7 +94,7 @@ import Testing
 
   @Test func tellsWhichFolderIsInUse() {
     let outcome = Self.run("path", "--patterns", "/mine")
-    #expect(outcome.output == "\(Repository.patterns.path())\n/mine\n")
+    #expect(outcome.output == "(built in)\n/mine\n")
     let missing = Self.run(["path"], ["LOGTRIAGE_PATTERNS": "/no/such"])
     #expect(missing.status == 2 && missing.errors.contains("/no/such"))
   }

@@ -1,4 +1,5 @@
 import Diagnosis
+import Rules
 import Signatures
 @testable import WeaviateTriage
 import Foundation
@@ -7,29 +8,13 @@ import Testing
 
 /// The causes that ship, held against what the diagnosis may offer.
 @Suite struct ShippedCausesTests {
-  private static let files = SignatureLibrary(folders: [Repository.patterns.path()]).causeFiles
+  private static let files = PatternFolder.builtIn.causes
   private static let causes: [Cause] = files.compactMap {
     try? CauseFile.read($0.bytes, id: $0.id, path: $0.path)
-  }
-  private static let weighed: [Cause] = files.compactMap {
-    try? CauseFile.readForWeighing($0.bytes, id: $0.id, path: $0.path)
   }
 
   @Test func thereAreCauses() {
     #expect(Self.causes.count > 100)
-  }
-
-  @Test func detailsThatAreReadLaterAreTheSame() {
-    #expect(Self.weighed.map { "\($0.details)" } == Self.causes.map { "\($0.details)" })
-  }
-
-  @Test func whatIsReadForWeighingIsTheSame() {
-    func rest(_ cause: Cause) -> String {
-      "\(cause.id) \(cause.prior) \(cause.isLastResort) \(cause.appliesTo ?? "") "
-        + "\(cause.evidence) \(cause.requires) \(cause.refutedBy) \(cause.overWhen) "
-        + "\(cause.riskWhen) \(cause.leadsTo)"
-    }
-    #expect(Self.weighed.map(rest) == Self.causes.map(rest))
   }
 
   @Test(arguments: [

@@ -1,11 +1,12 @@
 @testable import Analysis
 import Foundation
+import Rules
 import TestSupport
 import Testing
 
 /// What is wrong with the files of causes is reported.
 @Suite struct TriageKnowledgeTests {
-  private static let environment = ["LOGTRIAGE_PATTERNS": Repository.patterns.path()]
+  private static let environment: [String: String] = [:]
 
   @Test("What is wrong with the user's own is told whatever is found")
   func problems() throws {

@@ -1,5 +1,6 @@
 @testable import Analysis
 @testable import TriageCLI
+import Rules
 import TestSupport
 import Testing
 

@@ -13,8 +13,7 @@ import Testing
   private static func run(
     _ words: [String], _ engine: FakeEngine
   ) -> CommandLineProgram.Outcome {
-    var environment = engine.environment
-    environment["LOGTRIAGE_PATTERNS"] = Repository.patterns.path()
+    let environment = engine.environment
     return CommandLineProgram.dispatch(
       words, terminal: Terminal(environment: environment, outputIsTerminal: false, columns: 80))
   }
@@ -110,7 +109,7 @@ import Testing
       command,
       terminal: Terminal(
         environment: [
-          "LOGTRIAGE_DOCKER": "/no/such/docker", "LOGTRIAGE_PATTERNS": Repository.patterns.path(),
+          "LOGTRIAGE_DOCKER": "/no/such/docker"
         ], outputIsTerminal: false))
     #expect(outcome.status == 3)
     #expect(outcome.errors.contains("`/no/such/docker` cannot be run"))

@@ -13,23 +13,9 @@ import YAML
   }
 
   @Test func readsWhatWasPacked() throws {
-    let node = PackedYAML(Self.packed).node()
+    let node = PackedYAML(Self.packed).node
     #expect(node.json() == #"{"title":"x","more":"y","list":["z",{"title":"1"}]}"#)
     #expect(node["list"]?.items.last?.line == 5)
-  }
-
-  @Test func leavesEntriesOfTheRootOut() {
-    let node = PackedYAML(Self.packed).node(leavingOut: ["title"])
-    #expect(node.json() == #"{"more":"y","list":["z",{"title":"1"}]}"#)
-  }
-
-  @Test func findsValuesWithoutATree() {
-    let root = PackedYAML(Self.packed)
-    #expect(root["more"]?.scalars == ["y"])
-    #expect(root["list"]?.items.last?["title"]?.scalar == "1")
-    #expect(root["mor"] == nil)
-    #expect(root["more"]?["title"] == nil)
-    #expect(root.items.isEmpty)
   }
 
   @Test func handsOutMembersAndTexts() {

@@ -1,8 +1,8 @@
 import ComposeChecks
 import ComposeFile
 import Docker
-import Failures
 import Findings
+import Rules
 
 /// Services with a volume for their data, at a path where their product keeps none.
 ///
@@ -12,7 +12,7 @@ enum DataBesideVolume {
   static let id = "compose/data-beside-volume"
 
   static func findings(
-    in project: ComposeProject, _ knowledge: FailureKnowledge,
+    in project: ComposeProject, _ library: RuleLibrary,
     inspections: [ContainerInspection] = [], readFile: ComposeProject.FileReader = { _ in nil }
   ) -> [Finding] {
     let folder = project.mainFiles.first.map { file in
@@ -20,7 +20,8 @@ enum DataBesideVolume {
     }
     return project.services.compactMap { service in
       let container = inspections.first { $0.service == service.name }
-      let paths = service.image.map { knowledge.dataPaths(ofImage: $0.value) } ?? []
+      let paths =
+        service.image.map { library.products(ofImage: $0.value).flatMap(\.data).map(\.path) } ?? []
       // The engine makes a volume for each data folder that the image declares.
       let declared = paths.filter { path in
         container?.mounts.contains { $0.destination == path } ?? false

@@ -1,5 +1,4 @@
 package import Findings
-import YAML
 
 /// One explanation that logtriage knows, as its file in `Patterns/causes` states it.
 package struct Cause: Sendable {
@@ -113,19 +112,6 @@ package struct Cause: Sendable {
     }
   }
 
-  /// What is asked only of causes that come into question.
-  package struct Details: Sendable {
-    package var title: String
-    package var explanation: [Passage] = []
-    /// What may still be wrong when the cause is over.
-    package var afterwards: [Passage] = []
-    package var explains: [String] = []
-    package var confusedWith: [Confusion] = []
-    package var missing: [Gap] = []
-    package var nextCheck: Check?
-    package var remedy: RemedyPlan?
-  }
-
   /// The path below `Patterns/causes` without `.yaml`.
   package var id: String
   package var prior: Prior
@@ -141,19 +127,26 @@ package struct Cause: Sendable {
   package var overWhen: [String]
   package var riskWhen: [RiskLink]
   package var leadsTo: [String]
-  /// Read of its file when it is asked for, where only weighing was wanted.
-  var deferredDetails: Lazy<Details>
+  package var title: String
+  package var explanation: [Passage] = []
+  /// What may still be wrong when the cause is over.
+  package var afterwards: [Passage] = []
+  package var explains: [String] = []
+  package var confusedWith: [Confusion] = []
+  package var missing: [Gap] = []
+  package var nextCheck: Check?
+  package var remedy: RemedyPlan?
+  /// Whether it comes from a rule with a meaning, and not from a cause file.
+  package var isOfRule = false
 }
 
 extension Cause {
-  /// What is asked only of causes that come into question.
-  package var details: Details { deferredDetails.value }
-
-  package var title: String { details.title }
-  package var explanation: [Passage] { details.explanation }
-  package var explains: [String] { details.explains }
-  package var confusedWith: [Confusion] { details.confusedWith }
-  package var missing: [Gap] { details.missing }
-  package var nextCheck: Check? { details.nextCheck }
-  package var remedy: RemedyPlan? { details.remedy }
+  /// The cause that a rule with a meaning stands for; its finding has the headline and the fix.
+  package init(ofRule id: String, title: String, failureClass: FailureClass?, fix: String?) {
+    let link = Link(finding: id, strength: .always, isDecisive: true)
+    self.init(
+      id: id, prior: .frequent, failureClass: failureClass, evidence: [link], requires: [],
+      refutedBy: [], overWhen: [], riskWhen: [], leadsTo: [], title: title,
+      remedy: fix.map { RemedyPlan(title: $0, danger: [], fixesOf: [], steps: []) }, isOfRule: true)
+  }
 }

@@ -14,7 +14,7 @@ package struct CauseFileError: Error, Equatable, CustomStringConvertible {
 /// Reads one file of `Patterns/causes` into a `Cause`; the format is in `Patterns/README.md`.
 package struct CauseFile {
   let path: String
-  /// What `applies-to` says, while the details are read.
+  /// What `applies-to` says.
   private var product: String?
 
   /// Reads a cause.
@@ -28,60 +28,18 @@ package struct CauseFile {
   package static func read(
     _ bytes: [UInt8], id: String, path: String
   ) throws(CauseFileError) -> Cause {
-    let file = CauseFile(path: path)
-    let root = try file.root(of: bytes)
+    try read(try CauseFile(path: path).root(of: bytes), id: id, path: path)
+  }
+
+  /// Reads a cause from its parsed file.
+  package static func read(
+    _ root: YAMLNode, id: String, path: String
+  ) throws(CauseFileError) -> Cause {
+    var file = CauseFile(path: path)
     try file.allow(root, keys)
-    return try file.cause(root, id: id, Lazy(made: try file.details(root)))
+    file.product = root["applies-to"]?.text
+    return try file.cause(root, id: id)
   }
-
-  /// As `read`, but of a sound file the details are read when they are first asked for.
-  ///
-  /// A file that is refused as far as that is seen without its details, and one that is written in
-  /// an unusual way, are read whole at once.
-  ///
-  /// - Parameters:
-  ///   - bytes: The YAML text.
-  ///   - id: The path below `Patterns/causes` without `.yaml`.
-  ///   - path: The path that error messages name.
-  /// - Returns: The cause.
-  /// - Throws: As `read`, but for what is wrong with the details alone.
-  package static func readForWeighing(
-    _ bytes: [UInt8], id: String, path: String
-  ) throws(CauseFileError) -> Cause {
-    let file = CauseFile(path: path)
-    let details = Lazy {
-      let root = try? file.root(of: bytes)
-      return root.flatMap { try? file.details($0) } ?? Cause.Details(title: id)
-    }
-    if let excerpt = YAMLExcerpt(bytes, leavingOut: detailKeys),
-      let root = try? file.root(of: excerpt.text),
-      (try? file.allow(root, keys)) != nil,
-      let cause = try? file.cause(root, id: id, details)
-    {
-      return cause
-    }
-    return try read(bytes, id: id, path: path)
-  }
-
-  /// As above, of a file that was parsed when the program was built.
-  package static func readForWeighing(
-    _ document: PackedYAML, id: String, path: String
-  ) throws(CauseFileError) -> Cause {
-    let file = CauseFile(path: path)
-    let details = Lazy { (try? file.details(document.node())) ?? Cause.Details(title: id) }
-    return try file.cause(document.node(leavingOut: packedDetails), id: id, details)
-  }
-
-  private static let packedDetails: [StaticString] = [
-    "title", "explanation", "explains", "confused-with", "missing", "next-check", "remedy",
-    "source", "afterwards",
-  ]
-
-  private static let detailKeys = [
-    YAMLExcerpt.Key("title", isRequired: true), YAMLExcerpt.Key("explanation"),
-    YAMLExcerpt.Key("explains"), YAMLExcerpt.Key("confused-with"), YAMLExcerpt.Key("missing"),
-    YAMLExcerpt.Key("next-check"), YAMLExcerpt.Key("remedy"), YAMLExcerpt.Key("source"),
-  ]
 
   private func root(of text: [UInt8]) throws(CauseFileError) -> YAMLNode {
     let documents: [YAMLNode]
@@ -114,7 +72,7 @@ package struct CauseFile {
   ]
 
   private func cause(
-    _ root: YAMLNode, id: String, _ details: Lazy<Cause.Details>
+    _ root: YAMLNode, id: String
   ) throws(CauseFileError) -> Cause {
     Cause(
       id: id, prior: try word(root["prior"], default: .normal),
@@ -125,27 +83,16 @@ package struct CauseFile {
       refutedBy: try list(root["refuted-by"]).mapped(refutation),
       overWhen: strings(root["over-when"]),
       riskWhen: try list(root["risk-when"]).mapped(riskLink), leadsTo: strings(root["leads-to"]),
-      deferredDetails: details)
-  }
-
-  private func failureClass(_ node: YAMLNode?) throws(CauseFileError) -> FailureClass? {
-    try node.map { node throws(CauseFileError) in try word(node, default: .programBug) }
-  }
-
-  private func details(_ root: YAMLNode) throws(CauseFileError) -> Cause.Details {
-    var file = self
-    file.product = root["applies-to"]?.text
-    return try file.detailsOfProduct(root)
-  }
-
-  private func detailsOfProduct(_ root: YAMLNode) throws(CauseFileError) -> Cause.Details {
-    Cause.Details(
       title: try required(root, "title"), explanation: try passages(root["explanation"]),
       afterwards: try passages(root["afterwards"]),
       explains: OutageSymptoms.spelledOut(strings(root["explains"])),
       confusedWith: try list(root["confused-with"]).mapped(confusion),
       missing: try list(root["missing"]).mapped(gap),
       nextCheck: try root["next-check"].map(check), remedy: try root["remedy"].map(remedy))
+  }
+
+  private func failureClass(_ node: YAMLNode?) throws(CauseFileError) -> FailureClass? {
+    try node.map { node throws(CauseFileError) in try word(node, default: .programBug) }
   }
 
   private func link(_ node: YAMLNode) throws(CauseFileError) -> Cause.Link {

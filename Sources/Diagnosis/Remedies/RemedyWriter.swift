@@ -21,8 +21,9 @@ struct RemedyWriter {
     }
     var title = text.filled(plan.title)
     // The product's own fix says more than the steps for all faults of the class.
-    if judgement.id.hasPrefix("failure/"), let fix = scope.found["fix"]?.first,
-      steps.contains(where: { $0.operation == .manual })
+    if let fix = scope.found["fix"]?.first,
+      plan.steps.isEmpty && plan.fixesOf.isEmpty
+        || judgement.id.hasPrefix("failure/") && steps.contains(where: { $0.operation == .manual })
     {
       steps = [ProductFix(fix).step(scope)]
       title = steps[0].action

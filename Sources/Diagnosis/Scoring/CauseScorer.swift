@@ -31,6 +31,8 @@ struct CauseScorer {
       if (one.confidence >= .likely) != (other.confidence >= .likely) {
         return one.confidence > other.confidence
       }
+      let isOfRule = [one, other].map { library.cause($0.id)?.isOfRule == true }
+      if isOfRule[0] != isOfRule[1] { return isOfRule[0] }
       if left.margin != right.margin { return left.margin > right.margin }
       return one.id < other.id
     }.map(\.judgement)
@@ -83,8 +85,10 @@ struct CauseScorer {
       objects: findings.flatMap { $0.values["object"] ?? [] })
   }
 
-  /// Whether it stands for a kind of fault; what it is about is known from its finding alone.
-  private static func isGeneral(_ cause: Cause) -> Bool { cause.id.hasPrefix("failure/") }
+  /// Whether it stands for a kind of fault or a rule; what it is about is known from its finding alone.
+  private static func isGeneral(_ cause: Cause) -> Bool {
+    cause.isOfRule || cause.id.hasPrefix("failure/")
+  }
 
   private static func subjects(_ findings: [Finding]) -> [Subject] {
     Array(Set(findings.compactMap(\.subject)).sorted().prefix(12))

@@ -1,4 +1,5 @@
 package import Findings
+import Rules
 
 /// What one line says went wrong, as far as its words tell.
 package struct ClassifiedLine: Sendable {
@@ -36,7 +37,7 @@ package struct ClassifiedLine: Sendable {
   /// Whether no other class comes near.
   package var isClear: Bool
   /// The refusal of a product that it is.
-  package var refusal: ProductKnowledge.Refusal?
+  var refusal: Rule?
   /// What a line of unknown words is like.
   package var example: String?
   /// The hosts, ports, paths, settings and so on that it names, the most telling first.

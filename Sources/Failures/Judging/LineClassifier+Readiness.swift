@@ -1,4 +1,5 @@
 import Findings
+import Rules
 
 extension LineClassifier {
   /// The lines by which a program serves its own container only, where none says more.
@@ -20,10 +21,10 @@ extension LineClassifier {
   /// The last record that shows the program to serve.
   func lastReady(of tally: FailureTally) -> CandidateLine? {
     tally.readyLines.filter { line in
-      let meanings = knowledge.meanings(in: line.said)
-      return meanings.contains { meaning in
-        guard case .ready(let product) = meaning else { return false }
-        return product.map(products.contains) ?? !meanings.contains(.sidePort)
+      let rules = library.messages.rules(matching: line.said)
+      let isSidePort = rules.contains { $0.role == .sidePort }
+      return rules.contains {
+        $0.role == .ready && (products.contains($0.product) || $0.isGeneral && !isSidePort)
       }
     }.max { $0.last < $1.last }
   }

@@ -1,14 +1,16 @@
 import Findings
 import Health
 import Redaction
+import Matching
+import Rules
 import YAML
 
-/// Judges lines of one container by the wordings that are known.
+/// Classifies the lines of one container by the rules that are known.
 struct LineClassifier {
-  let knowledge: FailureKnowledge
+  let library: RuleLibrary
   let likeness: Lazy<SimilarityClassifier>
   /// The products that the container runs.
-  let products: Set<Int>
+  let products: Set<String>
   /// The images of the service, whose tags tell the versions of the products.
   var images: [String] = []
 
@@ -68,7 +70,7 @@ struct LineClassifier {
   private func judge(_ text: Substring, offset: Int, of spoken: CandidateLine) -> ClassifiedLine {
     let form = LineForm(text)
     let line = String(text)
-    let findings = Findings(in: line, knowledge: knowledge, products: products, images: images)
+    let findings = Findings(in: line, library: library, products: products, images: images)
     let names = NamedObjects.all(in: line)
     let level = Self.level(of: spoken.loudness, text)
     let isPlain = findings.mark != .failure && findings.known == 0 && level == 0
@@ -213,7 +215,7 @@ extension LineClassifier {
     var classes: [ClassWeight] = []
     /// The letters of the longest known message.
     var known = 0
-    var refusal: ProductKnowledge.Refusal?
+    var refusal: Rule?
     var objects: [String] = []
     var isPointer = false
     var isAside = false
@@ -224,66 +226,60 @@ extension LineClassifier {
     var focus = ""
 
     private typealias Hit = (
-      weight: Double, match: Wording.Match, failureClass: FailureClass,
+      weight: Double, match: LooseMatch, failureClass: FailureClass,
       ground: ClassifiedLine.MatchQuality,
-      letters: Int, refusal: ProductKnowledge.Refusal?, leavesReason: Bool
+      letters: Int, refusal: Rule?, leavesReason: Bool
     )
 
-    init(in line: String, knowledge: FailureKnowledge, products: Set<Int>, images: [String]) {
+    init(in line: String, library: RuleLibrary, products: Set<String>, images: [String]) {
       mark = Array(line.utf8).withUnsafeBytes { KeywordFilter.found(in: $0) }
       var hits: [Hit] = []
       var harmless = 0
       let text = FoldedText(line)
-      let matches = knowledge.index.value.matches(in: text)
+      let matches = library.messages.hits(in: text)
       let reason = text.startOfReason
-      let isShared = Self.isShared(matches.map { knowledge.meanings[$0.number] }, knowledge)
-      for (number, wording, match) in matches {
+      // Products that name different things for it may log the same words.
+      let knownErrors = matches.filter { $0.rule.role == .failure && !$0.rule.product.isEmpty }
+      let isShared = Set(knownErrors.map { $0.rule.object ?? "" }).count > 1
+      for hit in matches {
+        let (rule, template, match) = (hit.rule, hit.template, hit.match)
         // `ENOTFOUND` does not stand in `NamespaceNotFound`.
         if text.endsCamelWord(at: match.range.lowerBound) { continue }
-        let letters = wording.weight
-        var leavesReason = wording.leavesReason || match.range.upperBound <= reason
-        func add(
-          _ factor: Double, _ failureClass: FailureClass, _ ground: ClassifiedLine.MatchQuality,
-          _ refusal: ProductKnowledge.Refusal? = nil
-        ) {
+        let letters = template.letterCount
+        let isOwn = products.contains(rule.product)
+        let isSpecific = isOwn || letters >= LineClassifier.longRefusal
+        var leavesReason = template.leavesReason || match.range.upperBound <= reason
+        func add(_ factor: Double, _ ground: ClassifiedLine.MatchQuality) {
+          guard let failureClass = rule.failureClass else { return }
           let weight = Double(letters) * (leavesReason ? Weight.leadsUp : factor)
-          hits.append((weight, match, failureClass, ground, letters, refusal, leavesReason))
+          let advice = ground == .refusal ? rule : nil
+          hits.append((weight, match, failureClass, ground, letters, advice, leavesReason))
         }
-        switch knowledge.meanings[number] {
-        case .failure(let failureClass, isHint: true): add(Weight.hint, failureClass, .hint)
-        case .failure(let failureClass, isHint: false):
-          add(Weight.wording, failureClass, wording.leavesReason ? .hint : .wording)
-        case .refusal(let product, let place):
-          let isOwn = products.contains(product)
+        switch rule.role {
+        case .hint: if rule.isGeneral || isOwn { add(Weight.hint, .hint) }
+        case .failure:
+          if rule.isGeneral { add(Weight.wording, template.leavesReason ? .hint : .wording) }
+          guard !rule.product.isEmpty, isSpecific else { continue }
           leavesReason = leavesReason || text.hasReason(behind: match.range.upperBound)
-          guard isOwn || letters >= LineClassifier.longRefusal else { continue }
-          let refusal = knowledge.refusals[product].value[place]
           // `Failed to start server: …` is what any program says before its own reason.
-          if !isOwn, wording.leavesReason {
-            add(Weight.hint, refusal.failureClass, .hint)
+          if !isOwn, template.leavesReason {
+            add(Weight.hint, .hint)
             continue
           }
           // The advice of another product does harm.
-          let isTelling =
-            (isOwn || products.isEmpty && !isShared)
-            && knowledge.products[product].applies(refusal, to: images)
-          add(
-            isOwn ? Weight.ownRefusal : 1, refusal.failureClass, isTelling ? .refusal : .wording,
-            isTelling ? refusal : nil)
-        case .harmless(let product):
-          let counts = product.map {
-            products.contains($0) || letters >= LineClassifier.longRefusal
-          }
-          if counts ?? true, text.beginsWord(at: match.range.lowerBound) {
+          let applies =
+            (isOwn || products.isEmpty && !isShared) && library.isForVersion(rule, of: images)
+          add(isOwn ? Weight.ownRefusal : 1, applies ? .refusal : .wording)
+        case .noise:
+          if rule.isGeneral || isSpecific, text.beginsWord(at: match.range.lowerBound) {
             harmless = max(harmless, letters)
           }
-        case .aside(let sendsElsewhere):
+        case .pointer where rule.isGeneral || isOwn: (isAside, isPointer) = (true, true)
+        case .summary where rule.isGeneral || isOwn:
           // `Unhandled exception: no such table` says why behind the colon.
-          guard sendsElsewhere || !text.hasReason(behind: match.range.upperBound) else { continue }
-          isAside = true
-          isPointer = isPointer || sendsElsewhere
-        case .givenUp: isGivenUp = true
-        case .ready, .sidePort: break
+          if !text.hasReason(behind: match.range.upperBound) { isAside = true }
+        case .givenUp where rule.isGeneral || isOwn: isGivenUp = true
+        default: break
         }
       }
       hits = Self.withLastReason(hits, in: text)
@@ -316,17 +312,6 @@ extension LineClassifier {
     private static let unmistakable: Set<FailureClass> = [
       .pathNotPermitted, .diskFull, .portTaken, .connectionRefused, .nameNotResolved, .outOfMemory,
     ]
-
-    /// Whether products that name different things for it say the same words.
-    private static func isShared(
-      _ meanings: [FailureKnowledge.Meaning], _ knowledge: FailureKnowledge
-    ) -> Bool {
-      let objects = meanings.compactMap { meaning -> String? in
-        guard case .refusal(let product, let place) = meaning else { return nil }
-        return knowledge.products[product].refusals[place].object ?? ""
-      }
-      return Set(objects).count > 1
-    }
 
     /// Adds up the classes; what stands within a longer message says nothing of its own.
     private mutating func take(_ hits: [Hit]) {
@@ -362,9 +347,9 @@ extension LineClassifier {
       }
     }
 
-    /// The object that a refusal names: a literal, or what stands in a place of its wording.
+    /// The object that a refusal names: a literal, or what stands in a placeholder.
     private static func object(
-      of refusal: ProductKnowledge.Refusal, _ match: Wording.Match
+      of refusal: Rule, _ match: LooseMatch
     ) -> [String] {
       guard var object = refusal.object else { return [] }
       for value in match.values { object = object.replacing("{\(value.name)}", with: value.text) }

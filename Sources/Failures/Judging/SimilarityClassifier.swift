@@ -1,4 +1,5 @@
 import Findings
+import Matching
 
 /// Tells the class of an unknown message by the known ones that are most like it.
 ///

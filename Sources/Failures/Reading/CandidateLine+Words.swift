@@ -1,4 +1,5 @@
 import Redaction
+import Matching
 
 #if canImport(Glibc)
 import Glibc

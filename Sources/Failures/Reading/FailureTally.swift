@@ -1,5 +1,6 @@
 package import Findings
 import Health
+import Matching
 
 /// What of a container's log may tell why it is broken: kept while the log is read, in bounded
 /// memory, and judged when all of it is there.

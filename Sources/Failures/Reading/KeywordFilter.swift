@@ -1,3 +1,5 @@
+import Matching
+
 /// Short pieces of words by which a line is kept while a log is read.
 ///
 /// They show that it may say that something went wrong, or that a program serves. What the line really

@@ -1,4 +1,6 @@
 import Findings
+import Matching
+package import Rules
 
 /// Finds the known wordings that `KeywordFilter` would miss, such as `database is locked`.
 ///
@@ -22,14 +24,13 @@ package final class KnownPhrases: Sendable {
   private static let slotBits: UInt64 = 14
 
   /// For text that is judged without pattern files.
-  package static let none = KnownPhrases(FailureKnowledge())
+  package static let none = KnownPhrases(.empty)
 
-  package init(_ knowledge: FailureKnowledge) {
+  package init(_ library: RuleLibrary) {
     var phrases: [Phrase] = []
     var heads = [Int32](repeating: -1, count: 1 << Self.slotBits)
     var filter = [UInt8](repeating: 0, count: heads.count)
-    for (var wording, meaning) in zip(knowledge.wordings, knowledge.meanings) {
-      guard let wanted = knowledge.mark(for: meaning) else { continue }
+    for (var wording, wanted) in library.markedTemplates {
       wording.withUTF8 { wording in
         var part = UnsafeRawBufferPointer(start: nil, count: 0)
         let isMarked = Self.hasPart(UnsafeRawBufferPointer(wording)) { next in
@@ -118,19 +119,15 @@ package final class KnownPhrases: Sendable {
   }
 }
 
-extension FailureKnowledge {
-  /// The mark that a line with such a wording needs; nil if the wording is no reason to keep a line.
-  func mark(for meaning: Meaning) -> KeywordFilter.Mark? {
-    let failureClass: FailureClass
-    switch meaning {
-    case .ready: return .ready
-    case .givenUp: return .failure
-    case .failure(let known, isHint: false): failureClass = known
-    case .refusal(let product, let number):
-      failureClass = products[product].refusals[number].failureClass
-    default: return nil
+extension RuleLibrary {
+  /// The templates whose lines are to be kept, each with the mark that such a line needs.
+  fileprivate var markedTemplates: [(text: String, mark: KeywordFilter.Mark)] {
+    messages.rules.flatMap { rule -> [(String, KeywordFilter.Mark)] in
+      // `Listening on 127.0.0.1` is judged among the ready lines.
+      let isFailure =
+        rule.role == .givenUp || rule.role == .failure && rule.failureClass != .listensElsewhere
+      guard isFailure || rule.role == .ready else { return [] }
+      return rule.match.map { ($0.text, isFailure ? .failure : .ready) }
     }
-    // `Listening on 127.0.0.1` is judged among the ready lines.
-    return failureClass == .listensElsewhere ? nil : .failure
   }
 }

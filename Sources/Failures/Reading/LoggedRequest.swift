@@ -1,3 +1,5 @@
+import Matching
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)

@@ -59,7 +59,7 @@ package struct LogAnalysis: Sendable {
     log.loopStarts = loop?.count
     saysMoreThanNoise =
       !tally.readyLines.isEmpty
-      || suspects.contains { !judge.knowledge.isNoise($0.said, of: judge.products) }
+      || suspects.contains { !judge.isNoise($0.said) }
 
     let choice = LineChoice(records: tally.records, ready: ready?.last ?? 0, hasEnded: hasEnded)
     let ranked = choice.ranked(

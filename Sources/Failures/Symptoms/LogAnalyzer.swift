@@ -1,38 +1,29 @@
 import Findings
+import Matching
+package import Rules
 import YAML
 
-/// Analyses the logs of a stack with one body of knowledge.
+/// Analyses the logs of a stack with one library of rules.
 package struct LogAnalyzer: Sendable {
-  private let knowledge: FailureKnowledge
+  private let library: RuleLibrary
   private let likeness: Lazy<SimilarityClassifier>
 
-  package init(_ knowledge: FailureKnowledge) {
-    self.knowledge = knowledge
-    likeness = Lazy { knowledge.likeness }
+  package init(_ library: RuleLibrary) {
+    self.library = library
+    likeness = Lazy {
+      var texts: [(String, FailureClass)] = []
+      for rule in library.messages.rules where rule.role == .failure {
+        guard let known = rule.failureClass else { continue }
+        texts += rule.match.map { ($0.text, known) }
+      }
+      return SimilarityClassifier(texts)
+    }
   }
 
   package func analysis(of service: LogAnalysis.Service, _ tally: FailureTally) -> LogAnalysis {
-    let products = service.images.reduce(knowledge.products(image: nil, service: service.name)) {
-      $0.union(knowledge.products(image: $1, service: service.name))
-    }
+    let products = library.productNames(ofService: service.name, images: service.images)
     let judge = LineClassifier(
-      knowledge: knowledge, likeness: likeness, products: products, images: service.images)
+      library: library, likeness: likeness, products: products, images: service.images)
     return LogAnalysis(service, tally, judge)
-  }
-}
-
-extension FailureKnowledge {
-  /// All known messages, for lines that are none of them.
-  fileprivate var likeness: SimilarityClassifier {
-    var texts: [(String, FailureClass)] = []
-    for (number, meaning) in meanings.enumerated() {
-      switch meaning {
-      case .failure(let failureClass, isHint: false): texts.append((wordings[number], failureClass))
-      case .refusal(let product, let place):
-        texts.append((wordings[number], products[product].refusals[place].failureClass))
-      default: break
-      }
-    }
-    return SimilarityClassifier(texts)
   }
 }

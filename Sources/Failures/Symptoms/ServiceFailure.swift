@@ -1,5 +1,6 @@
 package import Findings
 package import Health
+import Rules
 
 /// The line of a service's log that says best what is wrong now, and the findings made of it.
 package struct ServiceFailure: Sendable {
@@ -79,7 +80,7 @@ package struct ServiceFailure: Sendable {
     return Finding(
       id: (isCertain ? Self.findingPrefix : Self.hintPrefix) + known.rawValue, kind: .log,
       severity: .error, title: title(known),
-      proves: line.refusal?.means ?? line.example.map { "The line resembles \"\($0)\"." } ?? "",
+      proves: line.refusal?.meaning ?? line.example.map { "The line resembles \"\($0)\"." } ?? "",
       subject: subject, count: line.count, last: line.lastTime, samples: [line.evidence],
       values: values)
   }
@@ -97,7 +98,7 @@ package struct ServiceFailure: Sendable {
   private var values: [String: [String]] {
     let objects = line.objects
     var values = ["object": objects]
-    values["fix"] = line.refusal.map { [$0.fix] }
+    values["fix"] = line.refusal?.fix.map { [$0] }
     if analysis.hasEnded { values["ended"] = ["yes"] }
     if line.ground < .wording { values["guess"] = ["yes"] }
     values["example"] = line.example.map { [$0] }
@@ -117,17 +118,18 @@ package struct ServiceFailure: Sendable {
     values["host"] = addresses.compactMap { $0.split(separator: ":").first.map(String.init) }
     // Only of the product's own data is it known whom it must belong to.
     let judge = analysis.judge
-    let folder = judge.products.sorted().flatMap { judge.knowledge.products[$0].data }.first {
-      folder in
-      (values["path"] ?? []).contains { $0 == folder.path || $0.hasPrefix(folder.path + "/") }
-    }
+    let folder = judge.library.products.filter { judge.products.contains($0.name) }.flatMap(\.data)
+      .first {
+        folder in
+        (values["path"] ?? []).contains { $0 == folder.path || $0.hasPrefix(folder.path + "/") }
+      }
     values["data"] = folder.map { [$0.path] }
     values["owner"] = folder?.owner.map { [$0] }
     return values.filter { !$0.value.isEmpty }
   }
 
   private func title(_ known: FailureClass) -> String {
-    let kind = analysis.judge.knowledge.titles[known] ?? known.rawValue
+    let kind = analysis.judge.library.classTitles[known] ?? known.rawValue
     guard let object = line.objects.first(where: Self.isName) else { return kind }
     // A version or an address in the line is not the name of a setting.
     if known == .settingInvalid || known == .settingMissing, !object.contains(where: \.isLetter) {

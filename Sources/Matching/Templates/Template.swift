@@ -31,11 +31,13 @@ package final class Template: Hashable, Sendable {
   package static let maxPlaceholders = 24
 
   /// Reads a template; see `Patterns/README.md` for the syntax.
-  package init(_ text: String) throws(TemplateError) {
+  ///
+  /// A loose one has folded literals, and is searched with `looseMatch`.
+  package init(_ text: String, isLoose: Bool = false) throws(TemplateError) {
     var reader = TemplateReader(text)
     try reader.read()
     self.text = text
-    literals = reader.literals
+    literals = isLoose ? reader.literals.map { $0.map { $0.folded } } : reader.literals
     placeholders = reader.placeholders
     isAnchoredAtStart = reader.isAnchoredAtStart
     isAnchoredAtEnd = reader.isAnchoredAtEnd

@@ -7,6 +7,8 @@
 struct TemplateSearch {
   private let template: Template
   private let text: UnsafeRawBufferPointer
+  /// The text in which literals are searched: `text`, or its folded form.
+  private let searched: UnsafeRawBufferPointer
   /// The places from which each placeholder is known to fail; empty until the first failure.
   private var failed: [Range<Int>] = []
   private var failedAlone: Set<Int> = []
@@ -17,7 +19,9 @@ struct TemplateSearch {
   /// Bytes looked at; the tests bound it.
   private(set) var steps = 0
 
-  init(_ template: Template, in text: UnsafeRawBufferPointer) {
+  init(_ template: Template, in text: UnsafeRawBufferPointer, folded: UnsafeRawBufferPointer? = nil)
+  {
+    searched = folded ?? text
     self.template = template
     self.text = text
   }
@@ -175,12 +179,12 @@ extension TemplateSearch {
   private func hasLiteral(_ index: Int, at place: Int) -> Bool {
     let literal = template.literals[index]
     guard place >= 0, place + literal.count <= text.count else { return false }
-    return literal.indices.allSatisfy { text[place + $0] == literal[$0] }
+    return literal.indices.allSatisfy { searched[place + $0] == literal[$0] }
   }
 
   /// The first place of a literal that lies wholly in `from..<limit`.
   private mutating func find(_ literal: [UInt8], from: Int, limit: Int) -> Int? {
-    let found = ByteSearch.first(literal, in: text, from: from, to: min(limit, text.count))
+    let found = ByteSearch.first(literal, in: searched, from: from, to: min(limit, text.count))
     steps += (found ?? min(limit, text.count)) - min(from, text.count) + 1
     return found
   }

@@ -17,6 +17,9 @@ package struct FixDiagnosis {
   package var problems: [String] = []
   package var checks: [ContainerCheck] = []
 
+  /// The causes whose steps come from a `.logtriage` folder.
+  package var untrusted: Set<String> = []
+
   package var isBroken: Bool { assessment.isBroken }
 
   /// The services that publish a TCP port and were seen without any listening socket.

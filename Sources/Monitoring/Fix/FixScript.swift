@@ -22,7 +22,10 @@ package struct FixScript {
       remedy.patch != nil || remedy.steps.contains { $0.command != nil }
     }
     let start = folder.map { "cd \($0) || exit" } ?? "# Run this in the folder of the compose file."
-    let parts = assessment.remedies.map(lines)
+    let parts = assessment.remedies.map { remedy in
+      let isShownOnly = diagnosis.untrusted.contains(remedy.cause)
+      return lines(of: remedy).map { isShownOnly && !$0.hasPrefix("#") ? "#    \($0)" : $0 }
+    }
     return Self.joined(Array(((hasCommands ? [[start]] : []) + parts).joined(separator: [""])))
   }
 

@@ -6,6 +6,7 @@ import Docker
 import EvidenceFiles
 import Findings
 import Live
+import Rules
 import Signatures
 import Weaviate
 import WeaviateTriage

@@ -4,8 +4,8 @@ import Findings
 import Live
 import Monitoring
 import ReportModel
+import Rules
 import Templates
-import YAML
 
 /// `logtriage analyze`: from inputs to a report.
 package struct AnalyzeCommand: Command {
@@ -25,7 +25,7 @@ package struct AnalyzeCommand: Command {
           + "selects the format"),
       OptionSyntax(
         "--patterns", .folder, isRepeatable: true,
-        summary: "add signatures and causes; later folders override earlier ones"),
+        summary: "add rules and causes; later folders override earlier ones"),
       OptionSyntax(
         "--baseline", .file,
         summary: "show what is new, gone or changed since a healthy run (see logtriage baseline)"),
@@ -137,7 +137,9 @@ package struct AnalyzeCommand: Command {
   private func waitAndRun(
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
   ) -> CommandLineProgram.Outcome {
-    guard let timeout, var knowledge = try? TriageKnowledge(terminal.environment, adding: patterns)
+    guard let timeout,
+      var knowledge = try? TriageKnowledge(
+        terminal.environment, adding: patterns, inputs: self.paths)
     else { return run(stack, orElse: composeFile, terminal) }
     knowledge.ignored = ignored
     var wait = StackWait(timeout: timeout)
@@ -188,13 +190,11 @@ package struct AnalyzeCommand: Command {
     }
     var knowledge: TriageKnowledge
     do {
-      knowledge = try TriageKnowledge(terminal.environment, adding: patterns)
+      knowledge = try TriageKnowledge(terminal.environment, adding: patterns, inputs: self.paths)
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
     }
     knowledge.ignored = ignored
-    // The process ends with this command: to free all that is known would only delay it.
-    _ = Unmanaged.passRetained(Lazy(made: knowledge))
     var good: TemplateBaseline?
     do throws(BaselineFile.Unreadable) {
       good = try baseline.map { path throws(BaselineFile.Unreadable) in

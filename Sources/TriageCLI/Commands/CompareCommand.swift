@@ -1,5 +1,6 @@
 import Analysis
 import Rendering
+import Rules
 
 /// `logtriage compare BEFORE AFTER`: whether the fix helped.
 package struct CompareCommand: Command {

@@ -1,6 +1,7 @@
 import Findings
 import Analysis
 import Rendering
+import Rules
 
 /// `logtriage explain ID`: the page of a cause or a finding.
 package enum ExplainCommand: Command {

@@ -2,6 +2,7 @@ import WeaviateTriage
 import Analysis
 import LogStream
 import ReportModel
+import Rules
 import Signatures
 
 /// `logtriage merge`: the report of logs that were scanned in parts.
@@ -35,7 +36,7 @@ package struct MergeCommand: Command {
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    do throws(TriageKnowledge.Missing) {
+    do throws(PatternSources.Missing) {
       let knowledge = try TriageKnowledge(
         commandContext.terminal.environment, adding: words.all("--patterns"))
       return MergeCommand(words, knowledge).run(commandContext.terminal)

@@ -1,5 +1,6 @@
 import Analysis
 import ReportModel
+import Rules
 import Signatures
 
 /// `logtriage scan`: what the logs of one part of a stack say, for a later `merge`.
@@ -44,7 +45,7 @@ package struct ScanCommand: Command {
     guard let output = words["--output"] ?? words["--partial"] else {
       return ("", "error: --output FILE is missing\n", ExitStatus.usage.rawValue)
     }
-    do throws(TriageKnowledge.Missing) {
+    do throws(PatternSources.Missing) {
       let knowledge = try TriageKnowledge(
         commandContext.terminal.environment, adding: words.all("--patterns"))
       return ScanCommand(words, knowledge).write(to: output)

@@ -6,6 +6,7 @@ import Monitoring
 import Redaction
 import Remedies
 import ReportModel
+import Rules
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -28,7 +29,8 @@ struct FixSource {
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
     do {
-      knowledge = try TriageKnowledge(terminal.environment, adding: words.all("--patterns"))
+      knowledge = try TriageKnowledge(
+        terminal.environment, adding: words.all("--patterns"), inputs: words.operands)
     } catch {
       throw FixFailure(reason: error.message, kind: .usage)
     }
@@ -71,6 +73,10 @@ struct FixSource {
       FixFailure(
         reason: $0.messages.joined(separator: "; "),
         kind: $0.status == .usage ? .usage : .unavailable)
-    }.map { FixDiagnosis($0, isRunning: isRunning, redacts: redacts) }
+    }.map { reading in
+      var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
+      diagnosis.untrusted = knowledge.untrustedCauses(in: diagnosis.assessment)
+      return diagnosis
+    }
   }
 }

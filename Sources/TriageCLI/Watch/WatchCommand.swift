@@ -5,6 +5,7 @@ import Monitoring
 import Redaction
 import Rendering
 import ReportModel
+import Rules
 
 /// `logtriage watch`: containers followed as they break.
 package enum WatchCommand: Command {
@@ -55,7 +56,8 @@ package enum WatchCommand: Command {
       return refusal("\(error)")
     }
     do {
-      knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))
+      knowledge = try TriageKnowledge(
+        commandContext.environment, adding: words.all("--patterns"), inputs: options.composeFiles)
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
     }

@@ -2,7 +2,7 @@ package import Findings
 
 /// What the logs of several nodes say together and none says alone.
 ///
-/// Works on the findings of the signatures in `Patterns/weaviate`, never on lines, so that it
+/// Works on the findings of the signatures in `Patterns/products/weaviate`, never on lines, so that it
 /// holds for merged parts of a log too. All findings are of kind `log`.
 package enum LogChecks {
   /// Compares the nodes' log findings; services of other clusters are left out.

@@ -7,7 +7,7 @@ import Testing
 /// What `analyze` says about input that is missing, empty, damaged or nothing it knows.
 @Suite struct AnalyzeInputTests {
   private static let terminal = Terminal(
-    environment: ["LOGTRIAGE_PATTERNS": Repository.patterns.path()], outputIsTerminal: false)
+    environment: [:], outputIsTerminal: false)
 
   private static func analyze(_ arguments: [String]) -> CommandLineProgram.Outcome {
     AnalyzeCommand.run(arguments: arguments, terminal: terminal)

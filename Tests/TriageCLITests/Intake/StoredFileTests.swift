@@ -9,7 +9,7 @@ import Testing
 @Suite struct StoredFileTests {
   private static let stored = Repository.root.appending(path: "Tests/TriageCLITests/Stored")
   private static let terminal = Terminal(
-    environment: ["LOGTRIAGE_PATTERNS": Repository.patterns.path()], outputIsTerminal: false)
+    environment: [:], outputIsTerminal: false)
 
   private static func path(_ name: String) -> String { stored.appending(path: name).path() }
 

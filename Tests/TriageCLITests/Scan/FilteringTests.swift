@@ -2,6 +2,7 @@
 import Findings
 import LogStream
 import ReportModel
+import Rules
 import Signatures
 import Templates
 import Foundation
@@ -11,7 +12,7 @@ import Testing
 /// What a log says is the same whether its quiet lines are read or only counted.
 @Suite struct FilteringTests {
   static let index = SignatureIndex(
-    SignatureLibrary(folders: [Repository.patterns.path()]).signatures)
+    RuleLibrary([.builtIn]).signatures)
 
   static let samples: [String] = {
     let all = try? FileManager.default.contentsOfDirectory(atPath: Repository.samples.path())

@@ -3,6 +3,7 @@
 import Diagnosis
 import Findings
 import ReportModel
+import Rules
 import Signatures
 import Foundation
 import TestSupport
@@ -18,7 +19,6 @@ import Testing
     return folders.isEmpty ? ["none"] : folders
   }()
 
-  /// Read once; an analysis of its own would read all patterns again each time.
   private static func counts(_ folder: URL) throws -> [String: Int] {
     let run = TriageRun(
       EvidenceIntake(paths: [folder.path()]), try TriageKnowledge([:], adding: []),

@@ -1,14 +1,17 @@
 @testable import Analysis
 import ComposeFile
 import Failures
+import Rules
 import Testing
 
 /// Volumes that do not lie where a product keeps its data.
 @Suite struct DataBesideVolumeTests {
-  private static let knowledge = FailureKnowledge(products: [
-    KnowledgeFile(
-      path: "shop.yaml",
-      bytes: Array("product: shop\nimages: [acme/shop]\ndata: [{path: /shop/storage}]\n".utf8))
+  private static let knowledge = RuleLibrary([
+    PatternFolder([
+      PatternFile(
+        path: "shop.yaml", id: "products/shop",
+        bytes: Array("product: shop\nimages: [acme/shop]\ndata: [{path: /shop/storage}]\n".utf8))
+    ])
   ])
 
   private static func count(_ service: String) -> Int {

@@ -130,7 +130,7 @@ import Testing
 
   @Test func everyCauseHasAPageWithoutPlaceholders() throws {
     let catalog = try IDCatalog([:], adding: [])
-    for cause in try TriageKnowledge([:], adding: []).causes.value.causes {
+    for cause in try TriageKnowledge([:], adding: []).causes.causes {
       let text = try #require(catalog.page(of: cause.id)).text(columns: 80, usesColor: false)
       #expect(!text.contains(#/\{[a-z][\w./:-]*\}/#), "\(cause.id)")
     }

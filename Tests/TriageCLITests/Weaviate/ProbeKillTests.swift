@@ -59,7 +59,7 @@ import Testing
     process.executableURL = program
     process.arguments = words(cluster)
     process.environment = [
-      "LOGTRIAGE_PATTERNS": Repository.patterns.path(), "PATH": "/usr/bin:/bin",
+      "PATH": "/usr/bin:/bin"
     ]
     process.standardOutput = FileHandle.nullDevice
     process.standardError = FileHandle.nullDevice
@@ -91,7 +91,7 @@ import Testing
       let next = CommandLineProgram.dispatch(
         Self.words(cluster),
         terminal: Terminal(
-          environment: ["LOGTRIAGE_PATTERNS": Repository.patterns.path()], outputIsTerminal: false))
+          environment: [:], outputIsTerminal: false))
       #expect(next.status == 0, "request \(point): \(next.output)\(next.errors)")
       let ids = Set(
         cluster.requests.filter { $0.method == "DELETE" || $0.path.contains("/Article/") }

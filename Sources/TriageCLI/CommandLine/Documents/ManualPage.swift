@@ -60,7 +60,7 @@ struct ManualPage {
     .SH ENVIRONMENT
     .TP
     LOGTRIAGE_PATTERNS
-    a folder of signatures and causes that replace the built-in ones
+    a folder of rules and causes that replace the built-in ones
     .TP
     WEAVIATE_API_KEY, WEAVIATE_TOKEN
     the API key or token for Weaviate nodes
@@ -73,7 +73,7 @@ struct ManualPage {
     .SH FILES
     .TP
     Patterns/
-    signatures and causes as YAML files; Patterns/README.md describes the format
+    rules and causes as YAML files; Patterns/README.md describes the format
 
     """
 

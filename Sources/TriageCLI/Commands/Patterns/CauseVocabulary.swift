@@ -3,6 +3,7 @@ import Diagnosis
 import Findings
 import Signatures
 import WeaviateTriage
+import Rules
 
 /// The findings, causes and `{names}` that a cause file may refer to.
 ///
@@ -14,9 +15,11 @@ struct CauseVocabulary {
   private var names: Set<String>
 
   /// The vocabulary of the built-in patterns together with those of a library.
-  init(_ library: SignatureLibrary) {
+  init(_ library: RuleLibrary) {
     let builtIn = PatternFolder.builtIn
-    findings = Set(builtIn.signatures.map(\.id) + library.ids + CheckList.all.rules.map(\.id))
+    findings = Set(
+      (builtIn.ruleFiles.flatMap(\.rules) + library.signatures).map(\.id)
+        + CheckList.all.rules.map(\.id))
     findings.formUnion(FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.otherFindings)
     causes = Set((builtIn.causes + library.causeFiles).map(\.id))
     names = Set(Self.otherNames + Self.products + ClusterCommands.names)
@@ -30,7 +33,7 @@ struct CauseVocabulary {
   }
 
   /// One message for each reference of a file that leads nowhere.
-  func problems(of file: SignatureFile) -> [String] {
+  func problems(of file: PatternFile) -> [String] {
     CauseReference.all(in: file.bytes).compactMap { reference in
       problem(of: reference).map { "\(file.path):\(reference.line): \($0)" }
     }

@@ -7,11 +7,12 @@ import Matching
 import Rendering
 import Signatures
 import YAML
+import Rules
 
 /// Everything that has an ID: causes, signatures, compose checks and the checks that are code.
 struct IDCatalog {
   private let causes: CauseLibrary
-  private let signatures: SignatureLibrary
+  private let signatures: RuleLibrary
   private let rules = CheckList.all.rules
 
   /// What the findings that are made in code are about, by the beginning of their IDs.
@@ -22,15 +23,9 @@ struct IDCatalog {
     ("failure/unexplained", "A log ends with an error that logtriage does not know"),
   ]
 
-  init(_ environment: [String: String], adding added: [String]) throws(TriageKnowledge.Missing) {
-    causes = try TriageKnowledge(environment, adding: added).causes.value
-    do {
-      // The library for matching leaves out the prose of the signatures.
-      signatures = SignatureLibrary(
-        try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: added).folders)
-    } catch {
-      throw TriageKnowledge.Missing(message: error.message)
-    }
+  init(_ environment: [String: String], adding added: [String]) throws(PatternSources.Missing) {
+    let knowledge = try TriageKnowledge(environment, adding: added, inputs: [])
+    (causes, signatures) = (knowledge.causes, knowledge.library)
   }
 
   var ids: [String] {
@@ -48,20 +43,24 @@ struct IDCatalog {
     let fallback = supported.isEmpty && !isCited ? nil : "A finding that sums up several log lines"
     guard let title = title(of: id) ?? family ?? fallback else { return nil }
     var page = ExplanationPage(id: id, title: title)
-    if let prose = signatures.signature(id)?.prose {
+    if let rule = signatures.signature(id) {
       page.paragraphs = [
-        prose.proves, prose.provesNot.isEmpty ? "" : "It does not prove: \(prose.provesNot)",
+        rule.proves, rule.provesNot.isEmpty ? "" : "It does not prove: \(rule.provesNot)",
       ]
-      page.add("Matches", signatures.signature(id)?.match.map(\.text) ?? [])
+      page.add("Matches", rule.match.map(\.text))
     }
     page.add("Evidence for", supported.map { "\($0.title) [\($0.id)]" })
     return page
   }
 
   private func page(of cause: Cause) -> ExplanationPage {
-    var page = ExplanationPage(id: cause.id, title: cause.title)
+    var page = ExplanationPage(id: cause.id, title: Self.withoutPlaceholders(cause.title))
     page.paragraphs = cause.explanation.compactMap(Self.general)
-    page.add("Evidence", cause.evidence.map { described($0.finding) })
+    if cause.isOfRule {
+      page.add("Matches", signatures.signature(cause.id)?.match.map(\.text) ?? [])
+    } else {
+      page.add("Evidence", cause.evidence.map { described($0.finding) })
+    }
     page.add(
       "Ruled out when",
       cause.refutedBy.map {

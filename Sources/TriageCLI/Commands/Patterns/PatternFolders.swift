@@ -1,7 +1,10 @@
 import Analysis
+import Findings
+import Matching
+import Rules
 import Signatures
 
-/// The folders with signatures that a `patterns` command works on: the program's and the user's.
+/// The folders of patterns that a `patterns` command works on: the program's and the user's.
 struct PatternFolders {
   private let sources: Result<PatternSources, PatternSources.Missing>
 
@@ -16,8 +19,10 @@ struct PatternFolders {
 
   init(_ words: CommandWords, _ commandContext: CommandContext) {
     sources = Result { () throws(PatternSources.Missing) in
-      try PatternSources(
+      var sources = try PatternSources(
         named: commandContext.environment["LOGTRIAGE_PATTERNS"], adding: words.all("--patterns"))
+      sources.addProjectFolders(of: [])
+      return sources
     }
   }
 
@@ -25,7 +30,8 @@ struct PatternFolders {
   var listing: CommandLineProgram.Outcome {
     use { sources in
       (
-        ([sources.replacement ?? "(built in)"] + sources.added).joined(separator: "\n") + "\n", "",
+        ([sources.replacement ?? "(built in)"] + sources.added + sources.ofProject).joined(
+          separator: "\n") + "\n", "",
         0
       )
     }
@@ -33,15 +39,12 @@ struct PatternFolders {
 
   /// Reads all folders and lets `body` work on them; problems in files become warnings.
   func withLibrary(
-    _ body: (SignatureLibrary) -> CommandLineProgram.Outcome
+    _ body: (RuleLibrary) -> CommandLineProgram.Outcome
   ) -> CommandLineProgram.Outcome {
     use { sources in
-      let folders = sources.folders
-      let library = SignatureLibrary(folders)
-      let speech = TriageKnowledge.failures(library.knowledgeFiles)
-      var outcome = body(library)
-      outcome.errors +=
-        (TriageKnowledge.problems(of: library, speech, in: folders) + library.replacements)
+      let knowledge = TriageKnowledge(sources)
+      var outcome = body(knowledge.library)
+      outcome.errors += (knowledge.problems + knowledge.library.replacements)
         .map { "warning: \($0)\n" }.joined()
       return outcome
     }
@@ -55,6 +58,18 @@ struct PatternFolders {
     case .success(let sources): body(sources)
     case .failure(let missing): ("", "error: \(missing.message)\n", ExitStatus.usage.rawValue)
     }
+  }
+}
+
+extension Rule {
+  /// The severity of a signature, or the role of any other rule.
+  var label: String { role == .signature ? severity.rawValue : role.rawValue }
+
+  /// What it says, in one line.
+  var summary: String {
+    guard role != .signature else { return title }
+    let what = meaning ?? match.map(\.text).joined(separator: " | ")
+    return failureClass.map { "\($0.rawValue): \(what)" } ?? what
   }
 }
 

@@ -1,5 +1,6 @@
 import Analysis
 import Failures
+import Rules
 import Signatures
 
 /// `logtriage patterns check`.
@@ -14,34 +15,35 @@ enum PatternsCheck {
   static func run(_ path: String?, _ added: [String]) -> CommandLineProgram.Outcome {
     let root = path.map(root)
     let base = root.map { PatternFolder($0) } ?? .builtIn
-    let library = SignatureLibrary([base] + added.map { PatternFolder($0) })
-    let knowledge = TriageKnowledge.failures(library.knowledgeFiles)
-    let all =
-      SignatureCheck(library).problems.map(\.description) + causeProblems(library)
-      + knowledge.problems.map(\.description)
-    let problems = all.filter { root == path || $0.hasPrefix(path ?? "") }
+    let library = RuleLibrary([base] + added.map { PatternFolder($0) })
+    let vocabulary = CauseVocabulary(library)
+    var all = RuleCheck(library).problems.map(\.description) + TriageKnowledge(library).problems
+    all += library.causeFiles.flatMap(vocabulary.problems)
+    if let root, root.split(separator: "/").last == PatternSources.projectFolder[...] {
+      all += RuleLibrary([.builtIn, PatternFolder(root, isOfProject: true)]).problems
+        .map(\.description)
+    }
+    var seen: Set<String> = []
+    let problems = all.filter {
+      (root == path || $0.hasPrefix(path ?? "")) && seen.insert($0).inserted
+    }
     let lines = problems.map { "\($0)\n" }.joined()
-    let products = knowledge.products.isEmpty ? "" : ", \(knowledge.products.count) products"
+    let products = Set(library.products.map(\.name)).count
     let counts =
-      "\(library.signatures.count) signatures, \(library.causeFiles.count) causes\(products)"
+      "\(library.signatures.count) signatures, \(library.causeFiles.count) causes"
+      + (products == 0 ? "" : ", \(products) products")
+      + (library.messages.rules.isEmpty ? "" : ", \(library.messages.rules.count) other rules")
     if problems.isEmpty { return ("\(counts), no problems\n", "", 0) }
     return (lines, "\(counts), \(problems.count) problems\n", 1)
   }
 
-  private static func causeProblems(_ library: SignatureLibrary) -> [String] {
-    guard !library.causeFiles.isEmpty else { return [] }
-    let vocabulary = CauseVocabulary(library)
-    return library.causeFiles.flatMap { file in
-      UserPatterns.problem(ofCause: file).map { [$0] }
-        ?? UserPatterns.distinct(vocabulary.problems(of: file))
-    }
-  }
-
-  /// The folder named `Patterns` that holds a path, or the path itself.
+  /// The folder named `Patterns` or `.logtriage` that holds a path, or the path itself.
   private static func root(of path: String) -> String {
     var parts = path.split(separator: "/", omittingEmptySubsequences: false)
     while parts.last == "" { parts.removeLast() }
-    guard let place = parts.lastIndex(of: "Patterns") else { return path }
-    return place == parts.count - 1 ? path : parts[...place].joined(separator: "/")
+    guard
+      let index = parts.lastIndex(where: { $0 == "Patterns" || $0 == PatternSources.projectFolder })
+    else { return path }
+    return index == parts.count - 1 ? path : parts[...index].joined(separator: "/")
   }
 }

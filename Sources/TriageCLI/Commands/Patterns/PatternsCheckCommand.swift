@@ -1,6 +1,6 @@
-import Signatures
+import Rules
 
-/// `logtriage patterns check`: signatures and causes held against their examples.
+/// `logtriage patterns check`: rules and causes held against their examples.
 package enum PatternsCheckCommand: Command {
   package static let redactsItself = true
 
@@ -9,7 +9,8 @@ package enum PatternsCheckCommand: Command {
     operands: .paths("PATH", 0...1),
     options: [PatternFolders.option],
     discussion: [
-      "PATH is a folder of patterns, or one file or subfolder in it. The default is ./Patterns.",
+      "PATH is a folder of patterns, or one file or subfolder in it. The default is ./.logtriage, "
+        + "else ./Patterns.",
       "Also reports findings and {names} that a cause refers to and that do not exist.",
     ],
     examples: ["logtriage patterns check Patterns"], statuses: PatternFolders.statuses)
@@ -19,7 +20,9 @@ package enum PatternsCheckCommand: Command {
   ) -> CommandLineProgram.Outcome {
     PatternFolders(words, commandContext).use { sources in
       // In a checkout its own folder is meant, not what was built into the program.
-      let here = PatternFolder.isFolder("Patterns") == true ? "Patterns" : nil
+      let here = [PatternSources.projectFolder, "Patterns"].first {
+        PatternFolder.isFolder($0) == true
+      }
       return PatternsCheck.run(words.operands.first ?? here ?? sources.replacement, sources.added)
     }
   }

@@ -1,10 +1,12 @@
 import LogStream
+import Matching
+import Rules
 import Signatures
 
-/// `logtriage patterns explain`: which signatures match a line.
+/// `logtriage patterns explain`: which rules match a line.
 package enum PatternsExplainCommand: Command {
   package static let syntax = CommandSyntax(
-    "patterns", "explain", summary: "show which signatures match a line and explain near misses",
+    "patterns", "explain", summary: "show which rules match a line and explain near misses",
     operands: .words("LINE", 1...Int.max),
     options: [PatternFolders.option],
     examples: [
@@ -19,7 +21,7 @@ package enum PatternsExplainCommand: Command {
     }
   }
 
-  private static func explain(_ library: SignatureLibrary, _ line: String)
+  private static func explain(_ library: RuleLibrary, _ line: String)
     -> CommandLineProgram.Outcome
   {
     let index = SignatureIndex(library.signatures)
@@ -28,13 +30,22 @@ package enum PatternsExplainCommand: Command {
       let firing = index.firing(on: record)
       let near = index.near(record).filter { near in !firing.contains { $0.id == near.id } }
       let hits = firing.map { "matches  \($0.id)  \($0.title)\n\(values($0, record))" }
-      let misses = near.map { "not      \($0.id)  \($0.refusal(of: record))\n" }
-      text += (hits + misses).joined()
+      let misses = near.map { "not      \($0.id)  \($0.mismatch(of: record))\n" }
+      text += (hits + messages(library, record) + misses).joined()
     }
-    return text.isEmpty ? ("no signature matches\n", "", 1) : (text, "", 0)
+    return text.isEmpty ? ("no rule matches\n", "", 1) : (text, "", 0)
   }
 
-  private static func values(_ signature: Signature, _ record: Record) -> String {
+  private static func messages(_ library: RuleLibrary, _ record: Record) -> [String] {
+    library.messages.hits(in: FoldedText(record.text.string)).map { hit in
+      var rule = hit.rule.filled(with: hit.match.values)
+      rule.match = [hit.template]
+      return "matches  \(rule.id)  (\(rule.label)) \(rule.summary)\n"
+        + hit.match.values.map { "         {\($0.name)} = \($0.text)\n" }.joined()
+    }
+  }
+
+  private static func values(_ signature: Rule, _ record: Record) -> String {
     signature.captured(from: record).map { "         {\($0.name)} = \($0.value)\n" }.joined()
   }
 }

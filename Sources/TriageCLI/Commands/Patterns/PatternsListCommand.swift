@@ -1,12 +1,11 @@
-import Findings
-import Signatures
+import Rules
 
 /// `logtriage patterns list`: ids and titles.
 package enum PatternsListCommand: Command {
   package static let redactsItself = true
 
   package static let syntax = CommandSyntax(
-    "patterns", "list", summary: "list the IDs and titles that contain all the given words",
+    "patterns", "list", summary: "list the rules whose ID or title contains all the given words",
     operands: .words("WORD", 0...Int.max),
     options: [PatternFolders.option],
     examples: ["logtriage patterns list raft leader"], statuses: PatternFolders.statuses)
@@ -17,18 +16,15 @@ package enum PatternsListCommand: Command {
     PatternFolders(words, commandContext).withLibrary { list($0, words.operands) }
   }
 
-  private static func list(_ library: SignatureLibrary, _ words: [String])
+  private static func list(_ library: RuleLibrary, _ words: [String])
     -> CommandLineProgram.Outcome
   {
     let words = words.map { $0.lowercased() }
-    let rows = library.signatures.filter { signature in
-      let text = "\(signature.id) \(signature.title)".lowercased()
+    let rows = library.rules.filter { rule in
+      let text = "\(rule.id) \(rule.summary)".lowercased()
       return words.allSatisfy { text.contains($0) }
     }
-    let lines = rows.map { signature in
-      let severity = signature.severity.rawValue.padded(to: 8)
-      return "\(severity) \(signature.id)  \(signature.title)\n"
-    }
+    let lines = rows.map { "\($0.label.padded(to: 8)) \($0.id)  \($0.summary)\n" }
     return (lines.joined(), "", 0)
   }
 }

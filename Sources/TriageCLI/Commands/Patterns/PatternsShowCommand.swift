@@ -1,13 +1,13 @@
 import Findings
 import Matching
-import Signatures
+import Rules
 
-/// `logtriage patterns show`: one signature.
+/// `logtriage patterns show`: one rule.
 package enum PatternsShowCommand: Command {
   package static let redactsItself = true
 
   package static let syntax = CommandSyntax(
-    "patterns", "show", summary: "show one signature and what it proves",
+    "patterns", "show", summary: "show one rule and what it means",
     operands: .words("ID", 1...1),
     options: [PatternFolders.option],
     examples: ["logtriage patterns show weaviate/raft/leader-elected"],
@@ -19,24 +19,21 @@ package enum PatternsShowCommand: Command {
     PatternFolders(words, commandContext).withLibrary { show($0, words.operands[0]) }
   }
 
-  private static func show(_ library: SignatureLibrary, _ id: String) -> CommandLineProgram.Outcome
-  {
-    guard let signature = library.signature(id) else {
-      let near = library.signatures.map(\.id).filter { $0.contains(id) }.prefix(8)
+  private static func show(_ library: RuleLibrary, _ id: String) -> CommandLineProgram.Outcome {
+    guard let rule = library.rules.first(where: { $0.id == id }) else {
+      let near = library.rules.map(\.id).filter { $0.contains(id) }.prefix(8)
       let help = near.isEmpty ? "see logtriage patterns list" : near.joined(separator: ", ")
-      return refusal("no signature \"\(id)\"; \(help)")
+      return refusal("no rule \"\(id)\"; \(help)")
     }
-    let rows = [
-      ("title", signature.title), ("severity", signature.severity.rawValue),
-      ("match", signature.match.map(\.text).joined(separator: "\n")),
-      ("where", conditions(signature)),
-      ("unless", signature.unless.map(\.text).joined(separator: "\n")),
-      ("versions", signature.versions?.text ?? ""),
-      ("services", signature.services.joined(separator: ", ")),
-      ("proves", signature.prose.proves), ("not", signature.prose.provesNot),
-      ("about", signature.about.map(\.text).joined(separator: "\n")),
-      ("ends", signature.ends.joined(separator: ", ")), ("source", signature.prose.source),
-      ("file", signature.file),
+    func lines(_ templates: [Template]) -> String { templates.map(\.text).joined(separator: "\n") }
+    let rows: [(String, String)] = [
+      ("title", rule.title), (rule.role == .signature ? "severity" : "role", rule.label),
+      ("match", lines(rule.match)), ("where", conditions(rule)), ("unless", lines(rule.unless)),
+      ("versions", rule.versions?.text ?? ""), ("services", rule.services.joined(separator: ", ")),
+      ("class", rule.failureClass?.rawValue ?? ""), ("object", rule.object ?? ""),
+      ("meaning", rule.meaning ?? ""), ("fix", rule.fix ?? ""), ("proves", rule.proves),
+      ("not", rule.provesNot), ("about", lines(rule.about)),
+      ("ends", rule.ends.joined(separator: ", ")), ("source", rule.source), ("file", rule.file),
     ]
     let text = rows.filter { !$0.1.isEmpty }.map { name, value in
       let lines = value.split(separator: "\n")
@@ -45,8 +42,8 @@ package enum PatternsShowCommand: Command {
     return (text.joined(), "", 0)
   }
 
-  private static func conditions(_ signature: Signature) -> String {
-    signature.fields.map { condition in
+  private static func conditions(_ rule: Rule) -> String {
+    rule.fields.map { condition in
       "\(condition.field): " + condition.alternatives.map(\.text).joined(separator: " | ")
     }.joined(separator: "\n")
   }

@@ -1,0 +1,120 @@
+# A line reports a failure without its reason.
+rules:
+  - role: pointer
+    match:
+      - 'Is the server running on that host'
+      - 'Data Dictionary initialization failed.'
+      - 'exited with code {}'
+      - 'exit status {}'
+      - 'exited: {} (exit status {}'
+      - 'A complete log of this run can be found in'
+      - 'npm error errno'
+      - 'npm ERR! errno'
+      - 'npm error code'
+      - 'npm ERR! code'
+      - 'command failed with exit code'
+      - 'Worker failed to boot'
+      - 'Application startup failed'
+      - 'entered FATAL state'
+      - 'Traceback (most recent call last)'
+      - 'The above exception was the direct cause'
+      - 'During handling of the above exception'
+      - 'Exception in ASGI application'
+      - 'An error report file with more information'
+      - 'A fatal error has been detected by the Java Runtime Environment'
+      - 'Lifecycle script {} failed'
+      - 'dependency failed to start'
+      - 'check the log'
+      - 'check server log'
+      - 'check logs'
+      - 'see the log'
+      - 'see logs'
+      - 'see above'
+      - 'challenges have failed'
+      - 'More information may be available'
+      - 'command was: {}'
+      - 'command failed: {}'
+      - 'Error found at {}'
+      - '*** [{}] Error {}'
+      - 'see message'
+      - 'could not perform {} setup'
+      - 'failed to initialize'
+      - 'and additionally'
+      - 'Could not create the Java Virtual Machine'
+      - 'A fatal exception has occurred. Program will exit'
+      - 'Some plugins may be not loaded'
+      - 'please scroll up'
+      - 'look for earlier error'
+      - 'something went wrong, please see'
+      - 'unable to start service {}: command exited'
+      - 's6-rc failed to properly bring all the services up'
+      - 'Crash dump is being written to'
+      - 'Error starting ApplicationContext'
+      - 'This is probably not a problem with npm'
+      - 'Failed at the {} script'
+      - 'app crashed - waiting for file changes'
+      - 'run with `RUST_BACKTRACE'
+      - 'triggerUncaughtException'
+      - 'Emitted ''error'' event on'
+      - 'Background on this error at'
+      - 'For further information visit'
+      - 'Exiting due to fatal error'
+      - 'Exception in worker process'
+      - 'returned non-zero exit status'
+      - '--help'' for usage'
+      - '--help'' for more information'
+      - 'See root cause above'
+      - 'terminate called after throwing an instance of'
+      - 'Hosting failed to start'
+      - 'Host terminated unexpectedly'
+      - 'This error originated either by throwing'
+      - 'Main process exited, code='
+      - 'rake aborted!'
+      - 'rails aborted!'
+      - 'See full trace by running task with'
+  - role: summary
+    match:
+      - exit code
+      - see the error
+      - log file for
+      - for more information
+      - for more details
+      - for details
+      - for full logs
+      - aborting
+      - exiting
+      - shutting down
+      - shutdown complete
+      - terminating
+      - terminated
+      - giving up
+      - gave up
+      - will exit
+      - restarting
+      - retrying
+      - retry in
+      - trying again
+      - encountered errors
+      - startup failed
+      - failed to start
+      - failed to boot
+      - failed to launch
+      - worker failed
+      - an error occurred
+      - error occurred
+      - unhandled exception
+      - uncaught exception
+      - error during startup
+      - stack trace
+      - backtrace
+      - spawn error
+      - initialization failed
+      - initialization aborted
+      - initialisation failed
+      - failed to initialize
+      - core dump
+      - 'errors found in'
+      - 'rm: can''t remove'
+      - 'rm: cannot remove'
+      - ':error:0'
+      - 'while parsing a'

@@ -1,0 +1,81 @@
+class: connection-refused
+title: A connection is refused
+rules:
+  - class: connection-refused
+    match:
+      - 'could not connect to server: No such file or directory'
+      - 'connection to server on socket "{path}" failed: No such file or directory'
+      - 'connect ECONNREFUSED {ip}:{port}'
+      - 'connect ECONNREFUSED {path}'
+      - 'dial tcp {ip}:{port}: connect: connection refused'
+      - 'Connection refused'
+      - '[Errno 111] Connect call failed ({address})'
+      - 'java.net.ConnectException: Connection refused'
+      - 'connection to server at "{host}" ({}), port {port} failed: Connection refused'
+      - 'connection to server on socket "{path}" failed: {cause}'
+      - 'could not connect to server: {cause}'
+      - 'Connection to {host}:{port} refused. Check that the hostname and port are correct and that the postmaster is accepting TCP/IP connections.'
+      - 'failed to connect to `{}`: {host-port} ({host}): {cause}'
+      - 'Can''t connect to MySQL server on ''{host}:{port}'' ({})'
+      - 'Can''t connect to local server through socket ''{path}'' ({})'
+      - 'Can''t connect to MySQL server on ''{host}'' ({cause})'
+      - 'SQLSTATE[HY000] [2002] Connection refused'
+      - 'server selection error: {cause}, current topology: {topology}'
+      - 'Failed to connect to {host} port {port} after {} ms: {cause}'
+      - 'connect() failed ({}: {cause}) while connecting to upstream'
+      - 'dial unix {path}: connect: {cause}'
+      - 'connection error: desc = "{cause}"'
+      - 'Can''t reach database server at `{host}:{port}`'
+      - 'connecting to {address}. Cannot assign requested address'
+      - 'connect: cannot assign requested address'
+      - 'Could not open JPA EntityManager for transaction'
+      - 'Unable to acquire JDBC Connection'
+      - 'All connection attempts failed'
+      - 'SQLSTATE[HY000] [2002] No such file or directory'
+      - 'Can''t connect to local MySQL server through socket ''{path}'''
+      - 'connect() to unix:{path} failed (2: No such file or directory)'
+      - 'dial unix {path}: connect: no such file or directory'
+      - 'Can''t contact LDAP server'
+      - 'It was not possible to connect to the redis server'
+      - 'NoBrokersAvailable'
+      - 'client has run out of available brokers'
+      - 'None of the specified endpoints were reachable'
+      - 'No Living connections'
+      - 'failed to connect to all addresses'
+      - 'TNS:no listener'
+  - role: hint
+    class: connection-refused
+    match:
+      - econnrefused
+      - connect call failed
+      - actively refused
+      - could not connect
+      - cannot connect
+      - 'can''t connect'
+      - unable to connect
+      - failed to connect
+      - 'couldn''t connect'
+      - could not establish connection
+      - connection could not be established
+      - could not be established
+      - connection failed
+      - is the server running
+      - broker may not be available
+      - failed to establish a new connection
+      - connectexception
+      - no connection could be made
+      - 'error connecting'
+      - 'connection error'
+      - 'connectionerror'
+      - 'no reachable servers'
+      - 'bad gateway'
+      - 'cannot reach'
+      - 'can''t reach'
+      - 'could not reach'
+      - 'unable to reach'
+      - 'not reachable'
+      - 'no live upstreams'
+      - 'nohostavailable'
+      - 'status 502'
+      - 'status code 502'
+      - 'status "502"'

@@ -1,0 +1,95 @@
+class: data-damaged
+title: The stored data is damaged
+rules:
+  - class: data-damaged
+    match:
+      - 'invalid page in block {} of relation {path}'
+      - 'could not read block {} in file "{path}": {cause}'
+      - 'Short read or OOM loading DB. Unrecoverable error, aborting now.'
+      - 'Database page corruption on disk or a failed file read'
+      - 'Table ''{name}'' is marked as crashed and should be repaired'
+      - 'Corruption: {cause}'
+      - 'Input/output error'
+      - 'unexpected end of file'
+      - 'badmatch,eof'
+      - 'short read'
+      - 'bad magic number'
+      - 'premature end of'
+      - 'page consists of zero bytes'
+      - 'SQLITE_CORRUPT'
+      - 'SQLITE_NOTADB'
+      - 'malformed database schema'
+      - 'CorruptIndexException'
+      - 'MDB_CORRUPTED'
+      - 'invalid freelist page'
+      - 'failed to get all reachable pages'
+      - 'Structure needs cleaning'
+      - 'could not access status of transaction'
+      - 'missing chunk number {} for toast value'
+      - 'Root element is missing'
+      - 'hexadecimal value 0x00, is an invalid character'
+      - '''0x00'' is an invalid start of a value'
+      - 'EOFError: Ran out of input'
+      - 'pickle data was truncated'
+      - 'invalid load key'
+      - 'File is not a zip file'
+      - 'zip END header not found'
+      - 'Invalid or corrupt jarfile {path}'
+      - 'not in gzip format'
+      - 'Error while deserializing header'
+      - 'PytorchStreamReader failed reading zip archive'
+      - 'Protobuf parsing failed'
+      - 'Bad magic header'
+      - 'File corrupted while reading record'
+      - 'not_a_dets_file'
+      - 'segments are not sequential'
+      - 'Compressed file ended before the end-of-stream marker'
+      - 'Bad magic header in {name} log'
+  - role: hint
+    class: data-damaged
+    match:
+      - corrupt
+      - checksum
+      - crc mismatch
+      - crc error
+      - malformed database
+      - is malformed
+      - truncated
+      - invalid page
+      - bad magic
+      - magic number
+      - magic header
+      - invalid header
+      - unexpected end of file
+      - unexpected end of data
+      - damaged
+      - inconsistent data
+      - inconsistency
+      - sanity check
+      - marked as crashed
+      - could not recover
+      - failed to recover
+      - recovery failed
+      - cannot be recovered
+      - integrity check
+      - 'i/o error'
+      - unreadable
+      - segment header
+      - is not a database
+      - has length 0
+      - bad block
+      - unable to load shard
+      - 'crc'
+      - 'truncated'
+      - 'inconsistent'
+      - ' torn '
+      - 'is corrupt'
+      - 'are corrupt'
+      - 'corrupted'
+      - 'corruption'
+      - 'eofexception'
+      - 'hash mismatch'
+      - 'digest mismatch'
+      - 'needs repair'
+      - 'invalid database'
+      - 'invaliddata'

@@ -1,0 +1,80 @@
+class: data-version
+title: The data is from another version
+rules:
+  - class: data-version
+    match:
+      - 'The data directory was initialized by PostgreSQL version {old}, which is not compatible with this version {new}.'
+      - 'The database was created using collation version {a}, but the operating system provides version {b}.'
+      - 'Invalid MySQL server upgrade: Cannot upgrade from {old} to {new}. Upgrade to next major version is only allowed from the last LTS release, which version {} is not.'
+      - 'Upgrade after a crash is not supported.'
+      - 'Found an invalid featureCompatibilityVersion document'
+      - 'The index [{index}] was created with version [{v}] but the minimum compatible version is [{}]'
+      - 'Format version is not supported (resource {}): {n} (needs to be between {} and {})'
+      - 'file is not a database'
+      - 'The migration directory is corrupt, the following files are missing'
+      - 'was previously applied but is missing in the resolved migrations'
+      - 'was previously applied but has been modified'
+      - 'no migration found for version {version}'
+      - 'Detected applied migration not resolved locally'
+      - 'InconsistentMigrationHistory'
+      - 'IndexFormatTooOldException'
+      - 'IndexFormatTooNewException'
+      - 'The write format {} is smaller than the supported format'
+      - 'unsupported pickle protocol'
+      - 'database is from a newer version'
+      - 'previously executed migration {name} is missing'
+  - role: hint
+    class: data-version
+    match:
+      - incompatible with
+      - is not compatible
+      - incompatible version
+      - version mismatch
+      - newer version
+      - older version
+      - newer than
+      - older than
+      - too old
+      - too new
+      - downgrade
+      - downgrading
+      - cannot upgrade
+      - upgrade is not supported
+      - upgrade from
+      - upgrading from
+      - upgrade required
+      - must be upgraded
+      - needs to be upgraded
+      - before upgrading
+      - major version
+      - format version
+      - data version
+      - schema version
+      - was created by
+      - created by version
+      - initialized by
+      - written by
+      - was created with
+      - unsupported version
+      - unsupported format
+      - featurecompatibilityversion
+      - migrate to a supported
+      - found backend type
+      - minimum compatible
+      - not supported by this version
+      - 'downgrade'
+      - 'downgrading'
+      - 'database version'
+      - 'db version'
+      - 'storage version'
+      - 'previous version'
+      - 'earlier version'
+      - 'future version'
+      - 'upgrade path'
+      - 'first upgrade to'
+      - 'old format'
+      - 'legacy format'
+      - 'manifest has unsupported version'
+      - 'incompatible database'
+      - 'incompatible data'
+      - 'out of date'

@@ -1,0 +1,106 @@
+class: database-not-prepared
+title: A database, table or user is missing
+rules:
+  - class: database-not-prepared
+    match:
+      - 'You have {count} pending migrations'
+      - 'there are pending migrations'
+      - 'schema "{name}" does not exist'
+      - 'column {name} does not exist'
+      - 'Table ''{}.{name}'' doesn''t exist'
+      - 'Unknown column ''{name}'' in ''{}'''
+      - 'no such table: {name}'
+      - 'Migrations are pending. To resolve this issue, run:'
+      - 'Database not found: {name}. Available database configurations can be found in config/database.yml.'
+      - 'You have {} unapplied migration(s).'
+      - 'Dirty database version {n}. Fix and force version.'
+      - 'Found non-empty schema(s) {names} but no schema history table. Use baseline() or set baselineOnMigrate to true to initialize the schema history table.'
+      - 'Migration checksum mismatch for migration {id}'
+      - 'Schema validation: missing table [{name}]'
+      - 'The model for context ''{name}'' has pending changes. Add a new migration before updating the database.'
+      - 'Base table or view not found: 1146 Table ''{}.{name}'' doesn''t exist'
+      - 'UNKNOWN_TOPIC_OR_PARTITION'
+      - 'NOT_FOUND - no queue ''{name}'' in vhost ''{}'''
+      - 'NOT_ALLOWED - vhost {name} not found'
+      - 'The specified bucket does not exist'
+      - 'no such index [{name}]'
+      - 'relation "{name}" already exists'
+      - 'column "{name}" of relation "{}" already exists'
+      - 'Table ''{name}'' already exists'
+      - 'Duplicate column name'
+      - 'Duplicate key name'
+      - 'no such column: {name}'
+      - 'has no column named {name}'
+      - 'type "{name}" does not exist'
+      - 'Invalid object name ''{name}'''
+      - 'Cannot open database "{name}" requested by the login'
+      - 'does not exist in the current database'
+      - 'found failed migrations in the target database'
+      - 'no schema has been selected to create in'
+      - 'No database selected'
+      - 'table or view does not exist'
+      - 'Keyspace {name} does not exist'
+      - 'Database does not exist'
+      - 'Target database is not up to date'
+      - 'NoDatabaseError'
+      - 'index_not_found_exception'
+      - 'Specified key was too long'
+      - 'could not create unique index'
+      - 'Failed to open the referenced table'
+  - role: hint
+    class: database-not-prepared
+    match:
+      - relation does not exist
+      - no such table
+      - unknown database
+      - unknown table
+      - table not found
+      - 'table doesn''t exist'
+      - undefined table
+      - undefinedtable
+      - undefined column
+      - pending migration
+      - unapplied migration
+      - migrations are pending
+      - run migrations
+      - migration failed
+      - migrations failed
+      - failed to migrate
+      - failed migration
+      - not initialized
+      - not initialised
+      - initialize the database
+      - initialise the database
+      - db init
+      - no such column
+      - database not found
+      - schema not found
+      - schema is not
+      - no such index
+      - no such bucket
+      - nosuchbucket
+      - bucket does not exist
+      - unknown topic
+      - keyspace
+      - role does not exist
+      - index not found
+      - collection not found
+      - class not found in schema
+      - 'migration error'
+      - 'error running migration'
+      - 'error during migration'
+      - 'failed to run migration'
+      - 'unable to migrate'
+      - 'failed to apply migration'
+      - 'violates unique constraint'
+      - 'violates foreign key constraint'
+      - 'violates not-null constraint'
+      - 'constraint failed'
+      - 'duplicate entry'
+      - 'foreign key constraint'
+      - 'contains null values'
+      - 'bucket not found'
+      - 'missing table'
+      - 'missing column'
+      - 'database is empty'
+      - 'collation'

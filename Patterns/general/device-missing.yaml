@@ -1,0 +1,78 @@
+class: device-missing
+title: A device is not available
+rules:
+  - class: device-missing
+    match:
+      - 'could not select device driver "{driver}" with capabilities: [[gpu]]'
+      - 'error gathering device information while adding custom device "{path}": {cause}'
+      - 'unresolvable CDI devices {name}'
+      - 'path {path} is mounted on {} but it is not a shared mount'
+      - 'nvidia-container-cli: initialization error: {cause}'
+      - 'No such device'
+      - 'Inappropriate ioctl for device'
+      - 'the input device is not a TTY'
+      - '/dev/{device}: no such file or directory'
+      - '''/dev/{device}'': No such file or directory'
+      - 'open /dev/{device}: no such device'
+      - 'could not open port /dev/{device}'
+      - 'Found no NVIDIA driver on your system'
+      - 'no CUDA-capable device is detected'
+      - 'No CUDA GPUs are available'
+      - 'CUDA driver version is insufficient for CUDA runtime version'
+      - 'The NVIDIA driver on your system is too old'
+      - 'Failed to initialize NVML'
+      - 'NVML Shared Library Not Found'
+      - 'libcuda.so{}: cannot open shared object file: No such file or directory'
+      - 'libnvidia-{}: cannot open shared object file: No such file or directory'
+      - 'Torch is not able to use GPU'
+      - 'torch.cuda.is_available() is False'
+      - 'unknown or invalid runtime name: {name}'
+      - 'No VA display found for device'
+      - 'Failed to initialise VAAPI connection'
+      - 'fuse: device not found'
+      - 'No supported devices found'
+      - 'usb_claim_interface error'
+      - 'cannot open display'
+      - 'could not connect to display'
+      - 'Missing X server or $DISPLAY'
+      - 'Unknown device type'
+      - 'Transport endpoint is not connected'
+      - 'No such file or directory, cannot open /dev/{device}'
+      - 'No such file or directory: ''/dev/{device}'''
+  - role: hint
+    class: device-missing
+    match:
+      - '/dev/tty'
+      - '/dev/dri'
+      - '/dev/video'
+      - '/dev/nvidia'
+      - '/dev/kvm'
+      - '/dev/net/tun'
+      - '/dev/fuse'
+      - no device
+      - nvidia
+      - cuda
+      - serial port
+      - libcuda
+      - could not select device driver
+      - vaapi
+      - 'no gpu'
+      - 'gpu device'
+      - 'usb device'
+      - 'device not found'
+      - 'tun/tap'
+      - 'tty device'
+      - 'usb stick'
+      - 'serial device'
+      - 'sound card'
+      - 'i2c'
+      - 'spi device'
+      - '/dev/serial'
+      - '/dev/snd'
+      - '/dev/bus/usb'
+      - 'bluetooth adapter'
+      - 'no adapter'
+      - 'kernel module'
+      - 'kvm acceleration'
+      - 'libusb'
+      - 'edgetpu'

@@ -1,0 +1,61 @@
+class: engine
+title: Docker reports an error
+rules:
+  - class: engine
+    match:
+      - 'error looking up logging plugin {name}'
+      - 'all predefined address pools have been fully subnetted'
+      - 'could not find an available, non-overlapping IPv4 address pool among the defaults to assign to the network'
+      - 'Pool overlaps with other one on this address space'
+      - 'network {name} not found'
+      - 'network {name} declared as external, but could not be found'
+      - 'external volume "{name}" not found'
+      - 'Conflict. The container name "{name}" is already in use by container "{}".'
+      - 'driver failed programming external connectivity on endpoint {name} ({}): {cause}'
+      - 'iptables failed: {}: iptables: No chain/target/match by that name.'
+      - 'Cannot connect to the Docker daemon at {url}. Is the docker daemon running?'
+      - 'pull access denied for {image}, repository does not exist or may require ''docker login'''
+      - 'manifest for {image} not found: {cause}'
+      - 'manifest for {image} not found: manifest unknown'
+      - 'No such image: {image}'
+      - 'invalid reference format'
+      - 'service "{name}" has neither an image nor a build context specified: invalid compose project'
+      - 'service "{}" depends on undefined service "{b}": invalid compose project'
+      - 'service "{}" refers to undefined {} {b}: invalid compose project'
+      - 'no configuration file provided: not found'
+      - 'the attribute `version` is obsolete, it will be ignored'
+      - 'OCI runtime create failed: {cause}'
+      - 'failed to create shim task: {cause}'
+      - 'Error grabbing logs: {}'
+      - 'error from daemon in stream'
+      - 'Error grabbing logs: invalid character ''{c}'' looking for beginning of value'
+      - 'While fsync: a directory: Invalid argument'
+      - 'EINVAL when opening {path}'
+      - 'Operating system error number 22'
+      - 'exec user process caused: operation not permitted'
+      - 'client is newer than server'
+      - 'readlink /var/lib/docker/overlay2{}: no such file or directory'
+  - role: hint
+    class: engine
+    match:
+      - docker daemon
+      - docker.sock
+      - address pools
+      - address pool
+      - declared as external
+      - error response from daemon
+      - storage driver
+      - overlay2
+      - containerd
+      - pull access denied
+      - manifest unknown
+      - no such image
+      - network not found
+      - network has active endpoints
+      - conflict. the container name
+      - cannot start service
+      - failed to create network
+      - toomanyrequests
+      - 'docker api'
+      - 'docker engine'
+      - 'docker desktop'

@@ -1,0 +1,121 @@
+class: file-missing
+title: A file or folder is missing
+rules:
+  - class: file-missing
+    match:
+      - 'binary not found'
+      - 'ENOENT: no such file or directory, {} ''{path}'''
+      - 'EISDIR: illegal operation on a directory, read'
+      - 'No such file or directory'
+      - 'Is a directory'
+      - '[Errno 2] No such file or directory: ''{path}'''
+      - '{}: can''t open file ''{path}'': [Errno 2] No such file or directory'
+      - 'open {path}: no such file or directory'
+      - 'read {path}: is a directory'
+      - '{path} (No such file or directory)'
+      - 'java.nio.file.NoSuchFileException: {path}'
+      - 'Error: Unable to access jarfile {path}'
+      - 'Failed opening required ''{path}'' (include_path=''{}'')'
+      - 'Could not open input file: {path}'
+      - 'No such file or directory @ rb_sysopen - {path}'
+      - 'Could not find file ''{path}''.'
+      - 'Could not find a part of the path ''{path}''.'
+      - 'The configuration file ''{name}'' was not found and is not optional.'
+      - 'The application ''{path}'' does not exist.'
+      - 'Config File "{name}" Not Found in "{dirs}"'
+      - '"{path}" is not a valid data directory'
+      - 'Fatal error, can''t open config file ''{path}'': {cause}'
+      - 'cannot load certificate "{path}": {cause}'
+      - 'Cannot find module ''{path}'''
+      - 'Missing script: "{name}"'
+      - 'Could not read package.json: {cause}'
+      - 'error mounting "{source}" to rootfs at "{target}": {cause}'
+      - 'bind source path does not exist: {path}'
+      - 'env file {path} not found: {cause}'
+      - 'find any installed .NET Core SDKs'
+      - 'Did you mean to run dotnet SDK commands'
+      - 'cannot locate configuration file'
+      - 'FileNotFoundError'
+      - 'DirectoryNotFoundException'
+      - '[Errno 21] Is a directory: ''{path}'''
+      - '[Errno 20] Not a directory: ''{path}'''
+      - 'Could not locate Gemfile'
+      - 'cannot be opened because it does not exist'
+      - 'does not appear to have a file named {path}'
+      - 'not a git repository'
+      - 'Stale file handle'
+      - 'Too many levels of symbolic links'
+      - 'config file not found'
+      - 'configuration file not found'
+      - 'no hostkeys available'
+      - 'No Rakefile found'
+  - role: hint
+    class: file-missing
+    match:
+      - no such file
+      - enoent
+      - file not found
+      - filenotfound
+      - nosuchfile
+      - directory not found
+      - folder not found
+      - path not found
+      - cannot find the file
+      - cannot find the path
+      - could not find file
+      - could not find a
+      - cannot find
+      - 'can''t find'
+      - unable to find
+      - does not exist
+      - 'doesn''t exist'
+      - not a directory
+      - eisdir
+      - enotdir
+      - cannot open
+      - could not open
+      - 'can''t open'
+      - unable to open
+      - failed to open
+      - unable to read
+      - could not read
+      - failed to read
+      - cannot read
+      - is missing from
+      - not a regular file
+      - primary script unknown
+      - no configuration file
+      - 'found; tried'
+      - 'file is missing'
+      - 'file does not exist'
+      - 'directory does not exist'
+      - 'path does not exist'
+      - 'folder does not exist'
+      - 'file doesn''t exist'
+      - 'directory doesn''t exist'
+      - 'is not mounted'
+      - 'must be mounted'
+      - 'please mount'
+      - 'no config file'
+      - 'missing file'
+      - 'is not a file'
+      - 'could not find'
+      - 'couldn''t find'
+      - 'could not locate'
+      - 'unable to locate'
+      - 'could not be found'
+      - 'was not found'
+      - 'not found at'
+      - 'not found in /'
+      - 'model not found'
+      - ': not found'
+      - '" not found'
+      - ''' not found'
+      - 'not found: /'
+      - 'failed to stat '
+      - 'cannot stat '
+      - 'unable to stat '
+      - 'could not stat '
+      - 'expected to find'
+      - 'file found ('
+      - 'please create'

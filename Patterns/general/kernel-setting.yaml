@@ -1,0 +1,118 @@
+class: kernel-setting
+title: A kernel setting blocks the program
+rules:
+  - class: kernel-setting
+    match:
+      - 'inotify_add_watch {}: no space left on device'
+      - 'max virtual memory areas vm.max_map_count [{}] is too low, increase to at least [{m}]'
+      - 'max file descriptors [{}] for elasticsearch process is too low, increase to at least [{m}]'
+      - 'open /proc/sys/{path}: read-only file system'
+      - 'Function not implemented'
+      - '{}: too many open files'
+      - 'listen tcp {address}: bind: permission denied'
+      - 'bind() to {address} failed (13: Permission denied)'
+      - 'could not bind to address {address}: Permission denied'
+      - 'listen EACCES: permission denied {address}'
+      - 'unable to bind to port {port}: permission denied'
+      - 'Could not setup Async I/O'
+      - 'cannot set terminal process group'
+      - 'setrlimit failed'
+      - 'unable to set rlimit'
+      - 'Address family not supported by protocol'
+      - 'clone: Operation not permitted'
+      - 'unshare: operation not permitted'
+      - 'sched_setaffinity: operation not permitted'
+      - 'pthread_create failed'
+      - 'Failed to create new OS thread'
+      - 'cant start new thread'
+      - '# Fatal error in , line 0'
+      - 'Could not setup Async I/O: Resource temporarily unavailable'
+      - 'lock memory: cannot allocate memory'
+      - 'thread: Operation not permitted'
+      - 'pthread_create failed: Operation not permitted'
+      - 'No monotonic clock was available'
+      - 'Operation not supported'
+      - 'RTNETLINK answers: Operation not permitted'
+      - 'RTNETLINK answers: Permission denied'
+      - 'RTNETLINK answers: Operation not supported'
+      - 'Unable to access interface: Operation not permitted'
+      - 'Permission denied (you must be root)'
+      - 'can''t initialize {} table'
+      - 'Table does not exist (do you need to insmod?)'
+      - 'Could not fetch rule set generation id'
+      - 'Failed to initialize nft: Protocol not supported'
+      - 'Module {name} not found in directory /lib/modules'
+      - 'sysctl: permission denied on key {name}'
+      - 'sysctl: setting key {name}: Read-only file system'
+      - 'cannot modify limit: Operation not permitted'
+      - 'error setting limit (Operation not permitted)'
+      - 'TUNSETIFF{}Operation not permitted'
+      - 'setgroups{}Operation not permitted'
+      - 'setuid{}Operation not permitted'
+      - 'setgid{}Operation not permitted'
+      - 'capabilities: Operation not permitted'
+      - 'mknod: {}Operation not permitted'
+      - 'mount: {}permission denied'
+      - '/sys/fs/cgroup{}read-only file system'
+      - 'Failed to move to new namespace'
+      - 'No usable sandbox'
+      - 'No permissions to creat{} new namespace'
+      - 'uv_thread_create'
+      - 'getaddrinfo() thread failed to start'
+      - 'can''t initialize time'
+      - 'cannot read realtime clock: Operation not permitted'
+      - 'clock_gettime{}Operation not permitted'
+      - 'unable to allocate file descriptor table - out of memory'
+      - 'EAFNOSUPPORT'
+      - '(13)Permission denied: {}make_sock'
+      - 'listen udp {address}: bind: permission denied'
+      - 'failed to get urandom'
+      - 'mountpoint for {name} not found'
+  - role: hint
+    class: kernel-setting
+    match:
+      - 'max_map_count'
+      - vm.overcommit
+      - vm.max
+      - sysctl
+      - ulimit
+      - max file descriptors
+      - nofile
+      - seccomp
+      - apparmor
+      - capabilit
+      - privileged
+      - cgroup
+      - rlimit
+      - memlock
+      - 'io_uring'
+      - kernel too old
+      - kernel version
+      - 'ip_forward'
+      - somaxconn
+      - inotify
+      - user namespace
+      - memory locking
+      - fs.file-max
+      - iptables
+      - modprobe
+      - 'aio-max-nr'
+      - 'libseccomp'
+      - 'ipv6 is not supported'
+      - 'ipv6 is disabled'
+      - 'rlimits'
+      - 'cannot create listening socket'
+      - 'max_user_watches'
+      - 'perf_event_paranoid'
+      - 'cap_net'
+      - 'cap_sys'
+      - 'cap_ipc'
+      - 'cap_add'
+      - 'cap_chown'
+      - ' mlock'
+      - 'net_admin'
+      - 'sys_admin'
+      - 'net_raw'
+      - 'ip6tables'
+      - 'nf_tables'
+      - 'hugepages'

@@ -1,0 +1,70 @@
+class: limit-reached
+title: A limit is reached
+rules:
+  - class: limit-reached
+    match:
+      - 'remaining connection slots are reserved for roles with the SUPERUSER attribute'
+      - 'ERR max number of clients reached'
+      - 'QueuePool limit of size {} overflow {} reached, connection timed out, timeout {}'
+      - 'could not obtain a connection from the pool within {} seconds'
+      - 'The connection pool has been exhausted, either raise ''Max Pool Size'' (currently {}) or ''Timeout'' (currently {} seconds) in your connection string.'
+      - 'ENOSPC: System limit for number of file watchers reached, watch ''{path}'''
+      - 'accept4() failed ({}: Too many open files)'
+      - '{} worker_connections are not enough'
+      - 'Resource temporarily unavailable'
+      - 'unable to create native thread: possibly out of memory or process/resource limits reached'
+      - 'server reached pm.max_children setting ({}), consider raising it'
+      - 'this action would add [{}] shards, but this cluster currently has [{}]/[{}] maximum {} shards open'
+      - 'WORKER TIMEOUT (pid:{})'
+      - 'creating shared memory segment'
+      - 'on the number of inotify instances has been reached'
+      - 'inotify watch limit reached'
+      - 'received message larger than max'
+      - 'Timed out fetching a new connection from the connection pool'
+      - 'You exceeded your current quota'
+      - 'No file descriptors available'
+      - 'Argument list too long'
+      - 'RecordTooLargeException'
+      - 'maximum context length is'
+  - role: hint
+    class: limit-reached
+    match:
+      - too many clients
+      - emfile
+      - connection slots
+      - 'max_connections'
+      - maximum number of
+      - maximum connections
+      - limit reached
+      - limit exceeded
+      - limit has been reached
+      - exceeds the limit
+      - exceeded the limit
+      - quota exceeded
+      - exceeds maximum
+      - exceeds the maximum
+      - pool exhausted
+      - pool is exhausted
+      - pool timeout
+      - queuepool limit
+      - create new thread
+      - 'can''t start new thread'
+      - 'can''t create thread'
+      - 'pthread_create'
+      - system limit
+      - watchers reached
+      - request entity too large
+      - entity too large
+      - payload too large
+      - too large body
+      - packet bigger than
+      - packet too large
+      - message too large
+      - not enough storage replicas
+      - 'max_allowed_packet'
+      - bufferoverflow
+      - insufficient quota
+      - 'queue is full'
+      - 'buffer is full'
+      - 'resource exhausted'
+      - 'too large'

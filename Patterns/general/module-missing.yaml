@@ -1,0 +1,119 @@
+class: module-missing
+title: A module or library is missing
+rules:
+  - class: module-missing
+    match:
+      - 'ImportError: cannot import name ''{name}'' from ''{module}'' ({path})'
+      - 'ImportError: libGL.so.1: cannot open shared object file: No such file or directory'
+      - 'Error loading psycopg2 or psycopg module'
+      - 'Cannot find module ''{name}'''
+      - 'Cannot find package ''{name}'' imported from {path}'
+      - 'Error: Could not find or load main class {name}'
+      - 'no {name} in java.library.path: {}'
+      - '{}: error while loading shared libraries: {lib}: cannot open shared object file: No such file or directory'
+      - 'Error loading shared library {lib}: {cause} (needed by {path})'
+      - 'Error relocating {path}: {symbol}: symbol not found'
+      - '{}: symbol lookup error: {path}: undefined symbol: {symbol}'
+      - 'Unable to load dynamic library ''{name}'''
+      - 'Call to undefined function {name}()'
+      - 'Class "{name}" not found'
+      - 'Root composer.json requires PHP extension {ext} * but it is missing from your system.'
+      - 'Composer detected issues in your platform:'
+      - 'cannot load such file -- {name} (LoadError)'
+      - 'Could not find {gem} in any of the sources'
+      - 'Could not load file or assembly ''{name}, Version={}'''
+      - 'Unable to load shared library ''{name}'' or one of its dependencies.'
+      - 'You must install or update .NET to run this application.'
+      - 'dlopen() "{path}" failed ({cause})'
+      - '{library}: cannot open shared object file: No such file or directory'
+      - 'Could not find or load main class {name}'
+      - 'Failed to enable ''{name}'' extension'
+      - 'Library not loaded: {name}'
+      - 'error while loading shared libraries: {library}: cannot open shared object file'
+      - 'module ''{name}'' not found'
+      - 'there is no package called'
+      - 'There are no commands defined in the "{name}" namespace'
+      - 'Module not installed'
+      - 'The module {name} was not found'
+      - 'your Gemfile specified {version}'
+      - 'Can''t locate {file} in @INC'
+      - 'ERR_MODULE_NOT_FOUND'
+      - 'Module not found: {}Can''t resolve ''{name}'''
+      - 'Could not locate the bindings file'
+      - 'ERR_PACKAGE_PATH_NOT_EXPORTED'
+      - 'does not provide an export named'
+      - 'NoClassDefFoundError: {name}'
+      - 'java.lang.NoSuchMethodError'
+      - 'Cannot load driver class: {name}'
+      - 'DistributionNotFound'
+      - 'PackageNotFoundError'
+      - 'No matching distribution found for {name}'
+      - 'numpy.dtype size changed'
+      - 'DllNotFoundException'
+      - 'Couldn''t find a valid ICU package'
+      - 'No usable version of libssl was found'
+      - 'could not open extension control file "{path}": No such file or directory'
+      - 'Bundler::GemNotFound'
+      - 'sql: unknown driver "{name}"'
+      - 'Executable doesn''t exist at {path}'
+      - 'Could not find Chrom'
+      - 'Unable to locate package {name}'
+      - 'No module named {name}'
+      - 'no such module: {name}'
+  - role: hint
+    class: module-missing
+    match:
+      - no module named
+      - modulenotfound
+      - cannot find module
+      - 'can''t find module'
+      - cannot find package
+      - importerror
+      - cannot import name
+      - cannot load such file
+      - classnotfound
+      - noclassdeffound
+      - class not found
+      - shared object
+      - shared library
+      - shared librar
+      - undefined symbol
+      - undefined function
+      - undefined method
+      - symbol not found
+      - driver not found
+      - no suitable driver
+      - no driver
+      - plugin not found
+      - plugin is not
+      - unknown plugin
+      - extension is not
+      - extension not found
+      - missing extension
+      - php extension
+      - required extension
+      - unable to load dynamic library
+      - package not found
+      - gem not found
+      - could not find gem
+      - dependency not found
+      - module not found
+      - unsatisfiedlink
+      - not installed
+      - is not installed
+      - must be installed
+      - library not found
+      - is not available
+      - control file
+      - 'please install'
+      - 'pip install'
+      - 'missing dependenc'
+      - 'missing module'
+      - 'failed to load plugin'
+      - 'unable to load plugin'
+      - 'could not load plugin'
+      - 'failed to load module'
+      - 'unknown module'
+      - 'not found in path'
+      - 'loaderror'
+      - 'is not registered'

@@ -1,0 +1,65 @@
+class: name-not-resolved
+title: A host name does not resolve
+rules:
+  - class: name-not-resolved
+    match:
+      - 'lookup {host} on {}:53: no such host'
+      - 'lookup {host} on {dns-ip}:53: server misbehaving'
+      - '[Errno -2] Name or service not known'
+      - 'Failed to resolve ''{host}'' ({cause})'
+      - 'Failed to establish a new connection: {cause}'
+      - 'could not translate host name "{host}" to address: {cause}'
+      - 'failed to resolve host ''{host}'': {cause}'
+      - 'Unknown MySQL server host ''{host}'' ({})'
+      - 'Error {} connecting to {host}:{port}. {cause}.'
+      - 'java.net.UnknownHostException: {host}'
+      - 'Failed to resolve ''{host}'''
+      - 'Couldn''t resolve server {host-port} from bootstrap.servers as DNS resolution failed for {host}'
+      - 'No resolvable bootstrap urls given in bootstrap.servers'
+      - 'failed to lookup address information: {cause}'
+      - 'dns error'
+      - 'php_network_getaddresses: getaddrinfo failed: {cause}'
+      - 'php_network_getaddresses: getaddrinfo for {host} failed: {cause}'
+      - 'Failed to open TCP connection to {host}:{port} ({cause})'
+      - 'tcp connect ({host}:{port}): {} - {}'
+      - 'Could not resolve host: {host}'
+      - 'nxdomain'
+      - 'no such host'
+      - 'non-existing domain'
+      - 'dial tcp: lookup {host}'
+      - 'lookup {host}: i/o timeout'
+      - 'socket.gaierror'
+      - '[Errno -3] Try again'
+      - 'UnresolvedAddressException'
+      - 'Unknown server host ''{host}'''
+      - 'nodename nor servname provided'
+      - 'ERR_NAME_NOT_RESOLVED'
+      - 'Cannot resolve host address: {host}'
+      - 'Temporary failure resolving ''{host}'''
+      - 'unable to resolve host address'
+      - 'Domain name not found'
+      - 'name resolver error'
+      - 'querySrv ENOTFOUND'
+      - 'lookup {host} on {}:53: read udp'
+  - role: hint
+    class: name-not-resolved
+    match:
+      - unknown host
+      - unknownhostexception
+      - cannot resolve
+      - could not resolve
+      - failed to resolve
+      - unable to resolve
+      - 'couldn''t resolve'
+      - could not be resolved
+      - name resolution
+      - enotfound
+      - 'eai_again'
+      - getaddrinfo
+      - host not found
+      - not known
+      - dns lookup
+      - dns resolution
+      - servfail
+      - resolving host
+      - could not translate host

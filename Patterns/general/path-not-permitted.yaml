@@ -1,0 +1,111 @@
+class: path-not-permitted
+title: A path has the wrong owner or mode
+rules:
+  - class: path-not-permitted
+    match:
+      - 'can''t move {} to {path}: Resource busy'
+      - 'can''t move {} to {path}: Device or resource busy'
+      - 'EACCES: permission denied, {} ''{path}'''
+      - 'EPERM: operation not permitted, {} ''{path}'''
+      - 'Permission denied'
+      - 'Operation not permitted'
+      - '{}: cannot create directory ''{path}'': Permission denied'
+      - '{}: changing ownership of ''{path}'': {cause}'
+      - '{}: {}: {path}: Permission denied'
+      - 'cannot create {path}: {cause}'
+      - '[Errno 13] Permission denied: ''{path}'''
+      - 'open {path}: permission denied'
+      - '{path} (Permission denied)'
+      - '{}({path}): Failed to open stream: Permission denied'
+      - 'The stream or file "{path}" could not be opened in append mode: {cause}'
+      - 'Permission denied @ {} - {path}'
+      - 'Access to the path ''{path}'' is denied.'
+      - 'private key file "{path}" has group or world access;'
+      - 'Failed opening the temp RDB file {path} (in server root dir {dir}) for saving: {cause}'
+      - 'MISCONF Redis is configured to save RDB snapshots, but it''s currently unable to persist to disk.'
+      - 'open() "{path}" failed ({}: {cause})'
+      - 'dial unix /var/run/docker.sock: connect: permission denied'
+      - 'permission denied while trying to connect to the Docker daemon socket at {url}'
+      - 'unable to open database file'
+      - 'attempt to write a readonly database'
+      - 'Cannot create directory "{path}"'
+      - '{path} is not writable'
+      - 'is not writeable'
+      - 'permission {mode} is wrong, maximum {max} allowed'
+      - 'SQLITE_CANTOPEN'
+      - 'SQLITE_READONLY'
+      - 'unable to open database file: out of memory'
+      - 'detected dubious ownership in repository at ''{path}'''
+      - 'UNPROTECTED PRIVATE KEY FILE'
+      - 'bad ownership or modes for'
+      - 'PermissionDenied, message'
+      - 'must be accessible by owner only'
+      - 'No usable temporary directory found'
+      - 'cannot rename {path}: Device or resource busy'
+      - 'dub path {path} writable] FAILED'
+  - role: hint
+    class: path-not-permitted
+    match:
+      - eacces
+      - eperm
+      - accessdenied
+      - unauthorizedaccess
+      - permissionerror
+      - erofs
+      - not writable
+      - not writeable
+      - 'isn''t writable'
+      - unwritable
+      - not readable
+      - cannot write
+      - could not write
+      - unable to write
+      - failed to write
+      - could not create directory
+      - unable to create directory
+      - failed to create directory
+      - cannot create folder
+      - 'can''t create'
+      - could not be created
+      - cannot open for writing
+      - wrong owner
+      - wrong ownership
+      - wrong permissions
+      - invalid permissions
+      - bad permissions
+      - permissions are too open
+      - too open
+      - insufficient permissions
+      - no write access
+      - no permission
+      - not owned by
+      - must be owned
+      - must be writable
+      - is denied
+      - check permissions
+      - file permissions
+      - folder permissions
+      - 'not writeable'
+      - 'readonly database'
+      - 'permissions are too open'
+      - 'has wrong permissions'
+      - 'write permission'
+      - 'write access'
+      - 'read permission'
+      - 'can''t write'
+      - 'not accessible'
+      - 'is owned by'
+      - 'writable by'
+      - 'incorrect permissions'
+      - 'correct permissions'
+      - 'ownership of'
+      - 'could not create file'
+      - 'cannot create file'
+      - 'unable to create file'
+      - 'could not create /'
+      - 'unable to create /'
+      - 'could not create folder'
+      - 'unable to create folder'
+      - 'create the directory'
+      - 'open log file'
+      - 'open the log file'

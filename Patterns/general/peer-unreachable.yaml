@@ -1,0 +1,85 @@
+class: peer-unreachable
+title: A peer does not respond
+rules:
+  - class: peer-unreachable
+    match:
+      - 'connect ETIMEDOUT {ip}:{port}'
+      - 'connect ENETUNREACH {ip}:{port} - Local ({})'
+      - 'read ECONNRESET'
+      - 'Connect Timeout Error (attempted address: {host}:{port}, timeout: {}ms)'
+      - 'other side closed'
+      - 'Connection timed out'
+      - 'No route to host'
+      - 'Network is unreachable'
+      - 'dial tcp {ip}:{port}: i/o timeout'
+      - '(Client.Timeout exceeded while awaiting headers)'
+      - 'net/http: TLS handshake timeout'
+      - 'Connection to {host} timed out. (connect timeout={})'
+      - 'Max retries exceeded with url: {path} (Caused by {cause})'
+      - 'connection timed out after {} ms: {host}/{}:{port}'
+      - '{pool} - Connection is not available, request timed out after {}ms'
+      - 'timeout exceeded when trying to connect'
+      - 'Connection lost: The server closed the connection.'
+      - 'Server selection timed out after {} ms'
+      - 'Timed out while waiting for a server that matches {}. Client view of cluster state is {state}'
+      - 'Reached the max retries per request limit (which is {}). Refer to "maxRetriesPerRequest" option for details.'
+      - 'upstream timed out ({}: {cause}) while reading response header from upstream'
+      - 'upstream prematurely closed connection while {}'
+      - 'operation timed out'
+      - 'A network-related or instance-specific error occurred while establishing a connection to SQL Server.'
+      - '{}/{} brokers are down'
+      - 'Bootstrap broker {host-port} (id: {} rack: {}) disconnected'
+      - 'connection not available and request was dropped from queue after {}ms'
+      - 'couldn''t connect to ''https://{host}'''
+      - 'Host is unreachable'
+      - 'Knex: Timeout acquiring a connection'
+      - 'TLS key negotiation failed to occur within'
+      - 'Timeout during connect (likely firewall problem)'
+      - 'ConnectTimeoutError'
+      - 'UND_ERR_CONNECT_TIMEOUT'
+      - 'Login timeout expired'
+      - 'request canceled while waiting for connection'
+      - 'Timed out waiting for a node assignment'
+  - role: hint
+    class: peer-unreachable
+    match:
+      - timed out
+      - time-out
+      - timeout exceeded
+      - gateway timeout
+      - unreachable
+      - connection reset
+      - etimedout
+      - ehostunreach
+      - deadline exceeded
+      - 'i/o timeout'
+      - gone away
+      - unexpected eof
+      - prematurely closed
+      - no response from
+      - did not respond
+      - lost connection
+      - connection lost
+      - connection closed by
+      - request timeout
+      - read timeout
+      - connect timeout
+      - 'timeouterror'
+      - 'timeoutexception'
+      - 'connection timeout'
+      - 'operation timeout'
+      - 'timeout expired'
+      - 'timeout waiting'
+      - 'timeout while'
+      - 'readtimeout'
+      - 'connecttimeout'
+      - 'not responding'
+      - 'failed to download'
+      - 'could not download'
+      - 'unable to download'
+      - 'no internet'
+      - 'internet connection'
+      - 'write: broken pipe'
+      - '": eof'
+      - 'failed: eof'
+      - 'timeout reached'

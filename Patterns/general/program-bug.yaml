@@ -1,0 +1,85 @@
+class: program-bug
+title: The program hit a bug
+rules:
+  - class: program-bug
+    match:
+      - 'panic: runtime error: {}'
+      - 'KeyError: {}'
+      - 'digital envelope routines::unsupported'
+      - 'SIGSEGV (0xb) at pc={}, pid={}, tid={}'
+      - 'panic: runtime error: invalid memory address or nil pointer dereference'
+      - 'fatal error: all goroutines are asleep - deadlock!'
+      - 'thread ''{name}'' panicked at {file}:{line}:{}:'
+      - 'called `Result::unwrap()` on an `Err` value: {cause}'
+      - 'double free or corruption'
+      - 'Cannot read properties of undefined (reading ''{name}'')'
+      - 'AttributeError: ''{}'' object has no attribute ''{name}'''
+      - 'Unhandled exception. {type}: {cause}'
+      - 'SyntaxError: missing {token} after argument list'
+      - 'Cannot read property ''{name}'' of'
+      - 'TypeError: {} is not a function'
+      - 'TypeError: {} is not iterable'
+      - 'Cannot destructure property'
+      - 'ReferenceError: {name} is not defined'
+      - 'NameError: name ''{name}'' is not defined'
+      - 'UnboundLocalError'
+      - 'got an unexpected keyword argument'
+      - 'missing {} required positional argument'
+      - 'object is not subscriptable'
+      - 'object is not callable'
+      - 'object is not iterable'
+      - 'maximum recursion depth exceeded'
+      - 'Maximum call stack size exceeded'
+      - 'Object reference not set to an instance of an object'
+      - 'Call to a member function {} on null'
+      - 'undefined method {} for nil'
+      - 'interface conversion: '
+      - 'assignment to entry in nil map'
+      - 'close of closed channel'
+      - 'free(): invalid pointer'
+      - 'stack smashing detected'
+      - 'was terminated by signal 11'
+      - 'IndentationError'
+      - 'attempt to compare {} with nil'
+      - 'attempt to index {}a nil value'
+      - 'attempt to concatenate {}a nil value'
+  - role: hint
+    class: program-bug
+    match:
+      - sigsegv
+      - segfault
+      - nil pointer
+      - null pointer
+      - nullpointer
+      - is null
+      - of undefined
+      - of null
+      - typeerror
+      - attributeerror
+      - indexerror
+      - assertion
+      - assert failed
+      - stack overflow
+      - index out of range
+      - index out of bounds
+      - panicked at
+      - internal error
+      - this is a bug
+      - please report
+      - core dumped
+      - unreachable code
+      - concurrent map
+      - nomethoderror
+      - double free
+      - use after free
+      - has no attribute
+      - 'classcastexception'
+      - 'indexoutofbounds'
+      - 'functionclauseerror'
+      - 'zerodivisionerror'
+      - 'signal 11'
+      - 'on a `none` value'
+      - 'bad argument #'
+      - 'nameerror'
+      - 'uninitialized constant'
+      - 'referenceerror'

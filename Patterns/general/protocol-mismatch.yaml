@@ -1,0 +1,78 @@
+class: protocol-mismatch
+title: The protocols or versions do not match
+rules:
+  - class: protocol-mismatch
+    match:
+      - 'http: server gave HTTP response to HTTPS client'
+      - 'malformed HTTP response "{}"'
+      - 'Parse Error: Expected HTTP/'
+      - 'The plain HTTP request was sent to HTTPS port'
+      - 'Invalid HTTP request received.'
+      - 'invalid length of startup packet'
+      - 'Possible SECURITY ATTACK detected. It looks like somebody is sending POST or Host: commands to Redis.'
+      - 'Client does not support authentication protocol requested by server; consider upgrading MySQL client'
+      - 'The authentication type {n} is not supported.'
+      - 'client version {a} is too old. Minimum supported API version is {b}, please upgrade your client to a newer version'
+      - 'Server at {address} reports wire version {a}, but this version of {} requires at least {}'
+      - 'error reading server preface: {cause}'
+      - 'unexpected HTTP status code received from server: {n} ({cause})'
+      - 'Invalid receive (size = {n} larger than {})'
+      - 'SSL routines:{}:http request'
+      - 'not an SSL/TLS record'
+      - 'Unsupported OP_QUERY command'
+      - 'reports maximum wire version'
+      - 'authentication method unknown to the client'
+      - 'SCRAM authentication requires libpq version'
+      - 'ERR unknown command'
+      - 'aborting because of server version mismatch'
+      - 'http2: frame too large'
+      - 'unsupported startup parameter'
+      - 'UnsupportedVersionException'
+      - 'or later is required (found'
+      - 'unacceptable protocol version'
+      - 'no matching key exchange method found'
+      - 'no matching host key type found'
+      - 'Connections using insecure transport are prohibited'
+  - role: hint
+    class: protocol-mismatch
+    match:
+      - http request to an https
+      - http request was sent to
+      - http traffic
+      - plain http
+      - protocol error
+      - protocol mismatch
+      - protocol version
+      - unknown protocol
+      - packet length too long
+      - record overflow
+      - first record does not look like
+      - malformed http
+      - bad request version
+      - invalid http
+      - client is too old
+      - client version
+      - api version
+      - server too old
+      - is too new
+      - unexpected packet
+      - unexpected message
+      - invalid magic
+      - scram authentication
+      - authentication method
+      - authentication plugin
+      - not speak
+      - upgrade your client
+      - not an http
+      - received plaintext
+      - invalid protocol
+      - security attack detected
+      - possible security attack
+      - gave http response to https
+      - unsupported api
+      - bad handshake packet
+      - 'minimum required version'
+      - 'minimum supported version'
+      - 'or higher is required'
+      - 'or newer is required'
+      - 'unsupported server version'

@@ -1,0 +1,51 @@
+# The program is ready.
+rules:
+  - role: ready
+    match:
+      - 'ready for connections'
+      - 'Server startup complete'
+      - 'resuming normal operations'
+      - 'ready to handle connections'
+      - 'Listening at: {}'
+      - 'Application startup complete'
+      - 'Now listening on: {}'
+      - 'Application started. Press Ctrl'
+      - 'hit Ctrl-C to stop'
+      - 'Daemon has completed initialization'
+      - 'Serving weaviate at'
+      - 'Started {} in {} seconds ('
+      - 'Running {} with cowboy'
+      - 'Running {} with Bandit'
+      - 'Initialization Sequence Completed'
+      - 'Listening and serving HTTP'
+      - 'Rocket has launched from'
+      - 'Running on local URL'
+      - 'You can now view your Streamlit app'
+      - listening at
+      - listening for
+      - server started
+      - started on port
+      - running on port
+      - running at http
+      - startup complete
+      - startup completed
+      - now ready
+      - serving on
+      - serving at
+      - ' ready in '
+      - 'is ready to'
+      - 'is ready for'
+      - 'is ready on'
+      - 'is ready at'
+      - 'is ready!'
+      - 'is ready.'
+      - 'serving http on'
+      - 'is up and running'
+      - 'ready to serve'
+      - 'server successfully started'
+      - 'application successfully started'
+      - 'successfully started server'
+      - 'successfully started on'
+      - 'now accepting connections'
+      - 'is accepting connections'
+      - 'accepting connections at'

@@ -1,0 +1,83 @@
+class: refused-by-policy
+title: An access rule refuses a request
+rules:
+  - class: refused-by-policy
+    match:
+      - 'Invalid HTTP_HOST header: ''{host}''. You may need to add ''{}'' to ALLOWED_HOSTS.'
+      - 'Blocked hosts: {host}'
+      - 'Blocked request. This host ({host}) is not allowed.'
+      - 'Untrusted Host "{host}"'
+      - 'Could not check origin for Phoenix.Socket transport.'
+      - 'no pg_hba.conf entry for host "{ip}", user "{user}", database "{db}", {}'
+      - 'access forbidden by rule'
+      - 'client denied by server configuration: {path}'
+      - 'client intended to send too large body: {} bytes'
+      - 'limiting requests, excess: {} by zone "{zone}"'
+      - 'Host ''{host}'' is blocked because of many connection errors; unblock with ''mysqladmin flush-hosts'''
+      - 'TOPIC_AUTHORIZATION_FAILED'
+      - 'Origin checking failed'
+      - 'has been blocked by CORS policy'
+      - 'Invalid Host header'
+      - 'Relay access denied'
+      - 'Cannot access gated repo'
+      - 'is not authorized to perform'
+      - '429 Too Many Requests'
+  - role: hint
+    class: refused-by-policy
+    match:
+      - disallowed host
+      - disallowedhost
+      - 'invalid http_host'
+      - 'allowed_hosts'
+      - allowed hosts
+      - not allowed to connect
+      - not allowed by
+      - is not allowed
+      - not in the allow
+      - allowlist
+      - whitelist
+      - trusted domain
+      - 'trusted_domain'
+      - trusted proxy
+      - 'trusted_proxies'
+      - untrusted proxy
+      - untrusted
+      - cross-origin
+      - origin not allowed
+      - csrf
+      - forbidden
+      - 'pg_hba.conf'
+      - rate limit
+      - ratelimit
+      - too many requests
+      - blocked
+      - access forbidden
+      - protected mode
+      - not authorized
+      - not authorised
+      - no permission to
+      - permission to perform
+      - denied by
+      - is disabled for
+      - disabling network access
+      - only via localhost
+      - unauthorized host
+      - ' 403 '
+      - '(403)'
+      - 'code 403'
+      - 'code: 403'
+      - 'status 403'
+      - 'status: 403'
+      - 'error 403'
+      - ' 429 '
+      - 'code 429'
+      - 'code: 429'
+      - 'status 429'
+      - 'status: 429'
+      - ' acl '
+      - ' cors '
+      - 'from a reverse proxy'
+      - 'invalid origin'
+      - 'banned'
+      - 'insufficient privilege'
+      - 'insufficient scope'

@@ -1,0 +1,301 @@
+class: setting-invalid
+title: A setting is invalid
+rules:
+  - class: setting-invalid
+    match:
+      - 'unknown flag: --{name}'
+      - 'flag provided but not defined: -{name}'
+      - 'invalid value "{value}" for flag -{name}: {cause}'
+      - 'unknown command "{cmd}" for "{}"'
+      - 'strconv.ParseInt: parsing "{value}": invalid syntax'
+      - 'time: invalid duration "{value}"'
+      - 'parse "{url}": {cause}'
+      - 'first path segment in URL cannot contain colon'
+      - 'unsupported protocol scheme "{}"'
+      - 'invalid port {port} after host'
+      - 'yaml: line {n}: {cause}'
+      - 'mapping values are not allowed in this context'
+      - 'found character that cannot start any token'
+      - 'cannot unmarshal {} `{value}` into {}'
+      - 'field {name} not found in type {}'
+      - 'json: unknown field "{name}"'
+      - 'invalid character ''{c}'' looking for beginning of value'
+      - 'unrecognized arguments: {args}'
+      - 'argument {name}: invalid choice: ''{value}'' (choose from {})'
+      - 'No such option: {name}'
+      - 'Invalid value for ''{name}'': {cause}'
+      - 'invalid literal for int() with base 10: ''{value}'''
+      - 'Expecting value: line {n} column {} (char {})'
+      - 'Input should be {} [type={}, input_value={value}, input_type={}]'
+      - 'Extra inputs are not permitted'
+      - 'error parsing value for field "{field}" from source "{}"'
+      - 'Can''t load plugin: sqlalchemy.dialects:{name}'
+      - 'unexpected argument ''{arg}'' found'
+      - 'invalid value ''{value}'' for ''{arg}'''
+      - 'relative URL without a base'
+      - 'Invalid URL'
+      - 'Unexpected token ''{c}'', "{cause}" is not valid JSON'
+      - 'Unrecognized VM option ''{opt}'''
+      - 'Failed to bind properties under ''{name}'' to {}'
+      - 'Invalid value ''{value}'' for configuration property ''{name}'''
+      - 'For input string: "{value}"'
+      - 'invalid number of arguments in "{name}" directive'
+      - 'unknown keyword ''{name}'''
+      - 'invalid value for parameter "{name}": "{value}"'
+      - 'unknown variable ''{name}={}'''
+      - '*** FATAL CONFIG FILE ERROR ({} {}) ***'
+      - 'validating {file}: {path} {cause}'
+      - 'bind: cannot assign requested address'
+      - 'issuer did not match the issuer returned by provider'
+      - 'unknown type: "{name}" for id'
+      - 'invalid log level "{value}"'
+      - 'unknown provider'
+      - 'must be at least {n} characters'
+      - 'option requires'
+      - 'option "{name}" unknown'
+      - 'option ''{name}'' unknown'
+      - 'attribute "{name}" undefined'
+      - 'attempt to call global ''{name}'' (a nil value)'
+      - '{a} cannot be greater than {b}'
+      - 'invalid IPv4 address'
+      - 'unknown configuration directive'
+      - 'expected <block end>, but found'
+      - 'Missing protocol'
+      - 'expected one argument'
+      - 'Invalid numeric literal at line'
+      - 'did not match any of the provided substitutions'
+      - 'invalid char in key file'
+      - 'no implicit conversion of {a} into {b}'
+      - 'option value do not match: {a} != {b}'
+      - 'Missing newline before EOF'
+      - 'missing protocol scheme'
+      - 'missing port in address'
+      - 'too many colons in address'
+      - 'invalid URL escape'
+      - 'invalid CIDR address'
+      - 'strconv.{}: parsing {value}: invalid syntax'
+      - 'missing unit in duration'
+      - 'unknown time zone {name}'
+      - 'No time zone found with key {name}'
+      - 'UnknownTimeZoneError'
+      - 'Invalid time zone specified'
+      - 'illegal base64 data at input byte'
+      - 'Incorrect padding'
+      - 'Fernet key must be 32'
+      - 'Invalid key length'
+      - 'invalid key size'
+      - 'did not find expected'
+      - 'could not find expected '':'''
+      - 'mapping values are not allowed here'
+      - 'bad indentation of a'
+      - 'duplicated mapping key'
+      - 'mapping key {name} already defined'
+      - 'has invalid keys: {name}'
+      - 'expected type ''{}'', got unconvertible type'
+      - 'unknown field `{name}`'
+      - 'unknown variant `{name}`'
+      - 'TOML parse error'
+      - 'invalid digit found in string'
+      - 'Could not parse SQLAlchemy URL'
+      - 'Port could not be cast to integer value'
+      - 'could not convert string to float'
+      - 'No enum constant {name}'
+      - 'Unrecognized field "{name}"'
+      - 'URISyntaxException'
+      - 'MalformedURLException'
+      - 'Invalid maximum heap size'
+      - 'Invalid initial heap size'
+      - 'Initial heap size set to a larger value than the maximum heap size'
+      - 'was not in a correct format'
+      - 'was not recognized as a valid'
+      - 'Format of the initialization string does not conform'
+      - 'Invalid URI'
+      - 'InvalidURIError'
+      - 'ERR_SOCKET_BAD_PORT'
+      - 'MongoParseError'
+      - 'URI malformed'
+      - 'Invalid enum value'
+      - 'EADDRNOTAVAIL'
+      - 'bind() to {address} failed (99:'
+      - 'directive is not allowed here'
+      - 'The environment file is invalid'
+      - 'Failed to parse dotenv file'
+      - 'File contains no section headers'
+      - 'unknown option to `s'''
+      - 'unterminated `s'' command'
+      - 'usermod: UID ''{id}'' already exists'
+      - 'groupmod: GID ''{id}'' already exists'
+      - 'invalid user ID'
+      - 'invalid group ID'
+      - 'Unrecognized option or missing or extra parameter'
+      - 'in JSON at position'
+      - 'bind socket: Cannot assign requested address'
+  - role: hint
+    class: setting-invalid
+    match:
+      - invalid value
+      - invalid option
+      - invalid argument
+      - invalid configuration
+      - invalid config
+      - invalid setting
+      - invalid parameter
+      - invalid format
+      - invalid port
+      - invalid address
+      - invalid duration
+      - invalid type
+      - invalid syntax
+      - invalid key
+      - not a valid
+      - is not valid
+      - is invalid
+      - unknown option
+      - unknown flag
+      - unknown argument
+      - unknown variable
+      - unknown setting
+      - unknown directive
+      - unknown parameter
+      - unknown field
+      - unknown key
+      - unknown property
+      - unknown configuration
+      - unrecognized
+      - unrecognised
+      - unsupported value
+      - unsupported option
+      - illegal
+      - could not parse
+      - cannot parse
+      - 'can''t parse'
+      - failed to parse
+      - unable to parse
+      - error parsing
+      - parse error
+      - parsing error
+      - parser error
+      - syntax error
+      - unexpected token
+      - unexpected character
+      - unexpected key
+      - malformed
+      - no longer supported
+      - was removed
+      - has been removed
+      - is deprecated and
+      - not allowed here
+      - must be one of
+      - must be a
+      - must be an
+      - must be at least
+      - must be between
+      - must be greater
+      - must be less
+      - must contain
+      - must start with
+      - must match
+      - should be
+      - expected a
+      - too short
+      - too long
+      - too weak
+      - out of range
+      - does not match
+      - configuration error
+      - config error
+      - error in config
+      - bad value
+      - bad option
+      - bad configuration
+      - additional property
+      - validation failed
+      - validation error
+      - mutually exclusive
+      - conflicting
+      - could not be cast
+      - cannot be converted
+      - illegalargumentexception
+      - not a sub-command
+      - unknown command
+      - unknown shorthand
+      - incorrect value
+      - not advertisable
+      - 'valid values'
+      - 'valid options'
+      - 'supported values'
+      - 'possible values'
+      - 'allowed values'
+      - 'available options'
+      - 'choose from'
+      - 'did you mean'
+      - 'please select one of'
+      - 'expected one of'
+      - 'invalid ip'
+      - 'cannot be greater'
+      - 'cannot be less'
+      - 'undefined attribute'
+      - 'unsupported'
+      - 'invalid element'
+      - 'invalid scheme'
+      - 'invalid dsn'
+      - 'invalid connection string'
+      - 'invalid cron'
+      - 'invalid host'
+      - 'invalid email'
+      - 'invalid character'
+      - 'invalid input'
+      - 'invalid json'
+      - 'invalid yaml'
+      - 'invalid regular expression'
+      - 'invalid environment variable'
+      - 'unknown type'
+      - 'unknown value'
+      - 'unknown config'
+      - 'unknown section'
+      - 'unknown attribute'
+      - 'not recognized'
+      - 'unexpected value'
+      - 'unexpected field'
+      - 'wrong type'
+      - 'wrong format'
+      - 'incorrect format'
+      - 'badly formed'
+      - 'must end with'
+      - 'must begin with'
+      - 'must not contain'
+      - 'must be exactly'
+      - 'must be either'
+      - 'must be in the form'
+      - 'must be different'
+      - 'must be changed'
+      - 'characters long'
+      - 'cannot be used with'
+      - 'cannot be used together'
+      - 'only one of'
+      - 'has been renamed'
+      - 'was renamed'
+      - 'no longer used'
+      - 'valueerror'
+      - 'yamlexception'
+      - 'scannererror'
+      - 'parsererror'
+      - 'jsondecodeerror'
+      - 'parseexception'
+      - 'configurationexception'
+      - 'configerror'
+      - 'configurationerror'
+      - 'error decoding'
+      - 'failed to decode'
+      - 'unable to decode'
+      - 'unmarshal'
+      - 'failed to deserialize'
+      - 'misconfigur'
+      - 'not a valid identifier'
+      - 'in the configuration'
+      - 'check your config'
+      - ': invalid '
+      - '] invalid '
+      - 'error invalid '
+      - ': unknown '
+      - 'needs to be a'

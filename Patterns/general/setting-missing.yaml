@@ -1,0 +1,163 @@
+class: setting-missing
+title: A required setting is missing
+rules:
+  - class: setting-missing
+    match:
+      - '{VARIABLE}: unbound variable'
+      - '{VARIABLE}: parameter not set'
+      - 'Error: Database is uninitialized and superuser password is not specified.'
+      - 'error: both {a} and {b} are set (but are exclusive)'
+      - 'KeyError: ''{VARIABLE}'''
+      - 'Field required [type=missing, input_value={}, input_type={}]'
+      - 'Requested setting {name}, but settings are not configured. You must either define the environment variable {VARIABLE} or call settings.configure() before accessing settings.'
+      - 'required environment variable "{VARIABLE}" is not set'
+      - 'required key {VARIABLE} missing value'
+      - 'required flag(s) "{name}" not set'
+      - 'the following arguments are required: {names}'
+      - 'Missing option ''{name}'''
+      - 'the following required arguments were not provided:'
+      - 'environment variable not found'
+      - 'Environment variable not found: "{VARIABLE}".'
+      - 'Missing `secret_key_base` for ''{}'' environment'
+      - 'key not found: "{VARIABLE}"'
+      - 'could not fetch environment variable "{VARIABLE}" because it is not set'
+      - 'Value cannot be null. (Parameter ''{name}'')'
+      - 'required variable {VARIABLE} is missing a value'
+      - 'The "{VARIABLE}" variable is not set. Defaulting to a blank string.'
+      - 'secretOrPrivateKey must have a value'
+      - 'Environment variable not found: {VARIABLE}.'
+      - 'no outputs found'
+      - 'no {} configured'
+      - 'did you provide a valid config'
+      - '"{NAME}" is required'
+      - 'the required flag {name} was not specified'
+      - '{VARIABLE} must be set'
+      - '{VARIABLE} is required'
+      - '{VARIABLE} environment variable is required'
+      - '{VARIABLE} environment variable is not set'
+      - '{VARIABLE} environment variable must be set'
+      - 'Set the {VARIABLE} environment variable'
+      - 'Missing required environment variable'
+      - 'parameter null or not set'
+      - 'missing field `{name}`'
+      - 'not found. Declare it as envvar'
+      - 'field required (type=value_error.missing)'
+      - 'must have required property ''{name}'''
+      - 'is a required property'
+      - 'Missing required configuration "{name}"'
+      - 'The api_key client option must be set'
+      - 'Unable to locate credentials'
+      - 'Could not load credentials from any providers'
+      - 'NoCredentialProviders'
+      - 'could not find default credentials'
+      - 'You must specify a region'
+      - 'The ConnectionString property has not been initialized'
+      - '`Err` value: NotPresent'
+      - 'must be a string, got "undefined"'
+      - 'is required but it could not be found in any config source'
+      - 'error: {VARIABLE} is not set'
+  - role: hint
+    class: setting-missing
+    match:
+      - is not set
+      - are not set
+      - not set in
+      - must be set
+      - is required
+      - are required
+      - required environment variable
+      - required variable
+      - is not defined
+      - is not configured
+      - not configured
+      - not specified
+      - not provided
+      - was not provided
+      - was not specified
+      - no value
+      - missing required
+      - missing environment
+      - missing configuration
+      - missing setting
+      - missing option
+      - missing parameter
+      - missing argument
+      - missing secret
+      - missing key
+      - missing value
+      - must be provided
+      - must be specified
+      - must specify
+      - must provide
+      - must be given
+      - must not be empty
+      - must not be blank
+      - cannot be empty
+      - cannot be blank
+      - 'can''t be blank'
+      - 'can''t be empty'
+      - cannot be null
+      - is empty
+      - is missing
+      - you need to specify
+      - you need to set
+      - please set
+      - please provide
+      - please specify
+      - please define
+      - please configure
+      - requires a
+      - no password specified
+      - has to be set
+      - needs to be set
+      - should be set
+      - have to set
+      - undefined environment variable
+      - unset variable
+      - not found in environment
+      - no api key
+      - no secret
+      - 'not configured'
+      - 'is not configured'
+      - 'none configured'
+      - 'no configuration'
+      - 'mandatory'
+      - 'must supply'
+      - 'you need at least'
+      - 'you need to select'
+      - 'did you forget to'
+      - 'not set'
+      - 'missing env'
+      - 'must set'
+      - 'must define'
+      - 'must be defined'
+      - 'must be configured'
+      - 'must configure'
+      - 'need to provide'
+      - 'need to configure'
+      - 'not been set'
+      - 'not been configured'
+      - 'isn''t set'
+      - 'is unset'
+      - 'should not be empty'
+      - 'non-empty'
+      - 'received undefined'
+      - 'at least one'
+      - 'no token'
+      - 'no credentials'
+      - 'accept the eula'
+      - 'accept the license'
+      - 'agree to the'
+      - 'improperlyconfigured'
+      - 'required setting'
+      - 'required option'
+      - 'required parameter'
+      - 'required field'
+      - ': missing '
+      - 'parameter provided'
+      - 'key provided'
+      - 'url provided'
+      - 'token provided'
+      - 'setting provided'
+      - 'bad string length 0'
+      - 'environment variable'

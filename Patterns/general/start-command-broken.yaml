@@ -1,0 +1,86 @@
+class: start-command-broken
+title: The start command cannot run
+rules:
+  - class: start-command-broken
+    match:
+      - 'syntax error: unterminated quoted string'
+      - 'exec: "{cmd}": stat {}: no such file or directory'
+      - 'exec {path}: no such file or directory'
+      - 'exec: "{path}": permission denied'
+      - 'unable to start container process: {cause}'
+      - 'No command specified'
+      - '[FATAL tini ({})] exec {cmd} failed: {cause}'
+      - 'error: failed switching to ''{user}'': {cause}'
+      - 'su-exec: getpwnam({user}): {cause}'
+      - '{}: {interpreter}: bad interpreter: No such file or directory'
+      - '{script}: cannot execute: required file not found'
+      - 'env: ''{cmd}\r'': No such file or directory'
+      - 'set: Illegal option -{c}'
+      - 'syntax error near unexpected token `{token}'''
+      - 'syntax error: unexpected end of file'
+      - 'can''t find command ''{cmd}'''
+      - 'exec: {option}: invalid option'
+      - '\r’: No such file or directory'
+      - '\r'': No such file or directory'
+      - '\r: not found'
+      - 'sh: {name}: not found'
+      - '{name}: command not found'
+      - 'cannot create directory {path}: File exists'
+      - 'failed to create symbolic link ''{path}'': File exists'
+      - 'Command "{name}" not found'
+      - 'no main manifest attribute, in {file}'
+      - 'unrecognized option: {option}'
+      - 'invalid symbolic mode operator'
+      - 'usermod: user ''{user}'' does not exist'
+      - 'bash: -: invalid option'
+      - 'sh: {}: Syntax error: {cause}'
+      - 'sh: {}: {name}: not found'
+      - 'exec: {name}: not found'
+      - '^^M: bad interpreter'
+      - 'entrypoint.sh: Permission denied'
+      - 'entrypoint.sh: No such file or directory'
+      - 'exec {path} failed: No such file or directory'
+      - 'exec {path} failed: Permission denied'
+      - 'exec user process caused{}no such file or directory'
+      - '[dumb-init] {path}: No such file or directory'
+      - 'no matching entries in passwd file'
+      - 'getpwuid(): uid not found'
+      - 'Running as root without --no-sandbox is not supported'
+      - 'unable to spawn ./run'
+      - 'exec user process caused "permission denied"'
+  - role: hint
+    class: start-command-broken
+    match:
+      - executable file not found
+      - exec user process
+      - oci runtime
+      - bad interpreter
+      - cannot execute
+      - command not found
+      - unable to start container process
+      - failed switching to
+      - unable to exec
+      - cannot exec
+      - no such command
+      - is not a command
+      - 'can''t execute'
+      - 'permission denied: unknown'
+      - required file not found
+      - not recognized as an internal
+      - could not find or load main class
+      - missing script
+      - 'entrypoint not found'
+      - 'entrypoint: no such'
+      - 'usage:'
+      - '[command]'
+      - '[options]'
+      - 'shebang'
+      - 'available commands'
+      - 'must be run as root'
+      - 'must not be run as root'
+      - 'cannot be run as root'
+      - 'do not run as root'
+      - 'refusing to run as root'
+      - 'unknown subcommand'
+      - 'missing command'
+      - 'bad substitution'

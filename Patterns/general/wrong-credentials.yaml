@@ -1,0 +1,117 @@
+class: wrong-credentials
+title: A login is refused
+rules:
+  - class: wrong-credentials
+    match:
+      - 'Peer authentication failed for user "{user}"'
+      - 'User "{user}" has no password assigned.'
+      - 'SASL: SCRAM-SERVER-FIRST-MESSAGE: client password must be a string'
+      - 'The server requested SCRAM-based authentication, but no password was provided.'
+      - 'No password has been provided but the backend requires one (in {})'
+      - 'failed SASL auth: {cause}'
+      - 'Access denied for user ''{user}''@''{}'' (using password: {})'
+      - 'Access denied for user ''{user}''@''{}'' to database ''{db}'''
+      - 'Host ''{client-host}'' is not allowed to connect to this MySQL server'
+      - 'Public Key Retrieval is not allowed'
+      - 'NOPERM User {user} has no permissions to run the ''{command}'' command'
+      - 'unable to authenticate using mechanism "{mechanism}": {cause}'
+      - 'ACCESS_REFUSED - Login was refused using authentication mechanism {}. For details see the broker logfile.'
+      - 'user ''{user}'' can only connect via localhost'
+      - '{} login refused: user ''{user}'' - invalid credentials'
+      - 'access to vhost ''{vhost}'' refused for user ''{user}'''
+      - 'Authentication failed: Invalid username or password'
+      - 'terminated during authentication. This may happen due to any of the following reasons'
+      - 'The request signature we calculated does not match the signature you provided.'
+      - 'The Access Key Id you provided does not exist in our records.'
+      - 'unauthorized: authentication required'
+      - 'permission denied for {} {name}'
+      - 'Login failed for user ''{user}'''
+      - 'Permission denied (publickey'
+      - 'Connection refused: Bad user'
+      - 'bad username or password'
+      - 'Username and Password not accepted'
+      - 'missing authentication credentials'
+      - 'InvalidAccessKeyId'
+      - 'The security token included in the request is invalid'
+      - 'Incorrect API key provided'
+      - 'An invalid token was provided'
+      - 'Improper token has been passed'
+      - 'cipher: message authentication failed'
+      - 'bad decrypt'
+      - 'Unsupported state or unable to authenticate data'
+      - 'fernet.InvalidToken'
+      - 'MessageEncryptor::InvalidMessage'
+      - 'The MAC is invalid'
+      - 'NT_STATUS_LOGON_FAILURE'
+      - 'must be owner of'
+      - 'permission denied to create'
+      - 'command denied to user'
+  - role: hint
+    class: wrong-credentials
+    match:
+      - authentication failed
+      - authentication failure
+      - authentication error
+      - authentication required
+      - failed to authenticate
+      - unable to authenticate
+      - could not authenticate
+      - password authentication
+      - access denied for user
+      - login failed
+      - login incorrect
+      - bad credentials
+      - invalid credentials
+      - wrong credentials
+      - invalid password
+      - wrong password
+      - incorrect password
+      - password mismatch
+      - password does not match
+      - invalid username
+      - invalid token
+      - invalid api key
+      - 'invalid api_key'
+      - incorrect api key
+      - api key is invalid
+      - unauthorized
+      - unauthenticated
+      - wrongpass
+      - noauth
+      - 'invalid_grant'
+      - signature does not match
+      - signaturedoesnotmatch
+      - invalid access key
+      - 'invalid_password'
+      - status code 401
+      - '401 unauthorized'
+      - token expired
+      - token is expired
+      - encryption key mismatch
+      - mismatching encryption keys
+      - 'auth failed'
+      - 'bad auth'
+      - 'invalid_client'
+      - 'invalid login'
+      - 'invalid signature'
+      - 'invalid access token'
+      - 'invalid authentication'
+      - 'token is invalid'
+      - 'token is not valid'
+      - 'token has expired'
+      - 'password is incorrect'
+      - 'username or password'
+      - 'failed to login'
+      - 'failed to log in'
+      - 'unable to login'
+      - 'authenticationerror'
+      - 'authenticationexception'
+      - 'authorization failed'
+      - 'authorization violation'
+      - 'failed to decrypt'
+      - 'unable to decrypt'
+      - 'could not decrypt'
+      - 'decryption failed'
+      - 'check your credentials'
+      - ' 401 '
+      - 'access denied'

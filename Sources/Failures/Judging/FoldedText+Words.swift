@@ -1,0 +1,40 @@
+import Matching
+
+/// What stands around a match in a line.
+extension FoldedText {
+  private static let maxLead = 24
+
+  /// Whether an index is not in the middle of a word.
+  func beginsWord(at index: Int) -> Bool {
+    index == 0 || !(folded[index - 1].isLetter && folded[index].isLetter)
+  }
+
+  /// Whether an index is the last letter of a word in a name like `PageNotFound`.
+  func endsCamelWord(at index: Int) -> Bool {
+    guard index + 1 < original.count, !beginsWord(at: index) else { return false }
+    let isSmall = { (at: Int) in original[at] == folded[at] }
+    return isSmall(index) && folded[index + 1].isLetter && !isSmall(index + 1)
+  }
+
+  /// Whether no word follows an index.
+  func endsWords(at index: Int) -> Bool { !folded[index...].contains(where: \.isLetter) }
+
+  /// Where the reason begins in a line that names it as one; 0 in any other.
+  var startOfReason: Int {
+    let marks: [[UInt8]] = [Array("reason: ".utf8), Array("caused by: ".utf8)]
+    return folded.withUnsafeBytes { text in
+      marks.compactMap { ByteSearch.first($0, in: text, from: 0, to: text.count) }.min() ?? 0
+    }
+  }
+
+  /// Whether a colon and some words follow an index: `ended with error: no such table`.
+  func hasReason(behind index: Int) -> Bool {
+    let rest = folded[min(index, folded.count)...]
+    let lead = rest.prefix { $0.isBlank || $0.isLetter }
+    guard lead.count <= Self.maxLead, rest[lead.endIndex...].first == UInt8(ascii: ":") else {
+      return false
+    }
+    let words = rest[lead.endIndex...].dropFirst().split { $0.isBlank }
+    return words.count { $0.count > 2 && $0.allSatisfy { $0.isLetter || $0 == 0x2C } } >= 2
+  }
+}

@@ -1,0 +1,39 @@
+import Matching
+
+/// A multiplying hash over ids, lengths and contents, eight bytes at a time; it tells libraries
+/// apart and protects nothing.
+struct ContentHash {
+  private var state: UInt64 = 0xcbf2_9ce4_8422_2325
+
+  /// The hash of a file's id and text.
+  init(_ file: PatternFile) {
+    add(Array(file.id.utf8))
+    add(file.bytes)
+  }
+
+  /// The hash of several, in their order.
+  init(_ parts: [ContentHash]) {
+    for part in parts { add(part.state) }
+  }
+
+  /// 16 hexadecimal digits.
+  var digits: String {
+    let digits = String(state, radix: 16)
+    return String(repeating: "0", count: 16 - digits.count) + digits
+  }
+
+  private mutating func add(_ word: UInt64) {
+    state = (state ^ word) &* 0x9e37_79b9_7f4a_7c15
+    // A product carries upwards only.
+    state ^= state >> 32
+  }
+
+  private mutating func add(_ bytes: [UInt8]) {
+    bytes.withUnsafeBytes { add($0) }
+  }
+
+  private mutating func add(_ bytes: UnsafeRawBufferPointer) {
+    add(UInt64(bytes.count))
+    for index in stride(from: 0, to: bytes.count, by: 8) { add(ByteSearch.word(bytes, index)) }
+  }
+}

@@ -1,0 +1,108 @@
+import BuiltInPatterns
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// The files of one folder of patterns.
+package struct PatternFolder: Sendable {
+  /// The files that hold rules, read.
+  package private(set) var ruleFiles: [RuleFile] = []
+  /// The files below `causes/`; their ids lack that prefix.
+  package private(set) var causes: [PatternFile] = []
+  /// What could not be read, and files with names that nothing reads.
+  package private(set) var problems: [PatternProblem] = []
+  /// Whether it is a `.logtriage` folder, which comes with the input and is not trusted.
+  package let isOfProject: Bool
+
+  private static let maxDepth = 8
+  private var entriesLeft = 20_000
+  private var bytesLeft: Int
+
+  /// The patterns that are a part of the program, read once for each process.
+  package static let builtIn = PatternFolder(BuiltInPatterns.files.map(PatternFile.init))
+
+  /// Takes files that come from elsewhere.
+  package init(_ files: [PatternFile], isOfProject: Bool = false) {
+    self.isOfProject = isOfProject
+    bytesLeft = isOfProject ? PatternFile.maxBytes : 64 << 20
+    for file in files { add(file) }
+  }
+
+  /// Reads a folder, or one file in a product's folder; a path that is neither is a problem.
+  package init(_ path: String, isOfProject: Bool = false) {
+    self.init([], isOfProject: isOfProject)
+    switch Self.isFolder(path) {
+    case nil: report(path, "no such file or folder")
+    case true?:
+      read(path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path, [])
+    case false?: read(path, path.split(separator: "/").suffix(2).map(String.init))
+    }
+  }
+
+  /// Whether a path is a folder; nil when nothing is there.
+  package static func isFolder(_ path: String) -> Bool? {
+    attributes(path, followsLinks: true).map { $0.type == .typeDirectory }
+  }
+
+  private static func attributes(_ path: String, followsLinks: Bool)
+    -> (type: FileAttributeType?, size: Int)?
+  {
+    guard !path.isEmpty else { return nil }
+    let target = followsLinks ? URL(filePath: path).resolvingSymlinksInPath().path : path
+    return (try? FileManager.default.attributesOfItem(atPath: target)).map {
+      ($0[.type] as? FileAttributeType, Int(clamping: $0[.size] as? UInt64 ?? 0))
+    }
+  }
+
+  /// Reads the file or folder at `path`, which has the `names` below the top folder.
+  private mutating func read(_ path: String, _ names: [String]) {
+    // A link of a project could lead to any file of this machine, which messages would then quote.
+    let attributes = Self.attributes(path, followsLinks: !isOfProject)
+    if attributes?.type == .typeDirectory { return readFolder(path, names) }
+    if attributes?.type == .typeSymbolicLink { return report(path, "not read: it is a link") }
+    if path.hasSuffix(".yml") { return report(path, "name it .yaml") }
+    guard path.hasSuffix(".yaml") else { return }
+    guard let attributes, attributes.type == .typeRegular else {
+      return report(path, "cannot be read")
+    }
+    guard attributes.size <= min(bytesLeft, PatternFile.maxBytes) else {
+      return report(path, "not read: the file or its folder is too large")
+    }
+    guard let data = FileManager.default.contents(atPath: path) else {
+      return report(path, "cannot be read")
+    }
+    bytesLeft -= data.count
+    let id = String(names.joined(separator: "/").dropLast(".yaml".count))
+    add(PatternFile(path: path, id: id, bytes: Array(data)))
+  }
+
+  private mutating func readFolder(_ path: String, _ names: [String]) {
+    guard let entries = try? FileManager.default.contentsOfDirectory(atPath: path) else {
+      return report(path, "cannot be read")
+    }
+    guard names.count < Self.maxDepth, entries.count <= entriesLeft else {
+      return report(path, "not read: too deep, or too many files")
+    }
+    entriesLeft -= entries.count
+    for name in entries.sorted() where !name.hasPrefix(".") {
+      read("\(path)/\(name)", names + [name])
+    }
+  }
+
+  private mutating func add(_ file: PatternFile) {
+    if file.id.hasPrefix("causes/") {
+      var cause = file
+      cause.id.removeFirst("causes/".count)
+      causes.append(cause)
+    } else if !file.id.hasPrefix("tables/") {
+      ruleFiles.append(RuleFile(file))
+    }
+  }
+
+  private mutating func report(_ path: String, _ message: String) {
+    problems.append(PatternProblem(path: path, line: 1, message: message))
+  }
+}

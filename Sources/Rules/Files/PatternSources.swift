@@ -1,0 +1,90 @@
+#if canImport(Glibc)
+import Glibc
+#elseif canImport(Musl)
+import Musl
+#else
+import Foundation
+#endif
+
+/// Where patterns come from: those that are built in or a folder in their place, and folders on top.
+package struct PatternSources: Sendable {
+  /// The folder in place of the built-in patterns; nil for these.
+  package let replacement: String?
+  /// Folders whose files come on top, in turn; later ones win.
+  package let added: [String]
+  /// The `.logtriage` folders that come with the input.
+  package private(set) var ofProject: [String] = []
+
+  /// The name of the folder in which a project keeps its own rules.
+  package static let projectFolder = ".logtriage"
+
+  /// `LOGTRIAGE_PATTERNS` names something that is no folder.
+  package struct Missing: Error {
+    package let message: String
+  }
+
+  /// Takes what the user set.
+  ///
+  /// - Parameters:
+  ///   - named: The value of `LOGTRIAGE_PATTERNS`.
+  ///   - folders: The folders that the command line adds.
+  ///   - executable: The path of the running program, links resolved. A folder
+  ///     `../share/logtriage/Patterns` beside it is added, too.
+  /// - Throws: `Missing` when the named folder is not there.
+  package init(
+    named: String?, adding folders: [String] = [], executable: String? = Self.executablePath()
+  ) throws(Missing) {
+    if let named, !named.isEmpty {
+      guard PatternFolder.isFolder(named) == true else {
+        throw Missing(
+          message: "no Patterns folder at \(named), which LOGTRIAGE_PATTERNS names; "
+            + "correct it, or unset it to use the built-in patterns")
+      }
+      replacement = named
+      added = folders
+    } else {
+      replacement = nil
+      let installed = executable.map { Self.folder(of: $0) + "/../share/logtriage/Patterns" }
+      added = [installed].compactMap { $0 }.filter { PatternFolder.isFolder($0) == true } + folders
+    }
+  }
+
+  /// Adds the `.logtriage` folders in or beside some inputs; without any, that of the current folder.
+  package mutating func addProjectFolders(of inputs: [String]) {
+    func found(_ folders: [String]) -> [String] {
+      let paths = folders.map { $0 == "." ? "" : $0.hasSuffix("/") ? $0 : $0 + "/" }
+        .map { $0 + Self.projectFolder }
+      return Set(paths).filter { PatternFolder.isFolder($0) == true }.sorted()
+    }
+    let beside = found(inputs.map { PatternFolder.isFolder($0) == true ? $0 : Self.folder(of: $0) })
+    // A folder that the user names is trusted.
+    ofProject = (beside.isEmpty ? found(["."]) : beside).filter { path in
+      !added.contains { $0 == path || $0 == path + "/" || $0 == "./" + path }
+    }
+  }
+
+  /// Whether these are the built-in patterns and nothing else.
+  package var isBuiltIn: Bool { replacement == nil && added.isEmpty && ofProject.isEmpty }
+
+  /// All of them, read.
+  package var folders: [PatternFolder] {
+    [replacement.map { PatternFolder($0) } ?? .builtIn] + added.map { PatternFolder($0) }
+      + ofProject.map { PatternFolder($0, isOfProject: true) }
+  }
+
+  /// The path of the running program with links resolved; nil where the system does not tell.
+  package static func executablePath() -> String? {
+    #if os(Linux)
+    var buffer = [CChar](repeating: 0, count: Int(PATH_MAX))
+    let count = readlink("/proc/self/exe", &buffer, buffer.count)
+    guard count > 0 else { return nil }
+    return String(decoding: buffer.prefix(count).map(UInt8.init(bitPattern:)), as: UTF8.self)
+    #else
+    return Bundle.main.executableURL?.resolvingSymlinksInPath().path
+    #endif
+  }
+
+  private static func folder(of path: String) -> String {
+    path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
+  }
+}

@@ -1,0 +1,61 @@
+import Findings
+import YAML
+
+/// What one file says: a list of `rules` with the facts of their product, or a single signature.
+package struct RuleFile: Sendable {
+  package let file: PatternFile
+  /// The id under which it replaces a file of an earlier folder.
+  let id: String
+  package private(set) var rules: [Rule] = []
+  private(set) var product: ProductFacts?
+  /// The class whose general rules it holds, with the headline for them.
+  private(set) var classTitle: (failureClass: FailureClass, title: String)?
+  package private(set) var problems: [PatternProblem] = []
+
+  private static let keys = ["product", "images", "data", "source", "class", "title", "rules"]
+
+  package init(_ file: PatternFile) {
+    self.file = file
+    let isWording = file.id.hasPrefix("wording/")
+    id = isWording ? "general/" + file.id.dropFirst("wording/".count) : file.id
+    let root: YAMLNode
+    do {
+      root = try file.root()
+    } catch {
+      problems = [error]
+      return
+    }
+    var reader = RuleReader(file)
+    if !root.isMapping {
+      reader.report(root.line, "expected keys and values, such as match, meaning and fix")
+    } else if root["rules"] != nil || isWording || id.hasPrefix("products/") && root["match"] == nil
+    {
+      readList(root, &reader, isWording: isWording)
+    } else {
+      reader.read(root, id: file.id)
+    }
+    (rules, problems) = (reader.rules, reader.problems)
+  }
+
+  private mutating func readList(_ root: YAMLNode, _ reader: inout RuleReader, isWording: Bool) {
+    reader.checkKeys(root, Self.keys, of: "a file of rules", tolerating: RuleReader.formerKeys)
+    if let name = root["product"].flatMap({ reader.text($0, "product") }) {
+      reader.product = name
+      let data = (root["data"]?.items ?? []).compactMap { node in
+        node["path"]?.text.map { ProductFacts.DataFolder(path: $0, owner: node["uid"]?.text) }
+      }
+      let images = (root["images"]?.items ?? []).compactMap { $0.text?.lowercased() }
+      product = ProductFacts(name: name, images: images, data: data)
+    } else if id.hasPrefix("products/") || root["images"] != nil {
+      return reader.report(root.line, "product is missing")
+    }
+    if let known = root["class"]?.text.flatMap(FailureClass.init), let title = root["title"]?.text {
+      classTitle = (known, title)
+    }
+    if let list = root["rules"] {
+      if list.items.isEmpty { reader.report(list.line, "rules: a list of rules") }
+      for node in list.items { reader.read(node, id: node["id"]?.text) }
+    }
+    if isWording { reader.readFormerWording(root) } else { reader.readFormerProduct(root) }
+  }
+}

@@ -1,0 +1,70 @@
+import Findings
+import YAML
+
+/// Reads the product and wording files that users wrote before there were `rules`.
+extension RuleReader {
+  /// Keys of those files; `ports` and the keys after it never had an effect.
+  static let formerKeys = [
+    "ready", "refuses", "harmless", "says", "words", "ports", "needs", "upgrade", "notes",
+    "own-build",
+  ]
+
+  /// Reads `refuses`, `harmless` and `ready`.
+  mutating func readFormerProduct(_ root: YAMLNode) {
+    for node in root["refuses"]?.items ?? [] {
+      let keys = ["says", "class", "object", "means", "fix", "versions", "source"]
+      checkKeys(node, keys, of: "an entry of refuses", tolerating: ["where"])
+      var rule = formerRule(.failure, node["says"], at: node)
+      rule.failureClass = failureClass(node["class"] ?? node)
+      (rule.object, rule.meaning) = (node["object"]?.text, node["means"]?.text)
+      (rule.fix, rule.source) = (node["fix"]?.text, node["source"]?.text ?? "")
+      rule.versions = node["versions"]?.text.flatMap { VersionRange($0) }
+      if rule.failureClass != nil { add(rule) }
+    }
+    for node in root["harmless"]?.items ?? [] {
+      add(formerRule(.noise, node["says"] ?? node, at: node))
+    }
+    if let node = root["ready"] { add(formerRule(.ready, node, at: node)) }
+  }
+
+  /// Reads `says` and `words`, whose roles depend on `class`.
+  mutating func readFormerWording(_ root: YAMLNode) {
+    let name = root["class"]?.text ?? ""
+    let special: [String: (says: Rule.Role, words: Rule.Role)] = [
+      "harmless": (.noise, .noise), "ready": (.ready, .ready), "aside": (.pointer, .summary),
+      "given-up": (.givenUp, .givenUp), "side-port": (.sidePort, .sidePort),
+    ]
+    let known = special[name] == nil ? failureClass(root["class"] ?? root) : nil
+    guard let roles = special[name] ?? known.map({ _ in (.failure, .hint) }) else { return }
+    for (key, role) in [("says", roles.says), ("words", roles.words)] {
+      guard let node = root[key], !node.items.isEmpty || node.text != nil && !node.isNull else {
+        continue
+      }
+      var rule = formerRule(role, node, at: node, isLiteral: key == "words")
+      rule.failureClass = known
+      add(rule)
+    }
+  }
+
+  private mutating func formerRule(
+    _ role: Rule.Role, _ says: YAMLNode?, at node: YAMLNode, isLiteral: Bool = false
+  ) -> Rule {
+    var rule = newRule(role, at: node.line)
+    for (text, line) in strings(says ?? node, "says") {
+      let escaped = isLiteral ? text.replacing("{", with: "{{").replacing("}", with: "}}") : text
+      addTemplate(Self.template(ofWording: escaped), at: line, to: &rule)
+    }
+    return rule
+  }
+
+  /// A wording had no anchors and no kinds, and any names, also twice or side by side.
+  private static func template(ofWording text: String) -> String {
+    var names: Set<Substring> = []
+    let body = text.replacing(#/\{\{|\}\}|(?:\{([^{}]*)\})+/#) { match in
+      guard let name = match.output.1 else { return String(match.output.0) }
+      let isName = name.wholeMatch(of: #/[A-Za-z][A-Za-z0-9_-]*/#) != nil
+      return isName && names.insert(name).inserted ? "{\(name)}" : "{}"
+    }
+    return (text.hasPrefix("^") ? "^" : "") + body + (text.hasSuffix("$") ? "$" : "")
+  }
+}

@@ -1,0 +1,343 @@
+import Findings
+import LogStream
+import Matching
+import YAML
+
+/// Turns the YAML of a file's rules into values, and collects everything that is wrong.
+struct RuleReader {
+  private enum Key: String, CaseIterable {
+    case match, `class`, object, meaning, fix, versions, source, examples
+    case role
+    case anyProgram = "any-program"
+    case id, title, severity, `in`, `where`, unless, captures, product, services, identifies, ends
+    case about, rate, sequence, proves, also
+    case provesNot = "proves-not"
+  }
+
+  private let file: PatternFile
+  /// The product of the file; empty where it has none.
+  var product = ""
+  private(set) var rules: [Rule] = []
+  private(set) var problems: [PatternProblem] = []
+
+  /// A shorter literal of a signature is found in too many lines.
+  private static let minLiteralLength = 4
+  private static let maxTitleLength = 120
+  private static let maxRate = 10_000
+
+  init(_ file: PatternFile) {
+    self.file = file
+  }
+
+  /// Reads a rule; with an id it is a signature.
+  mutating func read(_ node: YAMLNode, id: String?) {
+    guard node.isMapping else { return report(node.line, "a rule has keys, such as match") }
+    var rule = newRule(id == nil ? .failure : .signature, at: node.line)
+    if let id { (rule.id, rule.product) = (id, String(id.prefix { $0 != "/" })) }
+    var seen: [Key] = []
+    for entry in node.entries {
+      let name = entry.key.text ?? "?"
+      guard let key = Key(rawValue: name) else {
+        reportUnknown(entry.key, Key.allCases.map(\.rawValue), of: "a rule")
+        continue
+      }
+      if seen.contains(key) { report(entry.key.line, "the key \"\(name)\" stands twice") }
+      seen.append(key)
+      if readCommon(key, entry.value, into: &rule) { continue }
+      if id == nil {
+        readRole(key, entry.value, into: &rule)
+      } else {
+        readSignature(key, entry.value, into: &rule)
+      }
+    }
+    if !seen.contains(.match) { report(node.line, "match is missing") }
+    if id == nil ? completeRole(&rule) : completeSignature(&rule, node, seen) { add(rule) }
+  }
+
+  func newRule(_ role: Rule.Role, at line: Int) -> Rule {
+    Rule(
+      id: "\(file.id):\(line)", role: role, file: file.path, line: line, product: product,
+      isGeneral: product.isEmpty)
+  }
+
+  mutating func add(_ rule: Rule) {
+    if !rule.match.isEmpty { rules.append(rule) }
+  }
+
+  // MARK: Keys of all rules
+
+  /// Returns whether the key is one that every rule may have.
+  private mutating func readCommon(_ key: Key, _ node: YAMLNode, into rule: inout Rule) -> Bool {
+    switch key {
+    case .match: readMatch(node, into: &rule)
+    case .class: rule.failureClass = failureClass(node)
+    case .meaning: rule.meaning = sentence(node, "meaning", "what went wrong")
+    case .fix: rule.fix = sentence(node, "fix", "what to do")
+    case .source: rule.source = text(node, "source") ?? ""
+    case .versions:
+      rule.versions = text(node, "versions").flatMap { VersionRange($0) }
+      if rule.versions == nil {
+        report(node.line, "versions: write relations as in \">=1.25.0 <1.31.17, 1.33\"")
+      }
+    case .examples:
+      checkKeys(node, ["match", "no-match"], of: "examples")
+      rule.matchExamples = examples(node["match"], "match")
+      rule.noMatchExamples = examples(node["no-match"], "no-match")
+    default: return false
+    }
+    return true
+  }
+
+  /// An item of a signature's `match` may be a rule itself, whose templates then count for both.
+  private mutating func readMatch(_ node: YAMLNode, into rule: inout Rule) {
+    for item in node.items.isEmpty ? [node] : node.items {
+      var templates = item
+      if rule.role == .signature, let inner = item["match"] {
+        read(item, id: nil)
+        templates = inner
+      }
+      for (text, line) in strings(templates, "match") { addTemplate(text, at: line, to: &rule) }
+    }
+  }
+
+  mutating func addTemplate(_ text: String, at line: Int, to rule: inout Rule) {
+    let isLoose = rule.role != .signature
+    let minLiteral = isLoose ? 1 : Self.minLiteralLength
+    guard let template = template(text, "match", line, minLiteral, isLoose: isLoose) else { return }
+    rule.match.append(template)
+    rule.matchLines.append(line)
+  }
+
+  private mutating func examples(_ node: YAMLNode?, _ key: String) -> [Rule.Example] {
+    node.map { strings($0, key).map(Rule.Example.init) } ?? []
+  }
+
+  // MARK: Rules with a role
+
+  private mutating func readRole(_ key: Key, _ node: YAMLNode, into rule: inout Rule) {
+    switch key {
+    case .object: rule.object = text(node, "object")
+    case .anyProgram: rule.isGeneral = flag(node, key.rawValue) || product.isEmpty
+    case .role:
+      let roles = Rule.Role.allCases.filter { $0 != .signature }
+      rule.role = word(node, "role", of: roles) ?? .failure
+    default: report(node.line, "\(key.rawValue): only a rule with an id has it")
+    }
+  }
+
+  private mutating func completeRole(_ rule: inout Rule) -> Bool {
+    guard rule.role == .failure || rule.role == .hint else { return true }
+    if rule.failureClass == nil {
+      report(rule.line, "class is missing; a rule with an id needs none")
+    } else if product.isEmpty, rule.meaning != nil || rule.fix != nil {
+      report(rule.line, "meaning and fix need an id, or a product at the top of the file")
+    }
+    if rule.isGeneral, rule.meaning == nil { rule.product = "" }
+    return rule.failureClass != nil
+  }
+
+  // MARK: Signatures
+
+  private mutating func readSignature(_ key: Key, _ node: YAMLNode, into rule: inout Rule) {
+    let name = key.rawValue
+    switch key {
+    case .id: if node.text != rule.id { report(node.line, "id: a file of one rule has its path") }
+    case .title: rule.title = title(node)
+    case .severity:
+      rule.severity = word(node, name, of: [.error, .warning, .info, .neutral]) ?? .warning
+    case .in: rule.scope = word(node, name, of: Rule.Scope.allCases) ?? .message
+    case .where: readConditions(node, into: &rule)
+    case .unless: rule.unless = templates(node, name, minLiteral: Self.minLiteralLength)
+    case .captures: rule.captures = Set(list(node, name))
+    case .product: rule.product = text(node, name) ?? rule.product
+    case .services: rule.services = list(node, name).map { $0.lowercased() }
+    case .identifies: rule.identifies = flag(node, name)
+    case .ends: rule.ends = list(node, name)
+    case .about: rule.about = templates(node, name)
+    case .rate: rule.rate = rate(node)
+    case .sequence: rule.sequence = sequence(node)
+    case .proves: rule.proves = text(node, name) ?? ""
+    case .provesNot: rule.provesNot = text(node, name) ?? ""
+    case .also: rule.also = list(node, name)
+    default: report(node.line, "\(name): a rule with an id has none; it has a severity")
+    }
+  }
+
+  /// Checks the keys against each other; returns whether the signature can be used.
+  private mutating func completeSignature(_ rule: inout Rule, _ node: YAMLNode, _ seen: [Key])
+    -> Bool
+  {
+    func line(_ key: String) -> Int { node[key]?.line ?? node.line }
+    if let captures = rule.captures {
+      let names = (rule.match + rule.fields.flatMap(\.alternatives)).flatMap(\.names)
+      for name in captures.subtracting(names) {
+        report(line("captures"), "captures: no placeholder \"\(name)\" in match or where")
+      }
+    }
+    if rule.about.contains(where: \.keepsNothing) {
+      report(line("about"), "about: needs a placeholder with a name")
+    }
+    if [!rule.about.isEmpty, rule.rate != nil, rule.sequence != nil].count(where: \.self) > 1 {
+      report(node.line, "only one of about, rate and sequence")
+    }
+    if seen.contains(.meaning) || seen.contains(.fix) {
+      if !seen.contains(.meaning) { report(node.line, "meaning is missing") }
+      if rule.title.isEmpty { rule.title = rule.meaning ?? "" }
+      return rule.meaning != nil
+    }
+    // Without a meaning it is evidence for causes, and must say what it is and where it is from.
+    for key in [Key.title, .severity, .source, .examples] where !seen.contains(key) {
+      report(node.line, "\(key) is missing")
+    }
+    if seen.contains(.examples), rule.matchExamples.isEmpty || rule.noMatchExamples.isEmpty {
+      let key = rule.matchExamples.isEmpty ? "match" : "no-match"
+      report(line("examples"), "examples: at least one line under \(key)")
+    }
+    return !rule.title.isEmpty && seen.contains(.severity)
+  }
+
+  private mutating func title(_ node: YAMLNode) -> String {
+    let title = text(node, "title") ?? ""
+    if title.isEmpty || title.contains("\n") { report(node.line, "title: one line") }
+    if title.hasSuffix(".") { report(node.line, "title: no full stop at the end") }
+    if title.count > Self.maxTitleLength {
+      report(node.line, "title: more than \(Self.maxTitleLength) characters")
+    }
+    return title
+  }
+
+  private mutating func readConditions(_ node: YAMLNode, into rule: inout Rule) {
+    guard node.isMapping else { return report(node.line, "where: field names with templates") }
+    for entry in node.entries {
+      guard let field = entry.key.text else { continue }
+      if field == "level" {
+        let items = entry.value.items.isEmpty ? [entry.value] : entry.value.items
+        rule.levels = Set(items.compactMap { word($0, field, of: Level.allCases) })
+      } else {
+        let alternatives = templates(entry.value, field)
+        rule.fields.append(Rule.FieldCondition(field: field, alternatives: alternatives))
+      }
+    }
+  }
+
+  private mutating func rate(_ node: YAMLNode) -> Rule.Rate? {
+    checkKeys(node, ["count", "within"], of: "rate")
+    guard let count = node["count"]?.text.flatMap({ Int($0) }), (2...Self.maxRate).contains(count)
+    else {
+      report(node.line, "rate: count is a number from 2 to \(Self.maxRate)")
+      return nil
+    }
+    return window(node).map { Rule.Rate(count: count, within: $0) }
+  }
+
+  private mutating func sequence(_ node: YAMLNode) -> Rule.Sequence? {
+    checkKeys(node, ["then", "without", "within"], of: "sequence")
+    let isWanted = node["then"] != nil
+    guard let lines = node["then"] ?? node["without"], isWanted == (node["without"] == nil) else {
+      report(node.line, "sequence: either then or without")
+      return nil
+    }
+    let templates = templates(
+      lines, isWanted ? "then" : "without", minLiteral: Self.minLiteralLength)
+    guard !templates.isEmpty, let within = window(node) else { return nil }
+    return Rule.Sequence(templates: templates, isWanted: isWanted, within: within)
+  }
+
+  private mutating func window(_ node: YAMLNode) -> Int64? {
+    let nanoseconds = node["within"]?.text.flatMap(WrittenSpan.nanoseconds)
+    if nanoseconds == nil { report(node.line, "within: a time such as 30s, 5m or 500ms") }
+    return nanoseconds
+  }
+
+  // MARK: Values
+
+  private mutating func templates(_ node: YAMLNode, _ key: String, minLiteral: Int = 0)
+    -> [Template]
+  {
+    strings(node, key).compactMap { template($0.text, key, $0.line, minLiteral) }
+  }
+
+  private mutating func template(
+    _ text: String, _ key: String, _ line: Int, _ minLiteral: Int, isLoose: Bool = false
+  ) -> Template? {
+    do {
+      let template = try Template(text, isLoose: isLoose)
+      if template.longestLiteral.count >= minLiteral { return template }
+      report(line, "\(key): needs literal text of at least \(minLiteral) bytes")
+    } catch {
+      report(line, "\(key): \(error)")
+    }
+    return nil
+  }
+
+  mutating func failureClass(_ node: YAMLNode) -> FailureClass? {
+    word(node, "class", of: FailureClass.allCases)
+  }
+
+  private mutating func word<Word: RawRepresentable<String> & Equatable>(
+    _ node: YAMLNode, _ key: String, of words: @autoclosure () -> [Word]
+  ) -> Word? {
+    if let word = node.text.flatMap(Word.init), words().contains(word) { return word }
+    let names = words().map(\.rawValue).joined(separator: ", ")
+    report(node.line, "\(key): \"\(node.text ?? "")\" is none of \(names)")
+    return nil
+  }
+
+  private mutating func sentence(_ node: YAMLNode, _ key: String, _ what: String) -> String? {
+    if !node.isNull, node.text != "" { return text(node, key) }
+    report(node.line, "\(key): say in one sentence \(what)")
+    return nil
+  }
+
+  /// The text of a scalar, without the line break that a YAML block ends with.
+  mutating func text(_ node: YAMLNode, _ key: String) -> String? {
+    guard var text = node.text else {
+      report(node.line, "\(key): a text; quote it when it begins with { or [, or holds : or #")
+      return nil
+    }
+    while text.last?.isWhitespace == true { text.removeLast() }
+    return text
+  }
+
+  private mutating func flag(_ node: YAMLNode, _ key: String) -> Bool {
+    if node.text != "true", node.text != "false" { report(node.line, "\(key): true or false") }
+    return node.text == "true"
+  }
+
+  private mutating func list(_ node: YAMLNode, _ key: String) -> [String] {
+    strings(node, key).map { $0.text }
+  }
+
+  /// The texts of a scalar or of a list of scalars, each with its line.
+  mutating func strings(_ node: YAMLNode, _ key: String) -> [(text: String, line: Int)] {
+    if let text = node.text, !node.isNull { return [(text, node.line)] }
+    if node.items.isEmpty {
+      report(node.line, "\(key): a text or a list of texts; quote a text that holds : or #")
+    }
+    return node.items.compactMap { item in
+      if let text = item.text, !text.isEmpty { return (text, item.line) }
+      report(item.line, "\(key): a text; quote it when it holds : or #")
+      return nil
+    }
+  }
+
+  // MARK: Problems
+
+  mutating func checkKeys(
+    _ node: YAMLNode, _ known: [String], of what: String, tolerating others: [String] = []
+  ) {
+    for entry in node.entries {
+      let key = entry.key.text ?? "?"
+      if !known.contains(key), !others.contains(key) { reportUnknown(entry.key, known, of: what) }
+    }
+  }
+
+  private mutating func reportUnknown(_ key: YAMLNode, _ known: [String], of what: String) {
+    let names = known.sorted().joined(separator: ", ")
+    report(key.line, "unknown key \"\(key.text ?? "?")\"; \(what) has \(names)")
+  }
+
+  mutating func report(_ line: Int, _ message: String) {
+    problems.append(file.problem(line, message))
+  }
+}

@@ -1,0 +1,78 @@
+package import Findings
+import YAML
+
+/// All rules, products and cause files of some folders; later folders win.
+package struct RuleLibrary: Sendable {
+  /// The rules with an id, sorted by it.
+  package let signatures: [Rule]
+  /// The rules with any other role.
+  package let messages: MessageIndex
+  package let products: [ProductFacts]
+  /// The headline for a failure of each class.
+  package let classTitles: [FailureClass: String]
+  /// The files of the causes, which the Diagnosis module reads, sorted by id.
+  package let causeFiles: [PatternFile]
+  /// All that is wrong with the files of rules; a rule with a problem may still be in use.
+  package let problems: [PatternProblem]
+  /// What a later folder replaced, as `later path replaces earlier path`.
+  package let replacements: [String]
+  /// The ids of the findings and causes that a project's own folder has a part in.
+  package let projectIDs: Set<String>
+  private let indexOfID: [String: Int]
+  private let lazyDigest: Lazy<String>
+
+  /// The library without any rule.
+  package static let empty = RuleLibrary([])
+
+  package init(_ folders: [PatternFolder]) {
+    var layers = RuleLayers()
+    for folder in folders { layers.add(folder) }
+    let files = layers.files.sorted { $0.key < $1.key }.map(\.value)
+    signatures = layers.signatures.sorted { $0.key < $1.key }.map(\.value)
+    indexOfID = Dictionary(zip(signatures.map(\.id), 0...)) { $1 }
+    messages = MessageIndex(
+      layers.inherited + files.flatMap { $0.rules.filter { $0.role != .signature } })
+    products = files.compactMap(\.product)
+    classTitles = Dictionary(files.compactMap(\.classTitle)) { $1 }
+    causeFiles = layers.causes.sorted { $0.key < $1.key }.map(\.value)
+    problems = (layers.problems + files.flatMap(\.problems)).sorted()
+    (replacements, projectIDs) = (layers.replacements, layers.projectIDs)
+    lazyDigest = Lazy { [causeFiles] in
+      ContentHash((files.map(\.file) + causeFiles).map { ContentHash($0) }).digits
+    }
+  }
+
+  /// 16 hexadecimal digits that change when any file's id or content does.
+  package var digest: String { lazyDigest.value }
+
+  /// All rules, the signatures first.
+  package var rules: [Rule] { signatures + messages.rules }
+
+  package func signature(_ id: String) -> Rule? { indexOfID[id].map { signatures[$0] } }
+
+  /// What each line shows to be over: signature id → ids, and prefixes as `prefix/*`, of findings.
+  package var endings: [String: [String]] {
+    Dictionary(signatures.filter { !$0.ends.isEmpty }.map { ($0.id, $0.ends) }, uniquingKeysWith: +)
+  }
+
+  /// The products that an image belongs to.
+  package func products(ofImage image: String) -> [ProductFacts] {
+    let name = ProductFacts.withoutTag(image)
+    return products.filter { $0.has(image: name) }
+  }
+
+  /// Whether a product's rule is for the version that a service with these images may run.
+  package func isForVersion(_ rule: Rule, of images: [String]) -> Bool {
+    guard let range = rule.versions else { return true }
+    let product = products.first { $0.name == rule.product && !$0.images.isEmpty }
+    return product?.mayRun(range, in: images) ?? true
+  }
+
+  /// The names of the products that a service runs, by its images and the words of its name.
+  package func productNames(ofService service: String, images: [String]) -> Set<String> {
+    let name = service.lowercased()
+    let words = Set(name.split { !$0.isLetter && !$0.isNumber }.map(String.init) + [name])
+    let named = products.filter { words.contains($0.name) }
+    return Set((named + images.flatMap(products(ofImage:))).map(\.name))
+  }
+}

@@ -1,0 +1,91 @@
+import Diagnosis
+import Analysis
+import ReportModel
+import TestSupport
+import Testing
+
+@testable import TriageCLI
+
+/// From a line of a log to a report that explains it, through `.logtriage`.
+@Suite struct TeachingTests {
+  private let folder: TemporaryFolder
+
+  init() throws {
+    folder = try TemporaryFolder()
+    try folder.write("compose.yaml", "services:\n  ledger: {image: acme/ledger}\n")
+    try folder.write(
+      "logs/ledger.log",
+      """
+      2026-01-02T03:04:01Z INFO starting
+      2026-01-02T03:04:02Z ERROR E4012 epoch 7 is behind: open /tariffs: permission denied
+
+      """)
+  }
+
+  private static func run(_ arguments: String...) -> CommandLineProgram.Outcome {
+    CommandLineProgram.dispatch(
+      arguments, terminal: Terminal(environment: [:], outputIsTerminal: false))
+  }
+
+  private var draft: String {
+    Self.run("patterns", "new", "\(folder.path)/logs/ledger.log:2").output
+  }
+
+  private func teach() throws {
+    let fix = "'Import the tariffs: `docker compose -f {compose-file} exec {service} import {int}`'"
+    try folder.write(
+      ".logtriage/behind.yaml",
+      draft.replacing("\nmeaning:", with: "\nmeaning: Epoch {int} lacks its tariffs.")
+        .replacing("\nfix:", with: "\nfix: " + fix))
+  }
+
+  @Test func theReportHasMeaningAndFixAndNamesTheFolder() throws {
+    #expect(!Self.run(folder.path).output.contains("lacks its tariffs"))
+    try teach()
+    let report = Self.run(folder.path).output
+    #expect(report.prefix { $0 != "\n" }.contains("Epoch 7 lacks its tariffs"), "\(report)")
+    #expect(report.contains("exec ledger import 7") && report.contains(".logtriage"), "\(report)")
+  }
+
+  @Test func aDraftFailsTheCheckUntilItIsFilledIn() throws {
+    try folder.write(".logtriage/behind.yaml", draft)
+    #expect(Self.run("patterns", "check", folder.path + "/.logtriage").status == 1)
+    try teach()
+    #expect(Self.run("patterns", "check", folder.path + "/.logtriage").status == 0)
+  }
+
+  @Test func theScriptOfFixOnlyShowsItsCommands() throws {
+    try teach()
+    let lines = Self.run("fix", folder.path).output.split(separator: "\n")
+    #expect(lines.filter { $0.contains("import 7") }.map(\.first) == ["#"])
+  }
+
+  @Test(arguments: [("own", true), (".logtriage", false)])
+  func onlyATrustedCauseIsAutomatic(name: String, isAutomatic: Bool) throws {
+    let other = try TemporaryFolder()
+    let rules = isAutomatic ? other : folder
+    try rules.write("\(name)/behind.yaml", "match: E4012 epoch\nmeaning: Behind")
+    try rules.write(
+      "\(name)/causes/behind.yaml",
+      """
+      title: Behind
+      prior: frequent
+      evidence: [{finding: behind, strength: always, decisive: true}]
+      remedy: {title: Restart, steps: [{do: Restart it, command: '{restart}'}]}
+      """)
+    let knowledge = try TriageKnowledge(
+      [:], adding: isAutomatic ? ["\(other.path)/own"] : [], inputs: [folder.path])
+    let terminal = Terminal(environment: [:], outputIsTerminal: false)
+    let report = try knowledge.analyze([folder.path], terminal: terminal).get().outcome.report
+    #expect(report.assessment.remedies.first { $0.cause == "behind" }?.isAutomatic == isAutomatic)
+  }
+
+  @Test(arguments: [
+    ("E4012 of 12 ORA-00942", "E4012 of {int:int} ORA-00942"),
+    ("SQLSTATE 28P01 errno=13 in 3.5 s", "SQLSTATE 28P01 errno=13 in {float:float} s"),
+    ("status 503 from 10.0.0.7 {a}", "status 503 from {ip:ip} {{a}}"),
+  ])
+  func aDraftKeepsErrorCodes(line: String, template: String) {
+    #expect(DraftTemplate.text(of: line) == template)
+  }
+}
