@@ -18,10 +18,10 @@ let alone: [LinkerSetting] = [
   .unsafeFlags(["-static-stdlib"], .when(platforms: [.linux], configuration: .release))
 ]
 
-func module(_ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [])
-  -> Target
-{
-  .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
+func module(
+  _ name: String, _ dependencies: [Target.Dependency] = [], resources: [Resource]? = nil
+) -> Target {
+  .target(name: name, dependencies: dependencies, resources: resources, swiftSettings: strict)
 }
 
 func tests(
@@ -35,25 +35,28 @@ func tests(
 // Arrows point downwards only; `.ci/run` checks that no file imports what is not declared here.
 let package = Package(
   name: "logtriage",
+  platforms: [.macOS(.v15)],
   products: [
     .executable(name: "logtriage", targets: ["logtriage"]),
     .library(name: "TriageKit", targets: ["TriageKit"]),
   ],
   targets: [
+    module("Platform"),
+    module("Basics"),
     module("Redaction"),
-    module("Findings", ["Redaction"]),
-    module("LogStream"),
-    module("LogImport", ["LogStream"]),
-    module("EvidenceFiles", ["LogImport", "LogStream"]),
-    module("YAML"),
+    module("Findings", ["Basics", "Redaction"]),
+    module("LogStream", ["Basics", "Platform"]),
+    module("LogImport", ["Basics", "LogStream"]),
+    module("EvidenceFiles", ["LogImport", "LogStream", "Platform"]),
+    module("YAML", ["JSON"]),
     module("JSON"),
-    module("Matching", ["LogStream"]),
+    module("Matching", ["LogStream", "Platform"]),
     module("Health", ["Findings"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.
     .executableTarget(
-      name: "pattern-pack", dependencies: ["YAML"], path: "Sources/PatternPack",
+      name: "pattern-pack", dependencies: ["Platform", "YAML"], path: "Sources/PatternPack",
       swiftSettings: strict, linkerSettings: alone),
     .plugin(
       name: "PatternPackPlugin", capability: .buildTool(), dependencies: ["pattern-pack"],
@@ -64,31 +67,34 @@ let package = Package(
       exclude: ["Patterns"], swiftSettings: strict,
       plugins: ["PatternPackPlugin"]),
 
-    module("Rules", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "YAML"]),
-    module("Failures", ["Findings", "Health", "Matching", "Redaction", "Rules", "YAML"]),
+    module("Rules", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Platform", "YAML"]),
     module(
-      "Signatures", ["Failures", "Findings", "LogStream", "Matching", "Redaction", "Rules", "YAML"]),
+      "Failures",
+      ["Basics", "Findings", "Health", "Matching", "Platform", "Redaction", "Rules", "YAML"]),
+    module(
+      "Signatures",
+      ["Basics", "Failures", "Findings", "LogStream", "Matching", "Redaction", "Rules", "YAML"]),
     module("Templates", ["Findings", "LogStream", "Redaction"]),
-    module("ComposeFile", ["Findings", "Redaction", "YAML"]),
+    module("ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
     module("ComposePatch", ["ComposeFile", "Findings", "YAML"]),
-    module("ComposeChecks", ["ComposeFile", "Findings"]),
-    module("Weaviate", ["Findings", "JSON"]),
-    module("WeaviateAdmin", ["JSON", "Weaviate"]),
-    module("Docker", ["Findings", "Health", "JSON"]),
+    module("ComposeChecks", ["Basics", "ComposeFile", "Findings"]),
+    module("Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
+    module("WeaviateAdmin", ["Basics", "JSON", "Platform", "Weaviate"]),
+    module("Docker", ["Basics", "Findings", "Health", "JSON"]),
 
-    module("Live", ["Docker", "EvidenceFiles", "Findings"]),
+    module("Live", ["Basics", "Docker", "Findings", "Platform"]),
 
-    module("Diagnosis", ["Findings", "Health", "YAML"]),
+    module("Diagnosis", ["Basics", "Findings", "Health", "Platform", "YAML"]),
     module("Remedies", ["ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings"]),
     module("ReportModel", ["Diagnosis", "Findings", "Redaction"]),
     module(
-      "Rendering", ["Diagnosis", "Findings", "Redaction", "ReportModel"],
-      exclude: ["Schema/report.schema.json"]),
+      "Rendering", ["Basics", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
+      resources: [.embedInCode("Schema/report.schema.json")]),
     module(
       "Analysis",
       [
         "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
-        "Findings", "Health", "JSON", "LogImport", "LogStream", "Redaction", "Remedies",
+        "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
         "Rendering", "ReportModel", "Rules", "Signatures", "Templates", "Weaviate", "YAML",
       ]),
     module(
@@ -100,20 +106,24 @@ let package = Package(
     module(
       "Monitoring",
       [
-        "Analysis", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles",
-        "Failures", "Findings", "Health", "Live", "LogImport", "LogStream", "Redaction", "Remedies",
-        "Rendering", "ReportModel", "Signatures", "Weaviate", "WeaviateTriage",
+        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
+        "EvidenceFiles", "Failures", "Findings", "Health", "Live", "LogImport", "LogStream",
+        "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Signatures", "Weaviate",
+        "WeaviateTriage",
       ]),
     module(
       "TriageKit",
-      ["Analysis", "Diagnosis", "Findings", "Rendering", "ReportModel", "Rules", "WeaviateTriage"]),
+      [
+        "Analysis", "Diagnosis", "Findings", "Platform", "Rendering", "ReportModel", "Rules",
+        "WeaviateTriage",
+      ]),
     module(
       "TriageCLI",
       [
         "Analysis", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
-        "EvidenceFiles", "Failures", "Findings", "Live", "LogStream", "Matching", "Monitoring",
-        "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "Signatures", "Templates",
-        "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",
+        "EvidenceFiles", "Failures", "Findings", "JSON", "Live", "LogStream", "Matching",
+        "Monitoring", "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules",
+        "Signatures", "Templates", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
@@ -121,6 +131,8 @@ let package = Package(
     .target(
       name: "TestSupport", dependencies: [], path: "Tests/TestSupport", swiftSettings: checked),
     tests("TriageKitTests", ["TriageKit"]),
+    tests("PlatformTests", ["Platform"]),
+    tests("BasicsTests", ["Basics"]),
     tests("FindingsTests", ["Findings"]),
     tests("LogStreamTests", ["EvidenceFiles", "LogImport", "LogStream"]),
     tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
@@ -147,14 +159,14 @@ let package = Package(
         "WeaviateTriage",
       ]),
     tests(
-      "ReportTests", ["Diagnosis", "Findings", "Redaction", "Rendering", "ReportModel"],
+      "ReportTests", ["Diagnosis", "Findings", "JSON", "Redaction", "Rendering", "ReportModel"],
       exclude: ["Goldens", "Secrets"]),
     tests(
       "TriageCLITests",
       [
         "Analysis", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings",
-        "Live", "LogStream", "Monitoring", "Redaction", "Rendering", "ReportModel", "Rules",
-        "Signatures", "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
+        "Live", "LogStream", "Monitoring", "Platform", "Redaction", "Rendering", "ReportModel",
+        "Rules", "Signatures", "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

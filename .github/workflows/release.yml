@@ -1,4 +1,4 @@
-# On a tag: packages for both architectures, tried once, with their checksums, as a release.
+# On a tag: Linux packages for both architectures and a macOS archive, tried once, with their checksums, as a release.
 name: release
 on:
   push:
@@ -27,8 +27,28 @@ jobs:
         with:
           name: ${{ matrix.runner }}
           path: packages/*
+  macos:
+    runs-on: macos-26
+    steps:
+      - uses: actions/checkout@v4
+      - name: The newest Xcode, for Swift 6.3
+        run: |
+          sudo xcode-select --switch "$(printf '%s\n' /Applications/Xcode_*.app | sort -V | tail -1)"
+          swift --version
+      - run: .ci/package packages
+      - name: The main job, with the unpacked archive
+        run: |
+          tar -xzf packages/*.tar.gz -C "$RUNNER_TEMP" --strip-components 1
+          status=0; "$RUNNER_TEMP/bin/logtriage" samples/quorum-lost --brief || status=$?
+          test "$status" = 1
+      - uses: actions/upload-artifact@v4
+        with:
+          name: macos
+          path: packages/*
   release:
-    needs: package
+    needs: [package, macos]
+    # A failure on macOS does not hold back the Linux packages.
+    if: ${{ !cancelled() && needs.package.result == 'success' }}
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/download-artifact@v4

@@ -1,5 +1,6 @@
-import JSON
+import Basics
 package import Findings
+import JSON
 
 /// One event of the engine about a container or a network.
 ///
@@ -195,16 +196,5 @@ package struct ContainerEvent: Equatable, Sendable {
     image = attributes["image"] ?? ""
     exitCode = attributes["exitCode"].flatMap(Int.init)
     signal = attributes["signal"].flatMap(Int.init)
-  }
-}
-
-extension StringProtocol {
-  /// The text without blanks and line ends at both sides.
-  var trimmingBlanks: String {
-    let isBlank: (Character) -> Bool = { $0 == " " || $0 == "\t" || $0.isNewline }
-    guard let first = firstIndex(where: { !isBlank($0) }),
-      let last = lastIndex(where: { !isBlank($0) })
-    else { return "" }
-    return String(self[first...last])
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// Something that `docker compose up` (v1 or v2) or the engine said about a service.
 package struct EngineMessage: Equatable, Sendable {
   /// What was said.

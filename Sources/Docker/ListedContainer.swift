@@ -1,3 +1,4 @@
+import Basics
 import JSON
 
 /// One line of `docker ps -a` or `docker compose ps -a`, as table or as JSON.

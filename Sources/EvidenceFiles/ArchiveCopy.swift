@@ -1,12 +1,5 @@
 import LogStream
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// Unpacks a packed tar archive once into a temporary file.
 ///
@@ -26,7 +19,7 @@ enum ArchiveCopy {
   ) -> UnnamedFile? {
     guard members.count(where: { $0.head.count < $0.size }) > maxMembersWithoutCopy,
       let size = members.last.map({ $0.offset + $0.size }), size <= room(in: folder),
-      hasSpareDescriptor, let source = try? archive.open(path: folder)
+      FileDescriptor.hasUnused(below: maxDescriptor), let source = try? archive.open(path: folder)
     else { return nil }
     var missing = size
     return try? UnnamedFile(in: folder) {
@@ -37,15 +30,8 @@ enum ArchiveCopy {
     }
   }
 
-  private static var hasSpareDescriptor: Bool {
-    (0..<maxDescriptor).contains { fcntl($0, F_GETFD) < 0 }
-  }
-
   private static func room(in folder: String) -> Int {
-    var status = statvfs()
-    guard statvfs(folder, &status) == 0 else { return 0 }
-    let (free, overflow) = Int(clamping: status.f_bavail)
-      .multipliedReportingOverflow(by: Int(clamping: status.f_frsize))
-    return overflow ? .max : min(free / 2, free - minFreeBytes)
+    let free = Int(clamping: FileSystem.space(at: folder)?.freeBytes ?? 0)
+    return min(free / 2, free - minFreeBytes)
   }
 }

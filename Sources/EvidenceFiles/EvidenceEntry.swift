@@ -1,5 +1,6 @@
 package import LogImport
 import LogStream
+import Platform
 
 /// One file of the evidence, or a member of an archive.
 package struct EvidenceEntry: Sendable, Equatable {
@@ -81,7 +82,7 @@ package struct EvidenceEntry: Sendable, Equatable {
   indirect enum Location: Sendable, Equatable {
     case file(String)
     /// Standard input, or a pipe that the user named.
-    case pipe(Int32)
+    case pipe(FileDescriptor)
     /// A small member of a packed archive.
     case memory([UInt8])
     /// A larger member of a packed archive: its first bytes, and where the others are.
@@ -133,7 +134,7 @@ extension EvidenceEntry.Location {
   func open(path: String) throws(LogStreamError) -> any ByteSource {
     switch self {
     case .file(let name): return try DescriptorSource(path: name)
-    case .pipe(let pipe): return DescriptorSource(descriptor: pipe, path: path, owned: false)
+    case .pipe(let pipe): return DescriptorSource(pipe, path: path)
     case .copy(let copy): return copy.source()
     case .piece(let piece): return piece.source()
     case .memory(let bytes): return MemorySource(bytes)

@@ -1,12 +1,5 @@
 package import LogStream
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// The entries of what the user named: a folder, a file, an archive, or standard input.
 ///
@@ -37,14 +30,13 @@ package struct EvidenceTree: Sendable {
   package init(path: String, limits: Limits = Limits()) throws(LogStreamError) {
     self.limits = limits
     if path == "-" {
-      entries = [EvidenceEntry(path: "-", size: 0, location: .pipe(STDIN_FILENO))]
+      entries = [EvidenceEntry(path: "-", size: 0, location: .pipe(.standardInput))]
       return
     }
-    var status = stat()
-    guard stat(path, &status) == 0 else {
-      throw .unreadable(path: path, reason: String(cString: strerror(errno)))
+    let status = try LogStreamError.reading(path) { () throws(SystemError) in
+      try FileMetadata(path: path)
     }
-    if status.st_mode & S_IFMT == S_IFDIR {
+    if status.kind == .folder {
       list(path, relative: "", depth: 0)
     } else {
       let name = path.split(separator: "/").last.map(String.init) ?? path
@@ -82,61 +74,55 @@ package struct EvidenceTree: Sendable {
     refusals.append(EvidenceError(path: path, reason: reason))
   }
 
-  private static var systemReason: String { String(cString: strerror(errno)) }
-
   private mutating func list(_ folder: String, relative: String, depth: Int) {
     guard depth < limits.depth else { return refuse(relative, "folders nested too deep") }
-    guard let directory = opendir(folder) else { return refuse(relative, Self.systemReason) }
-    var names: [String] = []
-    while let item = readdir(directory) {
-      let name = withUnsafeBytes(of: item.pointee.d_name) { bytes in
-        String(decoding: bytes.prefix { $0 != 0 }, as: UTF8.self)
-      }
-      if name != ".", name != ".." { names.append(name) }
+    let names: [String]
+    do {
+      names = try FileSystem.names(in: folder)
+    } catch {
+      return refuse(relative, error.reason)
     }
-    closedir(directory)
     for name in names.sorted() {
       guard entries.count < limits.entries else {
         return refuse(relative, "more than \(limits.entries) files")
       }
       let path = folder + "/" + name
       let inner = relative.isEmpty ? name : relative + "/" + name
-      var status = stat()
-      if lstat(path, &status) != 0 {
-        refuse(inner, Self.systemReason)
-      } else if status.st_mode & S_IFMT == S_IFDIR {
-        list(path, relative: inner, depth: depth + 1)
-      } else {
-        add(path, status, relative: inner, isNamed: false)
+      do {
+        let status = try FileMetadata(path: path, followsLinks: false)
+        if status.kind == .folder {
+          list(path, relative: inner, depth: depth + 1)
+        } else {
+          add(path, status, relative: inner, isNamed: false)
+        }
+      } catch {
+        refuse(inner, error.reason)
       }
     }
   }
 
   /// Adds a file; only one that the user named may be a pipe.
-  private mutating func add(_ path: String, _ status: stat, relative: String, isNamed: Bool) {
-    let kind = status.st_mode & S_IFMT
-    if kind == S_IFREG {
-      addFile(.file(path), size: Int(status.st_size), relative, isNamed: isNamed)
-    } else if isNamed, kind == S_IFIFO || kind == S_IFSOCK {
-      // Opened once and left open: its writer would end if the last reader closed it.
-      let pipe = openForReading(path)
-      guard pipe >= 0 else { return refuse(relative, Self.systemReason) }
-      entries.append(EvidenceEntry(path: relative, size: 0, location: .pipe(pipe)))
-    } else if kind == S_IFLNK {
+  private mutating func add(
+    _ path: String, _ status: FileMetadata, relative: String, isNamed: Bool
+  ) {
+    if status.kind == .file {
+      addFile(.file(path), size: status.size, relative, isNamed: isNamed)
+    } else if isNamed, status.kind == .pipe || status.kind == .socket {
+      do {
+        // Opened once and left open: its writer would end if the last reader closed it.
+        let pipe = try FileDescriptor(reading: path)
+        entries.append(EvidenceEntry(path: relative, size: 0, location: .pipe(pipe)))
+      } catch {
+        refuse(relative, error.reason)
+      }
+    } else if status.kind == .link {
+      let target = FileSystem.target(ofLink: path)
       refusals.append(
-        EvidenceError(
-          path: relative, reason: "symbolic link, not followed", target: Self.target(of: path)))
+        EvidenceError(path: relative, reason: "symbolic link, not followed", target: target))
     } else {
       refusals.append(
         EvidenceError(path: relative, reason: "neither a file nor a folder", isLost: false))
     }
-  }
-
-  private static func target(of link: String) -> String? {
-    var bytes = [CChar](repeating: 0, count: 4096)
-    let length = readlink(link, &bytes, bytes.count)
-    return length > 0
-      ? String(decoding: bytes.prefix(length).map { UInt8(bitPattern: $0) }, as: UTF8.self) : nil
   }
 
   /// Adds a file or a member by its first bytes: as it is, unpacked, or as an archive.
@@ -272,6 +258,3 @@ package struct EvidenceTree: Sendable {
     return members.reversed().filter { seen.insert($0[keyPath: path]).inserted }.reversed()
   }
 }
-
-/// `open(2)`, whose name is taken within a tree.
-private func openForReading(_ path: String) -> Int32 { open(path, O_RDONLY | O_CLOEXEC) }

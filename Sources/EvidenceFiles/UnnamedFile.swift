@@ -1,18 +1,11 @@
 package import LogStream
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// A private temporary file without a name, written once and then read any number of times.
 ///
 /// It is gone with the last reference, and after any signal.
 package final class UnnamedFile: Sendable, Equatable {
-  private let descriptor: Int32
+  private let descriptor: FileDescriptor
   /// The length in bytes.
   package let size: Int
 
@@ -25,48 +18,22 @@ package final class UnnamedFile: Sendable, Equatable {
   package init(
     in folder: String, content next: () throws(LogStreamError) -> [UInt8]
   ) throws(LogStreamError) {
-    var name = Array("\(folder)/logtriage-XXXXXX".utf8CString)
-    let file = mkstemp(&name)
-    guard file >= 0 else { throw Self.failure(folder) }
-    unlink(name)
-    _ = fcntl(file, F_SETFD, FD_CLOEXEC)
+    let file = try LogStreamError.reading(folder) { () throws(SystemError) in
+      try FileDescriptor(temporaryIn: folder)
+    }
     var written = 0
-    do throws(LogStreamError) {
-      var chunk = try next()
-      while !chunk.isEmpty {
-        guard Self.append(chunk, to: file) else { throw Self.failure(folder) }
-        written += chunk.count
-        chunk = try next()
-      }
-    } catch {
-      close(file)
-      throw error
+    while case let chunk = try next(), !chunk.isEmpty {
+      try LogStreamError.reading(folder) { () throws(SystemError) in try file.write(chunk) }
+      written += chunk.count
     }
     descriptor = file
     size = written
   }
 
-  deinit { close(descriptor) }
-
   package static func == (left: UnnamedFile, right: UnnamedFile) -> Bool { left === right }
 
   /// The bytes from an offset on; several threads may each read a source at once.
   package func source(from offset: Int = 0) -> any ByteSource { Source(self, offset: offset) }
-
-  private static func append(_ bytes: [UInt8], to file: Int32) -> Bool {
-    var rest = bytes[...]
-    while !rest.isEmpty {
-      let count = rest.withUnsafeBytes { write(file, $0.baseAddress, $0.count) }
-      if count < 0, errno == EINTR { continue }
-      guard count > 0 else { return false }
-      rest = rest.dropFirst(count)
-    }
-    return true
-  }
-
-  private static func failure(_ path: String) -> LogStreamError {
-    .unreadable(path: path, reason: String(cString: strerror(errno)))
-  }
 
   private final class Source: ByteSource {
     private let file: UnnamedFile
@@ -78,14 +45,11 @@ package final class UnnamedFile: Sendable, Equatable {
     }
 
     func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-      while true {
-        let count = pread(file.descriptor, buffer.baseAddress, buffer.count, off_t(offset))
-        if count >= 0 {
-          offset += count
-          return count
-        }
-        if errno != EINTR { throw UnnamedFile.failure("temporary file") }
+      let count = try LogStreamError.reading("temporary file") { () throws(SystemError) in
+        try file.descriptor.read(into: buffer, at: offset)
       }
+      offset += count
+      return count
     }
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// A point in time with the precision of its source.
 ///
 /// Counted in nanoseconds since 1970-01-01T00:00:00Z, so it covers the years 1678 to 2261.
@@ -23,7 +25,7 @@ package struct Timestamp: Hashable, Comparable, Sendable, Codable {
 extension Timestamp: CustomStringConvertible {
   /// RFC 3339 in UTC with as many fraction digits as are needed (0, 3, 6 or 9).
   package var description: String {
-    let (days, nanosOfDay) = nanoseconds.quotientAndRemainderFloored(by: 86_400_000_000_000)
+    let (days, nanosOfDay) = nanoseconds.flooredDivision(by: 86_400_000_000_000)
     let date = CivilDate(daysSince1970: days)
     let seconds = nanosOfDay / 1_000_000_000
     let fraction = nanosOfDay % 1_000_000_000
@@ -113,47 +115,6 @@ private struct DigitReader {
     _ = take(":")
     guard let minutes = number(2) else { return nil }
     return (hours * 3600 + minutes * 60) * (negative ? -1 : 1)
-  }
-}
-
-/// A date of the proleptic Gregorian calendar (the days-from-civil algorithm).
-private struct CivilDate {
-  var year: Int64
-  var month: Int64
-  var day: Int64
-
-  init(year: Int64, month: Int64, day: Int64) {
-    self.year = year
-    self.month = month
-    self.day = day
-  }
-
-  init(daysSince1970: Int64) {
-    let shifted = daysSince1970 + 719_468
-    let (era, dayOfEra) = shifted.quotientAndRemainderFloored(by: 146_097)
-    let yearOfEra =
-      (dayOfEra - dayOfEra / 1460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365
-    let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-    let shiftedMonth = (5 * dayOfYear + 2) / 153
-    day = dayOfYear - (153 * shiftedMonth + 2) / 5 + 1
-    month = shiftedMonth < 10 ? shiftedMonth + 3 : shiftedMonth - 9
-    year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0)
-  }
-
-  var daysSince1970: Int64 {
-    let shiftedYear = month <= 2 ? year - 1 : year
-    let (era, yearOfEra) = shiftedYear.quotientAndRemainderFloored(by: 400)
-    let dayOfYear = (153 * (month > 2 ? month - 3 : month + 9) + 2) / 5 + day - 1
-    let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
-    return era * 146_097 + dayOfEra - 719_468
-  }
-}
-
-extension Int64 {
-  /// Division that rounds towards negative infinity, so that the remainder is never negative.
-  fileprivate func quotientAndRemainderFloored(by divisor: Int64) -> (Int64, Int64) {
-    let (quotient, remainder) = quotientAndRemainder(dividingBy: divisor)
-    return remainder < 0 ? (quotient - 1, remainder + divisor) : (quotient, remainder)
   }
 }
 

@@ -1,9 +1,3 @@
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
 /// A JSON text as a tree, for answers whose shape depends on who gives them.
 ///
 /// How its members are asked for is each module's own matter.
@@ -79,26 +73,22 @@ package enum JSONValue: Equatable, Sendable {
     }
   }
 
-  /// The value as JSON text.
-  package var bytes: [UInt8] {
-    (try? JSONEncoder().encode(self)).map(Array.init) ?? []
+  /// The value as JSON text on one line, with sorted keys.
+  package var bytes: [UInt8] { Array(output.line.utf8) }
+
+  private var output: JSONOutput {
+    switch self {
+    case .null: .null
+    case .bool(let value): .bool(value)
+    case .number(let value): .number(value)
+    case .string(let text): .string(text)
+    case .array(let elements): .array(elements.map(\.output))
+    case .object(let members):
+      .object(members.sorted { $0.key < $1.key }.map { ($0.key, $0.value.output) })
+    }
   }
 
   package var isArray: Bool {
     if case .array = self { true } else { false }
-  }
-}
-
-extension JSONValue: Encodable {
-  package func encode(to encoder: any Encoder) throws {
-    var container = encoder.singleValueContainer()
-    switch self {
-    case .null: try container.encodeNil()
-    case .bool(let value): try container.encode(value)
-    case .number(let value): try container.encode(value)
-    case .string(let text): try container.encode(text)
-    case .array(let elements): try container.encode(elements)
-    case .object(let members): try container.encode(members)
-    }
   }
 }

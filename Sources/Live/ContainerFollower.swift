@@ -1,7 +1,9 @@
+import Platform
+
 /// Follows the log of one container through its runs: each line once, none left out.
 final class ContainerFollower {
   let id: String
-  private(set) var child: ChildStream?
+  private(set) var child: ChildProcess?
   /// Until a line was read: how many of the last lines are wanted, and the earliest time.
   private var tail: Int?
   private var since: String?

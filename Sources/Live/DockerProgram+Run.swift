@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 extension DockerProgram {
   /// What a call of the program gave.
@@ -23,26 +17,9 @@ extension DockerProgram {
   package func run(
     _ arguments: [String], environment: [String: String], seconds: Double, limit: Int = 16 << 20
   ) -> Result {
-    var result = Result(status: nil, output: [])
-    let variables = environment.map { "\($0.key)=\($0.value)" }
-    guard let child = ChildStream([name] + arguments, environment: variables) else { return result }
-    let deadline = ContinuousClock.now + .seconds(seconds)
-    var chunk = [UInt8](repeating: 0, count: 1 << 16)
-    while ContinuousClock.now < deadline, result.output.count <= limit {
-      switch chunk.withUnsafeMutableBytes({ child.read(into: $0) }) {
-      case .bytes(let count): result.output += chunk[..<count]
-      case .nothing:
-        var waited = pollfd(fd: child.descriptor, events: Int16(POLLIN), revents: 0)
-        _ = poll(&waited, 1, 50)
-      case .end:
-        child.wait()
-        result.status = child.status
-        return result
-      }
-    }
-    return result
+    let job = ProcessBatch.Job(
+      [name] + arguments, errors: .joined, timeout: seconds, maxOutputBytes: limit)
+    let result = ProcessBatch(environment: environment).run(job)
+    return Result(status: result.status, output: result.output)
   }
-
-  /// Waits without using the processor.
-  package static func pause(seconds: Double) { _ = poll(nil, 0, Int32(seconds * 1000)) }
 }

@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// The program that speaks to the engine: `docker`, or what LOGTRIAGE_DOCKER names (`podman`).
 package struct DockerProgram: Sendable {
@@ -18,7 +12,8 @@ package struct DockerProgram: Sendable {
   }
 
   package let name: String
-  private let environment: [String]
+  /// The variables that a question gets.
+  let environment: [String: String]
 
   /// Variables that choose the engine, and what the program needs to reach it or find its settings.
   private static let inherited: Set<String> = [
@@ -32,13 +27,15 @@ package struct DockerProgram: Sendable {
     name = environment["LOGTRIAGE_DOCKER"].flatMap { $0.isEmpty ? nil : $0 } ?? "docker"
     self.environment = environment.filter { name, _ in
       Self.inherited.contains(name) || Self.inheritedPrefixes.contains(where: name.hasPrefix)
-    }.map { "\($0.key)=\($0.value)" }.sorted()
+    }
   }
 
   /// Starts a question whose answer goes on; nil where it cannot be started.
-  func start(_ question: DockerInvocation) -> ChildStream? {
+  func start(_ question: DockerInvocation) -> ChildProcess? {
     question.arguments.flatMap {
-      ChildStream([name] + $0, environment: environment, joinsErrors: question.answersOnBothOutputs)
+      try? ChildProcess(
+        [name] + $0, environment: environment,
+        errors: question.answersOnBothOutputs ? .joined : .kept)
     }
   }
 
@@ -64,36 +61,20 @@ package struct DockerProgram: Sendable {
   func output(
     of arguments: [String], seconds: Double, limit: Int, joinsErrors: Bool = false
   ) throws(Failure) -> [UInt8] {
-    guard
-      let child = ChildStream(
-        [name] + arguments, environment: environment, joinsErrors: joinsErrors)
-    else {
+    let job = ProcessBatch.Job(
+      [name] + arguments, errors: joinsErrors ? .joined : .kept, timeout: seconds,
+      maxOutputBytes: limit)
+    let result = ProcessBatch(environment: environment).run(job)
+    switch result.end {
+    case .exited(0): return result.output
+    case .exited:
+      throw Failure(reason: Self.words(result.errors.isEmpty ? result.output : result.errors, name))
+    case .timedOut: throw Failure(reason: "\(name) gave no answer within \(Int(seconds)) s")
+    case .tooLong: throw Failure(reason: "the answer of \(name) is longer than \(limit) bytes")
+    case .notStarted:
       throw Failure(
         reason: "the program `\(name)` cannot be run; install it, or name another one"
           + " (LOGTRIAGE_DOCKER=podman)")
-    }
-    let deadline = ContinuousClock.now + .seconds(seconds)
-    var output: [UInt8] = []
-    var chunk = [UInt8](repeating: 0, count: 1 << 16)
-    while true {
-      guard ContinuousClock.now < deadline else {
-        throw Failure(reason: "\(name) gave no answer within \(Int(seconds)) s")
-      }
-      guard output.count <= limit else {
-        throw Failure(reason: "the answer of \(name) is longer than \(limit) bytes")
-      }
-      switch chunk.withUnsafeMutableBytes({ child.read(into: $0) }) {
-      case .bytes(let count): output += chunk[..<count]
-      case .nothing:
-        var waited = pollfd(fd: child.descriptor, events: Int16(POLLIN), revents: 0)
-        _ = poll(&waited, 1, 50)
-      case .end:
-        child.wait()
-        guard child.status == 0 else {
-          throw Failure(reason: Self.words(child.errors.isEmpty ? output : child.errors, name))
-        }
-        return output
-      }
     }
   }
 

@@ -1,3 +1,5 @@
+import Basics
+
 /// The time that the engine puts in front of a line (`docker logs --timestamps`), as nanoseconds.
 ///
 /// `2026-01-02T03:04:05.000000000Z`: fixed width with nine digits
@@ -24,13 +26,7 @@ struct LogStamp {
       let fraction = number(20..<29), (1...12).contains(month), (1...31).contains(day), year > 1970,
       let offset = offset(UnsafeRawBufferPointer(rebasing: line[29...]))
     else { return nil }
-    // Days from civil dates: years begin in March, so that the leap day is the last one.
-    let shifted = month <= 2 ? year - 1 : year
-    let era = shifted / 400
-    let yearOfEra = shifted - era * 400
-    let dayOfYear = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1
-    let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
-    let days = era * 146_097 + dayOfEra - 719_468
+    let days = CivilDate(year: year, month: month, day: day).daysSince1970
     let seconds = days * 86_400 + hour * 3600 + minute * 60 + second - offset
     guard seconds < Int64.max / 1_000_000_000 else { return nil }
     return seconds * 1_000_000_000 + fraction

@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// The newest part of a container's log, bounded in size and time.
 package enum LogTail {
@@ -106,9 +100,7 @@ package enum LogTail {
           part.total += count
           output += chunk[..<count]
           if output.count > 2 * limit { keepNewest(&output, limit) }
-        case .nothing:
-          var waited = pollfd(fd: child.descriptor, events: Int16(POLLIN), revents: 0)
-          _ = poll(&waited, 1, 50)
+        case .nothing: ChildProcess.awaitOutput(of: [child])
         case .end: child.wait()
         }
       }

@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// Runs a program of the user's for each thing that is announced, which it reads on its standard
 /// input.
@@ -13,8 +7,8 @@ import Darwin
 /// minute; a few more wait, and what is beyond that is counted and left out.
 package final class NotificationRunner {
   private let words: [String]
-  private let environment: [String]
-  private var running: [(child: ChildStream, until: ContinuousClock.Instant)] = []
+  private let environment: [String: String]
+  private var running: [(child: ChildProcess, until: ContinuousClock.Instant)] = []
   private var waiting: [String] = []
   private var starts: [ContinuousClock.Instant] = []
   /// How many were left out.
@@ -26,7 +20,6 @@ package final class NotificationRunner {
   private static let maxWaiting = 100
   private static let maxInMinute = 60
   private static let longestRun = Duration.seconds(10)
-  /// What fits into a pipe that nobody reads yet.
   private static let maxTextLength = 32 << 10
 
   /// - Parameters:
@@ -35,8 +28,8 @@ package final class NotificationRunner {
   package init(_ command: String, environment: [String: String]) {
     // A path with blanks is a program, too.
     words =
-      access(command, X_OK) == 0 ? [command] : command.split(separator: " ").map(String.init)
-    self.environment = environment.map { "\($0.key)=\($0.value)" }.sorted()
+      FileSystem.isExecutable(command) ? [command] : command.split(separator: " ").map(String.init)
+    self.environment = environment
   }
 
   /// Announces a text, now or when it is its turn.
@@ -59,7 +52,7 @@ package final class NotificationRunner {
   }
 
   private func isOver(
-    _ child: ChildStream, until end: ContinuousClock.Instant, _ now: ContinuousClock.Instant
+    _ child: ChildProcess, until end: ContinuousClock.Instant, _ now: ContinuousClock.Instant
   ) -> Bool {
     // What it prints is nobody's: it is read so that it need not wait.
     let isEnded = withUnsafeTemporaryAllocation(byteCount: 4096, alignment: 1) { buffer in
@@ -87,16 +80,8 @@ package final class NotificationRunner {
 
   private func start(_ text: String, _ now: ContinuousClock.Instant) {
     starts.append(now)
-    var ends: [Int32] = [0, 0]
-    guard pipe(&ends) == 0 else { return problem = "\(name): \(String(cString: strerror(errno)))" }
-    _ = fcntl(ends[0], F_SETFD, FD_CLOEXEC)
-    _ = fcntl(ends[1], F_SETFD, FD_CLOEXEC)
-    // The text fits into the pipe, so that writing it does not wait for the program.
-    let bytes = Array((text + "\n").utf8)
-    _ = bytes.withUnsafeBytes { write(ends[1], $0.baseAddress, $0.count) }
-    close(ends[1])
-    defer { close(ends[0]) }
-    guard let child = ChildStream(words, input: ends[0], environment: environment) else {
+    let input = ChildProcess.Input.bytes(Array((text + "\n").utf8))
+    guard let child = try? ChildProcess(words, environment: environment, input: input) else {
       return problem = "the program `\(name)` cannot be run"
     }
     running.append((child, now + Self.longestRun))
@@ -109,7 +94,7 @@ package final class NotificationRunner {
       !running.isEmpty || starts.count < Self.maxInMinute
     {
       turn()
-      _ = poll(nil, 0, 20)
+      Poller.sleep(seconds: 0.02)
     }
     dropped += waiting.count
     running = []

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// What was read last of a container's log, so that reading can go on without a gap and without a
@@ -32,7 +33,7 @@ struct ResumeWindow {
   /// Whether a line is new; it is remembered then.
   mutating func admits(_ line: UnsafeRawBufferPointer) -> Bool {
     guard let time = LogStamp.nanoseconds(line) else { return true }
-    let entry = Line(time: time, hash: Self.hash(line))
+    let entry = Line(time: time, hash: FNV.hash(line))
     if time <= lastExpected, let count = expected[entry] {
       expected[entry] = count == 1 ? nil : count - 1
       return false
@@ -72,12 +73,5 @@ struct ResumeWindow {
     expected = Dictionary(known.map { ($0, 1) }, uniquingKeysWith: +)
     lastExpected = latest
     return Timestamp(nanoseconds: first).description
-  }
-
-  /// FNV-1a over the whole line.
-  private static func hash(_ line: UnsafeRawBufferPointer) -> UInt64 {
-    var hash: UInt64 = 0xcbf2_9ce4_8422_2325
-    for byte in line { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01b3 }
-    return hash
   }
 }

@@ -1,13 +1,6 @@
 package import Docker
 import Findings
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+package import Platform
 
 /// What happens in a followed stack.
 package enum StackEvent {
@@ -39,7 +32,7 @@ package final class StackFollower {
   private var followers: [String: ContainerFollower] = [:]
   /// Containers that are gone while their logs are still read.
   private var leaving: Set<String> = []
-  private var events: ChildStream?
+  private var events: ChildProcess?
   private var partialEvent: [UInt8] = []
   private var delay = 0.25
   private var retryAt: ContinuousClock.Instant?
@@ -149,8 +142,8 @@ package final class StackFollower {
   ///   - body: Is given what happened.
   /// - Returns: Which of the others are ready.
   package func turn(
-    _ milliseconds: Int32, others: [Int32] = [], _ body: (StackEvent) -> Void
-  ) -> [Int32] {
+    _ milliseconds: Int, others: [FileDescriptor] = [], _ body: (StackEvent) -> Void
+  ) -> [FileDescriptor] {
     if let retryAt, ContinuousClock.now >= retryAt { retry(body) }
     // While the engine is away, its return restarts every log.
     for follower in followers.values where retryAt == nil {
@@ -158,17 +151,13 @@ package final class StackFollower {
       _ = follower.start(program)
     }
     let open = followers.values.filter { $0.child != nil }
-    var polled = open.map { follower in
-      pollfd(fd: follower.child?.descriptor ?? -1, events: Int16(POLLIN), revents: 0)
+    let outputs = (open.map(\.child) + [events]).compactMap { $0?.output }
+    let ready = Poller.wait(reading: outputs + others, timeout: .milliseconds(milliseconds))
+    for follower in open {
+      if let child = follower.child, ready.contains(child.output) { read(follower, body) }
     }
-    polled.append(pollfd(fd: events?.descriptor ?? -1, events: Int16(POLLIN), revents: 0))
-    polled += others.map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
-    guard poll(&polled, nfds_t(polled.count), milliseconds) > 0 else { return [] }
-    for (place, follower) in open.enumerated() where polled[place].revents != 0 {
-      read(follower, body)
-    }
-    if polled[open.count].revents != 0 { readEvents(body) }
-    return polled[(open.count + 1)...].filter { $0.revents != 0 }.map(\.fd)
+    if let events, ready.contains(events.output) { readEvents(body) }
+    return others.filter(ready.contains)
   }
 
   private func read(_ follower: ContainerFollower, _ body: (StackEvent) -> Void) {

@@ -1,10 +1,10 @@
 package import Analysis
-package import Live
+package import Platform
 
 extension String {
   /// Writes a private file without workflow commands, which a CI job would run when it prints the file.
   package func writeDefused(to path: String, _ scope: WorkflowCommands.Scope = .all)
-    throws(NewFile.Failure)
+    throws(SystemError)
   {
     let file = try NewFile(path: path, isPrivate: true)
     try file.write(WorkflowCommands.defused(self, scope).utf8)

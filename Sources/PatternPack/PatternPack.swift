@@ -1,12 +1,5 @@
+import Platform
 import YAML
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 /// Writes the files of a `Patterns` folder as a Swift source: `pattern-pack OUTPUT FOLDER/ FILE...`.
 ///
@@ -65,26 +58,24 @@ import Darwin
   // MARK: Files
 
   private static func contents(of path: String) -> [UInt8] {
-    guard let file = fopen(path, "r") else { stop("\(path):1: error: cannot be read") }
-    defer { fclose(file) }
-    var bytes: [UInt8] = []
-    var chunk = [UInt8](repeating: 0, count: 1 << 16)
-    while true {
-      let count = fread(&chunk, 1, chunk.count, file)
-      guard count > 0 else { return bytes }
-      bytes += chunk[..<count]
+    guard let bytes = try? FileDescriptor(reading: path).contents() else {
+      stop("\(path):1: error: cannot be read")
     }
+    return bytes
   }
 
   private static func write(_ text: String, to path: String) {
-    let bytes = Array(text.utf8)
-    guard let file = fopen(path, "w"), fwrite(bytes, 1, bytes.count, file) == bytes.count,
-      fclose(file) == 0
-    else { stop("\(path): error: cannot be written") }
+    do {
+      let file = try NewFile(path: path, isPrivate: false)
+      try file.write(text.utf8)
+      try file.finish()
+    } catch {
+      stop("\(path): error: cannot be written: \(error.reason)")
+    }
   }
 
   private static func stop(_ message: String) -> Never {
     print(message)
-    exit(1)
+    exitProcess(1)
   }
 }

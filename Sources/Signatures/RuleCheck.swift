@@ -1,3 +1,4 @@
+import Basics
 import Matching
 package import Rules
 
@@ -55,7 +56,7 @@ package struct RuleCheck: Sendable {
     guard signature.services.isEmpty, signature.fields.isEmpty else { return [] }
     return zip(signature.match, signature.matchLines).compactMap { template, line in
       let literal = String(decoding: template.longestLiteral, as: UTF8.self)
-      let plain = literal.lowercased().trimmingBlanks
+      let plain = String(literal.lowercased().trimming { !$0.isLetter })
       let total = template.literals.reduce(0) { $0 + $1.count }
       guard total < specificLiteral || generalLiterals.contains(plain),
         total < plain.utf8.count + otherText
@@ -127,14 +128,5 @@ package struct RuleCheck: Sendable {
   ) -> Bool {
     other == signature.id || signature.also.contains(other)
       || library.signature(other)?.also.contains(signature.id) ?? false
-  }
-}
-
-extension String {
-  fileprivate var trimmingBlanks: String {
-    var text = self[...]
-    while let first = text.first, !first.isLetter { text = text.dropFirst() }
-    while let last = text.last, !last.isLetter { text = text.dropLast() }
-    return String(text)
   }
 }

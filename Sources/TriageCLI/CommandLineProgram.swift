@@ -1,15 +1,8 @@
-import Findings
 import Analysis
+import Findings
 import LogStream
 import Monitoring
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -26,27 +19,29 @@ package enum CommandLineProgram {
   ///
   /// - Parameter words: The name that the program was started by, and its arguments.
   package static func run(_ words: [String]) {
-    let window = window()
+    let (input, output) = (FileDescriptor.standardInput, FileDescriptor.standardOutput)
+    let window = output.windowSize
     var terminal = Terminal(
       environment: ProcessInfo.processInfo.environment,
-      outputIsTerminal: isatty(STDOUT_FILENO) == 1, columns: window?.columns,
-      errorsAreTerminal: isatty(STDERR_FILENO) == 1)
+      outputIsTerminal: output.isTerminal, columns: window?.columns,
+      errorsAreTerminal: FileDescriptor.standardError.isTerminal)
     terminal.rows = window?.rows
-    terminal.inputIsTerminal = isatty(STDIN_FILENO) == 1
-    terminal.inputIsPiped = inputIsPiped()
-    terminal.isInputEmpty = { isInputEmpty() }
+    terminal.inputIsTerminal = input.isTerminal
+    // A device such as /dev/null gives nothing.
+    terminal.inputIsPiped = [.pipe, .file].contains(input.metadata?.kind)
+    terminal.isInputEmpty = { input.waitAndCheckEmpty() }
     let outcome: Outcome =
       switch DockerPlugin.call(words) {
       case .outcome(let response): response
       case .arguments(let arguments):
-        dispatch(arguments, terminal: terminal, put: { write($0, to: STDOUT_FILENO) })
+        dispatch(arguments, terminal: terminal, put: { write($0, to: .standardOutput) })
       }
-    write(outcome.errors, to: STDERR_FILENO)
-    if let reason = write(outcome.output, to: STDOUT_FILENO) {
-      write("error: the output cannot be written: \(reason)\n", to: STDERR_FILENO)
-      exit(ExitStatus.incomplete.rawValue)
+    write(outcome.errors, to: .standardError)
+    if let reason = write(outcome.output, to: .standardOutput) {
+      write("error: the output cannot be written: \(reason)\n", to: .standardError)
+      exitProcess(ExitStatus.incomplete.rawValue)
     }
-    exit(outcome.status)
+    exitProcess(outcome.status)
   }
 
   /// Runs one command line; nothing is printed and the process goes on.
@@ -126,7 +121,7 @@ package enum CommandLineProgram {
   /// Reads a file for commands that take one; `-` is standard input.
   package static func readFile(_ path: String) throws -> [UInt8] {
     if path == "-" {
-      let input = DescriptorSource(descriptor: STDIN_FILENO, path: "-", owned: false)
+      let input = DescriptorSource(.standardInput, path: "-")
       return try input.bytes(limit: .max)
     }
     guard let data = try? Data(contentsOf: URL(filePath: path)) else { throw Unreadable() }
@@ -140,58 +135,26 @@ package enum CommandLineProgram {
 
   /// Writes to standard error at once, for what must be seen before the command ends.
   static func writeError(_ text: String) {
-    write(WorkflowCommands.defused(text), to: STDERR_FILENO)
+    write(WorkflowCommands.defused(text), to: .standardError)
   }
 
   /// Writes to standard output at once.
   static func writeOutput(_ text: String) {
-    write(WorkflowCommands.defused(text), to: STDOUT_FILENO)
-  }
-
-  private static func window() -> (columns: Int, rows: Int)? {
-    var size = winsize()
-    guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
-    return (Int(size.ws_col), Int(size.ws_row))
-  }
-
-  /// Whether somebody gives something to standard input; a device such as `/dev/null` does not.
-  private static func inputIsPiped() -> Bool {
-    var status = stat()
-    guard fstat(STDIN_FILENO, &status) == 0 else { return false }
-    return [S_IFIFO, S_IFREG].contains(status.st_mode & S_IFMT)
-  }
-
-  /// Waits until standard input has a byte or ends, and takes nothing from it.
-  private static func isInputEmpty() -> Bool {
-    var status = stat()
-    guard fstat(STDIN_FILENO, &status) == 0 else { return false }
-    if status.st_mode & S_IFMT == S_IFREG { return status.st_size == 0 }
-    var request = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
-    return poll(&request, 1, -1) == 1 && request.revents & Int16(POLLIN) == 0
+    write(WorkflowCommands.defused(text), to: .standardOutput)
   }
 
   /// Writes all of a text; gives why that was not possible.
   @discardableResult
-  private static func write(_ text: String, to descriptor: Int32) -> String? {
-    write(Array(text.utf8), to: descriptor)
+  private static func write(_ text: String, to file: FileDescriptor) -> String? {
+    write(Array(text.utf8), to: file)
   }
 
-  private static func write(_ all: [UInt8], to descriptor: Int32) -> String? {
-    var bytes = all[...]
-    while !bytes.isEmpty {
-      let written = bytes.withUnsafeBytes { buffer in
-        #if canImport(Glibc)
-        Glibc.write(descriptor, buffer.baseAddress, buffer.count)
-        #elseif canImport(Musl)
-        Musl.write(descriptor, buffer.baseAddress, buffer.count)
-        #else
-        Darwin.write(descriptor, buffer.baseAddress, buffer.count)
-        #endif
-      }
-      if written < 0, errno == EINTR { continue }
-      guard written > 0 else { return String(cString: strerror(errno)) }
-      bytes = bytes.dropFirst(written)
+  private static func write(_ bytes: [UInt8], to file: FileDescriptor) -> String? {
+    do {
+      try file.write(bytes)
+      return nil
+    } catch {
+      return error.reason
     }
-    return nil
   }
 }

@@ -1,9 +1,15 @@
 import Analysis
-import Foundation
+import Platform
 import ReportModel
 import Rules
 import Synchronization
 import WeaviateTriage
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
 
 /// Analyses logs, compose files and bundles, as `logtriage analyze` does.
 ///
@@ -32,9 +38,6 @@ public struct Analyzer: Sendable {
 
   private let knowledge: TriageKnowledge
 
-  /// As much as a main thread has: the depth limits of the parsers count on it.
-  private static let stackSize = 8 << 20
-
   /// Loads the built-in patterns and those of some folders; later folders override earlier ones.
   public init(patterns folders: [String] = []) throws(TriageError) {
     do {
@@ -61,11 +64,9 @@ public struct Analyzer: Sendable {
     let cancellation = Cancellation()
     let result: Result<Report, TriageError> = await withTaskCancellationHandler {
       await withCheckedContinuation { continuation in
-        let thread = Thread {
+        Threads.detach {
           continuation.resume(returning: report(on: paths, options, progress, cancellation))
         }
-        thread.stackSize = Self.stackSize
-        thread.start()
       }
     } onCancel: {
       cancellation.isRequested.store(true, ordering: .relaxed)

@@ -3,10 +3,6 @@ import TriageCLI
 @main
 struct LogTriage {
   static func main() {
-    var words = CommandLine.arguments
-    #if canImport(Glibc)
-    if words.isEmpty || words == [""] { words = RootWithoutProc.arguments }
-    #endif
-    CommandLineProgram.run(words)
+    CommandLineProgram.run(CommandLine.arguments)
   }
 }

@@ -1,5 +1,6 @@
 import Docker
 import Findings
+import Foundation
 import TestSupport
 import Testing
 
@@ -38,7 +39,8 @@ import Testing
 
   private func check(allowsExec: Bool = false, seconds: Double = 300) -> ContainerCheck? {
     let program = DockerProgram(environment: [
-      "LOGTRIAGE_DOCKER": folder.path + "/docker", "PATH": "/usr/bin:/bin",
+      "LOGTRIAGE_DOCKER": folder.path + "/docker",
+      "PATH": ProcessInfo.processInfo.environment["PATH"] ?? "",
     ])
     return StackChecker(program, allowsExec: allowsExec, seconds: seconds)
       .check([container], now: Timestamp(nanoseconds: 0)).first

@@ -1,7 +1,5 @@
 #if canImport(Glibc)
 import Glibc
-#elseif canImport(Musl)
-import Musl
 #else
 import Darwin
 #endif
@@ -99,7 +97,7 @@ extension LiteralScannerTests {
   @Test func endsWithThePageOfTheText() async {
     await #expect(processExitsWith: .success) {
       let page = sysconf(Int32(_SC_PAGESIZE))
-      let flags = MAP_PRIVATE | MAP_ANONYMOUS
+      let flags = MAP_PRIVATE | MAP_ANON
       let base = mmap(nil, 3 * page, PROT_READ | PROT_WRITE, flags, -1, 0)
       guard let base, base != MAP_FAILED, mprotect(base, page, PROT_NONE) == 0,
         mprotect(base + 2 * page, page, PROT_NONE) == 0

@@ -1,10 +1,11 @@
 import Diagnosis
 import Findings
+import Foundation
+import JSON
+import TestSupport
+import Testing
 @testable import Rendering
 @testable import ReportModel
-import Foundation
-import Testing
-import TestSupport
 
 @Suite struct JSONRendererTests {
   @Test(arguments: TerminalRendererTests.reports.indices)

@@ -59,7 +59,7 @@ import Testing
   @Test(arguments: TerminalRendererTests.reports.indices)
   func reportsFollowTheSchemaAndTheSchemaNamesEveryKey(index: Int) throws {
     let schema = try #require(
-      JSONSerialization.jsonObject(with: Data(ReportSchema.text.utf8)) as? [String: Any])
+      JSONSerialization.jsonObject(with: Data(JSONRenderer.jsonSchema.utf8)) as? [String: Any])
     let text = JSONRenderer().render(TerminalRendererTests.reports[index].report)
     let value = try JSONSerialization.jsonObject(with: Data(text.utf8))
     #expect(Self.problems(value, schema, schema, at: "report") == [])
@@ -76,13 +76,8 @@ import Testing
       messages: 5, baseline: 9, new: [line], newInAll: 0, otherContentsInAll: 1,
       gone: [.init(template: "x", before: 5, now: 0, rateBefore: 500, rateNow: 0)], changed: [])
     let schema = try #require(
-      JSONSerialization.jsonObject(with: Data(ReportSchema.text.utf8)) as? [String: Any])
+      JSONSerialization.jsonObject(with: Data(JSONRenderer.jsonSchema.utf8)) as? [String: Any])
     let value = try JSONSerialization.jsonObject(with: Data(JSONRenderer().render(report).utf8))
     #expect(Self.problems(value, schema, schema, at: "report") == [])
-  }
-
-  /// The file that others read is what `logtriage schema` prints.
-  @Test func theFileIsWhatTheProgramPrints() throws {
-    try expectGolden(ReportSchema.text, at: "Sources/Rendering/Schema/report.schema.json")
   }
 }

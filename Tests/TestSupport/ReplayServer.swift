@@ -3,8 +3,6 @@ import Synchronization
 
 #if canImport(Glibc)
 import Glibc
-#elseif canImport(Musl)
-import Musl
 #else
 import Darwin
 #endif
@@ -87,7 +85,9 @@ package final class ReplayServer: Sendable {
       while true {
         let connection = accept(listener, nil, nil)
         guard connection >= 0 else {
+          #if !canImport(Darwin)
           close(listener)
+          #endif
           return
         }
         _ = fcntl(connection, F_SETFD, FD_CLOEXEC)
@@ -96,12 +96,17 @@ package final class ReplayServer: Sendable {
     }
   }
 
-  /// Takes no more connections; the thread that accepts them closes the socket.
+  /// Takes no more connections.
   package func stop() {
     stopped.withLock { isStopped in
       guard !isStopped else { return }
       isStopped = true
+      // Linux ends a waiting `accept` on `shutdown`, macOS only on `close`.
+      #if canImport(Darwin)
+      close(listener)
+      #else
       shutdown(listener, Int32(SHUT_RDWR))
+      #endif
     }
   }
 
@@ -132,11 +137,7 @@ package final class ReplayServer: Sendable {
     var rest = bytes[...]
     while !rest.isEmpty {
       let sent = rest.withUnsafeBytes { buffer in
-        #if canImport(Darwin)
-        send(connection, buffer.baseAddress, buffer.count, 0)
-        #else
         send(connection, buffer.baseAddress, buffer.count, Int32(MSG_NOSIGNAL))
-        #endif
       }
       guard sent > 0 else { return }
       rest = rest.dropFirst(sent)

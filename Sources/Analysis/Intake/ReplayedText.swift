@@ -1,13 +1,6 @@
 package import EvidenceFiles
 package import LogStream
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// A text that can be read twice, also from standard input, in little memory.
 package enum ReplayedText {
@@ -23,14 +16,13 @@ package enum ReplayedText {
   ///   - folder: Where a long standard input may be kept.
   /// - Throws: Why it cannot be read or kept.
   package init(path: String, folder: String) throws(LogStreamError) {
-    var status = stat()
-    if path != "-", stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG {
+    if path != "-", FileSystem.kind(of: path) == .file {
       self = .file(path)
       return
     }
     let source =
       path == "-"
-      ? DescriptorSource(descriptor: STDIN_FILENO, path: "-", owned: false)
+      ? DescriptorSource(.standardInput, path: "-")
       : try DescriptorSource(path: path)
     var start = try EvidenceFile.start(of: source, Self.maxHeld)
     guard start.count >= Self.maxHeld else {
@@ -55,9 +47,8 @@ package enum ReplayedText {
 
   /// The length in bytes; 0 where it cannot be told.
   var size: Int {
-    var status = stat()
     switch self {
-    case .file(let path): return stat(path, &status) == 0 ? Int(status.st_size) : 0
+    case .file(let path): return (try? FileMetadata(path: path).size) ?? 0
     case .held(let bytes): return bytes.count
     case .spooled(let file): return file.size
     }

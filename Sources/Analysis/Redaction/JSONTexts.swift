@@ -1,8 +1,4 @@
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
+import JSON
 
 /// The texts of a JSON document, changed one by one, so that the document stays one.
 package enum JSONTexts {
@@ -35,13 +31,10 @@ package enum JSONTexts {
   }
 
   private static func changed(_ literal: [UInt8], _ change: (String) -> String) -> [UInt8] {
-    guard let text = try? JSONDecoder().decode(String.self, from: Data(literal)) else {
+    guard let text = JSONValue(literal)?.string else {
       return literal
     }
     let new = change(text)
-    guard new != text else { return literal }
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = .withoutEscapingSlashes
-    return (try? encoder.encode(new)).map(Array.init) ?? literal
+    return new == text ? literal : JSONValue.string(new).bytes
   }
 }

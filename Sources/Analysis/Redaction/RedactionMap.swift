@@ -1,10 +1,5 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
+
 #if canImport(FoundationEssentials)
 import FoundationEssentials
 #else
@@ -29,38 +24,10 @@ package enum RedactionMap {
       throw Refusal(reason: "the map cannot be encoded")
     }
     bytes.append(UInt8(ascii: "\n"))
-    let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0o600)
-    guard descriptor >= 0 else {
-      let why =
-        errno == EEXIST ? "it exists already; name a new file" : String(cString: strerror(errno))
-      throw Refusal(reason: why)
+    do {
+      try FileSystem.createPrivateFile(path, bytes)
+    } catch {
+      throw Refusal(reason: error.isExisting ? "it exists already; name a new file" : error.reason)
     }
-    defer { close(descriptor) }
-    var rest = bytes[...]
-    while !rest.isEmpty {
-      let written = rest.withUnsafeBytes { Self.put(descriptor, $0.baseAddress, $0.count) }
-      guard written > 0 else {
-        let why = String(cString: strerror(errno))
-        unlink(path)
-        throw Refusal(reason: why)
-      }
-      rest = rest.dropFirst(written)
-    }
-  }
-
-  private static func put(_ file: Int32, _ bytes: UnsafeRawPointer?, _ count: Int) -> Int {
-    guard let bytes else { return 0 }
-    return write(file, bytes, count)
-  }
-
-  // A member named `write` hides the C function.
-  private static func write(_ file: Int32, _ bytes: UnsafeRawPointer, _ count: Int) -> Int {
-    #if canImport(Glibc)
-    return Glibc.write(file, bytes, count)
-    #elseif canImport(Musl)
-    return Musl.write(file, bytes, count)
-    #else
-    return Darwin.write(file, bytes, count)
-    #endif
   }
 }

@@ -1,15 +1,7 @@
 import EvidenceFiles
 import LogStream
+import Platform
 import Signatures
-import Dispatch
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 /// Reads the logs of a run, several at once; a long one is divided.
 ///
@@ -36,7 +28,7 @@ package struct LogReading: Sendable {
 
   /// How many processors there are.
   package static var processors: Int {
-    max(1, min(maxThreads, Int(sysconf(Int32(_SC_NPROCESSORS_ONLN)))))
+    min(maxThreads, Machine.processorCount)
   }
 
   /// The parts of all logs, in their order, each log's from its start to its end.
@@ -99,7 +91,7 @@ package struct LogReading: Sendable {
       for piece in pieces { queue.finish(piece, read(sets[piece.place], piece.range)) }
       return queue.results
     }
-    DispatchQueue.concurrentPerform(iterations: workers) { _ in
+    Threads.run(count: workers) { _ in
       while let piece = queue.next() {
         queue.finish(piece, read(sets[piece.place], piece.range))
       }

@@ -1,3 +1,5 @@
+import Basics
+
 /// A `.env` file or a file named by `env_file`: `[export ]NAME[=VALUE]` lines.
 ///
 /// Unquoted and double-quoted values are interpolated, single-quoted ones are taken as they are, and
@@ -187,9 +189,7 @@ extension DotEnvFile {
   }
 
   private static func trimmed(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    var rest = bytes.drop(while: isBlank)
-    while let last = rest.last, isBlank(last) { rest = rest.dropLast() }
-    return rest
+    bytes.trimming(while: isBlank)
   }
 
   private static func withoutCarriageReturn(_ bytes: [UInt8], _ start: Int, _ end: Int) -> Int {

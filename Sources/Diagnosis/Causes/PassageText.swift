@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// Chooses the passages that apply to a run and fills in what they refer to.
@@ -45,7 +46,7 @@ struct PassageText {
     }
     result += rest
     guard !keepsLines else { return result.trimmingNewlines }
-    return result.split(whereSeparator: \.isNewline).map(\.trimmed).joined(separator: " ")
+    return result.split(whereSeparator: \.isNewline).map(\.trimmingBlanks).joined(separator: " ")
   }
 
   private func value(_ name: String) -> String {
@@ -65,13 +66,6 @@ struct PassageText {
 }
 
 extension StringProtocol {
-  fileprivate var trimmed: String {
-    var text = Substring(self)
-    while text.first?.isWhitespace == true { text = text.dropFirst() }
-    while text.last?.isWhitespace == true { text = text.dropLast() }
-    return String(text)
-  }
-
   fileprivate var trimmingNewlines: String {
     var text = Substring(self)
     while text.last?.isNewline == true { text = text.dropLast() }

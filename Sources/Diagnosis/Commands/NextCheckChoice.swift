@@ -1,4 +1,5 @@
 import Findings
+import Platform
 
 /// Chooses the one command whose answer tells most about what is still open.
 ///

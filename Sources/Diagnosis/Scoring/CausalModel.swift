@@ -1,4 +1,5 @@
 import Findings
+import Platform
 
 /// The candidates of one run with what each makes of each finding.
 ///

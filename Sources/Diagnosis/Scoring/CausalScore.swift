@@ -1,4 +1,5 @@
 import Findings
+import Platform
 
 /// How well sets of candidates explain what was found: the log of a leaky noisy-OR, up to a constant.
 ///

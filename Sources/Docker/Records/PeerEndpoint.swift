@@ -1,3 +1,5 @@
+import Basics
+
 /// A host and port as programs write them: `api:5000`, `http://172.18.0.2:5000/x`, `[::]:80`.
 struct PeerEndpoint: Hashable {
   /// A name or address in lower case, without brackets; empty where only a port stands.

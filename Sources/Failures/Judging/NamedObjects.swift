@@ -1,3 +1,5 @@
+import Basics
+
 /// The things that a line names: quoted words, paths, addresses with a port, variables, versions.
 enum NamedObjects {
   /// So many of a line are kept.
@@ -7,7 +9,7 @@ enum NamedObjects {
   static func all(in text: String) -> [String] {
     var objects: [String] = []
     func add(_ object: some StringProtocol) {
-      let name = String(object.drop(while: isEdge).reversed().drop(while: isEdge).reversed())
+      let name = String(object.trimming(while: isEdge))
       if name.count > 1, name.count <= 120, isObject(name), !objects.contains(name) {
         objects.append(name)
       }

@@ -1,5 +1,7 @@
+import Basics
 import Findings
 import Matching
+import Platform
 
 /// Tells the class of an unknown message by the known ones that are most like it.
 ///
@@ -124,9 +126,6 @@ struct SimilarityClassifier: Sendable {
 
   private static func hash(ofStemOf word: [UInt8]) -> UInt64 {
     let ending = word.count > 4 ? endings.first { word.suffix($0.count).elementsEqual($0) } : nil
-    // FNV-1a.
-    return word.dropLast(ending?.count ?? 0).reduce(0xCBF2_9CE4_8422_2325) {
-      ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3
-    }
+    return FNV.hash(word.dropLast(ending?.count ?? 0))
   }
 }

@@ -1,13 +1,6 @@
+import Platform
 import Redaction
 import Matching
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 extension CandidateLine {
   /// The line with the words of its record; `reasons` are what the error fields of that say.
@@ -42,7 +35,9 @@ extension CandidateLine {
 
 extension UnsafeRawBufferPointer {
   var firstLine: UnsafeRawBufferPointer {
-    guard let start = baseAddress, let end = memchr(start, 0x0A, count) else { return self }
+    guard let start = baseAddress, let end = findByte(0x0A, from: start, count: count) else {
+      return self
+    }
     return UnsafeRawBufferPointer(start: start, count: UnsafeRawPointer(end) - start)
   }
 

@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 import Health
 import Matching
@@ -205,20 +206,20 @@ package struct FailureTally: Codable, Sendable {
 
   /// The same for lines that differ in numbers and ids only: words with a digit do not count.
   static func shape(of message: UnsafeRawBufferPointer) -> UInt64 {
-    var hash: UInt64 = 0xCBF2_9CE4_8422_2325
+    var hash = FNV.offsetBasis
     var word: UInt64 = 0
     var hasDigit = false
     for byte in message.prefix(240) {
       if byte.isLetter || byte.isDigit {
         hasDigit = hasDigit || byte.isDigit
-        word = (word ^ UInt64(byte)) &* 0x100_0000_01B3
+        word = FNV.combine(word, UInt64(byte))
       } else {
         if byte == 0x0A { break }
-        if !hasDigit { hash = (hash ^ word) &* 0x100_0000_01B3 }
+        if !hasDigit { hash = FNV.combine(hash, word) }
         (word, hasDigit) = (0, false)
       }
     }
-    return hasDigit ? hash : (hash ^ word) &* 0x100_0000_01B3
+    return hasDigit ? hash : FNV.combine(hash, word)
   }
 
   // MARK: Merging

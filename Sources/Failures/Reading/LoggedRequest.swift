@@ -1,12 +1,5 @@
 import Matching
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// The request that a line of an access log or of a client reports.
 ///
@@ -121,7 +114,7 @@ struct LoggedRequest: Equatable {
 extension UnsafeRawBufferPointer {
   fileprivate func holds(_ word: StaticString, at index: Int) -> Bool {
     guard let start = baseAddress, index + word.utf8CodeUnitCount <= count else { return false }
-    return memcmp(start + index, word.utf8Start, word.utf8CodeUnitCount) == 0
+    return bytesEqual(start + index, word.utf8Start, count: word.utf8CodeUnitCount)
   }
 
   /// The index after the first occurrence of a word.
@@ -129,7 +122,9 @@ extension UnsafeRawBufferPointer {
     guard let start = baseAddress else { return nil }
     // The first byte of a key is a blank or a quote, so the search goes by the second.
     var index = 1
-    while index < count, let hit = memchr(start + index, Int32(word.utf8Start[1]), count - index) {
+    while index < count,
+      let hit = findByte(word.utf8Start[1], from: start + index, count: count - index)
+    {
       index = UnsafeRawPointer(hit) - start
       if holds(word, at: index - 1) { return index - 1 + word.utf8CodeUnitCount }
       index += 1

@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// A command of which only the first bytes are wanted.
 struct BatchRequest {
@@ -40,34 +34,23 @@ extension DockerProgram {
   func ask(
     _ requests: [BatchRequest], until deadline: ContinuousClock.Instant
   ) -> [DockerInvocation: BatchResponse] {
-    var waiting = requests[...]
-    var running: [(request: BatchRequest, child: ChildStream, output: [UInt8])] = []
+    let valid = requests.filter { $0.question.arguments != nil }
+    let jobs = valid.map { request in
+      ProcessBatch.Job(
+        [name] + (request.question.arguments ?? []),
+        errors: request.question.answersOnBothOutputs ? .joined : .kept,
+        maxOutputBytes: request.maxBytes)
+    }
+    let batch = ProcessBatch(environment: environment, maxPerGroup: Self.maxRunning)
     var responses: [DockerInvocation: BatchResponse] = [:]
-    var chunk = [UInt8](repeating: 0, count: 1 << 16)
-    while ContinuousClock.now < deadline, !(waiting.isEmpty && running.isEmpty) {
-      while running.count < Self.maxRunning, let request = waiting.popFirst() {
-        if let child = start(request.question) { running.append((request, child, [])) }
-      }
-      var descriptors = running.map {
-        pollfd(fd: $0.child.descriptor, events: Int16(POLLIN), revents: 0)
-      }
-      _ = poll(&descriptors, nfds_t(descriptors.count), 10)
-      for index in running.indices.reversed() {
-        let (request, child) = (running[index].request, running[index].child)
-        switch chunk.withUnsafeMutableBytes({ child.read(into: $0) }) {
-        case .nothing: continue
-        case .bytes(let count):
-          running[index].output += chunk[..<count]
-          guard running[index].output.count > request.maxBytes else { continue }
-          responses[request.question] = BatchResponse(output: running[index].output)
-        case .end:
-          child.wait()
-          let output = running[index].output
-          responses[request.question] = BatchResponse(
-            output: output, isComplete: true,
-            failure: child.status == 0 ? "" : Self.words(child.errors, name))
-        }
-        running.remove(at: index)
+    for (request, result) in zip(valid, batch.run(jobs, until: deadline)) {
+      switch result.end {
+      case .notStarted, .timedOut: continue
+      case .tooLong: responses[request.question] = BatchResponse(output: result.output)
+      case .exited(let status):
+        responses[request.question] = BatchResponse(
+          output: result.output, isComplete: true,
+          failure: status == 0 ? "" : Self.words(result.errors, name))
       }
     }
     return responses

@@ -1,14 +1,7 @@
 import Docker
+import Platform
 
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
-
-/// The system calls behind `HostCheck`.
+/// The reads of files behind `HostCheck`.
 ///
 /// Each returns nil where it is refused.
 enum HostFiles {
@@ -17,60 +10,43 @@ enum HostFiles {
 
   /// The whole text of a file, or nil.
   static func text(_ path: String) -> String? {
-    let descriptor = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)
-    guard descriptor >= 0 else { return nil }
-    defer { close(descriptor) }
-    var bytes: [UInt8] = []
-    var chunk = [UInt8](repeating: 0, count: 1 << 16)
-    while bytes.count <= maxBytes {
-      let count = chunk.withUnsafeMutableBytes { read(descriptor, $0.baseAddress, $0.count) }
-      guard count > 0 else { return count == 0 ? String(decoding: bytes, as: UTF8.self) : nil }
-      bytes += chunk[..<count]
-    }
-    return nil
+    let bytes = try? FileDescriptor(reading: path, isBlocking: false).contents(limit: maxBytes)
+    return bytes.flatMap { $0.count <= maxBytes ? String(decoding: $0, as: UTF8.self) : nil }
   }
 
   static func status(_ path: String) -> FileStatus? {
-    var info = stat()
-    guard stat(path, &info) == 0 else { return nil }
-    return FileStatus(
-      isFolder: info.st_mode & S_IFMT == S_IFDIR, uid: info.st_uid, gid: info.st_gid,
-      mode: UInt32(info.st_mode))
+    (try? FileMetadata(path: path)).map {
+      FileStatus(isFolder: $0.kind == .folder, uid: $0.owner, gid: $0.group, mode: $0.mode)
+    }
   }
 
   static func space(_ path: String) -> DiskSpace? {
-    var info = statvfs()
-    guard statvfs(path, &info) == 0, info.f_blocks > 0 else { return nil }
-    let block = UInt64(info.f_frsize)
+    guard let space = FileSystem.space(at: path), space.totalBytes > 0 else { return nil }
     return DiskSpace(
-      totalBytes: UInt64(info.f_blocks) &* block, freeBytes: UInt64(info.f_bavail) &* block,
-      freeInodes: info.f_files > 0 ? UInt64(info.f_favail) : nil)
+      totalBytes: space.totalBytes, freeBytes: space.freeBytes, freeInodes: space.freeInodes)
   }
 
   /// Whether a folder has no entries.
   static func isEmptyFolder(_ path: String) -> Bool? {
-    guard let folder = opendir(path) else { return nil }
-    defer { closedir(folder) }
-    // The first two entries are `.` and `..`.
-    return (0..<3).contains { _ in readdir(folder) == nil }
+    try? FileSystem.names(in: path, limit: 1).isEmpty
   }
 
   /// True where a path is known not to exist, otherwise nil.
   static func absence(_ path: String) -> Bool? {
-    var info = stat()
-    return lstat(path, &info) != 0 && errno == ENOENT ? true : nil
+    do {
+      _ = try FileMetadata(path: path, followsLinks: false)
+      return nil
+    } catch {
+      return error.isMissing ? true : nil
+    }
   }
 
   /// Whether a container's path has no symbolic link, which would resolve against the host's root.
   static func hasNoLinks(_ path: String, below root: String) -> Bool {
     var current = root
-    for name in path.split(separator: "/") {
+    return path.split(separator: "/").allSatisfy { name in
       current += "/" + name
-      var info = stat()
-      if name == ".." || lstat(current, &info) == 0 && info.st_mode & S_IFMT == S_IFLNK {
-        return false
-      }
+      return name != ".." && FileSystem.kind(of: current, followsLinks: false) != .link
     }
-    return true
   }
 }

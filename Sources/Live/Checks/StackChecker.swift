@@ -1,6 +1,6 @@
-import Dispatch
 package import Docker
 package import Findings
+import Platform
 import Synchronization
 
 /// Runs the read-only checks of a stack's containers within one time limit.
@@ -54,17 +54,13 @@ package struct StackChecker {
   /// Reads on another thread, because a call on a dead network share never returns.
   private func readHost(_ containers: [ContainerInspection]) -> [Int: ContainerCheck] {
     let results = Results()
-    let done = DispatchSemaphore(value: 0)
-    DispatchQueue(label: "host-checks").async {
-      if let host = HostCheck(containers) {
-        for (index, container) in containers.enumerated() {
-          let check = host.check(container)
-          results.byIndex.withLock { $0[index] = check }
-        }
+    Threads.run(count: 1, timeout: seconds / 2) { _ in
+      guard let host = HostCheck(containers) else { return }
+      for (index, container) in containers.enumerated() {
+        let check = host.check(container)
+        results.byIndex.withLock { $0[index] = check }
       }
-      done.signal()
     }
-    _ = done.wait(timeout: .now() + seconds / 2)
     return results.byIndex.withLock { $0 }
   }
 }

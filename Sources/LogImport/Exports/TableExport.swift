@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Reads the entries of a table: CSV with a header as log servers export it, cells in quotes or not,
@@ -82,11 +83,5 @@ struct TableExport {
 extension ByteText {
   fileprivate func count(of byte: UInt8) -> Int {
     withBytes { bytes in bytes.reduce(0) { $0 + ($1 == byte ? 1 : 0) } }
-  }
-}
-
-extension String {
-  fileprivate var trimmingBlanks: String {
-    String(drop { $0.isWhitespace }.reversed().drop { $0.isWhitespace }.reversed())
   }
 }

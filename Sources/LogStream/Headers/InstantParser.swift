@@ -1,3 +1,5 @@
+import Basics
+
 /// An instant that was read from bytes, and where it ended.
 package struct ParsedInstant {
   /// Nanoseconds since 1970-01-01T00:00:00Z; nil where the year is not written.
@@ -254,7 +256,8 @@ package enum InstantParser {
     guard (1970...2261).contains(date.year) else {
       return ParsedInstant(nanoseconds: nil, end: end)
     }
-    let seconds = days(date.year, date.month, date.day) * 86_400 + clock.seconds - offset
+    let day = CivilDate(year: Int64(date.year), month: Int64(date.month), day: Int64(date.day))
+    let seconds = day.daysSince1970 * 86_400 + clock.seconds - offset
     return ParsedInstant(nanoseconds: seconds * 1_000_000_000 + clock.fraction, end: end)
   }
 
@@ -264,15 +267,5 @@ package enum InstantParser {
     case 4, 6, 9, 11: 30
     default: 31
     }
-  }
-
-  /// Days since 1970-01-01 in the proleptic Gregorian calendar.
-  private static func days(_ year: Int, _ month: Int, _ day: Int) -> Int64 {
-    let shifted = month <= 2 ? year - 1 : year
-    let era = shifted / 400
-    let yearOfEra = shifted - era * 400
-    let dayOfYear = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1
-    let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
-    return Int64(era * 146_097 + dayOfEra - 719_468)
   }
 }

@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+package import Platform
 
 /// Where bytes come from: a file, a pipe, memory, the output of a program.
 ///
@@ -37,6 +31,17 @@ package enum LogStreamError: Error, Equatable {
   case unreadable(path: String, reason: String)
   /// Refused on purpose: a bomb, a path outside the root, a device.
   case refused(path: String, reason: String)
+
+  /// Runs a system call on a path, and turns its error into `unreadable`.
+  package static func reading<Value>(
+    _ path: String, _ call: () throws(SystemError) -> Value
+  ) throws(LogStreamError) -> Value {
+    do {
+      return try call()
+    } catch {
+      throw .unreadable(path: path, reason: error.reason)
+    }
+  }
 }
 
 /// Bytes that are in memory already.
@@ -65,61 +70,36 @@ package final class MemorySource: ByteSource {
   }
 }
 
-/// A file descriptor; closed with the source when `owned`.
+/// An open file or pipe.
 package final class DescriptorSource: ByteSource {
-  private let descriptor: Int32
-  private let owned: Bool
+  private let file: FileDescriptor
   private let path: String
 
-  package init(descriptor: Int32, path: String, owned: Bool) {
-    self.descriptor = descriptor
+  /// Takes an open file, and its path for error messages.
+  package init(_ file: FileDescriptor, path: String) {
+    self.file = file
     self.path = path
-    self.owned = owned
-  }
-
-  deinit {
-    if owned { close(descriptor) }
   }
 
   /// Opens a file for reading.
   package convenience init(path: String) throws(LogStreamError) {
-    let descriptor = open(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else {
-      throw .unreadable(path: path, reason: String(cString: strerror(errno)))
+    let file = try LogStreamError.reading(path) { () throws(SystemError) in
+      try FileDescriptor(reading: path)
     }
-    self.init(descriptor: descriptor, path: path, owned: true)
+    self.init(file, path: path)
   }
 
   /// The size of a regular file; nil for pipes and the like.
-  package var size: Int? {
-    var status = stat()
-    guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
-    return Int(status.st_size)
-  }
+  package var size: Int? { file.metadata.flatMap { $0.kind == .file ? $0.size : nil } }
 
   /// Goes on at an offset from the file's start.
   package func seek(to offset: Int) throws(LogStreamError) {
-    guard lseek(descriptor, off_t(offset), SEEK_SET) >= 0 else {
-      throw .unreadable(path: path, reason: String(cString: strerror(errno)))
-    }
+    try LogStreamError.reading(path) { () throws(SystemError) in try file.seek(to: offset) }
   }
 
-  package func read(
-    into buffer: UnsafeMutableRawBufferPointer
-  ) throws(LogStreamError) -> Int {
-    while true {
-      let count = posixRead(descriptor, buffer)
-      if count >= 0 { return count }
-      if errno != EINTR {
-        throw .unreadable(path: path, reason: String(cString: strerror(errno)))
-      }
-    }
+  package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
+    try LogStreamError.reading(path) { () throws(SystemError) in try file.read(into: buffer) }
   }
-}
-
-/// `read(2)`, whose name is taken within a source.
-package func posixRead(_ descriptor: Int32, _ buffer: UnsafeMutableRawBufferPointer) -> Int {
-  read(descriptor, buffer.baseAddress, buffer.count)
 }
 
 extension ByteSource {

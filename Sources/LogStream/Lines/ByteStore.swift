@@ -1,11 +1,3 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
-
 /// A growing buffer that is reused from record to record, so that the hot path allocates nothing.
 package final class ByteStore {
   @exclusivity(unchecked) private var storage: UnsafeMutableRawBufferPointer
@@ -80,7 +72,7 @@ package final class ByteStore {
   func removeFirst(_ length: Int) {
     let length = min(max(0, length), count)
     guard length > 0, let start = storage.baseAddress else { return }
-    memmove(start, start + length, count - length)
+    start.copyMemory(from: start + length, byteCount: count - length)
     count -= length
   }
 }

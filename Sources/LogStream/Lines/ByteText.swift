@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// Bytes of the input, lent for the duration of one call.
 ///
@@ -75,8 +69,7 @@ extension ByteText {
   /// The first offset at or after `start` that holds `byte`.
   package func firstIndex(of byte: UInt8, from start: Int = 0) -> Int? {
     guard start >= 0, start < base.count, let address = base.baseAddress else { return nil }
-    guard let hit = memchr(address + start, Int32(byte), base.count - start) else { return nil }
-    return UnsafeRawPointer(hit) - address
+    return findByte(byte, from: address + start, count: base.count - start).map { $0 - address }
   }
 
   /// The last offset that holds `byte`.
@@ -98,7 +91,7 @@ extension ByteText {
     }
     // Most differ at once, which is seen without a call.
     if length > 0, base[offset] != prefix.utf8Start.pointee { return false }
-    return memcmp(address + offset, prefix.utf8Start, length) == 0
+    return bytesEqual(address + offset, prefix.utf8Start, count: length)
   }
 
   /// The first offset at or after `start` where `needle` (ASCII, not empty) stands.
@@ -126,14 +119,14 @@ extension ByteText {
     guard offset >= 0, base.count - offset >= bytes.count, let address = base.baseAddress,
       let wanted = bytes.baseAddress
     else { return false }
-    return memcmp(address + offset, wanted, bytes.count) == 0
+    return bytesEqual(address + offset, wanted, count: bytes.count)
   }
 
   /// Whether both texts hold the same bytes.
   package func equals(_ other: ByteText) -> Bool {
     guard count == other.count else { return false }
     guard let left = base.baseAddress, let right = other.base.baseAddress else { return true }
-    return memcmp(left, right, count) == 0
+    return bytesEqual(left, right, count: count)
   }
 
   /// Whether the text is `other` (ASCII) and nothing more.

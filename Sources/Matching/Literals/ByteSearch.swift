@@ -1,18 +1,11 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// Searches for single literals; for many at once there is `LiteralScanner`.
 package enum ByteSearch {
   /// The first place of a byte at or after `from`.
   package static func first(_ byte: UInt8, in text: UnsafeRawBufferPointer, from: Int) -> Int? {
     guard from < text.count, let base = text.baseAddress else { return nil }
-    guard let found = memchr(base + from, Int32(byte), text.count - from) else { return nil }
-    return UnsafeRawPointer(found) - base
+    return findByte(byte, from: base + from, count: text.count - from).map { $0 - base }
   }
 
   /// The first place of a literal that lies wholly in `from..<to`; an empty one is at `from`.
@@ -27,11 +20,11 @@ package enum ByteSearch {
     while place + literal.count <= to {
       if text[place] != first {
         let room = to - place - literal.count + 1
-        guard let found = memchr(base + place, Int32(first), room) else { return nil }
-        place = UnsafeRawPointer(found) - base
+        guard let found = findByte(first, from: base + place, count: room) else { return nil }
+        place = found - base
       }
       if text[place + literal.count - 1] == literal.last,
-        memcmp(base + place, literal, literal.count) == 0
+        bytesEqual(base + place, literal, count: literal.count)
       {
         return place
       }

@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// Literals that share the width of their windows.
 final class LiteralGroup: Sendable {
@@ -168,7 +162,7 @@ final class LiteralGroup: Sendable {
   private func isSame(_ entry: Entry, _ text: UnsafeRawBufferPointer, at offset: Int) -> Bool {
     pool.withUnsafeBytes { pool in
       guard let base = text.baseAddress, let literal = pool.baseAddress else { return false }
-      return memcmp(base + offset, literal + Int(entry.start), Int(entry.count)) == 0
+      return bytesEqual(base + offset, literal + Int(entry.start), count: Int(entry.count))
     }
   }
 

@@ -1,18 +1,12 @@
+import Basics
 import Docker
 import Live
+import Platform
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
 #else
 import Foundation
-#endif
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
 #endif
 
 /// What of the machine matters for its containers: memory, disk, load, limits, clock.
@@ -34,31 +28,21 @@ struct HostFacts: Encodable {
 
   /// The facts of the engine's machine; nil if that is another one, or a virtual one on this.
   static func read(
-    of engine: EngineInfo, at location: EngineLocation, ownName: String = ownName
+    of engine: EngineInfo, at location: EngineLocation, ownName: String = Machine.hostName
   ) -> HostFacts? {
-    guard location == .local, !engine.isDesktop, (engine.hostName ?? ownName) == ownName else {
-      return nil
-    }
+    guard Machine.runsContainers, location == .local, !engine.isDesktop,
+      (engine.hostName ?? ownName) == ownName
+    else { return nil }
     return read(folders: [engine.dataFolder].compactMap { $0 })
-  }
-
-  static var ownName: String {
-    var name = [CChar](repeating: 0, count: 256)
-    _ = gethostname(&name, name.count - 1)
-    return String(
-      decoding: name.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
   }
 
   /// Reads them; what is not there is left out.
   private static func read(folders: [String]) -> HostFacts {
     var disks: [String: Disk] = [:]
     for folder in Set(["/"] + folders) {
-      var status = statvfs()
-      guard statvfs(folder, &status) == 0 else { continue }
-      let block = UInt64(status.f_frsize)
-      disks[folder] = Disk(
-        bytes: UInt64(status.f_blocks) * block, free: UInt64(status.f_bavail) * block,
-        inodesFree: UInt64(status.f_favail))
+      disks[folder] = FileSystem.space(at: folder).map {
+        Disk(bytes: $0.totalBytes, free: $0.freeBytes, inodesFree: $0.freeInodes ?? 0)
+      }
     }
     return HostFacts(
       kernel: text("/proc/version") ?? "unknown", time: Date().ISO8601Format(),
@@ -88,8 +72,6 @@ struct HostFacts: Encodable {
   private static func text(_ path: String) -> String? {
     guard let bytes = FileManager.default.contents(atPath: path) else { return nil }
     let text = String(decoding: bytes.prefix(64 << 10), as: UTF8.self)
-    let trimmed = text.drop { $0.isWhitespace }
-    let end = trimmed.lastIndex { !$0.isWhitespace }
-    return end.map { String(trimmed[...$0]) }
+    return text.trimmingBlanks.isEmpty ? nil : text.trimmingBlanks
   }
 }

@@ -1,5 +1,6 @@
 import Docker
 import Live
+import Platform
 
 /// Finds the address under which this machine reaches the REST API of a Weaviate container.
 ///
@@ -36,15 +37,11 @@ struct NodeRoutes {
 
   /// The container's own address, which only the host of a rootful Linux engine reaches.
   func ownAddress(of container: ContainerInspection) -> String? {
-    #if os(Linux)
-    guard location == .local,
+    guard Machine.runsContainers, location == .local,
       let address = container.networks.flatMap(\.addresses).first(where: { !$0.contains(":") })
     else { return nil }
     let info = info()
     return info.isDesktop || info.isRootless ? nil : address
-    #else
-    return nil
-    #endif
   }
 }
 

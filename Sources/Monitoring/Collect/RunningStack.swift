@@ -1,5 +1,7 @@
 import Docker
+import EvidenceFiles
 package import Live
+import Platform
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials

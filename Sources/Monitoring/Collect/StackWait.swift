@@ -1,16 +1,9 @@
-import WeaviateTriage
 package import Analysis
 import Diagnosis
 import Findings
+import Platform
 import ReportModel
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import WeaviateTriage
 
 /// `--wait`: analyses a running stack again and again, until it is well or has failed for good.
 package struct StackWait {
@@ -66,7 +59,7 @@ package struct StackWait {
       if let result = take(assessment, elapsed: (ContinuousClock.now - start) / .seconds(1)) {
         return result
       }
-      sleep(1)
+      Poller.sleep(seconds: 1)
     }
   }
 }

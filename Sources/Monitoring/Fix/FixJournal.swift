@@ -1,4 +1,5 @@
 import Live
+import Platform
 
 #if canImport(FoundationEssentials)
 package import FoundationEssentials
@@ -55,7 +56,7 @@ package struct FixJournal {
     guard let folder else { throw FixFailure(reason: "HOME is not set, so no copy can be kept") }
     let path = "\(folder)/\(Int64(Date().timeIntervalSince1970 * 1e6)).json"
     do {
-      try NewFile.makeFolders(folder)
+      try FileSystem.makeFolders(folder)
       let file = try NewFile(path: path, isPrivate: true)
       try file.write(try JSONEncoder().encode(entry))
       try file.finish()

@@ -1,4 +1,4 @@
-import Dispatch
+import Platform
 import Synchronization
 
 /// Reads something on another thread, one reading at a time.
@@ -13,7 +13,7 @@ final class BackgroundReading<Value: Sendable>: Sendable {
       return true
     }
     guard isFree else { return false }
-    DispatchQueue(label: "background reading").async { [self] in
+    Threads.detach { [self] in
       let value = read()
       state.withLock { $0 = (false, value) }
     }

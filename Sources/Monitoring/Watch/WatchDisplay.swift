@@ -1,9 +1,10 @@
+package import Platform
 package import Rendering
 
 /// Where a watch tells what it finds: lines for a person, lines for a program, or a screen.
 package protocol WatchDisplay: AnyObject {
   /// Where keys are read; nil where there are none.
-  var keys: Int32? { get }
+  var keys: FileDescriptor? { get }
   /// Whether it shows what containers use of processor and memory.
   var showsLoad: Bool { get }
   /// Whether the moment is to be shown again.
@@ -24,7 +25,7 @@ package protocol WatchDisplay: AnyObject {
 }
 
 extension WatchDisplay {
-  package var keys: Int32? { nil }
+  package var keys: FileDescriptor? { nil }
   package var showsLoad: Bool { false }
   package var isExitRequested: Bool { false }
   package func readKeys() -> Bool { false }

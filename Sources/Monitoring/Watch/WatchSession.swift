@@ -1,26 +1,19 @@
-import WeaviateTriage
 package import Analysis
 import Diagnosis
 import Docker
 import Findings
 import Live
+import Platform
 package import Redaction
 package import Rendering
 import ReportModel
 import Signatures
+import WeaviateTriage
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
 #else
 import Foundation
-#endif
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
 #endif
 
 /// One watch: containers followed, findings told within a second, the diagnosis kept up to date.
@@ -137,10 +130,10 @@ package final class WatchSession {
   private func loop(
     _ follower: StackFollower, _ takeReportRequest: () -> Bool, _ isEnded: () -> Bool
   ) {
-    let input = options.readsInput ? [STDIN_FILENO] : []
+    let input = options.readsInput ? [FileDescriptor.standardInput] : []
     while !isEnded(), !display.isExitRequested, !isOver {
       let ready = follower.turn(100, others: input + [display.keys].compactMap { $0 }) { take($0) }
-      if options.readsInput, ready.contains(STDIN_FILENO) { readInput() }
+      if options.readsInput, ready.contains(.standardInput) { readInput() }
       if let keys = display.keys, ready.contains(keys), display.readKeys() {
         writeRequestedReport()
       }
@@ -163,10 +156,12 @@ package final class WatchSession {
 
   private func readInput() {
     var chunk = [UInt8](repeating: 0, count: 1 << 17)
-    let count = chunk.withUnsafeMutableBytes { read(STDIN_FILENO, $0.baseAddress, $0.count) }
+    let count = chunk.withUnsafeMutableBytes {
+      (try? FileDescriptor.standardInput.read(into: $0)) ?? 0
+    }
     if count > 0 {
       chunk[..<count].withUnsafeBytes { logs.takeCombined($0) }
-    } else if count == 0 || errno != EINTR && errno != EAGAIN {
+    } else {
       logs.finishCombined()
       inputEnded = true
     }

@@ -1,8 +1,11 @@
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
 /// Base64 of RFC 4648, both alphabets, with or without padding.
 package enum Base64 {
-  private static let alphabet = Array(
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
-
   /// The decoded bytes; nil where the text is no base64.
   static func decode(_ text: ArraySlice<UInt8>) -> [UInt8]? {
     var result: [UInt8] = []
@@ -29,7 +32,7 @@ package enum Base64 {
   package static func cores(of secret: [UInt8]) -> [[UInt8]] {
     (0..<3).map { phase in
       let shifted = Array(repeating: UInt8(0), count: phase) + secret
-      let whole = encode(shifted)
+      let whole = Data(shifted).base64EncodedString().utf8
       let lead = (phase * 8 + 5) / 6
       return Array(whole.prefix(shifted.count * 8 / 6).dropFirst(lead))
     }
@@ -40,22 +43,6 @@ package enum Base64 {
     text.map {
       $0 == UInt8(ascii: "+") ? UInt8(ascii: "-") : $0 == UInt8(ascii: "/") ? UInt8(ascii: "_") : $0
     }
-  }
-
-  private static func encode(_ bytes: [UInt8]) -> [UInt8] {
-    var result: [UInt8] = []
-    var bits: UInt32 = 0
-    var count: UInt32 = 0
-    for byte in bytes {
-      bits = bits << 8 | UInt32(byte)
-      count += 8
-      while count >= 6 {
-        count -= 6
-        result.append(alphabet[Int(bits >> count & 63)])
-      }
-    }
-    if count > 0 { result.append(alphabet[Int(bits << (6 - count) & 63)]) }
-    return result
   }
 
   private static func value(_ byte: UInt8) -> UInt32? {

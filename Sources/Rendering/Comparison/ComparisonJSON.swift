@@ -1,5 +1,6 @@
 import Diagnosis
 import Findings
+import JSON
 import ReportModel
 
 /// Writes a comparison as one JSON object; keys keep their order, and more may be added.

@@ -1,3 +1,4 @@
+import JSON
 import ReportModel
 
 /// The cluster map in the JSON report.

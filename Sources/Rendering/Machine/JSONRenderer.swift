@@ -1,11 +1,17 @@
 import Diagnosis
 import Findings
+import JSON
 package import ReportModel
 
 /// Writes the report for programs: one object, schema `logtriage.report/1`.
 ///
 /// Keys are stable: they are only ever added. The same report gives the same bytes.
 package struct JSONRenderer: Sendable {
+  /// The JSON Schema of the report: the text of `report.schema.json`.
+  package static var jsonSchema: String {
+    String(decoding: PackageResources.report_schema_json, as: UTF8.self)
+  }
+
   /// The name and version of the schema that the output follows.
   package static let schema = "logtriage.report/1"
 

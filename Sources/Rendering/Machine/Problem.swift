@@ -1,5 +1,6 @@
 import Diagnosis
 import Findings
+import JSON
 import ReportModel
 
 /// What a result is made from: a cause, or a risk.

@@ -1,5 +1,6 @@
 import Diagnosis
 import Findings
+import JSON
 import Redaction
 package import ReportModel
 

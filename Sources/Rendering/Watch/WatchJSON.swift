@@ -1,5 +1,6 @@
 import Diagnosis
 import Findings
+import JSON
 
 /// Writes what a watch finds for programs: one JSON object a line, each with its `type`.
 package enum WatchJSON {

@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Foundation
-#endif
+import Platform
 
 /// Where patterns come from: those that are built in or a folder in their place, and folders on top.
 package struct PatternSources: Sendable {
@@ -32,7 +26,7 @@ package struct PatternSources: Sendable {
   ///     `../share/logtriage/Patterns` beside it is added, too.
   /// - Throws: `Missing` when the named folder is not there.
   package init(
-    named: String?, adding folders: [String] = [], executable: String? = Self.executablePath()
+    named: String?, adding folders: [String] = [], executable: String? = Machine.executablePath
   ) throws(Missing) {
     if let named, !named.isEmpty {
       guard PatternFolder.isFolder(named) == true else {
@@ -70,18 +64,6 @@ package struct PatternSources: Sendable {
   package var folders: [PatternFolder] {
     [replacement.map { PatternFolder($0) } ?? .builtIn] + added.map { PatternFolder($0) }
       + ofProject.map { PatternFolder($0, isOfProject: true) }
-  }
-
-  /// The path of the running program with links resolved; nil where the system does not tell.
-  package static func executablePath() -> String? {
-    #if os(Linux)
-    var buffer = [CChar](repeating: 0, count: Int(PATH_MAX))
-    let count = readlink("/proc/self/exe", &buffer, buffer.count)
-    guard count > 0 else { return nil }
-    return String(decoding: buffer.prefix(count).map(UInt8.init(bitPattern:)), as: UTF8.self)
-    #else
-    return Bundle.main.executableURL?.resolvingSymlinksInPath().path
-    #endif
   }
 
   private static func folder(of path: String) -> String {

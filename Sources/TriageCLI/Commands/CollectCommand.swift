@@ -1,6 +1,7 @@
 import EvidenceFiles
 import Live
 import Monitoring
+import Platform
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials

@@ -1,4 +1,5 @@
 import Findings
+import JSON
 import LogStream
 
 /// The two forms in which `inspect-input` shows its rows.
@@ -106,70 +107,60 @@ extension InspectInputCommand {
 
   // MARK: JSON
 
+  private typealias Members = [(key: String, value: JSONOutput)]
+
+  /// One line for each file, and one for the total.
   static func json(_ rows: [Row]) -> String {
-    let items = rows.map { row -> String in
-      var fields = ["\"path\":\(quoted(row.path))", "\"size\":\(row.size)"]
-      if let problem = row.problem { fields.append("\"problem\":\(quoted(problem))") }
-      if let why = row.leftAside { fields.append("\"leftAside\":\(quoted(why))") }
-      if let seen = row.statistics { fields += self.fields(row, seen) }
-      return "{" + fields.joined(separator: ",") + "}"
+    let items = rows.map { row in
+      var members: Members = [("path", .string(row.path)), ("size", .integer(row.size))]
+      if let problem = row.problem { members.append(("problem", .string(problem))) }
+      if let why = row.leftAside { members.append(("leftAside", .string(why))) }
+      if let seen = row.statistics { members += self.members(row, seen) }
+      return JSONOutput.object(members).line
     }
     let sum = Sum(rows)
-    var total = [
-      "\"bytes\":\(sum.bytes)", "\"readBytes\":\(sum.read)", "\"damagedBytes\":\(sum.damaged)",
-      "\"cutBytes\":\(sum.cut)", "\"skippedBytes\":\(sum.skipped)",
-      "\"unreadBytes\":\(sum.unread)", "\"lines\":\(sum.lines)",
-    ]
-    if rows.allSatisfy(\.hasRecords) { total.append("\"records\":\(sum.records)") }
-    return "{\"files\":[\n" + items.joined(separator: ",\n") + "\n],\n\"total\":{"
-      + total.joined(separator: ",") + "}}\n"
+    var total = counts([
+      "bytes": sum.bytes, "readBytes": sum.read, "damagedBytes": sum.damaged, "cutBytes": sum.cut,
+      "skippedBytes": sum.skipped, "unreadBytes": sum.unread, "lines": sum.lines,
+    ])
+    if rows.allSatisfy(\.hasRecords) { total += counts(["records": sum.records]) }
+    let files = items.joined(separator: ",\n")
+    return "{\"files\":[\n\(files)\n],\n\"total\":\(JSONOutput.object(total).line)}\n"
   }
 
-  private static func fields(_ row: Row, _ seen: SourceStatistics) -> [String] {
-    var fields = [
-      "\"bytes\":\(seen.bytes)", "\"readBytes\":\(seen.readBytes)",
-      "\"damagedBytes\":\(seen.damagedBytes)", "\"cutBytes\":\(seen.cutBytes)",
-      "\"skippedBytes\":\(seen.skippedBytes)", "\"unreadBytes\":\(row.unreadBytes)",
-      "\"lines\":\(seen.lines)", "\"joinedPieces\":\(seen.joinedPieces)",
-      "\"cutLines\":\(seen.cutLines)", "\"nulBytes\":\(seen.nulBytes)",
-      "\"formats\":[\(seen.formatNames.map(quoted).joined(separator: ","))]",
-    ]
+  private static func members(_ row: Row, _ seen: SourceStatistics) -> Members {
+    var members = counts([
+      "bytes": seen.bytes, "readBytes": seen.readBytes, "damagedBytes": seen.damagedBytes,
+      "cutBytes": seen.cutBytes, "skippedBytes": seen.skippedBytes, "unreadBytes": row.unreadBytes,
+      "lines": seen.lines, "joinedPieces": seen.joinedPieces, "cutLines": seen.cutLines,
+      "nulBytes": seen.nulBytes,
+    ])
+    members.append(("formats", .strings(seen.formatNames)))
     if row.hasRecords {
-      fields += [
-        "\"records\":\(seen.records)", "\"blankLines\":\(seen.blankLines)",
-        "\"cutRecordBytes\":\(seen.cutRecordBytes)", "\"invalidLines\":\(seen.invalidLines)",
-      ]
+      members += counts([
+        "records": seen.records, "blankLines": seen.blankLines,
+        "cutRecordBytes": seen.cutRecordBytes, "invalidLines": seen.invalidLines,
+      ])
     }
-    if let refusal = seen.refusal { fields.append("\"refusal\":\(quoted(refusal))") }
+    if let refusal = seen.refusal { members.append(("refusal", .string(refusal))) }
     if let first = seen.firstTime, let last = seen.lastTime {
-      fields.append("\"first\":\(quoted("\(Timestamp(nanoseconds: first))"))")
-      fields.append("\"last\":\(quoted("\(Timestamp(nanoseconds: last))"))")
+      members.append(("first", .string(Timestamp(nanoseconds: first).description)))
+      members.append(("last", .string(Timestamp(nanoseconds: last).description)))
     }
     if let offset = row.offset {
-      fields.append("\"clockOffset\":\(seconds(offset.nanoseconds))")
-      fields.append("\"clockLines\":\(offset.lines)")
+      members.append(("clockOffset", .numeral(seconds(offset.nanoseconds))))
+      members.append(("clockLines", .integer(offset.lines)))
     }
-    if let skew = row.skew { fields.append("\"clockSkew\":\(seconds(skew))") }
-    let damage = seen.damage.map { part in
-      "{\"offset\":\(part.offset),\"length\":\(part.length),\"reason\":\(quoted(part.reason))}"
+    if let skew = row.skew { members.append(("clockSkew", .numeral(seconds(skew)))) }
+    let damage = seen.damage.map {
+      JSONOutput.members([
+        "offset": .integer($0.offset), "length": .integer($0.length), "reason": .string($0.reason),
+      ])
     }
-    fields.append("\"damageCount\":\(seen.damageCount)")
-    fields.append("\"damage\":[\(damage.joined(separator: ","))]")
-    return fields
+    return members + [("damageCount", .integer(seen.damageCount)), ("damage", .array(damage))]
   }
 
-  private static func quoted(_ text: String) -> String {
-    var result = "\""
-    for scalar in text.unicodeScalars {
-      switch scalar {
-      case "\"": result += "\\\""
-      case "\\": result += "\\\\"
-      case _ where scalar.value < 0x20 || scalar.value == 0x7F:
-        let digits = String(scalar.value, radix: 16)
-        result += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
-      default: result.unicodeScalars.append(scalar)
-      }
-    }
-    return result + "\""
+  private static func counts(_ counts: KeyValuePairs<String, Int>) -> Members {
+    counts.map { ($0.key, .integer($0.value)) }
   }
 }

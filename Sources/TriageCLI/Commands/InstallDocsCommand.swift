@@ -1,4 +1,5 @@
 import Live
+import Platform
 
 /// `logtriage install-docs DIR`: the manual page and the completions, below a prefix.
 package enum InstallDocsCommand: Command {
@@ -32,8 +33,9 @@ package enum InstallDocsCommand: Command {
     var written = ""
     for (path, text) in files {
       let file = root + path
-      do throws(NewFile.Failure) {
-        try NewFile.makeFolders(String(file.prefix(upTo: file.lastIndex(of: "/") ?? file.endIndex)))
+      do throws(SystemError) {
+        try FileSystem.makeFolders(
+          String(file.prefix(upTo: file.lastIndex(of: "/") ?? file.endIndex)))
         let output = try NewFile(path: file, isPrivate: false)
         try output.write(text.utf8)
         try output.finish()

@@ -1,6 +1,7 @@
 import Analysis
 import Live
 import LogStream
+import Platform
 import Redaction
 
 /// `logtriage redact FILE`: a text without its secrets, for a ticket.
@@ -128,7 +129,7 @@ package enum RedactCommand: Command {
   private static func failure(_ error: any Error, path: String, output: String?) -> Failure {
     switch error {
     case let failure as Failure: failure
-    case let failure as NewFile.Failure:
+    case let failure as SystemError:
       Failure(message: "\(output ?? "-"): cannot be written: \(failure.reason)")
     case let failure as LogStreamError:
       Failure(message: "\(path): cannot be read: \(EvidenceIntake.words(failure))")

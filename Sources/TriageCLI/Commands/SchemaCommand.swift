@@ -12,6 +12,6 @@ package enum SchemaCommand: Command {
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    (ReportSchema.text, "", 0)
+    (JSONRenderer.jsonSchema, "", 0)
   }
 }

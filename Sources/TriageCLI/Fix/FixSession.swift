@@ -4,6 +4,7 @@ import Diagnosis
 import Findings
 import Live
 import Monitoring
+import Platform
 import Redaction
 import Remedies
 import ReportModel
@@ -163,7 +164,7 @@ struct FixSession {
     var outcome: RepairProgress.Outcome?
     say("waiting for the result, at most \(Int(timeout)) s")
     while outcome == nil {
-      DockerProgram.pause(seconds: Self.pauseSeconds)
+      Poller.sleep(seconds: Self.pauseSeconds)
       let seconds = (ContinuousClock.now - start) / .seconds(1)
       let diagnosis = try? source.diagnose()
       if let shown = diagnosis?.shown {

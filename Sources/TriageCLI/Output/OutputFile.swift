@@ -1,14 +1,6 @@
-import Monitoring
 import Analysis
-import Live
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Monitoring
+import Platform
 
 /// Where a command's text goes: to standard output, or to the file that was named.
 enum OutputFile {
@@ -19,7 +11,7 @@ enum OutputFile {
     defusing scope: WorkflowCommands.Scope = .all
   ) -> CommandLineProgram.Outcome {
     guard let path, path != "-" else { return (text, errors, status.rawValue) }
-    do throws(NewFile.Failure) {
+    do throws(SystemError) {
       try text.writeDefused(to: path, scope)
       return ("", errors, status.rawValue)
     } catch {
@@ -32,12 +24,7 @@ enum OutputFile {
 
   /// Whether a path names one of some files, however these are spelled.
   static func isAmong(_ path: String, _ inputs: [String]) -> Bool {
-    var output = stat()
-    guard stat(path, &output) == 0, output.st_mode & S_IFMT == S_IFREG else { return false }
-    return inputs.contains { path in
-      var input = stat()
-      return stat(path, &input) == 0 && input.st_dev == output.st_dev
-        && input.st_ino == output.st_ino
-    }
+    guard let output = try? FileMetadata(path: path), output.kind == .file else { return false }
+    return inputs.contains { (try? FileMetadata(path: $0).identity) == output.identity }
   }
 }

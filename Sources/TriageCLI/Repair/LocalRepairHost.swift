@@ -1,6 +1,7 @@
 import ComposePatch
 import Findings
 import Live
+import Platform
 import Redaction
 import ReportModel
 import WeaviateAdmin
@@ -38,17 +39,13 @@ struct LocalRepairHost: RepairHost {
     } catch let error as DockerProgram.Failure {
       let command = call.arguments.prefix { $0 != "-ec" }.joined(separator: " ")
       throw RepairStop.failed("`docker \(command)` failed: \(error.reason)")
-    } catch let error as NewFile.Failure {
+    } catch let error as SystemError {
       throw RepairStop.failed("\(call.output ?? "") cannot be written: \(error.reason)")
     }
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  func size(of path: String) -> Int? {
-    let size = (try? FileManager.default.attributesOfItem(atPath: path))?[.size]
-    guard let bytes = size as? any BinaryInteger else { return nil }
-    return Int(clamping: bytes)
-  }
+  func size(of path: String) -> Int? { try? FileMetadata(path: path).size }
 
   func read(_ path: String) -> String? {
     (try? commandContext.readFile(path)).map { String(decoding: $0, as: UTF8.self) }
@@ -104,7 +101,7 @@ struct LocalRepairHost: RepairHost {
 
   var now: Double { Date().timeIntervalSince1970 }
 
-  func pause(_ seconds: Double) { Interruption.rest(max(1, seconds)) }
+  func pause(_ seconds: Double) { Poller.sleep(seconds: max(1, seconds)) }
 
   var isInterrupted: Bool { commandContext.isInterrupted() }
 

@@ -1,4 +1,5 @@
 import Live
+import Platform
 import Weaviate
 import WeaviateAdmin
 import WeaviateTriage

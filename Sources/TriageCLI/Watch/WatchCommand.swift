@@ -2,6 +2,7 @@ import Analysis
 import Diagnosis
 import Live
 import Monitoring
+import Platform
 import Redaction
 import Rendering
 import ReportModel

@@ -1,4 +1,5 @@
 import Monitoring
+import Platform
 import Rendering
 
 /// Lines, and a status line below them where somebody sees it.
@@ -78,7 +79,7 @@ final class ScreenDisplay: WatchDisplay {
     screen = WatchScreen(usesColor: usesColor)
   }
 
-  var keys: Int32? { terminal.keys }
+  var keys: FileDescriptor? { terminal.device }
   let showsLoad = true
   var isExitRequested: Bool { isQuit || terminal.isExitRequested }
 

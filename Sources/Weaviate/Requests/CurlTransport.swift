@@ -1,3 +1,5 @@
+import Platform
+
 /// Carries requests with the `curl` program: one child per request, all side by side.
 ///
 /// A well-kept program for connections, TLS and time-outs. Everything about a request goes through
@@ -6,25 +8,25 @@
 package struct CurlTransport: NodeTransport {
   /// A PEM file with the authorities to trust instead of the system's.
   package var authorityFile: String?
-  private let environment: [String]
+  private let environment: [String: String]
 
   /// Takes the variables of this process; the few that curl needs are passed on.
   package init(environment: [String: String], authorityFile: String? = nil) {
-    self.environment = ["PATH", "SSL_CERT_FILE", "SSL_CERT_DIR"].compactMap { name in
-      environment[name].map { "\(name)=\($0)" }
+    self.environment = environment.filter {
+      ["PATH", "SSL_CERT_FILE", "SSL_CERT_DIR"].contains($0.key)
     }
     self.authorityFile = authorityFile
   }
 
   package func send(_ requests: [HTTPRequest]) -> [HTTPReply] {
     let jobs = requests.map { request in
-      ChildPrograms.Job(
-        arguments: ["curl", "-q", "--config", "-"], input: Array(configuration(request).utf8),
+      ProcessBatch.Job(
+        ["curl", "-q", "--config", "-"], input: .bytes(Array(configuration(request).utf8)),
         attachment: Self.isLong(request.body) ? request.body.map { Array($0.utf8) } : nil,
-        limit: request.timeout + 2, maxOutputBytes: request.maxResponseBytes + Self.trailer,
+        timeout: request.timeout + 2, maxOutputBytes: request.maxResponseBytes + Self.trailer,
         group: String(request.host))
     }
-    return ChildPrograms(environment: environment).run(jobs).map(Self.reply)
+    return ProcessBatch(environment: environment).run(jobs).map(Self.reply)
   }
 
   // MARK: The request
@@ -78,13 +80,13 @@ package struct CurlTransport: NodeTransport {
 
   // MARK: The reply
 
-  private static func reply(_ ending: ChildPrograms.Ending) -> HTTPReply {
+  private static func reply(_ ending: ProcessBatch.Result) -> HTTPReply {
     let marker = Array(marker.utf8)
     guard let start = lastRange(of: marker, in: ending.output) else {
       let why =
-        ending.isTooLong
+        ending.end == .tooLong
         ? "the answer is too long"
-        : ending.isTimedOut
+        : ending.end == .timedOut
           ? "no answer in time" : "no connection: the program `curl` cannot be run"
       return HTTPReply(status: 0, problem: why)
     }

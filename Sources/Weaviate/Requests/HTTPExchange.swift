@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// One request on its way and its answer on the way back, over one socket that never blocks.
 struct HTTPExchange {
@@ -13,14 +7,14 @@ struct HTTPExchange {
   }
 
   let host: String
-  private(set) var descriptor: Int32 = -1
+  private(set) var socket: Socket?
   /// When it is given up: the connection earlier than the whole.
   private(set) var deadline = ContinuousClock.now
   /// What came of it; nil while it is under way.
   private(set) var reply: HTTPReply?
 
   private let timeout: Double
-  private var addresses: ArraySlice<HostLookup.Address>
+  private var addresses: ArraySlice<SocketAddress>
   private var output: ArraySlice<UInt8>
   private var reader: HTTPResponseReader
   private var phase = Phase.idle
@@ -31,7 +25,7 @@ struct HTTPExchange {
   /// Seconds for a connection, at most.
   private static let connectTimeout = 4.0
 
-  init(_ request: HTTPRequest, to address: WebAddress, at addresses: [HostLookup.Address]) {
+  init(_ request: HTTPRequest, to address: WebAddress, at addresses: [SocketAddress]) {
     host = address.authority
     failure = "no connection to \(address.authority): refused, or no route"
     timeout = request.timeout
@@ -61,24 +55,12 @@ struct HTTPExchange {
     return Array((head.joined() + "\r\n").utf8) + (body ?? [])
   }
 
-  var events: Int16 { phase == .reading ? Int16(POLLIN) : Int16(POLLOUT) }
+  var isReading: Bool { phase == .reading }
 
   /// Begins with the first address.
   mutating func start() {
     started = .now
     connectNext()
-  }
-
-  mutating func close() {
-    guard descriptor >= 0 else { return }
-    #if canImport(Glibc)
-    _ = Glibc.close(descriptor)
-    #elseif canImport(Musl)
-    _ = Musl.close(descriptor)
-    #else
-    _ = Darwin.close(descriptor)
-    #endif
-    descriptor = -1
   }
 
   /// Goes on as far as the socket allows, or gives up when the time is up.
@@ -103,51 +85,17 @@ struct HTTPExchange {
   // MARK: Steps
 
   private mutating func connectNext() {
-    close()
+    socket = nil
     guard let address = addresses.popFirst() else { return fail(failure) }
     let limit = min(timeout, Self.connectTimeout)
     deadline = min(.now + .seconds(limit), started + .seconds(timeout))
     phase = .connecting
-    descriptor = Self.open(address.family)
-    guard descriptor >= 0 else { return connectNext() }
-    let result = address.bytes.withUnsafeBytes { bytes in
-      bytes.baseAddress.map { start in
-        connect(
-          descriptor, start.assumingMemoryBound(to: sockaddr.self), socklen_t(bytes.count))
-      } ?? -1
-    }
-    if result == 0 { return beginSending() }
-    guard errno == EINPROGRESS || errno == EINTR else { return connectNext() }
-  }
-
-  private static func open(_ family: Int32) -> Int32 {
-    #if canImport(Glibc)
-    let kind = Int32(SOCK_STREAM.rawValue)
-    #else
-    let kind = Int32(SOCK_STREAM)
-    #endif
-    let descriptor = socket(family, kind, 0)
-    guard descriptor >= 0 else { return -1 }
-    _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC)
-    _ = fcntl(descriptor, F_SETFL, fcntl(descriptor, F_GETFL) | O_NONBLOCK)
-    #if canImport(Darwin)
-    var yes: Int32 = 1
-    setsockopt(
-      descriptor, SOL_SOCKET, SO_NOSIGPIPE, &yes, socklen_t(MemoryLayout<Int32>.size))
-    #endif
-    return descriptor
+    socket = try? Socket(connectingTo: address)
+    if socket == nil { connectNext() }
   }
 
   private mutating func finishConnecting() {
-    var error: Int32 = 0
-    var size = socklen_t(MemoryLayout<Int32>.size)
-    guard getsockopt(descriptor, SOL_SOCKET, SO_ERROR, &error, &size) == 0, error == 0 else {
-      return connectNext()
-    }
-    beginSending()
-  }
-
-  private mutating func beginSending() {
+    guard socket?.hasFailed == false else { return connectNext() }
     phase = .sending
     deadline = started + .seconds(timeout)
     addresses = []
@@ -155,22 +103,9 @@ struct HTTPExchange {
   }
 
   private mutating func send() {
-    while !output.isEmpty {
-      let count = output.withUnsafeBytes { bytes in
-        #if canImport(Glibc)
-        Glibc.send(descriptor, bytes.baseAddress, bytes.count, SocketPair.quietly)
-        #elseif canImport(Musl)
-        Musl.send(descriptor, bytes.baseAddress, bytes.count, SocketPair.quietly)
-        #else
-        Darwin.send(descriptor, bytes.baseAddress, bytes.count, SocketPair.quietly)
-        #endif
-      }
-      if count < 0 {
-        if errno == EINTR { continue }
-        if errno == EAGAIN { return }
-        // The server may have answered and closed before it read everything.
-        break
-      }
+    // After an error it reads: the server may have answered and closed before it read everything.
+    while !output.isEmpty, let count = try? socket?.write(output) {
+      guard count > 0 else { return }
       output = output.dropFirst(count)
     }
     phase = .reading
@@ -178,15 +113,17 @@ struct HTTPExchange {
   }
 
   private mutating func receive() {
-    var chunk = [UInt8](repeating: 0, count: 1 << 16)
+    let chunk = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 16, alignment: 16)
+    defer { chunk.deallocate() }
     // A fast sender must not keep the others waiting: the rest is taken at the next turn.
     for _ in 0..<16 where reply == nil {
-      let count = recv(descriptor, &chunk, chunk.count, 0)
-      if count < 0 {
-        if errno == EINTR { continue }
-        if errno == EAGAIN { return }
+      let count: Int?
+      do {
+        count = try socket?.descriptor.readAvailable(into: chunk)
+      } catch {
         return fail("the connection was reset")
       }
+      guard let count else { return }
       let progress = count == 0 ? reader.end() : reader.take(chunk[..<count])
       switch progress {
       case .more: break

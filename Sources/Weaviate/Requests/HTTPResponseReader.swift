@@ -1,3 +1,5 @@
+import Basics
+
 /// Reads one HTTP/1.1 answer from bytes as they arrive (RFC 9112), in bounded memory.
 ///
 /// The body is delimited by chunks, by Content-Length, or by the end of the connection. Interim
@@ -138,8 +140,7 @@ struct HTTPResponseReader {
     var isChunked = false
     for line in lines.dropFirst() {
       guard let colon = line.firstIndex(of: ":") else { continue }
-      let value = line[line.index(after: colon)...].drop { $0 == " " || $0 == "\t" }
-        .reversed().drop { $0 == " " || $0 == "\t" }.reversed()
+      let value = line[line.index(after: colon)...].trimming { $0 == " " || $0 == "\t" }
       switch line[..<colon].lowercased() {
       case "content-length":
         guard value.allSatisfy({ $0.isASCII && $0.isNumber }), let count = Int(String(value)),

@@ -1,10 +1,4 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
+import Platform
 
 /// Carries `http` requests over sockets, all side by side on one thread.
 ///
@@ -19,16 +13,15 @@ struct SocketTransport: NodeTransport {
     var replies = Array(repeating: HTTPReply(status: 0), count: requests.count)
     let addresses = requests.map { WebAddress($0.url) }
     let places = Set(
-      addresses.compactMap { $0 }.map { HostLookup.WebPlace(host: $0.host, port: $0.port) })
-    let found = HostLookup.addresses(
-      of: places, seconds: min(4, requests.map(\.timeout).max() ?? 4))
+      addresses.compactMap { $0 }.map { SocketAddress.Name(host: $0.host, port: $0.port) })
+    let found = SocketAddress.resolve(places, timeout: min(4, requests.map(\.timeout).max() ?? 4))
     var waiting: [(place: Int, exchange: HTTPExchange)] = []
     for (place, request) in requests.enumerated() {
       guard let address = addresses[place], !address.isSecure else {
         replies[place].problem = "no connection: the address is no HTTP address"
         continue
       }
-      let key = HostLookup.WebPlace(host: address.host, port: address.port)
+      let key = SocketAddress.Name(host: address.host, port: address.port)
       guard let known = found[key], !known.isEmpty else {
         replies[place].problem = "no connection: the host name cannot be resolved"
         continue
@@ -60,25 +53,22 @@ struct SocketTransport: NodeTransport {
       for index in running.indices.reversed() {
         guard let reply = running[index].exchange.reply else { continue }
         replies[running[index].place] = reply
-        running[index].exchange.close()
         running.remove(at: index)
       }
     }
   }
 
   private func wait(_ running: inout [(place: Int, exchange: HTTPExchange)]) {
-    let now = ContinuousClock.now
-    let open = running.indices.filter { running[$0].exchange.reply == nil }
-    guard !open.isEmpty, open.count == running.count else { return }
-    let next = open.map { running[$0].exchange.deadline }.min() ?? now
-    let timeout = max(0, min((next - now) / .milliseconds(1), 60_000))
-    var polled = open.map { index in
-      pollfd(
-        fd: running[index].exchange.descriptor, events: running[index].exchange.events, revents: 0)
-    }
-    _ = poll(&polled, nfds_t(polled.count), Int32(timeout.rounded(.up)))
-    for (place, index) in open.enumerated() {
-      running[index].exchange.advance(isReady: polled[place].revents != 0)
+    guard running.allSatisfy({ $0.exchange.reply == nil }),
+      let next = running.map(\.exchange.deadline).min()
+    else { return }
+    let ready = Poller.wait(
+      reading: running.filter(\.exchange.isReading).compactMap(\.exchange.socket?.descriptor),
+      writing: running.filter { !$0.exchange.isReading }.compactMap(\.exchange.socket?.descriptor),
+      timeout: next - .now)
+    for index in running.indices {
+      let descriptor = running[index].exchange.socket?.descriptor
+      running[index].exchange.advance(isReady: descriptor.map(ready.contains) ?? false)
     }
   }
 }

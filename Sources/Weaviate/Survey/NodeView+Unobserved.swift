@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 
 extension NodeView {
@@ -75,15 +76,5 @@ extension SavedResponse.APIRequest {
     case .ownCount(let collection): "count-own-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
     }
-  }
-}
-
-extension String {
-  /// The text without blanks and line breaks at its ends.
-  fileprivate var trimmingBlanks: String {
-    var rest = Substring(self)
-    while rest.first?.isWhitespace == true { rest.removeFirst() }
-    while rest.last?.isWhitespace == true { rest.removeLast() }
-    return String(rest)
   }
 }

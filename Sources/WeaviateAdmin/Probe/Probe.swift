@@ -1,12 +1,5 @@
+import Platform
 package import Weaviate
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 /// Writes one test record, watches it arrive on every node, and takes it away again.
 ///
@@ -111,7 +104,7 @@ package struct Probe: Sendable {
       waiting = waiting.filter { report.sights[$0] == .absent }
       let isDone = waiting.isEmpty || report.shownBy.count >= replicas
       if isDone || elapsed >= settings.wait || isInterrupted() { return }
-      rest(pause)
+      Poller.sleep(seconds: pause)
       pause = min(pause * 1.6, 1)
     }
   }
@@ -126,10 +119,6 @@ package struct Probe: Sendable {
     case 404: .absent
     default: .unknown(reply.message)
     }
-  }
-
-  private func rest(_ seconds: Double) {
-    _ = poll(nil, 0, Int32(seconds * 1000))
   }
 
   // MARK: After
@@ -149,7 +138,7 @@ package struct Probe: Sendable {
       guard !report.stillOn.isEmpty || report.delete?.isSuccess != true else { return }
       // Without a leader each attempt takes seconds and fails; nothing was written there either.
       if report.stillOn.isEmpty, report.write?.isSuccess != true { return }
-      if attempt < Self.maxDeletions { rest(0.3 * Double(attempt)) }
+      if attempt < Self.maxDeletions { Poller.sleep(seconds: 0.3 * Double(attempt)) }
     }
   }
 
@@ -159,7 +148,7 @@ package struct Probe: Sendable {
 
   /// A write that failed or was given up may still be carried out behind the deletion.
   private func lookAgain(_ report: inout ProbeReport) {
-    rest(1)
+    Poller.sleep(seconds: 1)
     lookForRemains(&report)
     if !report.stillOn.isEmpty { remove(&report) }
   }

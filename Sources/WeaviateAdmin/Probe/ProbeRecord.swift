@@ -1,3 +1,4 @@
+import Basics
 import JSON
 import Weaviate
 
@@ -28,10 +29,7 @@ package struct ProbeRecord: Equatable, Sendable {
 
   /// A UUID of the shape of version 4 whose first group is `ltri` in ASCII.
   private static func id(_ collection: String, _ tenant: String?) -> String {
-    var hash: UInt64 = 0xcbf2_9ce4_8422_2325
-    for byte in Array(collection.utf8) + [0] + Array((tenant ?? "").utf8) {
-      hash = (hash ^ UInt64(byte)) &* 0x100_0000_01b3
-    }
+    let hash = FNV.hash(Array(collection.utf8) + [0] + Array((tenant ?? "").utf8))
     let hex = String(hash, radix: 16)
     let digits = Array(String(repeating: "0", count: 16 - hex.count) + hex)
     return "6c747269-\(String(digits[0..<4]))-4\(String(digits[4..<7]))-"

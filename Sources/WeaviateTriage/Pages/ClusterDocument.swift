@@ -1,6 +1,10 @@
 import Findings
 package import Weaviate
+#if canImport(FoundationEssentials)
 import FoundationEssentials
+#else
+import Foundation
+#endif
 
 /// The verification table for programs: one JSON object, keys sorted.
 package struct ClusterDocument: Encodable {

@@ -1,7 +1,11 @@
 import Rendering
 import ReportModel
 package import WeaviateAdmin
+#if canImport(FoundationEssentials)
 import FoundationEssentials
+#else
+import Foundation
+#endif
 
 /// What a probe did, in words or as JSON.
 package struct ProbePage {

@@ -1,12 +1,13 @@
-@testable import Analysis
 import Diagnosis
 import Docker
 import EvidenceFiles
 import Findings
+import Platform
 import ReportModel
-@testable import TriageCLI
 import TestSupport
 import Testing
+@testable import Analysis
+@testable import TriageCLI
 
 /// Pastes, earlier runs and damaged input, from the file to the report.
 @Suite struct EvidenceIntakeTests {
@@ -129,8 +130,8 @@ import Testing
   @Test func aNamedPipeLosesNoByte() throws {
     let folder = try TemporaryFolder()
     try folder.write("text", String(repeating: Self.ready, count: 1000))
-    let writer = try ChildProcess(program: "cat", arguments: [folder.path + "/text"], input: nil)
-    let file = try #require(EvidenceIntake(paths: ["/dev/fd/\(writer.output)"]).files.first)
+    let writer = try ChildProcess(["cat", folder.path + "/text"], environment: [:])
+    let file = try #require(EvidenceIntake(paths: ["/dev/fd/\(writer.output.number)"]).files.first)
     let bytes = try withExtendedLifetime((folder, writer)) {
       try file.contents(limit: 1 << 20).bytes
     }

@@ -1,8 +1,9 @@
 import Docker
-import Live
-@testable import Monitoring
 import Foundation
+import Live
+import Platform
 import Testing
+@testable import Monitoring
 
 /// Where Weaviate nodes are asked, and whose machine a bundle describes; nothing here connects.
 struct NodeRoutesTests {
@@ -66,6 +67,6 @@ struct NodeRoutesTests {
       of: EngineInfo(json: Array(info.utf8)),
       at: .init(environment: ["DOCKER_HOST": host, "DOCKER_CONFIG": "/no/such/folder"]),
       ownName: "here")
-    #expect(facts?.disks.keys.sorted() == (isRead ? ["/", "/tmp"] : nil))
+    #expect(facts?.disks.keys.sorted() == (isRead && Machine.runsContainers ? ["/", "/tmp"] : nil))
   }
 }

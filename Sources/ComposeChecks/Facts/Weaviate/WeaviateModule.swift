@@ -1,3 +1,5 @@
+import Basics
+
 /// A Weaviate module that needs a service or a place beside the server.
 package struct WeaviateModule: Sendable {
   /// As ENABLE_MODULES names it.
@@ -70,7 +72,7 @@ extension WeaviateNode {
   /// The names in ENABLE_MODULES, without blanks around them.
   package var enabledModules: [String] {
     (setting("ENABLE_MODULES")?.list ?? []).map { name in
-      String(name.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
+      String(name.trimming { $0 == " " })
     }.filter { !$0.isEmpty }
   }
 }

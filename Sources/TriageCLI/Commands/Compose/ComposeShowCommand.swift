@@ -1,6 +1,10 @@
 import ComposeFile
 import ReportModel
+#if canImport(FoundationEssentials)
 import FoundationEssentials
+#else
+import Foundation
+#endif
 
 /// `logtriage compose show`: what compose makes of the files, and where each value is written.
 package struct ComposeShowCommand: Command {

@@ -1,16 +1,12 @@
-import Live
-
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
+#if canImport(Darwin)
 import Darwin
+#else
+import Glibc
 #endif
 
 /// The terminal while a screen is drawn on it: taken over, drawn on, and given back as it was found,
 /// also when a signal ends the program.
-final class ScreenTerminal {
+package final class ScreenTerminal {
   /// What a signal handler may touch: nothing that allocates.
   nonisolated(unsafe) private static var descriptor: Int32 = -1
   nonisolated(unsafe) private static var found = termios()
@@ -26,27 +22,21 @@ final class ScreenTerminal {
   private var size = (columns: 0, rows: 0)
 
   /// Where keys are read.
-  var keys: Int32 { Self.descriptor }
+  package let device: FileDescriptor
 
   /// Takes the terminal over; nil where there is none, or another program has it.
-  init?() {
-    let descriptor = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY)
-    guard descriptor >= 0 else { return nil }
+  package init?() {
     // A program in the background would be stopped for touching it.
-    guard tcgetpgrp(descriptor) == getpgrp(), tcgetattr(descriptor, &Self.found) == 0 else {
-      close(descriptor)
-      return nil
-    }
-    Self.descriptor = descriptor
+    guard let device = try? FileDescriptor(path: "/dev/tty", flags: O_RDWR | O_NOCTTY),
+      tcgetpgrp(device.number) == getpgrp(), tcgetattr(device.number, &Self.found) == 0
+    else { return nil }
+    self.device = device
+    Self.descriptor = device.number
     Self.hold()
     take()
   }
 
-  deinit {
-    giveBack()
-    close(Self.descriptor)
-    Self.descriptor = -1
-  }
+  deinit { giveBack() }
 
   private func take() {
     var raw = Self.found
@@ -58,31 +48,25 @@ final class ScreenTerminal {
   }
 
   /// Gives it back as it was found.
-  func giveBack() { Self.restore() }
+  package func giveBack() { Self.restore() }
 
   private static func restore() {
     guard isTaken != 0 else { return }
     isTaken = 0
-    #if canImport(Glibc)
-    _ = Glibc.write(descriptor, leave.utf8Start, leave.utf8CodeUnitCount)
-    #elseif canImport(Musl)
-    _ = Musl.write(descriptor, leave.utf8Start, leave.utf8CodeUnitCount)
-    #else
-    _ = Darwin.write(descriptor, leave.utf8Start, leave.utf8CodeUnitCount)
-    #endif
+    leave.withUTF8Buffer { _ = systemWrite(descriptor, UnsafeRawBufferPointer($0)) }
     _ = tcsetattr(descriptor, TCSANOW, &found)
   }
 
   // MARK: Signals
 
   /// Whether a signal asked the program to end.
-  var isExitRequested: Bool { Self.wasExitRequested != 0 }
+  package var isExitRequested: Bool { Self.wasExitRequested != 0 }
 
   /// Whether ctrl-Z was pressed.
-  var isSuspendRequested: Bool { Self.wasSuspendRequested != 0 }
+  package var isSuspendRequested: Bool { Self.wasSuspendRequested != 0 }
 
   /// Stops the program where ctrl-Z asked for it, and takes the terminal again when it goes on.
-  func suspendIfRequested() {
+  package func suspendIfRequested() {
     guard Self.wasSuspendRequested != 0 else { return }
     Self.wasSuspendRequested = 0
     giveBack()
@@ -112,20 +96,17 @@ final class ScreenTerminal {
   // MARK: Drawing
 
   /// The size of the window; the usual one where it is not known.
-  static func windowSize() -> (columns: Int, rows: Int) {
-    var size = winsize()
-    guard ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0, size.ws_row > 0 else {
-      return (80, 24)
-    }
-    return (Int(size.ws_col), Int(size.ws_row))
+  private var windowSize: (columns: Int, rows: Int) {
+    guard let size = device.windowSize, size.rows > 0 else { return (80, 24) }
+    return size
   }
 
   /// Whether the window has another size than the last frame.
-  var isResized: Bool { Self.windowSize() != size }
+  package var isResized: Bool { windowSize != size }
 
   /// Draws the lines that differ from those of the last frame.
-  func draw(_ frame: (_ columns: Int, _ rows: Int) -> [String]) {
-    let now = Self.windowSize()
+  package func draw(_ frame: (_ columns: Int, _ rows: Int) -> [String]) {
+    let now = windowSize
     var text = ""
     if now != size {
       (size, drawn) = (now, [])
@@ -141,31 +122,15 @@ final class ScreenTerminal {
   }
 
   private func write(_ text: String) {
-    var bytes = Array(text.utf8)[...]
-    while !bytes.isEmpty {
-      let count = bytes.withUnsafeBytes { buffer in
-        #if canImport(Glibc)
-        Glibc.write(Self.descriptor, buffer.baseAddress, buffer.count)
-        #elseif canImport(Musl)
-        Musl.write(Self.descriptor, buffer.baseAddress, buffer.count)
-        #else
-        Darwin.write(Self.descriptor, buffer.baseAddress, buffer.count)
-        #endif
-      }
-      if count < 0, errno == EINTR { continue }
-      // A terminal that is gone ends the watch.
-      guard count > 0 else { return Self.wasExitRequested = 1 }
-      bytes = bytes.dropFirst(count)
-    }
+    // A terminal that is gone ends the watch.
+    if (try? device.write(text.utf8)) == nil { Self.wasExitRequested = 1 }
   }
 
   /// The bytes that keys sent.
-  func readKeys() -> [UInt8] {
+  package func readKeys() -> [UInt8] {
     var bytes = [UInt8](repeating: 0, count: 256)
-    let count = bytes.withUnsafeMutableBytes { buffer in
-      read(Self.descriptor, buffer.baseAddress, buffer.count)
-    }
-    if count == 0 || count < 0 && errno != EINTR && errno != EAGAIN { Self.wasExitRequested = 1 }
-    return Array(bytes.prefix(max(0, count)))
+    let count = bytes.withUnsafeMutableBytes { (try? device.read(into: $0)) ?? 0 }
+    if count == 0 { Self.wasExitRequested = 1 }
+    return Array(bytes.prefix(count))
   }
 }

@@ -1,3 +1,5 @@
+import Platform
+
 /// Writes a tar archive, member by member (POSIX.1-2017 ustar; pax headers for long names).
 package struct TarWriter {
   /// The archive cannot be written.

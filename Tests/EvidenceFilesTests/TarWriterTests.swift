@@ -1,7 +1,6 @@
+import EvidenceFiles
 import Foundation
 import Testing
-
-@testable import Live
 
 /// Archives that the program `tar` reads.
 @Suite struct TarWriterTests {
@@ -34,13 +33,5 @@ import Testing
     try TarWriter(path: path, time: 0).finish()
     let mode = try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions]
     #expect(mode as? Int == 0o600)
-  }
-
-  @Test(arguments: [("", 10), ("a\nbb\nccc\n", 4), ("a\nbb\nccc\n", 100), ("abcdef", 3)])
-  func theNewestLinesAreKept(text: String, limit: Int) {
-    var bytes = Array(text.utf8)
-    LogTail.keepNewest(&bytes, limit)
-    #expect(bytes.count <= limit)
-    #expect(Array(text.utf8).suffix(bytes.count) == bytes[...])
   }
 }

@@ -1,7 +1,6 @@
 import Foundation
+import Platform
 import Testing
-
-@testable import Live
 
 /// A signal that ends the process leaves no draft behind.
 @Suite struct TemporaryFilesTests {
@@ -18,7 +17,7 @@ import Testing
 
   private static func write(in name: String, finishes: Bool) throws {
     let path = folder(of: getppid(), name)
-    try NewFile.makeFolders(path)
+    try FileSystem.makeFolders(path)
     let file = try NewFile(path: path + "/out.log", isPrivate: true)
     try file.write("text".utf8)
     if finishes { try file.finish() }

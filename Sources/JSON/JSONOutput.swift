@@ -1,31 +1,37 @@
 /// A JSON value whose objects keep their order, and the text that stands for it.
-enum JSONOutput: Sendable {
+package enum JSONOutput: Sendable {
   case null
   case bool(Bool)
   case integer(Int)
   case number(Double)
+  /// A number that is formatted already.
+  case numeral(String)
   case string(String)
   case array([JSONOutput])
   case object([(key: String, value: JSONOutput)])
 
   /// Builds an object from keys and values, in that order.
-  static func members(_ members: KeyValuePairs<String, JSONOutput>) -> JSONOutput {
+  package static func members(_ members: KeyValuePairs<String, JSONOutput>) -> JSONOutput {
     .object(members.map { (key: $0.key, value: $0.value) })
   }
 
-  static func strings(_ list: [String]) -> JSONOutput { .array(list.map(JSONOutput.string)) }
+  package static func strings(_ list: [String]) -> JSONOutput {
+    .array(list.map(JSONOutput.string))
+  }
 
-  static func optional(_ text: String?) -> JSONOutput { text.map(JSONOutput.string) ?? .null }
+  package static func optional(_ text: String?) -> JSONOutput {
+    text.map(JSONOutput.string) ?? .null
+  }
 
   /// The text over several lines, indented by two blanks a level; scalars of one list share a line.
-  var indented: String {
+  package var indented: String {
     var text = ""
     write(to: &text, depth: 0)
     return text + "\n"
   }
 
   /// The text on one line.
-  var line: String {
+  package var line: String {
     switch self {
     case .array(let items): return "[" + items.map(\.line).joined(separator: ",") + "]"
     case .object(let members):
@@ -44,6 +50,7 @@ enum JSONOutput: Sendable {
     case .bool(let value): text += value ? "true" : "false"
     case .integer(let value): text += String(value)
     case .number(let value): text += Self.decimal(value)
+    case .numeral(let value): text += value
     case .string(let value): Self.quote(value, to: &text)
     case .array(let items) where items.allSatisfy(\.isScalar):
       text += "["
@@ -79,16 +86,16 @@ enum JSONOutput: Sendable {
   ) {
     text += open
     for (index, item) in items.enumerated() {
-      text += (index > 0 ? ",\n" : "\n") + blanks(2 * depth + 2)
+      text += (index > 0 ? ",\n" : "\n") + String(repeating: "  ", count: depth + 1)
       write(item, &text)
     }
-    text += "\n" + blanks(2 * depth) + close
+    text += "\n" + String(repeating: "  ", count: depth) + close
   }
 
   /// A finite number; JSON has no other, so that anything else is null.
   private static func decimal(_ value: Double) -> String {
     guard value.isFinite else { return "null" }
-    if value.rounded() == value, value.magnitude < 1e15 { return String(Int(value)) }
+    if value.rounded() == value, value.magnitude <= 0x1p53 { return String(Int(value)) }
     return String(value)
   }
 
@@ -113,5 +120,5 @@ enum JSONOutput: Sendable {
 }
 
 extension JSONOutput: ExpressibleByStringLiteral {
-  init(stringLiteral value: String) { self = .string(value) }
+  package init(stringLiteral value: String) { self = .string(value) }
 }

@@ -1,9 +1,7 @@
-#if canImport(Glibc)
-import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
+#if canImport(Darwin)
 import Darwin
+#else
+import Glibc
 #endif
 import Synchronization
 
@@ -41,7 +39,7 @@ package enum TemporaryFiles {
   }
 
   /// Removes the files and lets a signal end the process; for signal handlers.
-  package static func endProcess(by number: Int32) {
+  static func endProcess(by number: Int32) {
     var index = 0
     while let slots, index < slotCount {
       if slots[index * slotSize] != 0 { unlink(slots + index * slotSize) }

@@ -1,7 +1,6 @@
 import Foundation
+import Platform
 import Testing
-
-@testable import Live
 
 /// A file is replaced whole or not at all.
 @Suite struct NewFileTests {
@@ -62,7 +61,7 @@ import Testing
   }
 
   @Test func aFolderThatIsNotThereIsSaid() {
-    #expect(throws: NewFile.Failure.self) {
+    #expect(throws: SystemError.self) {
       try NewFile(path: "/no/such/folder/file", isPrivate: true)
     }
   }

@@ -1,0 +1,19 @@
+// Public, because inlined code calls it; a client still cannot name anything of it.
+#if canImport(Darwin)
+public import Darwin
+#else
+public import Glibc
+#endif
+
+/// The address of the first `byte` among `count` bytes (`memchr`).
+@inlinable @inline(__always)
+package func findByte(_ byte: UInt8, from start: UnsafeRawPointer, count: Int) -> UnsafeRawPointer?
+{
+  UnsafeRawPointer(memchr(start, Int32(byte), count))
+}
+
+/// Whether two places hold the same `count` bytes (`memcmp`).
+@inlinable @inline(__always)
+package func bytesEqual(_ left: UnsafeRawPointer, _ right: UnsafeRawPointer, count: Int) -> Bool {
+  memcmp(left, right, count) == 0
+}
