@@ -17,6 +17,17 @@ import Testing
     #expect(Self.causes.count > 100)
   }
 
+  /// `patterns check` accepts every id that a shipped cause uses, so it cannot find their typos.
+  @Test func evidenceFromWeaviateLogsNamesASignature() {
+    let signatures = Set(RuleLibrary([PatternFolder.builtIn]).signatures.map(\.id))
+    let unknown = Self.causes.flatMap { $0.evidence.map(\.finding) }.filter { id in
+      let parts = id.split(separator: "/")
+      return parts.count > 2 && parts[0] == "weaviate" && !signatures.contains(id)
+        && !["api", "logs", "rejoin"].contains(parts[1])
+    }
+    #expect(unknown == [])
+  }
+
   @Test(arguments: [
     "prune", "sed -i", "awk -v", "} env", ".Config.Env}}'", "json .Config.Env", "$(docker ps",
     "listeners}", "{up-all}", "{set-client-password}", "grep -r", "chmod -R", "find .",

@@ -9,13 +9,13 @@ evidence:
   - finding: app/proxy-refused
     strength: sometimes
     leak: uncommon
-  - finding: weaviate/weaviate/client/grpc-unavailable
+  - finding: weaviate/client/grpc-unavailable
     strength: sometimes
     leak: uncommon
-  - finding: weaviate/weaviate/client/gave-up-waiting
+  - finding: weaviate/client/gave-up-waiting
     strength: sometimes
     leak: uncommon
-  - finding: weaviate/weaviate/client/connection-failed
+  - finding: weaviate/client/connection-failed
     strength: sometimes
     leak: uncommon
   - finding: compose/weaviate/client-proxied

@@ -7,16 +7,16 @@ prior: normal
 class: refused-by-policy
 applies-to: weaviate
 evidence:
-  - finding: weaviate/weaviate/api/no-leader
+  - finding: weaviate/api/no-leader
     strength: sometimes
     leak: uncommon
-  - finding: weaviate/weaviate/api/request-without-leader
+  - finding: weaviate/api/request-without-leader
     strength: sometimes
     leak: uncommon
-  - finding: weaviate/weaviate/raft/leader-not-found
+  - finding: weaviate/raft/leader-not-found
     strength: sometimes
     leak: uncommon
-  - finding: weaviate/weaviate/module/not-ready
+  - finding: weaviate/module/not-ready
     strength: sometimes
     leak: uncommon
   - finding: compose/weaviate/node-proxied

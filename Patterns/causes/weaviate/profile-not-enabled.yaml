@@ -15,7 +15,7 @@ evidence:
   - finding: app/unresolved
     strength: sometimes
     leak: uncommon
-  - finding: weaviate/weaviate/client/connection-failed
+  - finding: weaviate/client/connection-failed
     strength: sometimes
     leak: uncommon
   - finding: compose/weaviate/profile-inactive
