@@ -54,6 +54,10 @@ class Stack:
     counts = {}                 # by service; None where a node cannot count
     old = {}                    # by service, the objects in before-repair
     owner, copy = "node1", "READY"
+    plain = False               # whether the containers were made by `docker run`, without a project
+    keys = {}                   # by service, the only API key that the node accepts
+    flags = ""                  # added to each call of logtriage
+    variables = {}              # the environment of the user's shell
 
     def __init__(self, recording, program, edits=(), files=(), **state):
         vars(self).update(state)
@@ -74,6 +78,12 @@ class Stack:
                 self.ports[service] = own = self.serve(0, service)
                 self.edit("docker-compose.yaml", rf"\b{port['published']}(?=:{port['target']}\b)", str(own))
                 self.edit("inspect.json", rf'"HostPort": *"{port["published"]}"', f'"HostPort": "{own}"')
+        self.inputs = [self.home / name for name in ("api", "logs", "inspect.json")] if self.plain else [self.home]
+        self.containers = {own["Config"]["Labels"]["com.docker.compose.service"]: own for own in json.loads((self.home / "inspect.json").read_text())} if self.plain or self.keys else {}
+        for service, own in self.containers.items():
+            if self.plain: own["Name"], own["Config"]["Labels"] = f"/{service}", {}
+            own["Config"]["Env"] += [f"{name}={value}" for name, value in self.authentication(service).items()]
+        if self.containers: (self.home / "inspect.json").write_text(json.dumps(list(self.containers.values())))
         self.free_port = self.serve_row()
         self.stopped = set(self.down)
         for name in [f"{service}/{name}" for service in self.ports for name in FILES if not self.emptied] + list(files):
@@ -81,7 +91,7 @@ class Stack:
             path.parent.mkdir(parents=True, exist_ok=True); path.write_text(self.content.get(name.split("/")[0], "objects") if isinstance(self.content, dict) else self.content)
         for name in self.empty: (self.home / "volumes" / name).mkdir(parents=True)
         (self.home / "bin").mkdir()
-        wrapper = f'#!/bin/sh\nexec "{program}" "$@" --timeout 4'
+        wrapper = f'#!/bin/sh\nexec "{program}" "$@" --timeout 4 {self.flags}'
         for name, text in {**PROGRAMS, "logtriage": wrapper}.items(): (self.home / "bin" / name).write_text(text + "\n"); (self.home / "bin" / name).chmod(0o755)
         self.serve_engine()
         self.seen = self.snapshot()
@@ -92,6 +102,11 @@ class Stack:
 
     def edit(self, names, old, new):
         for path in self.home.glob(names): path.write_text(re.sub(old, lambda _: new, path.read_text()))
+
+    def authentication(self, service):
+        """The settings of a node with a key; the first key in the list is a reader's."""
+        if service not in self.keys: return {}
+        return {"AUTHENTICATION_APIKEY_ENABLED": "true", "AUTHENTICATION_APIKEY_ALLOWED_KEYS": f"reader-key,{self.keys[service]}", "AUTHENTICATION_APIKEY_USERS": "reader,admin", "AUTHORIZATION_ADMINLIST_USERS": "admin"}
 
     def config(self):
         """The services as `docker compose config` gives them."""
@@ -106,13 +121,13 @@ class Stack:
                 if name in services: services[name]["environment"].update(environment); continue
                 ports = [{"published": str(port).split(":")[-2], "target": int(str(port).split(":")[-1])} for port in own.get("ports", []) if ":" in str(port)]
                 volumes = [dict(zip(("source", "target"), volume.split(":"))) for volume in own.get("volumes", [])]
-                services[name] = {"image": own.get("image", ""), "environment": environment, "ports": ports if "weaviate" in own.get("image", "") else [], "volumes": volumes}
+                services[name] = {"image": own.get("image", ""), "environment": environment | self.authentication(name), "ports": ports if "weaviate" in own.get("image", "") else [], "volumes": volumes}
         return services
 
     def run(self, command):
         """Runs shell text in the project's folder, and returns its exit status."""
         command = re.sub(r"\b18080\b", str(self.free_port), command)
-        environment = {"PATH": f"{self.home}/bin:/usr/bin:/bin", "HOME": str(self.home)}
+        environment = {"PATH": f"{self.home}/bin:/usr/bin:/bin", "HOME": str(self.home), **self.variables}
         result = subprocess.run(["sh", "-c", command], cwd=self.home, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=180)
         self.output += result.stdout + result.stderr
         self.note()
@@ -166,15 +181,18 @@ class Stack:
 
     def docker(self, words):
         if words[0] == "compose":
+            if self.plain: return {"status": 1}
             words = words[1:]
             while words[0] in ("-p", "-f"): words = words[2:]
         verb, rest, options = words[0], words[1:], {}
         while rest and rest[0].startswith("-"):
-            takes = rest[0] in "--entrypoint --user --name -e --since --tail --format --filter --network -v".split()
+            takes = rest[0] in "--entrypoint --user --name -e --since --tail --format --filter --network -v --volumes-from".split()
             options.setdefault(rest[0].split("=")[0], []).append(rest[1] if takes else rest[0]); rest = rest[1 + takes:]
         if verb == "config": return {"out": json.dumps({"name": "shop", "services": self.config()})}
         if verb == "logs" and "--since" in options: return {"out": "attempting to join\n" * self.joining}
         if verb == "logs": return {"out": "".join(line for name in rest for path in self.home.glob(f"logs/{name}.log") for line in path.open() if re.search("no space|of index", line))}
+        if verb == "ps" and self.plain: return {"out": "".join(f"{name}\n" for name in self.containers if name not in self.stopped and re.search(options["--filter"][0].removeprefix("name="), f"/{name}"))}
+        if verb == "container" and self.plain: return {"out": json.dumps([self.containers[name] for name in rest[1:]])}
         if verb == "ps" and "--filter" in options: return {"out": "".join(name for name in [*self.open, "volume=shop_weaviate-data-1"] if options["--filter"][0].endswith(name))}
         if verb == "ps" and "--format" in options: return {"out": "".join(f"{name} {own['image']}\n" for name, own in self.config().items())}
         if verb == "ps": return {"out": "".join(f"{name}\n" for name in rest if "--all" in options or name not in self.stopped)}
@@ -199,6 +217,7 @@ class Stack:
         if not self.stays_full and (self.enlarged or not self.tmpfs): self.full = ()
 
     def new_container(self, rest, options):
+        rest = options.get("--volumes-from", rest[:1]) + rest[1:]
         if options.get("--entrypoint") == ["cp"]:
             if self.fails == "cp": return {"status": 1}
             self.note("copy", options["-v"][0]); return {}
@@ -233,7 +252,7 @@ class Stack:
             def log_message(self, *_): pass
             def do_GET(self):
                 body = self.rfile.read(int(self.headers.get("content-length", 0))).decode()
-                with stack.lock: status, reply = stack.respond(service, self.server.server_port, self.command, urllib.parse.urlsplit(self.path), body)
+                with stack.lock: status, reply = stack.respond(service, self.server.server_port, self.command, urllib.parse.urlsplit(self.path), body, self.headers.get("authorization"))
                 data = json.dumps(reply, separators=(",", ":")).encode() + b"\n"
                 self.send_response(status); self.send_header("Content-Length", str(len(data))); self.end_headers(); self.wfile.write(data)
             do_POST = do_PUT = do_DELETE = do_GET
@@ -248,7 +267,7 @@ class Stack:
             except OSError: continue
             return first
 
-    def respond(self, service, port, method, url, body):
+    def respond(self, service, port, method, url, body, authorization):
         path, query = url.path.removeprefix("/v1/"), dict(urllib.parse.parse_qsl(url.query))
         config = {name: own for name, own in self.config().items() if own["ports"]}
         owner = next((name for name, own in self.open.values() if own == port), None)
@@ -257,6 +276,7 @@ class Stack:
         store, who = (self.stores[owner], f"old {owner}") if owner else (self.cluster, service)
         names = ["old"] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
         if path.startswith(".well-known"): return (503 if service in self.alone and not owner and path.endswith("ready") else 200), {}
+        if service in self.keys and authorization != f"Bearer {self.keys[service]}": return 401, {"code": 401, "message": "unauthorized: invalid api key"}
         if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderId": name if self.split else names[-1]} for name in names]}
         if path.startswith("nodes"):
             shards = [{"class": name, "name": "a", "vectorIndexingStatus": "READONLY" if self.read_only else "READY"} for name in store.schema]

@@ -81,7 +81,8 @@ package enum ClusterCopyCommand: Command {
       copy.bearer = try keys.key(terminal.environment, readFile: commandContext.readFile)
       keys.keyFile = words["--source-key-file"]
       let own = ["WEAVIATE_API_KEY": terminal.environment["WEAVIATE_SOURCE_API_KEY"] ?? ""]
-      copy.sourceBearer = try keys.key(own, readFile: commandContext.readFile)
+      let sourceKey = try keys.key(own, readFile: commandContext.readFile)
+      for base in copy.from { copy.ownBearers[base] = sourceKey }
     } catch {
       return ("", "error: \(keys.keyFile ?? ""): cannot be read\n", 3)
     }

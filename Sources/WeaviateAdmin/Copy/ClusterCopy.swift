@@ -11,9 +11,10 @@ package struct ClusterCopy: Sendable {
   package var to: [String]
   /// The collections to copy; empty for all.
   package var collections: [String] = []
-  /// The key of the target, and of the sources unless they have their own.
+  /// The API key for all servers that are not in `ownBearers`.
   package var bearer: String?
-  package var sourceBearer: String?
+  /// The API keys of single servers, by base URL.
+  package var ownBearers: [String: String] = [:]
   /// Seconds for one answer.
   package var responseTimeout = 120.0
   /// Seconds that a server may be away before the copy ends.
@@ -86,12 +87,12 @@ package struct ClusterCopy: Sendable {
     let timeouts = CopyServer.Timeouts(
       answer: responseTimeout, outage: outageTime, rest: rest, isInterrupted: isInterrupted,
       tell: { tell(.waiting($0)) })
-    func server(_ base: String, _ bearer: String?) -> CopyServer {
-      CopyServer(base: base, bearer: bearer, transport: transport, timeouts: timeouts)
-        .withoutUselessKey()
+    func server(_ base: String) -> CopyServer {
+      CopyServer(
+        base: base, bearer: ownBearers[base] ?? bearer, transport: transport, timeouts: timeouts
+      ).withoutUselessKey()
     }
     return try CopySession(
-      sources: from.map { server($0, sourceBearer ?? bearer) },
-      nodes: to.map { server($0, bearer) }, collections: collections)
+      sources: from.map(server), nodes: to.map(server), collections: collections)
   }
 }

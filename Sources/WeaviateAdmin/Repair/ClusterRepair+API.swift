@@ -34,6 +34,16 @@ extension ClusterRepair {
         + "--key-file")
   }
 
+  /// The first key that a node accepts; nil if it accepts none.
+  func acceptedKey(of node: RepairNode) throws -> String? {
+    let url = try base(of: node) + "/v1/schema"
+    return options.keys(node).first { key in
+      transport.send([HTTPRequest(.get, url, bearer: key, timeout: 60)]).allSatisfy {
+        ![401, 403].contains($0.status) || CopyServer.isAway($0)
+      }
+    }
+  }
+
   /// The body of a response that must have status 200.
   @discardableResult
   func require(

@@ -41,7 +41,9 @@ extension ClusterRepair {
     var all = ClusterCopy(
       from: sources.compactMap(\.node.base), to: [try base(of: target)], transport: transport,
       rest: { [host] in host.pause($0) }, isInterrupted: { [host] in host.isInterrupted })
-    all.bearer = options.keys(target).first
+    for node in sources.map(\.node) + [target] {
+      all.ownBearers[try base(of: node)] = try acceptedKey(of: node)
+    }
     guard copy(all).isRecovered else {
       throw RepairStop.failed(
         "not all old data is in the cluster; it stays in \(Self.asideFolder). Mend what is named "

@@ -37,7 +37,7 @@ package struct ClusterRepair: Sendable {
       let list = try docker(["container", "inspect"] + options.containers)
       nodes = zip(options.containers, JSONValue(list.utf8)?.elements ?? []).map {
         RepairNode(container: $0, inspection: $1)
-      }
+      }.sorted { $0.service < $1.service }
       return
     }
     let config = JSONValue(try compose(["config", "--format", "json"]).utf8)

@@ -169,7 +169,7 @@ struct CopyComparisonTests {
   @Test func `Each side gets its own key`() throws {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 1)
-    #expect(cluster.run { ($0.bearer, $0.sourceBearer) = ("there", "here") }.isWhole)
+    #expect(cluster.run { ($0.bearer, $0.ownBearers) = ("there", [$0.from[0]: "here"]) }.isWhole)
     #expect(cluster.source.requests.allSatisfy { $0.headers["authorization"] == "Bearer here" })
     #expect(cluster.target.requests.allSatisfy { $0.headers["authorization"] == "Bearer there" })
   }
