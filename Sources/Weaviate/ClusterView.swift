@@ -6,6 +6,8 @@ package struct ExpectedNode: Equatable, Sendable {
   package var version: String?
   /// Whether its container runs; nil when nothing says so.
   package var isRunning: Bool?
+  /// The IP addresses of its container.
+  package var addresses: [String] = []
 
   package init(service: String, node: String?, version: String? = nil, isRunning: Bool? = nil) {
     self.service = service

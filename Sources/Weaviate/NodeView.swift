@@ -32,6 +32,8 @@ package struct NodeView: Sendable {
   package var counts: [String: Int] = [:]
   /// Objects per collection that this node holds itself, where it was asked with a filter.
   package var ownCounts: [String: Int] = [:]
+  /// Whether a request for one object returned one, per collection; missing if it failed.
+  package var hasObject: [String: Bool] = [:]
   /// State of each tenant (`HOT`, `COLD`, `FROZEN`, …), per collection.
   package var tenantStates: [String: [String: String]] = [:]
   /// Moves and copies of replicas that have not ended; nil where the node was not asked.
@@ -63,6 +65,11 @@ package struct NodeView: Sendable {
     failures.values.contains {
       $0.status == 401 || ($0.status == 403 && !$0.message.contains("leader not found"))
     }
+  }
+
+  /// The collections in which this node counts objects but returns none, sorted.
+  package var unreadable: [String] {
+    ownCounts.filter { $0.value > 0 && hasObject[$0.key] == false }.keys.sorted()
   }
 
   /// The path of an answer, for evidence.
@@ -152,6 +159,13 @@ extension NodeView {
       }
     case .operations:
       operations = value.elements.compactMap(ReplicaOperation.init).filter { !$0.hasEnded }
+    case .firstObject(let collection):
+      let rows = value["data"]?["Get"]?[collection]
+      if let rows, rows.isArray, value["errors"]?.elements.isEmpty ?? true {
+        hasObject[collection] = !rows.elements.isEmpty
+      } else {
+        addGraphQLError(value, for: answer)
+      }
     case .count(let collection), .ownCount(let collection):
       takeCount(value, of: collection, for: answer)
     }
@@ -196,10 +210,14 @@ extension NodeView {
       } else {
         counts[collection] = count
       }
-      return
+    } else {
+      addGraphQLError(value, for: answer)
     }
+  }
+
+  private mutating func addGraphQLError(_ value: JSONValue, for answer: SavedResponse) {
     let errors = (value["errors"] ?? value["error"])?.elements ?? []
-    let message = errors.first?["message"]?.string ?? "no count"
+    let message = errors.first?["message"]?.string ?? "no result"
     failures[answer.question] = Failure(source: answer.source, status: 200, message: message)
   }
 

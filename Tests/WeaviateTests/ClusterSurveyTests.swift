@@ -155,6 +155,18 @@ struct ClusterSurveyTests {
     #expect(named.map(\.node) == names)
   }
 
+  @Test(
+    arguments: [(["a", "b"], ["a", "b"]), (["a", "a"], [nil, nil])] as [([String], [String?])])
+  func `A node that lists one member is that member`(listed: [String], names: [String?]) {
+    let lists = listed.enumerated().map { index, name in
+      SavedResponse(
+        service: "localhost:808\(index)", question: .nodes, status: 200,
+        body: Array(#"{"nodes":[{"name":"\#(name)","status":"HEALTHY"}]}"#.utf8), source: "api")
+    }
+    let expected = lists.map { ExpectedNode(service: $0.service, node: nil) }
+    #expect(NodeNaming.named(expected, answers: lists).map(\.node) == names)
+  }
+
   /// A node that keeps restarting is in one of two answers that come a moment apart.
   @Test(arguments: [[0, 1], [1, 0]])
   func `A member that only one of two lists has is still seen`(order: [Int]) {

@@ -2,7 +2,7 @@ import Findings
 import Weaviate
 import Testing
 
-/// What schema and statistics add to errors.
+/// What the schema adds to errors.
 @Suite struct CollectionNeedsTests {
   private static func view(_ question: SavedResponse.APIRequest, _ body: String) -> ClusterView {
     let answer = SavedResponse(
@@ -29,15 +29,5 @@ import Testing
 
   @Test func anotherErrorShowsNoEndpoint() {
     #expect(Self.ids(url: "http://llm:8000/v1", error: "query-maximum").isEmpty)
-  }
-
-  @Test(arguments: [("1", false), ("2", true), ("9", false)])
-  func onlyAnotherMembersAddressIsASwap(address: String, isSwapped: Bool) {
-    let statistics = """
-      {"statistics":[{"name":"a","leaderId":"a","leaderAddress":"\(address)","raft":{"state":"Leader",
-      "latestConfiguration":[{"id":"a","address":"1"},{"id":"b","address":"2"}]}}]}
-      """
-    let ids = ClusterFindings.all(of: Self.view(.statistics, statistics)).map(\.id)
-    #expect(ids.contains("weaviate/api/addresses-swapped") == isSwapped)
   }
 }

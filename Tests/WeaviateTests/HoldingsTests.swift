@@ -46,6 +46,24 @@ import Testing
     #expect(cluster.ids.contains("files-without-objects") == isSeen)
   }
 
+  private static let noObject = #"{"data":{"Get":{"Article":[]}}}"#
+  private static let oneObject = #"{"data":{"Get":{"Article":[{"_additional":{"id":"1"}}]}}}"#
+  private static let failed = #"{"data":{"Get":{"Article":null}},"errors":[{"message":"busy"}]}"#
+
+  @Test(arguments: [
+    ([noObject, noObject, noObject], "objects-lost"),
+    ([noObject, oneObject, oneObject], "replica-unreadable"),
+    ([noObject, noObject, failed], "replica-unreadable"),
+    ([oneObject, oneObject, oneObject], "replicas-alike"),
+    ([failed, oneObject, oneObject], "replicas-alike"),
+  ])
+  func objectsAreLostOnlyIfNoNodeCanReadOne(bodies: [String], expected: String) {
+    var cluster = Self.cluster("1.39.0", plain: [30, 30, 30], own: [30, 30, 30])
+    cluster.extra += zip(1..., bodies).map { ("weaviate-\($0)", .firstObject("Article"), $1) }
+    let ids = cluster.ids.intersection(["objects-lost", "replica-unreadable", "replicas-alike"])
+    #expect(ids == [expected])
+  }
+
   // MARK: Stored names
 
   private static func renamed(_ names: [String]) -> [SettingChange] {

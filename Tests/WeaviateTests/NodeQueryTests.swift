@@ -103,6 +103,22 @@ struct NodeInquiryTests {
     #expect(why(asked.view, "api/node2/nodes")?.hasPrefix("half an answer") == true)
   }
 
+  @Test(arguments: [(30, ["Article"]), (0, [])] as [(Int, [String])])
+  func `One id is read after a count above 0`(count: Int, unreadable: [String]) throws {
+    let result = try ask { _, request in
+      if request.path == "/v1/meta" { return .init(200, text: #"{"version":"1.39.0"}"#) }
+      if request.path == "/v1/schema" {
+        return .init(200, text: #"{"classes":[{"class":"Article"}]}"#)
+      }
+      guard request.path == "/v1/graphql" else { return nil }
+      return request.body.contains("Get { Article(limit:1) { _additional { id } } }")
+        ? .init(200, text: #"{"data":{"Get":{"Article":[]}}}"#)
+        : .init(200, text: #"{"data":{"Aggregate":{"Article":[{"meta":{"count":\#(count)}}]}}}"#)
+    }
+    #expect(result.view.views.map(\.hasObject.count) == names.map { _ in unreadable.count })
+    #expect(result.view.views.map(\.unreadable) == names.map { _ in unreadable })
+  }
+
   // MARK: Keys
 
   @Test func `The key is sent, and not to the readiness question`() throws {

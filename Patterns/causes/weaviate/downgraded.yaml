@@ -26,9 +26,9 @@ requires:
 risk-when:
   - finding: weaviate/downgrade-reverted
     explanation: >-
-      {weaviate/downgrade-reverted} ran an older version, which discards write-ahead logs that it
-      cannot read. If it had the same volume, objects may be lost although the counts look right.
-      List an object of each collection with /v1/objects; if none comes, restore a backup.
+      Objects may be lost although the counts look right, because {weaviate/downgrade-reverted} ran
+      an older version; `logtriage cluster verify` reads one of each collection. An older version
+      discards the write-ahead logs that it cannot read. If objects are missing, restore a backup.
 leads-to: [weaviate/segment-corrupt, weaviate/replicas-diverged, weaviate/unclean-shutdown]
 explains: [weaviate/storage/*, weaviate/raft/*]
 next-check:

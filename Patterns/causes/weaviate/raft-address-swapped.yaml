@@ -28,9 +28,11 @@ refuted-by:
 risk-when:
   - finding: weaviate/api/addresses-swapped
     explanation: >-
-      The leader has the IP address that RAFT stores for another node. Schema changes can fail, and
-      the nodes exit after RAFT_BOOTSTRAP_TIMEOUT if they cannot register. Run logtriage again a
-      minute after their start: it gives the repair if they are still trying to join.
+      IP addresses are swapped ({weaviate/api/addresses-swapped}), so schema changes can fail and
+      nodes can exit ten minutes after their start; the repair is `{weaviate.readdress}`. That
+      command waits a minute. If the nodes still try to join, it offers to stop all of them and
+      start them with new addresses. A plain restart does not help. RAFT_BOOTSTRAP_TIMEOUT sets
+      the time until the exit.
   - finding: weaviate/rejoin/one-without-end
     explanation: >-
       {weaviate/rejoin/one-without-end} keeps trying to join although it is already a member. If

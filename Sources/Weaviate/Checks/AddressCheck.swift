@@ -1,26 +1,42 @@
 import Findings
 
 /// Detects nodes that got each other's IP address, before their logs show it.
+///
+/// RAFT refuses a configuration with one address twice, so the leader can register none of them.
 enum AddressCheck {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     guard cluster.groups.count == 1,
-      let leader = cluster.members.values.first(where: { $0.state == "Leader" }),
-      let other = leader.configuration.first(where: { $0.address == leader.leaderAddress }),
-      other.id != leader.name,
-      leader.configuration.contains(where: { $0.id == leader.name && $0.address != other.address })
+      let leader = cluster.members.values.first(where: { $0.state == "Leader" })
     else { return [] }
-    return [
+    let stored = leader.configuration
+    let moved = stored.compactMap { own -> (name: String, other: RaftStatistics.Server)? in
+      // A response has only the leader's current address; the engine has the others.
+      let current =
+        own.id == leader.name
+        ? [host(leader.leaderAddress)]
+        : cluster.expected.first { $0.node == own.id }?.addresses ?? []
+      guard !current.contains(host(own.address)) else { return nil }
+      return stored.first { current.contains(host($0.address)) }.map { (own.id, $0) }
+    }
+    // A single follower is registered as soon as the former owner of its address is.
+    guard moved.count > 1 || moved.first?.name == leader.name else { return [] }
+    return moved.map { name, other in
       ClusterFindings.finding(
         "addresses-swapped", .warning,
-        "The leader has the address that RAFT stores for another node",
+        "The node has the address that RAFT stores for another node",
         proves: "The leader cannot register the nodes again, and schema changes fail on some.",
-        about: ClusterFindings.subject(leader.name, in: cluster),
+        about: ClusterFindings.subject(name, in: cluster),
         samples: [
           (
             cluster.statisticsSource(of: leader.name),
-            "\(leader.name) is at \(other.address), which is stored for \(other.id)"
+            "\(name) is at \(other.address), which is stored for \(other.id)"
           )
         ])
-    ]
+    }
+  }
+
+  /// The host of `10.0.0.2:8300` or `[fd00::2]:8300`.
+  private static func host(_ address: String) -> String {
+    address[..<(address.lastIndex(of: ":") ?? address.endIndex)].filter { !"[]".contains($0) }
   }
 }

@@ -12,6 +12,11 @@ package enum ClusterFindings {
       "weaviate/shard/read-only", "weaviate/shard/read-only-disk",
       "weaviate/shard/read-only-memory", "weaviate/shard/write-refused-read-only",
     ],
+    // Peers quote these errors in their own logs, where no restart of the damaged node ends them.
+    "weaviate/api/replicas-alike": [
+      "weaviate/shard/load-failed", "weaviate/shard/init-panic",
+      "weaviate/storage/commit-log-corrupt", "weaviate/storage/vector-index-unreadable",
+    ],
     "weaviate/api/whole": ["raft", "gossip", "replication", "startup", "logs"].map {
       "weaviate/\($0)/*"
     }
@@ -39,6 +44,7 @@ package enum ClusterFindings {
       + MembershipChecks.findings(cluster) + SchemaChecks.findings(cluster)
       + PlacementChecks.findings(cluster, placement) + CountChecks.findings(cluster, placement)
       + ClusterIntactCheck.findings(cluster) + AddressCheck.findings(cluster)
+      + ReadCheck.findings(cluster)
   }
 
   /// Makes a finding of kind `api` about a service, a node or a collection.

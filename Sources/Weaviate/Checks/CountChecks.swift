@@ -36,7 +36,8 @@ enum CountChecks {
       .map { "\($0.key) \($0.value)" }.joined(separator: ", ")
     let samples = sources(collection.name, cluster).map { ($0, "\(collection.name): \(text)") }
     if distinct.count == 1 {
-      guard areReplicas else { return [] }
+      guard areReplicas, !cluster.views.contains(where: { $0.hasObject[collection.name] == false })
+      else { return [] }
       return [
         ClusterFindings.finding(
           "counts-equal", .info, "All replicas hold the same number of objects", about: subject,

@@ -68,6 +68,6 @@ enum HoldingsCheck {
   }
 
   private static func hasFailedCount(_ view: NodeView) -> Bool {
-    view.failures.contains { $0.key.countedCollection != nil }
+    !view.unreadable.isEmpty || view.failures.contains { $0.key.countedCollection != nil }
   }
 }

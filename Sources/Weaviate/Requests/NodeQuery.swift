@@ -45,9 +45,9 @@ package struct NodeQuery: Sendable {
     outcome.answers += answered.map(\.answer)
     outcome.keyless = Set(alive.filter { bearer != nil && keys[$0] == .some(nil) })
     let details = details(answered, &outcome.notes)
-    outcome.answers += ask(
-      details.map { Asked($0.endpoint, $0.question, bearer: keys[$0.endpoint] ?? nil) }
-    ).map(\.answer)
+    let detailed = ask(
+      details.map { Asked($0.endpoint, $0.question, bearer: keys[$0.endpoint] ?? nil) })
+    outcome.answers += (detailed + ask(detailed.compactMap(Self.readAfterCount))).map(\.answer)
     return outcome
   }
 
@@ -158,6 +158,15 @@ package struct NodeQuery: Sendable {
       if index == 0, Self.hasReplicationAPI(version) { result.append((endpoint, .operations)) }
     }
     return result
+  }
+
+  /// The request for one object that follows a filtered count above 0; see `ReadCheck`.
+  private static func readAfterCount(_ counted: Asked) -> Asked? {
+    guard case .ownCount(let collection) = counted.question else { return nil }
+    var view = NodeView(service: counted.endpoint.service)
+    view.add(counted.answer)
+    guard view.ownCounts[collection, default: 0] > 0 else { return nil }
+    return Asked(counted.endpoint, .firstObject(collection), bearer: counted.bearer)
   }
 
   /// Whether a name may stand in a path and in GraphQL as it is (what servers allow for classes).

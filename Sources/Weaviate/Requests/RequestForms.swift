@@ -15,14 +15,14 @@ extension SavedResponse.APIRequest {
     case .shardingState(let collection):
       "/v1/replication/sharding-state?collection=\(collection)"
     case .operations: "/v1/replication/replicate/list"
-    case .count, .ownCount: "/v1/graphql"
+    case .count, .ownCount, .firstObject: "/v1/graphql"
     }
   }
 
   /// Bytes of an answer that are read; what is asked once per collection has to be short.
   private var maxResponseBytes: Int {
     switch self {
-    case .ready, .live: 1 << 16
+    case .ready, .live, .firstObject: 1 << 16
     case .meta, .count, .ownCount, .shards, .shardingState, .nodesOf: 1 << 20
     case .tenants, .operations: 4 << 20
     case .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal: 32 << 20
@@ -42,6 +42,9 @@ extension SavedResponse.APIRequest {
       let filter = #"where:{path:[\"id\"],operator:Like,valueText:\"*\"}"#
       request.method = .post
       request.body = #"{"query":"{ Aggregate { \#(collection)(\#(filter)) { meta { count } } } }"}"#
+    case .firstObject(let collection):
+      request.method = .post
+      request.body = #"{"query":"{ Get { \#(collection)(limit:1) { _additional { id } } } }"}"#
     default: break
     }
     return request

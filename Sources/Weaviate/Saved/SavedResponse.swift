@@ -15,6 +15,8 @@ package struct SavedResponse: Sendable {
     case count(String)
     /// The same with a filter that every object passes: the node counts what it holds itself.
     case ownCount(String)
+    /// The id of one stored object of a collection, without its properties (GraphQL Get).
+    case firstObject(String)
     /// The nodes with the shards of one collection only.
     case nodesOf(String)
     /// The tenants of a collection with their states.
@@ -115,6 +117,8 @@ extension SavedResponse.APIRequest {
       self = .ownCount(collection)
     } else if let collection = name.droppingPrefix("count-") {
       self = .count(collection)
+    } else if let collection = name.droppingPrefix("first-object-") {
+      self = .firstObject(collection)
     } else if let collection = name.droppingPrefix("nodes-verbose-") {
       self = .nodesOf(collection)
     } else if let collection = name.droppingPrefix("tenants-") {

@@ -26,6 +26,8 @@ package struct ClusterSurvey: Sendable {
   }
 
   package let nodes: [Node]
+  /// The members that cannot be matched to a row of `nodes`, because some rows have no name.
+  package let unmatchedMembers: [Node]
   package let collections: [CollectionSurvey]
   /// The nodes that form one RAFT cluster each, the largest first.
   package let groups: [[String]]
@@ -41,6 +43,7 @@ package struct ClusterSurvey: Sendable {
 
   package init(_ cluster: ClusterView) {
     nodes = Self.nodes(cluster)
+    unmatchedMembers = Self.members(missingFrom: nodes, cluster)
     let placement = Placement(cluster)
     collections = CollectionSurvey.all(of: cluster, placement)
     groups = cluster.groups
@@ -64,8 +67,9 @@ package struct ClusterSurvey: Sendable {
     "several-leaders", "no-leader", "configuration-of-other-names", "leader-lost", "unreachable",
     "schema-differs-under-one-leader", "schema-differs", "schema-empty-while-led",
     "fewer-names-than-nodes", "node-missing", "alone-in-gossip", "gossip-differs",
-    "node-unavailable", "nodes-failed", "statistics-failed", "shards-read-only", "replica-empty",
-    "counts-differ", "fewer-replicas-than-factor", "not-ready",
+    "node-unavailable", "nodes-failed", "statistics-failed", "shards-read-only", "objects-lost",
+    "replica-unreadable", "replica-empty", "counts-differ", "fewer-replicas-than-factor",
+    "not-ready",
   ]
 
   private static func rank(_ finding: Finding) -> Int {
@@ -136,19 +140,19 @@ package struct ClusterSurvey: Sendable {
   package static func nodes(_ cluster: ClusterView) -> [Node] {
     var services = cluster.expected.map(\.service)
     services += cluster.views.map(\.service).filter { !services.contains($0) }
-    var rows = services.map { service -> Node in
+    let rows = services.map { service -> Node in
       let view = cluster.views.first { $0.service == service }
       let name = view?.node ?? cluster.expected.first { $0.service == service }?.node
       return row(service, name, view, cluster)
     }
     // Members that nobody asked, where every asked node is known by name.
-    guard rows.allSatisfy({ $0.name != nil }) else { return rows }
+    return rows.allSatisfy { $0.name != nil } ? rows + members(missingFrom: rows, cluster) : rows
+  }
+
+  private static func members(missingFrom rows: [Node], _ cluster: ClusterView) -> [Node] {
     let seen = Set(cluster.listing.flatMap { ($0.nodes ?? []).map(\.name) })
-    for name in seen.union(cluster.members.keys).sorted()
-    where !rows.contains(where: { $0.name == name }) {
-      rows.append(row(name, name, nil, cluster))
-    }
-    return rows
+    return seen.union(cluster.members.keys).subtracting(rows.compactMap(\.name)).sorted()
+      .map { row($0, $0, nil, cluster) }
   }
 
   private static func row(

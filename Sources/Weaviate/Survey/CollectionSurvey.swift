@@ -72,6 +72,12 @@ package struct CollectionSurvey: Equatable, Sendable {
     if survey.unloaded > 0, isUncounted {
       survey.issues.append("\(survey.unloaded) shards cannot be loaded, or not yet")
     }
+    let unreadable = cluster.views.filter { $0.unreadable.contains(collection.name) }
+    if !unreadable.isEmpty {
+      let names = unreadable.map { $0.node ?? $0.service }.joined(separator: ", ")
+      survey.agreement = .no
+      survey.issues.append("counted, but no object can be read on \(names)")
+    }
     return survey
   }
 

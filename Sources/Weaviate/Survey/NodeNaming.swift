@@ -15,7 +15,7 @@ package enum NodeNaming {
     for (place, node) in expected.enumerated() where node.node == nil {
       let free = members.subtracting(taken)
       let alone = cluster.views.first { $0.service == node.service }?.nodes?.map(\.name) ?? []
-      if expected.count == 1, alone.count == 1 {
+      if alone.count == 1, free.contains(alone[0]) {
         claims[alone[0], default: []].append(place)
       } else if let name = match(node.service, free) {
         claims[name, default: []].append(place)

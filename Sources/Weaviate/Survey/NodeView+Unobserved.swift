@@ -74,6 +74,7 @@ extension SavedResponse.APIRequest {
       collection.isEmpty ? "sharding-state" : "sharding-state-\(collection)"
     case .count(let collection): "count-\(collection)"
     case .ownCount(let collection): "count-own-\(collection)"
+    case .firstObject(let collection): "first-object-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
     }
   }

@@ -34,12 +34,14 @@ package struct ClusterLayout {
     expected = services.map { service in
       let member = members.first { $0.service == service }
       let container = containers[service]
-      return ExpectedNode(
+      var node = ExpectedNode(
         service: service,
         node: container?.variable("CLUSTER_HOSTNAME") ?? member?.node ?? logNames[service]
           ?? container?.shortID,
         version: member?.version ?? container.flatMap { ImageProduct.version(inImage: $0.image) },
         isRunning: inspections.isEmpty ? nil : container?.state.isRunning ?? false)
+      node.addresses = container?.networks.flatMap(\.addresses) ?? []
+      return node
     }
   }
 

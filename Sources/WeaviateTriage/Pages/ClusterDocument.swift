@@ -55,6 +55,8 @@ package struct ClusterDocument: Encodable {
   var headline: String
   var groups: [[String]]
   var nodes: [Node]
+  /// Left out if every member is in `nodes`.
+  var unmatchedMembers: [Node]?
   var collections: [Collection]
   var findings: [Issue]
   var operations: [String]
@@ -65,13 +67,15 @@ package struct ClusterDocument: Encodable {
     state = survey.state.rawValue
     headline = survey.headline
     groups = survey.groups
-    nodes = survey.nodes.map { node in
+    func entry(_ node: ClusterSurvey.Node) -> Node {
       Node(
         service: node.service, node: node.name, reachable: node.isReachable, ready: node.isReady,
         version: node.version, leader: node.leader, state: node.state, voters: node.voters,
         nonVoters: node.nonVoters, appliedIndex: node.appliedIndex, sees: node.sees,
         gossip: node.gossip)
     }
+    nodes = survey.nodes.map(entry)
+    unmatchedMembers = survey.unmatchedMembers.isEmpty ? nil : survey.unmatchedMembers.map(entry)
     collections = survey.collections.map(Collection.init)
     findings = survey.findings.map { finding in
       Issue(

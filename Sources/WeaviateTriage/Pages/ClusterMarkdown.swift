@@ -13,7 +13,7 @@ package struct ClusterMarkdown {
   package var text: String {
     var parts = ["**Weaviate cluster: \(Self.cell(tables.survey.headline))**"]
     parts.append(Self.table(tables.nodes))
-    if !tables.collections.rows.isEmpty { parts.append(Self.table(tables.collections)) }
+    parts += [tables.members, tables.collections].filter { !$0.rows.isEmpty }.map(Self.table)
     for (title, items) in [
       ("Collections", tables.collectionIssues),
       ("Issues", tables.issues), ("Replicas on the move", tables.operations),

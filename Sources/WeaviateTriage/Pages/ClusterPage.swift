@@ -15,6 +15,7 @@ package struct ClusterPage {
   package var text: String {
     var lines = Wrapping.lines(tables.survey.headline, width: width)
     lines += table("NODES", tables.nodes)
+    if !tables.members.rows.isEmpty { lines += table("MEMBERS", tables.members) }
     if !tables.collections.rows.isEmpty { lines += table("COLLECTIONS", tables.collections) }
     lines += list("", tables.collectionIssues)
     lines += list("ISSUES", tables.issues)

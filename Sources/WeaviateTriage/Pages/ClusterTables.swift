@@ -12,16 +12,36 @@ struct ClusterTables {
   var nodes: Effect.Table {
     // A node that is called like its service is named once.
     let isNamedTwice = survey.nodes.allSatisfy { $0.name == $0.service }
+    if survey.nodes.allSatisfy({ $0.name == nil }), !survey.unmatchedMembers.isEmpty {
+      return Effect.Table(
+        columns: ["service", "ready", "version", "sees"],
+        rows: survey.nodes.map { [$0.service, Self.ready($0), $0.version ?? "-", sees($0)] })
+    }
     return Effect.Table(
       columns: (isNamedTwice ? [] : ["service"])
         + ["node", "ready", "version", "leader", "state", "voters", "sees"],
       rows: survey.nodes.map { node in
         (isNamedTwice ? [] : [node.service]) + [
           node.name ?? "?", Self.ready(node), node.version ?? "-",
-          node.leader.map { $0.isEmpty ? "none" : $0 } ?? "-", node.state ?? "-", voters(node),
-          sees(node),
+          Self.leader(node), node.state ?? "-", voters(node), sees(node),
         ]
       })
+  }
+
+  /// One row per member that cannot be matched to a row of `nodes`.
+  var members: Effect.Table {
+    Effect.Table(
+      columns: ["node", "status", "version", "leader", "state", "voters"],
+      rows: survey.unmatchedMembers.map { node in
+        [
+          node.service, node.gossip ?? "-", node.version ?? "-", Self.leader(node),
+          node.state ?? "-", voters(node),
+        ]
+      })
+  }
+
+  private static func leader(_ node: ClusterSurvey.Node) -> String {
+    node.leader.map { $0.isEmpty ? "none" : $0 } ?? "-"
   }
 
   /// Services in one word where it is all of them.
@@ -173,7 +193,7 @@ struct ClusterTables {
   /// What the table cannot say by itself.
   var notes: [String] {
     var notes: [String] = []
-    let indexes = Set(survey.nodes.compactMap(\.appliedIndex))
+    let indexes = Set((survey.nodes + survey.unmatchedMembers).compactMap(\.appliedIndex))
     if survey.groups.count == 1, indexes.count > 1, let low = indexes.min(),
       let high = indexes.max()
     {
@@ -192,7 +212,9 @@ struct ClusterTables {
           "names in the RAFT configuration that no node has: \(stale.joined(separator: ", "))")
       }
     } else {
-      notes.append("which answer is which node is not known; use --node NAME=URL or --compose")
+      notes.append(
+        "a response does not say which member sent it; to match them, use --node NAME=URL "
+          + "or --compose")
     }
     return notes
   }

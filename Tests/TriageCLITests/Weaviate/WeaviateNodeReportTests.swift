@@ -42,8 +42,8 @@ import Testing
     #expect(cause?["service"] as? String == named)
   }
 
-  @Test(arguments: [("healthy-cluster", true), ("async-replication-disabled", false)])
-  func nodesWithoutNamesShowTheLeaderThatAllAgreeOn(sample: String, isShown: Bool) throws {
+  @Test(arguments: [("healthy-cluster", 1), ("async-replication-disabled", 3)])
+  func nodesWithoutNamesShowTheStateOfEachMember(sample: String, leaders: Int) throws {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
     let api = folder.url.appending(path: "api")
@@ -54,7 +54,40 @@ import Testing
         to: api.appending(path: "localhost-908\(node)"))
     }
     let text = ClusterCommand.run(arguments: ["--saved", api.path()]).output
-    let row = try #require(text.split(separator: "\n").first { $0.hasPrefix("localhost-9081") })
-    #expect((row.ranges(of: "all 3").count == 2) == isShown)
+    let rows = text.split(separator: "\n").filter { $0.hasPrefix("node") && $0.contains("HEALTHY") }
+    #expect(rows.count == 3)
+    #expect(rows.count { $0.contains("Leader") } == leaders)
+  }
+
+  /// One ready node of 1.39 that counts 30 objects, and returns these rows when one is read.
+  private static func countingStack(rows: String = #"{"_additional":{"id":"1"}}"#) -> MadeStack {
+    var stack = MadeStack()
+    stack.add("node", image: "\(Self.image):1.39.0")
+    let bodies = [
+      "ready": "", "meta": #"{"version":"1.39.0"}"#,
+      "schema-local": #"{"classes":[{"class":"Article"}]}"#,
+      "count-own-Article": #"{"data":{"Aggregate":{"Article":[{"meta":{"count":30}}]}}}"#,
+      "first-object-Article": #"{"data":{"Get":{"Article":[\#(rows)]}}}"#,
+    ]
+    for (name, body) in bodies { stack.files["api/node/\(name).json"] = body }
+    return stack
+  }
+
+  @Test(arguments: [("", true), (#"{"_additional":{"id":"1"}}"#, false)])
+  func countedObjectsThatCannotBeReadAreLost(rows: String, isLost: Bool) throws {
+    let cause = (try Self.countingStack(rows: rows).json()["causes"] as? [[String: Any]])?.first
+    #expect(cause?["id"] as? String == (isLost ? "weaviate/objects-lost" : nil))
+  }
+
+  @Test(arguments: [true, false])
+  func aQuotedShardErrorEndsWhenAllCollectionsCanBeCounted(isCounted: Bool) throws {
+    var stack = Self.countingStack()
+    if !isCounted { stack.files["api/node/count-own-Article.json"] = nil }
+    stack.log(
+      "node", at: 30,
+      #"{"level":"warning","msg":"hashbeat iteration failed: Unable to load shard a: init index "#
+        + #"\"main\": restore hnsw index \"main\": unrecognized commit type 222"}"#)
+    let verdict = try stack.json()["verdict"] as? String ?? ""
+    #expect(["healthy", "recovered"].contains(verdict) == isCounted)
   }
 }

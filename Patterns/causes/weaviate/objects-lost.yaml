@@ -1,0 +1,36 @@
+title: Objects are lost, although they are still counted
+explanation:
+  - text: >-
+      Every node lists ids for {weaviate/api/objects-lost:collection}, but none returns an object.
+  - when: [weaviate/downgrade-reverted]
+    text: >-
+      An older version ran on this data and discarded the write-ahead logs that it could not read.
+      Going back to the newer version does not restore them.
+prior: rare
+class: data-damaged
+applies-to: weaviate
+evidence:
+  - finding: weaviate/api/objects-lost
+    strength: always
+    decisive: true
+  - finding: weaviate/downgrade-reverted
+    strength: sometimes
+    leak: specific
+requires: [weaviate/api/objects-lost]
+remedy:
+  title: Restore the objects from a backup, or import them again
+  danger:
+    - text: >-
+        Keep every backup and every earlier copy of the volumes: no replica has these objects.
+        Do not let a new backup replace an old one.
+  steps:
+    - do: Stop the clients that write
+    - do: Save the data of each node as it is now
+      command: '{cluster:save} --yes'
+    - do: >-
+        Restore the affected collections from a backup that is older than the loss. Without one,
+        import their objects again
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
+      otherwise: []
+source: a downgrade from 1.39.0 to 1.27.27 and back on three live nodes
