@@ -1,10 +1,10 @@
-/// One Weaviate service that should be part of the cluster, as compose, inspect or logs tell it.
+/// A Weaviate service that should be part of the cluster, according to compose, inspect or logs.
 package struct ExpectedNode: Equatable, Sendable {
   package var service: String
   /// The node's name (CLUSTER_HOSTNAME), where known.
   package var node: String?
   package var version: String?
-  /// Whether its container runs; nil when nothing says so.
+  /// Whether its container runs; nil if unknown.
   package var isRunning: Bool?
   /// The IP addresses of its container.
   package var addresses: [String] = []
@@ -17,30 +17,30 @@ package struct ExpectedNode: Equatable, Sendable {
   }
 }
 
-/// What all nodes' answers say together.
+/// The combined responses of all nodes.
 package struct ClusterView: Sendable {
   package let expected: [ExpectedNode]
-  /// One per service that was asked, sorted by service.
+  /// One per service that was queried, sorted by service.
   package let views: [NodeView]
-  /// Each member as it describes itself, whichever node passed that on.
+  /// The RAFT statistics of each member, whichever node returned them.
   package let members: [String: RaftStatistics]
 
-  package init(expected: [ExpectedNode], answers: [SavedResponse]) {
+  package init(expected: [ExpectedNode], responses: [SavedResponse]) {
     var byService: [String: NodeView] = [:]
     let names = Dictionary(expected.map { ($0.service, $0.node) }) { first, _ in first }
-    for answer in answers {
+    for response in responses {
       var view =
-        byService[answer.service]
-        ?? NodeView(service: answer.service, node: names[answer.service] ?? nil)
-      view.add(answer)
-      byService[answer.service] = view
+        byService[response.service]
+        ?? NodeView(service: response.service, node: names[response.service] ?? nil)
+      view.add(response)
+      byService[response.service] = view
     }
     self.expected = expected
     views = byService.values.sorted { $0.service < $1.service }
     members = Self.members(of: views)
   }
 
-  /// Members by name: the own word of a node before what another one heard from it.
+  /// Members by name; a node's own response takes precedence over those of its peers.
   private static func members(of views: [NodeView]) -> [String: RaftStatistics] {
     var result: [String: RaftStatistics] = [:]
     for view in views {
@@ -51,10 +51,10 @@ package struct ClusterView: Sendable {
     return result
   }
 
-  /// The views that gave a list of nodes.
+  /// The views that have a list of nodes.
   package var listing: [NodeView] { views.filter { $0.nodes != nil } }
 
-  /// How many nodes there are at least: expected, asked, or seen by those that were asked.
+  /// The minimum number of nodes: those that are expected, were queried, or are listed by a peer.
   package var nodeCount: Int {
     let seen = Set(listing.flatMap { ($0.nodes ?? []).map(\.name) }).union(members.keys)
     return max(expected.count, views.count, seen.count)
@@ -79,7 +79,7 @@ package struct ClusterView: Sendable {
     expected.first { $0.node == node }?.service ?? views.first { $0.node == node }?.service
   }
 
-  /// The view through which a node speaks for itself.
+  /// The responses of the node with this name.
   package func view(of node: String) -> NodeView? {
     views.first { $0.node == node }
   }

@@ -5,7 +5,7 @@ package struct CollectionSchema: Equatable, Sendable {
   package var name: String
   /// The replication factor; 1 where the schema does not say.
   package var factor: Int
-  /// Whether the collection asks for async replication (from 1.38 on it is always on).
+  /// Whether async replication is enabled for the collection (from 1.38 on it is always on).
   package var isAsync: Bool
   package var hasTenants: Bool
   package var desiredShards: Int?

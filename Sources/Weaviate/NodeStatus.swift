@@ -12,13 +12,13 @@ package struct NodeStatus: Equatable, Sendable {
     package var indexingStatus: String
     /// nil before 1.24.2; false means that counts are meaningless zeros.
     package var isLoaded: Bool?
-    /// The factor that the collection asks for; nil before 1.31.
+    /// The configured replication factor; nil before 1.31.
     package var factor: Int?
     /// The replicas that the shard was assigned to; nil before 1.31.
     package var assignedReplicas: Int?
     /// Objects in files: what was written in the last minutes may be missing.
     package var writtenObjects: Int
-    /// The nodes that this replica compares itself with; nil where the version does not say.
+    /// The nodes that this replica compares itself with; Nil if the version does not report it.
     package var asyncTargets: [String]?
   }
 
@@ -26,7 +26,7 @@ package struct NodeStatus: Equatable, Sendable {
   /// `HEALTHY`, `UNHEALTHY`, `UNAVAILABLE` or `TIMEOUT`.
   package var status: String
   package var version: String?
-  /// nil when the node could not be asked, or the answer was the minimal one.
+  /// nil when the node could not be queried, or the response was the minimal one.
   package var shards: [Shard]?
 
   /// Reads one element of `nodes[]`; nil without a name.

@@ -1,14 +1,14 @@
 import JSON
 import Findings
 
-/// What one node's API said about itself and the others.
+/// The parsed responses of one node.
 package struct NodeView: Sendable {
-  /// A question that was not answered as it should be.
+  /// A request that failed.
   package struct Failure: Equatable, Sendable {
     package var source: String
     /// The HTTP status; 0 without a connection.
     package var status: Int
-    /// The server's own words, cut.
+    /// The server's error message, truncated.
     package var message: String
   }
 
@@ -16,13 +16,13 @@ package struct NodeView: Sendable {
   /// The node's own name, where known (CLUSTER_HOSTNAME).
   package var node: String?
   package var version: String?
-  /// The status of the readiness question; nil when it was not asked.
+  /// The status of the readiness request; nil when it was not queried.
   package var ready: Int?
   package var nodes: [NodeStatus]?
   package var statistics: [RaftStatistics]?
   /// The schema that this node itself holds.
   package var localSchema: [CollectionSchema]?
-  /// The schema as asked with the default consistency (the leader's).
+  /// The schema with the default consistency, which is the leader's.
   package var schema: [CollectionSchema]?
   /// Shard name → status, per collection.
   package var shardStatuses: [String: [String: String]] = [:]
@@ -30,20 +30,20 @@ package struct NodeView: Sendable {
   package var assigned: [String: [String: [String]]] = [:]
   /// Objects per collection as counted through this node.
   package var counts: [String: Int] = [:]
-  /// Objects per collection that this node holds itself, where it was asked with a filter.
+  /// Objects per collection that this node holds itself, where it was queried with a filter.
   package var ownCounts: [String: Int] = [:]
   /// Whether a request for one object returned one, per collection; missing if it failed.
   package var hasObject: [String: Bool] = [:]
   /// State of each tenant (`HOT`, `COLD`, `FROZEN`, …), per collection.
   package var tenantStates: [String: [String: String]] = [:]
-  /// Moves and copies of replicas that have not ended; nil where the node was not asked.
+  /// Moves and copies of replicas that have not ended; nil where the node was not queried.
   package var operations: [ReplicaOperation]?
-  /// The names of the modules that it has loaded; nil if it did not tell.
+  /// The names of the loaded modules; nil if unknown.
   package var modules: Set<String>?
   /// Modules whose meta call failed, with the error.
   package var moduleFailures: [String: String] = [:]
   package var failures: [SavedResponse.APIRequest: Failure] = [:]
-  /// Where each answer lies.
+  /// The path of each response.
   package var sources: [SavedResponse.APIRequest: String] = [:]
 
   package init(service: String, node: String? = nil) {
@@ -51,7 +51,7 @@ package struct NodeView: Sendable {
     self.node = node
   }
 
-  /// Whether any question was answered with anything but a refused connection.
+  /// Whether any request got an HTTP response.
   package var isReachable: Bool {
     ready.map { $0 != 0 } ?? false || nodes != nil || statistics != nil
       || failures.values.contains { $0.status != 0 }
@@ -59,7 +59,7 @@ package struct NodeView: Sendable {
 
   /// Whether the API refused because of missing or wrong credentials.
   ///
-  /// A 403 on the schema is no such refusal: 1.25 to 1.38 answer it when there is no leader
+  /// A 403 on the schema is no such refusal: 1.25 to 1.38 return it when there is no leader
   /// (`weaviate/weaviate adapters/handlers/rest/handlers_schema.go @v1.32.0`).
   package var isUnauthorized: Bool {
     failures.values.contains {
@@ -72,51 +72,51 @@ package struct NodeView: Sendable {
     ownCounts.filter { $0.value > 0 && hasObject[$0.key] == false }.keys.sorted()
   }
 
-  /// The path of an answer, for evidence.
-  package func source(_ question: SavedResponse.APIRequest) -> String {
-    sources[question] ?? failures[question]?.source ?? "api/\(service)"
+  /// The path of a response, for evidence.
+  package func source(_ request: SavedResponse.APIRequest) -> String {
+    sources[request] ?? failures[request]?.source ?? "api/\(service)"
   }
 }
 
 extension NodeView {
-  /// What most of a schema consists of, and no check looks at.
+  /// The largest parts of a schema; no check uses them, so they are not parsed.
   private static let unread: Set<String> = [
     "invertedIndexConfig", "vectorIndexConfig",
   ]
 
-  /// Takes in one more answer.
-  package mutating func add(_ answer: SavedResponse) {
-    sources[answer.question] = answer.source
-    if answer.question == .ready {
-      ready = answer.status
-      if answer.status == 0 {
+  /// Adds one response.
+  package mutating func add(_ response: SavedResponse) {
+    sources[response.request] = response.source
+    if response.request == .ready {
+      ready = response.status
+      if response.status == 0 {
         failures[.ready] = Failure(
-          source: answer.source, status: 0,
-          message: String(String(decoding: answer.body.prefix(2000), as: UTF8.self).prefix(300)))
+          source: response.source, status: 0,
+          message: String(String(decoding: response.body.prefix(2000), as: UTF8.self).prefix(300)))
       }
       return
     }
-    if answer.question == .live { return }
-    if answer.question == .operations, answer.status == 200, answer.body.isEmpty {
+    if response.request == .live { return }
+    if response.request == .operations, response.status == 200, response.body.isEmpty {
       operations = []
       return
     }
-    guard (200..<300).contains(answer.status),
-      let value = JSONValue(answer.body, leavingOut: Self.unread)
+    guard (200..<300).contains(response.status),
+      let value = JSONValue(response.body, leavingOut: Self.unread)
     else {
-      let body = String(decoding: answer.body.prefix(2000), as: UTF8.self)
+      let body = String(decoding: response.body.prefix(2000), as: UTF8.self)
       let reason =
-        (200..<300).contains(answer.status)
-        ? "the answer is no JSON: \(body.prefix(80))" : Self.message(answer.body) ?? body
-      failures[answer.question] = Failure(
-        source: answer.source, status: answer.status, message: String(reason.prefix(300)))
+        (200..<300).contains(response.status)
+        ? "the answer is no JSON: \(body.prefix(80))" : Self.message(response.body) ?? body
+      failures[response.request] = Failure(
+        source: response.source, status: response.status, message: String(reason.prefix(300)))
       return
     }
-    take(value, for: answer)
+    take(value, for: response)
   }
 
-  private mutating func take(_ value: JSONValue, for answer: SavedResponse) {
-    switch answer.question {
+  private mutating func take(_ value: JSONValue, for response: SavedResponse) {
+    switch response.request {
     case .ready, .live:
       break
     case .meta:
@@ -164,17 +164,17 @@ extension NodeView {
       if let rows, rows.isArray, value["errors"]?.elements.isEmpty ?? true {
         hasObject[collection] = !rows.elements.isEmpty
       } else {
-        addGraphQLError(value, for: answer)
+        addGraphQLError(value, for: response)
       }
     case .count(let collection), .ownCount(let collection):
-      takeCount(value, of: collection, for: answer)
+      takeCount(value, of: collection, for: response)
     }
   }
 
   /// The first list, and members that only the other one has.
   ///
-  /// Two answers of one node come at two moments, and a member that keeps restarting is in one of
-  /// them only: it is a member all the same.
+  /// Two responses are made at different times, so a member that keeps restarting may be in only
+  /// one.
   private static func united(_ list: [NodeStatus], _ other: [NodeStatus]) -> [NodeStatus] {
     list + other.filter { member in !list.contains { $0.name == member.name } }
   }
@@ -183,42 +183,42 @@ extension NodeView {
   private mutating func addShards(_ list: [NodeStatus], of collection: String) {
     var known = nodes ?? []
     for node in list {
-      guard let place = known.firstIndex(where: { $0.name == node.name }) else {
+      guard let index = known.firstIndex(where: { $0.name == node.name }) else {
         known.append(node)
         continue
       }
-      let listed = known[place].shards ?? []
+      let listed = known[index].shards ?? []
       guard !listed.contains(where: { $0.collection == collection }) else { continue }
-      known[place].shards = listed + (node.shards ?? [])
+      known[index].shards = listed + (node.shards ?? [])
     }
     nodes = known
   }
 
-  /// Whether a plain count is what this node holds itself; from 1.37 on it asks all replicas.
+  /// Whether a count without a filter is local; from 1.37 on it covers all replicas.
   package var countsItself: Bool {
     guard let version = version.flatMap(SoftwareVersion.init) else { return true }
     return VersionRange("<1.37")?.contains(version) ?? true
   }
 
   private mutating func takeCount(
-    _ value: JSONValue, of collection: String, for answer: SavedResponse
+    _ value: JSONValue, of collection: String, for response: SavedResponse
   ) {
     let row = value["data"]?["Aggregate"]?[collection]?.elements.first
     if let count = row?["meta"]?["count"]?.integer {
-      if case .ownCount = answer.question {
+      if case .ownCount = response.request {
         ownCounts[collection] = count
       } else {
         counts[collection] = count
       }
     } else {
-      addGraphQLError(value, for: answer)
+      addGraphQLError(value, for: response)
     }
   }
 
-  private mutating func addGraphQLError(_ value: JSONValue, for answer: SavedResponse) {
+  private mutating func addGraphQLError(_ value: JSONValue, for response: SavedResponse) {
     let errors = (value["errors"] ?? value["error"])?.elements ?? []
     let message = errors.first?["message"]?.string ?? "no result"
-    failures[answer.question] = Failure(source: answer.source, status: 200, message: message)
+    failures[response.request] = Failure(source: response.source, status: 200, message: message)
   }
 
   /// The text of an error body in either of the two shapes that servers use.

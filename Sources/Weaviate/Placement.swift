@@ -1,4 +1,4 @@
-/// Each collection with its shards and the nodes that hold them, put together from all answers.
+/// Each collection with its shards and the nodes that hold them, put together from all responses.
 package struct Placement: Sendable {
   package struct Shard: Sendable {
     package var name: String
@@ -6,7 +6,7 @@ package struct Placement: Sendable {
     package var nodes: [String]
     /// The nodes that it was assigned to (1.31 and later); empty where unknown.
     package var assigned: [String]
-    /// Whether a node that should hold it could not be asked.
+    /// Whether a node that should hold it could not be queried.
     package var mayBeElsewhere: Bool
   }
 
@@ -18,7 +18,7 @@ package struct Placement: Sendable {
     /// The nodes whose own schema holds it, sorted.
     package var schemaOn: [String]
     package var shards: [Shard]
-    /// Objects by node: what each holds itself where that was asked, else as counted through it.
+    /// Objects by node: the local count if there is one, else the count through that node.
     package var counts: [String: Int]
     /// Whether the counts are those of each node's own replicas, so that they can be compared.
     package var areCountsOwn: Bool
@@ -57,32 +57,33 @@ package struct Placement: Sendable {
         shards: shards.keys.sorted().map { shard in
           let nodes = shards[shard] ?? []
           let assigned = cluster.views.compactMap { $0.assigned[schema.name]?[shard] }.first ?? []
-          let silent = assigned.isEmpty ? held.silent : held.silent.intersection(assigned)
+          let unobserved =
+            assigned.isEmpty ? held.unobserved : held.unobserved.intersection(assigned)
           return Shard(
             name: shard, nodes: nodes.sorted(), assigned: assigned,
-            mayBeElsewhere: !silent.subtracting(nodes).isEmpty)
+            mayBeElsewhere: !unobserved.subtracting(nodes).isEmpty)
         }, counts: ownCounts[schema.name] ?? counts[schema.name] ?? [:],
         areCountsOwn: ownCounts[schema.name] != nil || countsItself, source: held.source)
     }
   }
 
-  /// The shards that nodes listed, and the nodes whose shards nobody could list.
+  /// The listed shards, and the nodes whose shards are unknown.
   private static func held(
     _ cluster: ClusterView
-  ) -> (byCollection: [String: [String: Set<String>]], silent: Set<String>, source: String) {
+  ) -> (byCollection: [String: [String: Set<String>]], unobserved: Set<String>, source: String) {
     var byCollection: [String: [String: Set<String>]] = [:]
-    var spoken: Set<String> = []
+    var listed: Set<String> = []
     var named = Set(cluster.expectedNames)
     for view in cluster.listing {
       for node in view.nodes ?? [] {
         named.insert(node.name)
-        if node.shards != nil || node.status == "HEALTHY" { spoken.insert(node.name) }
+        if node.shards != nil || node.status == "HEALTHY" { listed.insert(node.name) }
         for shard in node.shards ?? [] {
           byCollection[shard.collection, default: [:]][shard.name, default: []].insert(node.name)
         }
       }
     }
     let source = cluster.listing.first?.source(.nodesVerbose) ?? "api"
-    return (byCollection, named.subtracting(spoken), source)
+    return (byCollection, named.subtracting(listed), source)
   }
 }

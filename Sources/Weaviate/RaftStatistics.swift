@@ -17,7 +17,7 @@ package struct RaftStatistics: Equatable, Sendable {
   /// The id of the leader that this member follows; empty without one.
   package var leader: String
   package var leaderAddress: String
-  /// `Leader`, `Follower`, `Candidate`, `Shutdown`; nil when the member could not be asked.
+  /// `Leader`, `Follower`, `Candidate`, `Shutdown`; nil when the member could not be queried.
   package var state: String?
   package var isReady: Bool
   package var term: Int?

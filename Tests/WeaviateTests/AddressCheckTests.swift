@@ -22,8 +22,8 @@ import Weaviate
       return node
     }
     let response = SavedResponse(
-      service: "a", question: .statistics, status: 200, body: Array(statistics.utf8), source: "api")
-    let findings = ClusterFindings.all(of: ClusterView(expected: expected, answers: [response]))
+      service: "a", request: .statistics, status: 200, body: Array(statistics.utf8), source: "api")
+    let findings = ClusterFindings.all(of: ClusterView(expected: expected, responses: [response]))
       .filter { $0.id == "weaviate/api/addresses-swapped" }
     #expect(findings.compactMap(\.subject?.name) == swapped)
   }

@@ -11,7 +11,7 @@ struct ClusterChecksTests {
   }
 
   @Test func `Nothing asked finds nothing`() {
-    #expect(ClusterFindings.all(of: ClusterView(expected: [], answers: [])).isEmpty)
+    #expect(ClusterFindings.all(of: ClusterView(expected: [], responses: [])).isEmpty)
   }
 
   // MARK: Leadership

@@ -27,11 +27,11 @@ struct ClusterSurveyTests {
 
   @Test func `Silence of all nodes is no verdict about the cluster`() {
     var nobody = FakeCluster(1)
-    nobody.overrides = nobody.answers.map { ($0.service, $0.question, 0, "refused") }
+    nobody.overrides = nobody.responses.map { ($0.service, $0.request, 0, "refused") }
     let survey = ClusterSurvey(nobody.view)
     #expect(survey.state == .degraded)
     #expect(survey.nodes.map(\.isReachable) == [false])
-    let empty = ClusterSurvey(ClusterView(expected: [], answers: []))
+    let empty = ClusterSurvey(ClusterView(expected: [], responses: []))
     #expect(empty.state == .unknown)
   }
 
@@ -46,9 +46,9 @@ struct ClusterSurveyTests {
 
   @Test func `One node of three does not speak for all`() throws {
     let three = FakeCluster()
-    let answers = three.answers.filter { $0.service == "weaviate-1" }
+    let responses = three.responses.filter { $0.service == "weaviate-1" }
     let one = ClusterView(
-      expected: [ExpectedNode(service: "weaviate-1", node: nil)], answers: answers)
+      expected: [ExpectedNode(service: "weaviate-1", node: nil)], responses: responses)
     let survey = ClusterSurvey(one)
     #expect(survey.headline == "one leader, as far as 1 of 3 nodes say")
     #expect(survey.collections.first?.agreement == .unknown)
@@ -146,12 +146,12 @@ struct ClusterSurveyTests {
   func `Answers are given names only where names say so`(services: [String], names: [String?]) {
     let body =
       #"{"nodes":[{"name":"node1","status":"HEALTHY"},{"name":"node2","status":"HEALTHY"}]}"#
-    let answers = services.map {
+    let responses = services.map {
       SavedResponse(
-        service: $0, question: .nodes, status: 200, body: Array(body.utf8), source: "api/\($0)")
+        service: $0, request: .nodes, status: 200, body: Array(body.utf8), source: "api/\($0)")
     }
     let named = NodeNaming.named(
-      services.map { ExpectedNode(service: $0, node: nil) }, answers: answers)
+      services.map { ExpectedNode(service: $0, node: nil) }, responses: responses)
     #expect(named.map(\.node) == names)
   }
 
@@ -160,11 +160,11 @@ struct ClusterSurveyTests {
   func `A node that lists one member is that member`(listed: [String], names: [String?]) {
     let lists = listed.enumerated().map { index, name in
       SavedResponse(
-        service: "localhost:808\(index)", question: .nodes, status: 200,
+        service: "localhost:808\(index)", request: .nodes, status: 200,
         body: Array(#"{"nodes":[{"name":"\#(name)","status":"HEALTHY"}]}"#.utf8), source: "api")
     }
     let expected = lists.map { ExpectedNode(service: $0.service, node: nil) }
-    #expect(NodeNaming.named(expected, answers: lists).map(\.node) == names)
+    #expect(NodeNaming.named(expected, responses: lists).map(\.node) == names)
   }
 
   /// A node that keeps restarting is in one of two answers that come a moment apart.
@@ -176,12 +176,12 @@ struct ClusterSurveyTests {
         #"{"nodes":[{"name":"a","status":"HEALTHY"},{"name":"b","status":"UNHEALTHY"}]}"#
       ), (.nodesVerbose, #"{"nodes":[{"name":"a","status":"HEALTHY","shards":[]}]}"#),
     ]
-    let answers = order.map { place in
+    let responses = order.map { place in
       SavedResponse(
-        service: "s", question: lists[place].0, status: 200, body: Array(lists[place].1.utf8),
+        service: "s", request: lists[place].0, status: 200, body: Array(lists[place].1.utf8),
         source: "x")
     }
-    let view = ClusterView(expected: [], answers: answers).views.first
+    let view = ClusterView(expected: [], responses: responses).views.first
     #expect(view?.nodes?.map(\.name) == ["a", "b"])
     #expect(view?.nodes?.first?.shards?.isEmpty == true)
   }

@@ -4,10 +4,10 @@ import Testing
 
 /// What the schema adds to errors.
 @Suite struct CollectionNeedsTests {
-  private static func view(_ question: SavedResponse.APIRequest, _ body: String) -> ClusterView {
+  private static func view(_ request: SavedResponse.APIRequest, _ body: String) -> ClusterView {
     let answer = SavedResponse(
-      service: "w", question: question, status: 200, body: Array(body.utf8), source: "api")
-    return ClusterView(expected: [], answers: [answer])
+      service: "w", request: request, status: 200, body: Array(body.utf8), source: "api")
+    return ClusterView(expected: [], responses: [answer])
   }
 
   private static func ids(url: String, error: String) -> Set<String> {

@@ -43,10 +43,10 @@ struct FakeNode {
 struct FakeCluster {
   var nodes: [FakeNode]
   /// Answers that replace what a node would say, by service and question.
-  var overrides:
-    [(service: String, question: SavedResponse.APIRequest, status: Int, body: String)] = []
+  var overrides: [(service: String, request: SavedResponse.APIRequest, status: Int, body: String)] =
+    []
   /// Answers beside what the nodes say.
-  var extra: [(service: String, question: SavedResponse.APIRequest, body: String)] = []
+  var extra: [(service: String, request: SavedResponse.APIRequest, body: String)] = []
   /// Services that are expected and have no answers.
   var silent: [ExpectedNode] = []
 
@@ -58,7 +58,7 @@ struct FakeCluster {
   var view: ClusterView {
     ClusterView(
       expected: nodes.map { ExpectedNode(service: $0.service, node: $0.name, isRunning: true) }
-        + silent, answers: answers)
+        + silent, responses: responses)
   }
 
   /// The ids of what the checks find, without `weaviate/api/`.
@@ -66,15 +66,15 @@ struct FakeCluster {
     Set(ClusterFindings.all(of: view).map { String($0.id.dropFirst("weaviate/api/".count)) })
   }
 
-  var answers: [SavedResponse] {
+  var responses: [SavedResponse] {
     var result: [SavedResponse] = []
     for node in nodes {
-      func add(_ question: SavedResponse.APIRequest, _ body: Any, status: Int = 200) {
+      func add(_ request: SavedResponse.APIRequest, _ body: Any, status: Int = 200) {
         let data = (try? JSONSerialization.data(withJSONObject: body)) ?? Data()
         result.append(
           SavedResponse(
-            service: node.service, question: question, status: status, body: Array(data),
-            source: "api/\(node.service)/\(question.name).json"))
+            service: node.service, request: request, status: status, body: Array(data),
+            source: "api/\(node.service)/\(request.name).json"))
       }
       let seen = nodes.filter { (node.sees ?? nodes.map(\.name)).contains($0.name) }
       add(.ready, [String](), status: node.ready)
@@ -96,15 +96,15 @@ struct FakeCluster {
     for more in extra {
       result.append(
         SavedResponse(
-          service: more.service, question: more.question, status: 200, body: Array(more.body.utf8),
-          source: "api/\(more.service)/\(more.question.name).json"))
+          service: more.service, request: more.request, status: 200, body: Array(more.body.utf8),
+          source: "api/\(more.service)/\(more.request.name).json"))
     }
     for other in overrides {
-      result.removeAll { $0.service == other.service && $0.question == other.question }
+      result.removeAll { $0.service == other.service && $0.request == other.request }
       result.append(
         SavedResponse(
-          service: other.service, question: other.question, status: other.status,
-          body: Array(other.body.utf8), source: "api/\(other.service)/\(other.question.name).json"))
+          service: other.service, request: other.request, status: other.status,
+          body: Array(other.body.utf8), source: "api/\(other.service)/\(other.request.name).json"))
     }
     return result
   }

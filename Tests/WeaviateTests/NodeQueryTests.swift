@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Asking live nodes that answer as recorded, and some that answer as servers should not.
-struct NodeInquiryTests {
+struct NodeQueryTests {
   private typealias Override =
     @Sendable (String, ReplayServer.Request) -> ReplayServer.Answer?
 
@@ -20,18 +20,18 @@ struct NodeInquiryTests {
   ) throws -> (view: ClusterView, outcome: NodeQuery.Outcome, cluster: ReplayCluster) {
     let cluster = try ReplayCluster(
       api: Repository.samples.appending(path: "\(sample)/api"), names: names, override: override)
-    var inquiry = NodeQuery(
+    var query = NodeQuery(
       zip(names, cluster.servers).map { NodeEndpoint(service: $0, node: $0, base: $1.base) },
       transport: transport, bearer: key)
-    inquiry.timeout = timeout
+    query.timeout = timeout
     if hasOwnKeys {
-      inquiry.ownKeys = { nodes in
+      query.ownKeys = { nodes in
         Dictionary(uniqueKeysWithValues: nodes.map { ($0, "of-\($0.service)") })
       }
     }
-    let outcome = inquiry.run()
+    let outcome = query.run()
     let expected = names.map { ExpectedNode(service: $0, node: $0) }
-    return (ClusterView(expected: expected, answers: outcome.answers), outcome, cluster)
+    return (ClusterView(expected: expected, responses: outcome.responses), outcome, cluster)
   }
 
   private func why(_ view: ClusterView, _ what: String) -> String? {
@@ -51,7 +51,7 @@ struct NodeInquiryTests {
     let files = try paths.filter { $0.contains(".") }.map { path in
       (path: path, bytes: Array(try Data(contentsOf: folder.appending(path: path))))
     }
-    let saved = ClusterView(expected: [], answers: SavedResponse.read(files).answers)
+    let saved = ClusterView(expected: [], responses: SavedResponse.read(files).responses)
     #expect(asked.members == saved.members)
     #expect(asked.views.map(\.nodes) == saved.views.map(\.nodes))
     #expect(asked.views.map(\.localSchema) == saved.views.map(\.localSchema))
@@ -61,8 +61,8 @@ struct NodeInquiryTests {
   @Test func `A dead node is asked once and delays nobody`() throws {
     let asked = try ask { node, _ in node == "node2" ? .init(0, ending: .reset) : nil }
     #expect(asked.view.views.map(\.isReachable) == [true, false, true])
-    let toDead = asked.outcome.answers.filter { $0.service == "node2" }
-    #expect(toDead.map(\.question) == [.ready])
+    let toDead = asked.outcome.responses.filter { $0.service == "node2" }
+    #expect(toDead.map(\.request) == [.ready])
   }
 
   @Test func `A node that hangs in one question still answers the others`() throws {

@@ -5,10 +5,10 @@ import Testing
 /// Which nodes answer, and what an answer other than 200 means.
 struct ReachabilityChecksTests {
   private func cluster(
-    _ question: SavedResponse.APIRequest, _ status: Int, _ body: String
+    _ request: SavedResponse.APIRequest, _ status: Int, _ body: String
   ) -> FakeCluster {
     var cluster = FakeCluster()
-    cluster.overrides = [("weaviate-2", question, status, body)]
+    cluster.overrides = [("weaviate-2", request, status, body)]
     return cluster
   }
 

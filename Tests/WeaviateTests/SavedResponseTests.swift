@@ -12,8 +12,8 @@ struct SavedAnswerTests {
   private static let schema = #"{"classes":[{"class":"Article"}]}"#
 
   private func read(_ files: [(String, String)]) -> [String] {
-    SavedResponse.read(files.map { (path: $0.0, bytes: Array($0.1.utf8)) }).answers
-      .map { "\($0.service) \($0.question.name) \($0.status)" }.sorted()
+    SavedResponse.read(files.map { (path: $0.0, bytes: Array($0.1.utf8)) }).responses
+      .map { "\($0.service) \($0.request.name) \($0.status)" }.sorted()
   }
 
   @Test func `A recording's layout is read, with the status beside the body`() {
@@ -74,17 +74,17 @@ struct SavedAnswerTests {
     #"{"classes":["A"]}"#, "{", #"[{"url":"http://h/v2/x","body":{}}]"#, "HTTP/1.1 200\r\n",
   ])
   func `Other JSON is no answer`(text: String) {
-    let (answers, unknown) = SavedResponse.read([(path: "some.json", bytes: Array(text.utf8))])
-    #expect(answers.isEmpty)
+    let (responses, unknown) = SavedResponse.read([(path: "some.json", bytes: Array(text.utf8))])
+    #expect(responses.isEmpty)
     #expect(unknown == ["some.json"])
   }
 
   @Test func `The local view is told apart from the leader's`() throws {
-    let answers = SavedResponse.read([
+    let responses = SavedResponse.read([
       (path: "api/one/schema.json", bytes: Array(Self.schema.utf8)),
       (path: "api/one/schema-local.json", bytes: Array(#"{"classes":[]}"#.utf8)),
-    ]).answers
-    let view = try #require(ClusterView(expected: [], answers: answers).views.first)
+    ]).responses
+    let view = try #require(ClusterView(expected: [], responses: responses).views.first)
     #expect(view.schema?.map(\.name) == ["Article"])
     #expect(view.localSchema?.isEmpty == true)
   }
@@ -99,7 +99,7 @@ struct SavedAnswerTests {
       for _ in 0..<4 {
         bytes[Int.random(in: bytes.indices, using: &generator)] = .random(in: 0...255)
       }
-      for answer in SavedResponse.read([(path: "all.json", bytes: bytes)]).answers {
+      for answer in SavedResponse.read([(path: "all.json", bytes: bytes)]).responses {
         #expect(answer.service.utf8.count <= original.count)
       }
     }

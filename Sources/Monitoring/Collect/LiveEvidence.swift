@@ -39,7 +39,7 @@ package struct LiveEvidence {
   /// What engine and nodes answered at one time.
   struct Reading: Sendable {
     var inspections: [ContainerInspection] = []
-    var answers: [SavedResponse] = []
+    var responses: [SavedResponse] = []
     var problems: [String] = []
   }
 
@@ -58,7 +58,7 @@ package struct LiveEvidence {
         reading.problems.append("docker inspect: its output cannot be read: \(error)")
       }
     }
-    if asksNodes { reading.answers = answers(of: reading.inspections, timeout: 8) }
+    if asksNodes { reading.responses = responses(of: reading.inspections, timeout: 8) }
     return reading
   }
 
@@ -69,7 +69,7 @@ package struct LiveEvidence {
 
   /// Puts a reading together with the compose files on this machine.
   func evidence(of reading: Reading) -> StackEvidence {
-    var evidence = StackEvidence(product: WeaviateAnalyzer(responses: reading.answers))
+    var evidence = StackEvidence(product: WeaviateAnalyzer(responses: reading.responses))
     evidence.engine.inspections = .init(reading.inspections, source: "docker inspect")
     evidence.problems = reading.problems
     readCompose(reading.inspections, into: &evidence)
@@ -156,17 +156,17 @@ package struct LiveEvidence {
   }
 
   /// The responses of the running nodes, with a timeout in seconds for each.
-  func answers(of inspections: [ContainerInspection], timeout: Double) -> [SavedResponse] {
+  func responses(of inspections: [ContainerInspection], timeout: Double) -> [SavedResponse] {
     let endpoints = endpoints(inspections)
     guard !endpoints.isEmpty else { return [] }
-    var inquiry = NodeQuery(
+    var query = NodeQuery(
       endpoints, transport: WebTransport(environment: environment), bearer: bearer)
-    inquiry.timeout = timeout
+    query.timeout = timeout
     if usesContainerKeys {
-      inquiry.ownKeys = { [environment] in
+      query.ownKeys = { [environment] in
         ClusterContainerKeys.keys(for: $0, inspections, environment)
       }
     }
-    return inquiry.run().answers
+    return query.run().responses
   }
 }

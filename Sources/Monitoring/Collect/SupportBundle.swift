@@ -160,14 +160,14 @@ package struct SupportBundle {
   }
 
   private func readResponses() -> [Member] {
-    source.answers(of: inspections, timeout: 10).flatMap { answer -> [Member] in
-      let stem = "api/\(Self.fileName(answer.service))/\(Self.fileName(answer.question.name))"
-      let kind = (200..<300).contains(answer.status) ? "json" : "txt"
+    source.responses(of: inspections, timeout: 10).flatMap { response -> [Member] in
+      let stem = "api/\(Self.fileName(response.service))/\(Self.fileName(response.request.name))"
+      let kind = (200..<300).contains(response.status) ? "json" : "txt"
       return [
         Member(
-          name: "\(stem).\(kind)", bytes: answer.body,
-          problem: answer.status == 0 ? String(decoding: answer.body, as: UTF8.self) : nil),
-        Member(name: "\(stem).status", bytes: Array("\(answer.status)\n".utf8)),
+          name: "\(stem).\(kind)", bytes: response.body,
+          problem: response.status == 0 ? String(decoding: response.body, as: UTF8.self) : nil),
+        Member(name: "\(stem).status", bytes: Array("\(response.status)\n".utf8)),
       ]
     }
   }

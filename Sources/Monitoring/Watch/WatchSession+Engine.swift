@@ -58,7 +58,7 @@ extension WatchSession {
       take(read.reading, asked: read.asked)
     }
     if let read = askingNodes.take() {
-      evidence.product = WeaviateAnalyzer(responses: read.answers)
+      evidence.product = WeaviateAnalyzer(responses: read.responses)
       changes()
     }
     if let list = measuring.take() {

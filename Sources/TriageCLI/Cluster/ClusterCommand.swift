@@ -92,7 +92,7 @@ package enum ClusterCommand: Command {
       environment: terminal.environment, authorityFile: arguments.authorityFile)
     let environment = terminal.environment
     let usesContainerKeys = arguments.usesContainerKeys
-    source.ask(transport, key: key, timeout: arguments.timeout) { refusing in
+    source.query(transport, key: key, timeout: arguments.timeout) { refusing in
       usesContainerKeys ? ClusterContainerKeys.keys(for: refusing, environment) : [:]
     }
     return source
@@ -106,7 +106,7 @@ package enum ClusterCommand: Command {
     switch arguments.format {
     case .terminal:
       let page = ClusterPage(survey, width: arguments.width ?? terminal.width)
-      text = source.answers.isEmpty ? "" : page.text
+      text = source.responses.isEmpty ? "" : page.text
     case .markdown: text = ClusterMarkdown(survey).text
     case .json: text = ClusterDocument(survey).text
     }
@@ -119,7 +119,7 @@ package enum ClusterCommand: Command {
     _ source: ClusterSource, _ survey: ClusterSurvey, _ threshold: Severity
   ) -> ExitStatus {
     let isRefused = survey.findings.contains { $0.id == "weaviate/api/unauthorized" }
-    if !source.problems.isEmpty || source.answers.isEmpty || isRefused { return .incomplete }
+    if !source.problems.isEmpty || source.responses.isEmpty || isRefused { return .incomplete }
     let bad = survey.findings.contains { $0.severity >= threshold }
     return bad ? .found : .nothingFound
   }

@@ -72,7 +72,7 @@ package enum ClusterCopyCommand: Command {
       environment: terminal.environment, authorityFile: arguments.authorityFile, perHost: 16)
     var copy = ClusterCopy(
       from: Array(bases.prefix(sources.count)), to: Array(bases.suffix(targets.count)),
-      transport: transport, rest: Poller.sleep(seconds:),
+      transport: transport, sleep: Poller.sleep(seconds:),
       isInterrupted: commandContext.isInterrupted)
     copy.collections = words.all("--collection")
     copy.responseTimeout = arguments.timeout

@@ -18,7 +18,7 @@ struct ClusterSource {
   var expected: [ExpectedNode] = []
   /// The nodes that can be asked.
   var endpoints: [NodeEndpoint] = []
-  var answers: [SavedResponse] = []
+  var responses: [SavedResponse] = []
   private(set) var takesKey = true
   /// Missing or damaged input.
   var problems: [String] = []
@@ -27,7 +27,7 @@ struct ClusterSource {
 
   /// The view of all answers, with the nodes named as far as that can be told.
   var cluster: ClusterView {
-    ClusterView(expected: NodeNaming.named(expected, answers: answers), answers: answers)
+    ClusterView(expected: NodeNaming.named(expected, responses: responses), responses: responses)
   }
 
   // MARK: Saved answers
@@ -44,13 +44,13 @@ struct ClusterSource {
     var weaviate = WeaviateAnalyzer()
     let files = reader.responseFiles(&inputs, &problems)
     problems += weaviate.read(responses: files) { _, _ in nil }.problems
-    answers = weaviate.responses
+    responses = weaviate.responses
     expected =
       ClusterLayout(
         members: ClusterChoice(project).members, inspections: engine.inspections.values,
-        responding: Set(answers.map(\.service)).sorted()
+        responding: Set(responses.map(\.service)).sorted()
       ).expected
-    if answers.isEmpty {
+    if responses.isEmpty {
       problems.append(
         "\(paths.joined(separator: ", ")): no saved Weaviate API responses found "
           + "(such as api/<service>/nodes-verbose.json)")
@@ -118,15 +118,15 @@ struct ClusterSource {
   }
 
   /// Asks the nodes; afterwards `takesKey` is false where one of them refuses every key.
-  mutating func ask(
+  mutating func query(
     _ transport: any NodeTransport, key: String?, timeout: Double,
     ownKeys: @escaping @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
   ) {
-    var inquiry = NodeQuery(endpoints, transport: transport, bearer: key)
-    inquiry.ownKeys = ownKeys
-    inquiry.timeout = timeout
-    let outcome = inquiry.run()
-    answers = outcome.answers
+    var nodeQuery = NodeQuery(endpoints, transport: transport, bearer: key)
+    nodeQuery.ownKeys = ownKeys
+    nodeQuery.timeout = timeout
+    let outcome = nodeQuery.run()
+    responses = outcome.responses
     takesKey = outcome.keyless.isEmpty
     notices += outcome.notes
   }

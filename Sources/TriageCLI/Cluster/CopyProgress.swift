@@ -25,9 +25,9 @@ final class CopyProgress: Sendable {
   }
 
   /// Takes a piece of news, and shows it if the last one was long enough ago.
-  func take(_ news: ClusterCopy.News) {
-    let line = SanitizedText.line(Self.words(news))
-    if case .notice = news { return show((columns == nil ? "" : Self.erase) + line + "\n") }
+  func take(_ event: ClusterCopy.Event) {
+    let line = SanitizedText.line(Self.text(event))
+    if case .notice = event { return show((columns == nil ? "" : Self.erase) + line + "\n") }
     let isDue = state.withLock { state in
       let now = ContinuousClock.now
       guard now >= state.next else { return false }
@@ -44,8 +44,8 @@ final class CopyProgress: Sendable {
     if columns != nil, state.withLock({ $0.isShown }) { show(Self.erase) }
   }
 
-  static func words(_ news: ClusterCopy.News) -> String {
-    switch news {
+  static func text(_ event: ClusterCopy.Event) -> String {
+    switch event {
     case .waiting(let why): return why
     case .notice(let collection, let note): return "note on \(collection): \(note)"
     case .progress(let pass, let collection, let done, let all):

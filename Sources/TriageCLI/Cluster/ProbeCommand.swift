@@ -80,7 +80,7 @@ package enum ProbeCommand: Command {
       readFile: readFile)
     let transport = WebTransport(
       environment: terminal.environment, authorityFile: arguments.authorityFile)
-    source.ask(transport, key: settings.bearer, timeout: min(15, arguments.timeout))
+    source.query(transport, key: settings.bearer, timeout: min(15, arguments.timeout))
     if !source.takesKey { settings.bearer = nil }
     arguments.width = arguments.width ?? terminal.width
     return probe(
@@ -99,7 +99,7 @@ package enum ProbeCommand: Command {
     let key = try? arguments.key(environment, readFile: commandContext.readFile)
     let transport = WebTransport(
       environment: environment, authorityFile: arguments.authorityFile)
-    let names = CollectionNames.ask(source.endpoints, transport, bearer: key ?? nil)
+    let names = CollectionNames.fetch(source.endpoints, transport, bearer: key ?? nil)
     return names.prefix(20).map(SanitizedText.line) + (names.count > 20 ? ["…"] : [])
   }
 
@@ -131,7 +131,7 @@ package enum ProbeCommand: Command {
     }
     switch ProbePlan(collection, in: source.cluster, endpoints: endpoints, settings) {
     case .refused(let why):
-      let isUnreachable = source.answers.allSatisfy { $0.status == 0 }
+      let isUnreachable = source.responses.allSatisfy { $0.status == 0 }
       let status = isUnreachable ? ExitStatus.incomplete : .found
       return ("", notes + "not probed: \(SanitizedText.line(why))\n", status.rawValue)
     case .ready(let record, let through, let nodes, let factor):

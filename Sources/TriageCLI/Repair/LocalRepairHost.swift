@@ -95,7 +95,7 @@ struct LocalRepairHost: RepairHost {
       let path = files.folder + file.path
       if size(of: "\(path).before") == nil { try write(file.before, to: "\(path).before") }
       try write(file.after, to: path)
-      tell("edited \(path); its first version is in \(path).before")
+      log("edited \(path); its first version is in \(path).before")
     }
   }
 
@@ -105,7 +105,7 @@ struct LocalRepairHost: RepairHost {
 
   var isInterrupted: Bool { commandContext.isInterrupted() }
 
-  func tell(_ line: String) {
+  func log(_ line: String) {
     guard !isQuiet else { return }
     var redactor = Redactor()
     redactor.learn(line)

@@ -1,12 +1,12 @@
 package import Findings
 
-/// Everything that can be read off the nodes' answers, as findings of kind `api`.
+/// Runs the checks on the nodes' responses; all findings are of kind `api`.
 package enum ClusterFindings {
-  /// What the state of the API shows to be over in the logs of all nodes: id → `prefix/*`.
+  /// The log findings that each API finding ends, as ids or `prefix/*`.
   ///
-  /// Loud lines of joins, elections and lost peers are claims of their moment; when all nodes are
-  /// one ready cluster afterwards, they no longer hold. Errors that a client or a module's provider
-  /// causes go on while a node is ready, so they are not listed.
+  /// Errors about joins, elections and lost peers no longer hold once all nodes are one ready
+  /// cluster. Errors that a client or a module's provider causes go on while a node is ready, so
+  /// they are not listed.
   package static let endings: [String: [String]] = [
     "weaviate/api/shards-writable": [
       "weaviate/shard/read-only", "weaviate/shard/read-only-disk",
@@ -36,7 +36,7 @@ package enum ClusterFindings {
     "client-timeout", "object-expiry-failed",
   ]
 
-  /// Runs all checks on a cluster's answers; of a large one the placement is best made once.
+  /// Runs all checks; pass a `Placement` to avoid computing it twice for a large cluster.
   package static func all(of cluster: ClusterView, _ placement: Placement? = nil) -> [Finding] {
     guard !cluster.views.isEmpty else { return [] }
     let placement = placement ?? Placement(cluster)

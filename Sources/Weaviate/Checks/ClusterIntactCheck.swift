@@ -1,9 +1,9 @@
 import Findings
 
-/// Whether everything that was expected is there, ready and agrees.
+/// Checks that all expected nodes are ready and form one cluster.
 ///
-/// This is what refutes the loud lines of starts, restarts and elections: it is stated only when
-/// every expected node answered, so that silence never counts as health.
+/// The finding ends the logged errors of starts, restarts and elections. It requires a response
+/// from every expected node, so a missing response never counts as health.
 enum ClusterIntactCheck {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     guard !cluster.views.isEmpty,

@@ -1,7 +1,7 @@
 package import Findings
 
-/// What the schema says about logged request errors: the modules, endpoints, models and vectors that
-/// collections need.
+/// What the schema says about logged request errors: the modules, endpoints, models and vectors
+/// that collections need.
 ///
 /// None of these is a fault until a request fails, so each is reported only beside its error.
 package struct CollectionNeeds {

@@ -2,16 +2,15 @@ import Findings
 
 /// Whether replicas hold the same number of objects.
 ///
-/// Counts compare replicas only where each node told what it holds itself (`Placement`), and where
-/// every asked node holds every shard. `objectCount` of `/v1/nodes` is no such count: it lags by
-/// minutes.
+/// Counts are compared only if each is local (`Placement`) and every queried node holds every
+/// shard. `objectCount` of `/v1/nodes` is not used, because it lags by minutes.
 enum CountChecks {
   static func findings(_ cluster: ClusterView, _ placement: Placement) -> [Finding] {
     let nodes = max(cluster.expected.count, cluster.views.count)
     let collections = placement.collections
     return collections.filter { !$0.hasTenants && $0.counts.count > 1 }
       .flatMap { compared($0, nodes: nodes, cluster) }
-      + failures(cluster) + HoldingsCheck.findings(cluster, collections)
+      + failures(cluster) + ObjectTotalsCheck.findings(cluster, collections)
   }
 
   /// Whether the counts are those of whole replicas, one on each node.
@@ -21,9 +20,9 @@ enum CountChecks {
   }
 
   private static func isEverywhere(_ collection: Placement.Collection) -> Bool {
-    let asked = Set(collection.counts.keys)
+    let queried = Set(collection.counts.keys)
     return !collection.shards.isEmpty
-      && collection.shards.allSatisfy { asked.isSubset(of: Set($0.nodes).union($0.assigned)) }
+      && collection.shards.allSatisfy { queried.isSubset(of: Set($0.nodes).union($0.assigned)) }
   }
 
   private static func compared(
@@ -74,8 +73,8 @@ enum CountChecks {
       .map { $0.source(.count(collection)) }
   }
 
-  /// Whether a count could have been expected: not where GraphQL is switched off (422, 410), not
-  /// there, or refused to whoever asked.
+  /// Whether a failed count is a fault; it is not if GraphQL is off (422, 410), missing or
+  /// forbidden.
   static func isFailure(_ failure: NodeView.Failure) -> Bool {
     failure.status == 200 || failure.status >= 500
       || failure.message.contains("no schema is present")
@@ -97,7 +96,7 @@ enum CountChecks {
 }
 
 extension SavedResponse.APIRequest {
-  /// The collection whose objects it counts; nil for other questions.
+  /// The collection whose objects it counts; nil for other requests.
   var countedCollection: String? {
     switch self {
     case .count(let collection), .ownCount(let collection): collection

@@ -1,6 +1,6 @@
 import Findings
 
-/// Who leads whom: one RAFT cluster, several, or none.
+/// Checks whether the nodes form one RAFT cluster, several, or none.
 enum LeadershipChecks {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     let members = cluster.members.values.sorted { $0.name < $1.name }

@@ -1,6 +1,6 @@
 package import Findings
 
-/// What the logs of several nodes say together and none says alone.
+/// Compares the logs of several nodes.
 ///
 /// Works on the findings of the signatures in `Patterns/products/weaviate`, never on lines, so that it
 /// holds for merged parts of a log too. All findings are of kind `log`.
@@ -9,10 +9,12 @@ package enum LogChecks {
   package static func findings(
     in set: FindingSet, logs: [ServiceLog], leavingOut others: Set<String> = []
   ) -> [Finding] {
-    let book = NodeLogs(set, logs, leavingOut: others)
-    guard !book.services.isEmpty else { return [] }
-    return separateClusters(book) + configurations(book) + names(book) + gossip(book)
-      + bootstrap(book) + leadership(book) + versions(book) + RejoinChecks.findings(book)
+    let nodeLogs = NodeLogs(set, logs, leavingOut: others)
+    guard !nodeLogs.services.isEmpty else { return [] }
+    return separateClusters(nodeLogs) + configurations(nodeLogs) + names(nodeLogs)
+      + gossip(nodeLogs)
+      + bootstrap(nodeLogs) + leadership(nodeLogs) + versions(nodeLogs)
+      + RejoinChecks.findings(nodeLogs)
   }
 
   static func finding(
@@ -29,10 +31,10 @@ package enum LogChecks {
 
   // MARK: Separate clusters
 
-  private static func separateClusters(_ book: NodeLogs) -> [Finding] {
+  private static func separateClusters(_ nodeLogs: NodeLogs) -> [Finding] {
     var result: [Finding] = []
-    let alone = book.all("raft/bootstrapped-alone")
-    if alone.count > 1, !book.triesGossipMembers {
+    let alone = nodeLogs.all("raft/bootstrapped-alone")
+    if alone.count > 1, !nodeLogs.triesGossipMembers {
       result.append(
         finding(
           "several-bootstrapped-alone", .warning,
@@ -41,14 +43,14 @@ package enum LogChecks {
             + "the members of RAFT_JOIN to be let in elsewhere.", from: alone))
     }
     let signs = ["replication/async-disabled", "replication/schema-never-arrives"]
-    let company = ["raft/peer-added", "raft/nonvoter-added", "raft/joined"]
+    let peerSigns = ["raft/peer-added", "raft/nonvoter-added", "raft/joined"]
     let replicated = alone.filter { node in
-      signs.contains { book.finding($0, node.subject) != nil }
-        && !company.contains { book.finding($0, node.subject) != nil }
+      signs.contains { nodeLogs.finding($0, node.subject) != nil }
+        && !peerSigns.contains { nodeLogs.finding($0, node.subject) != nil }
     }
-    if !replicated.isEmpty, !book.triesGossipMembers {
+    if !replicated.isEmpty, !nodeLogs.triesGossipMembers {
       let shards = replicated.flatMap { node in
-        signs.compactMap { book.finding($0, node.subject) }
+        signs.compactMap { nodeLogs.finding($0, node.subject) }
       }
       result.append(
         finding(
@@ -59,9 +61,9 @@ package enum LogChecks {
           from: replicated + shards,
           about: replicated.first?.subject))
     }
-    let lone = book.all("raft/leader-elected").filter { leader in
-      book.finding("raft/peer-added", leader.subject) == nil
-        && book.finding("raft/joined", leader.subject) == nil
+    let lone = nodeLogs.all("raft/leader-elected").filter { leader in
+      nodeLogs.finding("raft/peer-added", leader.subject) == nil
+        && nodeLogs.finding("raft/joined", leader.subject) == nil
     }
     if lone.count > 1 {
       result.append(
@@ -70,14 +72,14 @@ package enum LogChecks {
           "\(lone.count) nodes became leader, none of them with followers",
           proves: "One RAFT cluster has one leader per term; these are separate clusters.",
           from: lone))
-    } else if case let leaders = book.lastingLeaders, leaders.count > 1 {
+    } else if case let leaders = nodeLogs.lastingLeaders, leaders.count > 1 {
       result.append(
         finding(
           "several-leaders", .error, "\(leaders.count) nodes are leaders at the same time",
           proves: "One RAFT cluster has one leader per term; these are separate clusters.",
           from: leaders))
     }
-    let disks = book.all("raft/configuration-on-disk-alone")
+    let disks = nodeLogs.all("raft/configuration-on-disk-alone")
     if Set(disks.flatMap { $0.values["node"] ?? [] }).count > 1 {
       result.append(
         finding(
@@ -90,10 +92,10 @@ package enum LogChecks {
 
   // MARK: Configuration
 
-  private static func configurations(_ book: NodeLogs) -> [Finding] {
+  private static func configurations(_ nodeLogs: NodeLogs) -> [Finding] {
     var result: [Finding] = []
-    let alone = book.all("raft/configured-alone")
-    let all = book.all("raft/configured-servers") + alone
+    let alone = nodeLogs.all("raft/configured-alone")
+    let all = nodeLogs.all("raft/configured-servers") + alone
     if alone.count > 1 {
       result.append(
         finding(
@@ -108,7 +110,7 @@ package enum LogChecks {
         finding(
           "configured-differently", .warning, "RAFT_JOIN is not the same on all nodes", from: all))
     }
-    let rpc = book.all("raft/rpc-listening")
+    let rpc = nodeLogs.all("raft/rpc-listening")
     let portsOfRPC = Set(rpc.flatMap { $0.values["port"] ?? [] })
     var portsByName: [String: Set<String>] = [:]
     for list in lists {
@@ -130,9 +132,9 @@ package enum LogChecks {
 
   // MARK: Names
 
-  private static func names(_ book: NodeLogs) -> [Finding] {
+  private static func names(_ nodeLogs: NodeLogs) -> [Finding] {
     var result: [Finding] = []
-    let named = book.all("raft/node-name")
+    let named = nodeLogs.all("raft/node-name")
     let byName = Dictionary(grouping: named) { $0.values["node"]?.last ?? "" }
     for (name, nodes) in byName.sorted(by: { $0.key < $1.key })
     where nodes.count > 1 && !name.isEmpty {
@@ -144,7 +146,7 @@ package enum LogChecks {
     }
     for node in named {
       guard let own = node.values["node"],
-        let disk = book.finding("raft/configuration-on-disk", node.subject),
+        let disk = nodeLogs.finding("raft/configuration-on-disk", node.subject),
         let lists = disk.values["servers"],
         !lists.contains(where: { list in own.contains { list.contains("ID:\($0) ") } })
       else { continue }
@@ -174,10 +176,10 @@ package enum LogChecks {
 
   // MARK: Gossip
 
-  private static func gossip(_ book: NodeLogs) -> [Finding] {
+  private static func gossip(_ nodeLogs: NodeLogs) -> [Finding] {
     var result: [Finding] = []
-    for failure in book.all("gossip/join-failed")
-    where failure.count >= 3 && !book.served(after: failure) {
+    for failure in nodeLogs.all("gossip/join-failed")
+    where failure.count >= 3 && !nodeLogs.served(after: failure) {
       result.append(
         finding(
           "join-failed-repeatedly", .error,
@@ -185,9 +187,9 @@ package enum LogChecks {
           proves: "This is no start race: what it joins does not answer on that port.",
           from: [failure], about: failure.subject, values: failure.values))
     }
-    for configured in book.all("gossip/configured") {
-      guard !book.served(after: configured), let log = book.log(configured.subject),
-        let end = log.last, let stamp = configured.last, let overall = book.end,
+    for configured in nodeLogs.all("gossip/configured") {
+      guard !nodeLogs.served(after: configured), let log = nodeLogs.log(configured.subject),
+        let end = log.last, let stamp = configured.last, let overall = nodeLogs.end,
         end.seconds(since: stamp) < 3, overall.seconds(since: end) >= 15
       else { continue }
       result.append(
@@ -200,11 +202,11 @@ package enum LogChecks {
     let loopback = [
       "gossip/push-pull-failed", "gossip/ping-failed", "gossip/send-failed", "raft/join-failed",
     ]
-    .flatMap(book.all)
+    .flatMap(nodeLogs.all)
     .filter { finding in
       finding.values.values.joined().contains { $0.contains("127.0.0.1") }
     }
-    if !loopback.isEmpty, book.services.count > 1 {
+    if !loopback.isEmpty, nodeLogs.services.count > 1 {
       result.append(
         finding(
           "peers-at-loopback", .error, "Nodes are told to reach their peers at 127.0.0.1",
@@ -228,22 +230,24 @@ package enum LogChecks {
     "raft/leader-not-found",
   ]
 
-  private static func bootstrap(_ book: NodeLogs) -> [Finding] {
+  private static func bootstrap(_ nodeLogs: NodeLogs) -> [Finding] {
     var result: [Finding] = []
-    let nonvoters = book.all("raft/join-failed-nonvoter")
-    let hasNotified = !book.all("raft/notified-peers").isEmpty
-    if nonvoters.count > 1, !hasNotified, formed.allSatisfy({ book.all($0).isEmpty }) {
+    let nonvoters = nodeLogs.all("raft/join-failed-nonvoter")
+    let hasNotified = !nodeLogs.all("raft/notified-peers").isEmpty
+    if nonvoters.count > 1, !hasNotified, formed.allSatisfy({ nodeLogs.all($0).isEmpty }) {
       result.append(
         finding(
           "no-voter-anywhere", .error, "No node counts itself among the voters",
           proves: "None of the names in RAFT_JOIN is the name of one of these nodes.",
           from: nonvoters))
     }
-    let trying = book.all("raft/join-failed") + book.all("raft/notified-peers")
+    let trying = nodeLogs.all("raft/join-failed") + nodeLogs.all("raft/notified-peers")
     let isLong = trying.contains {
       ($0.last?.seconds(since: $0.first ?? .init(nanoseconds: 0)) ?? 0) >= 20
     }
-    if isLong, formed.allSatisfy({ book.all($0).isEmpty }), book.all("raft/state-on-disk").isEmpty {
+    if isLong, formed.allSatisfy({ nodeLogs.all($0).isEmpty }),
+      nodeLogs.all("raft/state-on-disk").isEmpty
+    {
       result.append(
         finding(
           "never-bootstrapped", .error, "RAFT never started: the nodes wait for more voters",
@@ -251,22 +255,23 @@ package enum LogChecks {
             "The nodes ask and announce themselves again and again, and no leader was elected.",
           from: trying))
     }
-    let serving = book.all("startup/serving")
-    if serving.count == book.services.count {
+    let serving = nodeLogs.all("startup/serving")
+    if serving.count == nodeLogs.services.count {
       result.append(
         finding("all-serving", .neutral, "Every node opened its REST port", from: serving))
     }
     return result
   }
 
-  private static func leadership(_ book: NodeLogs) -> [Finding] {
-    let losses = lost.flatMap(book.all)
-    let found = formed.flatMap(book.all)
+  private static func leadership(_ nodeLogs: NodeLogs) -> [Finding] {
+    let losses = lost.flatMap(nodeLogs.all)
+    let found = formed.flatMap(nodeLogs.all)
     // One node that still has a leader at the end means that a majority is there.
-    guard !book.services.contains(where: { book.isLed($0, formed: formed, lost: lost) }) else {
+    guard !nodeLogs.services.contains(where: { nodeLogs.isLed($0, formed: formed, lost: lost) })
+    else {
       return []
     }
-    guard !losses.isEmpty, let last = losses.compactMap(\.last).max(), let end = book.end,
+    guard !losses.isEmpty, let last = losses.compactMap(\.last).max(), let end = nodeLogs.end,
       let lastFound = found.compactMap(\.last).max(), last > lastFound,
       end.seconds(since: last) < 60
     else { return [] }
@@ -278,8 +283,8 @@ package enum LogChecks {
     ]
   }
 
-  private static func versions(_ book: NodeLogs) -> [Finding] {
-    let latest = book.logs.compactMap { log in log.versions.last.map { (log, $0) } }
+  private static func versions(_ nodeLogs: NodeLogs) -> [Finding] {
+    let latest = nodeLogs.logs.compactMap { log in log.versions.last.map { (log, $0) } }
     guard Set(latest.map(\.1)).count > 1 else { return [] }
     return [
       Finding(

@@ -1,6 +1,6 @@
 import Findings
 
-/// Which nodes see which: gossip as each node reports it.
+/// Checks the gossip members that each node reports.
 enum MembershipChecks {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     let lists = cluster.listing
@@ -29,7 +29,7 @@ enum MembershipChecks {
     ]
   }
 
-  /// Nodes that should be there and that nobody but themselves lists.
+  /// Expected nodes that no other node lists.
   private static func missing(_ cluster: ClusterView, _ lists: [NodeView]) -> [Finding] {
     var result: [Finding] = []
     for node in cluster.expected {
@@ -78,7 +78,7 @@ enum MembershipChecks {
     return result
   }
 
-  /// Fewer names than services that answer: two containers call themselves the same.
+  /// Fewer member names than responding services, which means that two containers share a name.
   private static func duplicates(_ cluster: ClusterView, _ lists: [NodeView]) -> [Finding] {
     let seen = Set(lists.flatMap(names))
     guard lists.count > seen.count, lists.count > 1 else { return [] }

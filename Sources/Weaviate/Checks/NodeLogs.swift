@@ -7,10 +7,10 @@ struct NodeLogs {
   private let set: FindingSet
 
   init(_ set: FindingSet, _ logs: [ServiceLog], leavingOut others: Set<String> = []) {
-    let strangers = Set(others.map(Subject.service))
+    let excluded = Set(others.map(Subject.service))
     let set =
       others.isEmpty
-      ? set : FindingSet(set.all.filter { !($0.subject.map(strangers.contains) ?? false) })
+      ? set : FindingSet(set.all.filter { !($0.subject.map(excluded.contains) ?? false) })
     self.set = set
     let subjects = set.all.filter { $0.kind == .log && $0.id.hasPrefix("weaviate/") }
       .compactMap(\.subject)
@@ -30,7 +30,7 @@ struct NodeLogs {
     logs.first { subject == .service($0.service) }
   }
 
-  /// Whether the version also asks gossip members outside RAFT_JOIN to be let in.
+  /// Whether the version also tries to join gossip members outside RAFT_JOIN.
   ///
   /// Nodes that started alone may then still end in one cluster (`weaviate/weaviate
   /// cluster/bootstrap/bootstrap.go @v1.34.0`, back-ported). False where the version is unknown.
@@ -53,7 +53,8 @@ struct NodeLogs {
     return end.seconds(since: own) < 20
   }
 
-  /// The elections of the nodes that never stepped down, and that still logged after the last of them.
+  /// The elections of the nodes that never stepped down, and that still logged after the last of
+  /// them.
   ///
   /// The log of a leader that was killed just ends.
   var lastingLeaders: [Finding] {

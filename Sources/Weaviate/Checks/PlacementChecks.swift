@@ -1,27 +1,27 @@
 import Findings
 
-/// Where the shards of each collection really are, against where they should be.
+/// Compares the actual placement of each collection's shards with the expected one.
 ///
 /// A shard on fewer nodes than the factor is a finding only where the nodes that lack it were
 /// looked at: empty collections keep their shards, lazy shards are listed, tenants that are not
-/// hot are not, and a node that could not be asked may hold what nobody saw
+/// hot are not, and a node that could not be queried may hold unlisted shards
 /// (`weaviate/weaviate adapters/repos/db/nodes.go @v1.32.0`).
 enum PlacementChecks {
   static func findings(_ cluster: ClusterView, _ placement: Placement) -> [Finding] {
     // A cluster that was shrunk to one node keeps its factors, and works.
     let isOneNode = cluster.views.count == 1 && !ClusterIntactCheck.findings(cluster).isEmpty
-    return (isOneNode ? [] : underPlaced(placement)) + readOnly(cluster) + notLoaded(cluster)
-      + unanswered(cluster)
+    return (isOneNode ? [] : underReplicated(placement)) + readOnly(cluster) + notLoaded(cluster)
+      + pending(cluster)
   }
 
-  private static func underPlaced(_ placement: Placement) -> [Finding] {
+  private static func underReplicated(_ placement: Placement) -> [Finding] {
     var result: [Finding] = []
     for collection in placement.collections where !collection.hasTenants {
       let short = collection.shards.filter {
         $0.nodes.count < collection.factor && !$0.mayBeElsewhere
       }
       guard collection.factor > 1, !short.isEmpty else { continue }
-      let places = Set(short.flatMap(\.nodes)).sorted()
+      let holders = Set(short.flatMap(\.nodes)).sorted()
       result.append(
         ClusterFindings.finding(
           "fewer-replicas-than-factor", .error,
@@ -33,9 +33,9 @@ enum PlacementChecks {
             (
               collection.source,
               "\(collection.name): \(short.count) of \(collection.shards.count) shards only on "
-                + places.joined(separator: ", ")
+                + holders.joined(separator: ", ")
             )
-          ], values: ["nodes": places, "shards": short.map(\.name)]))
+          ], values: ["nodes": holders, "shards": short.map(\.name)]))
     }
     return result
   }
@@ -93,12 +93,12 @@ enum PlacementChecks {
     return result
   }
 
-  /// Shard questions that fail name the node or the collection that is missing.
-  private static func unanswered(_ cluster: ClusterView) -> [Finding] {
+  /// A failed shard request names the missing node or collection.
+  private static func pending(_ cluster: ClusterView) -> [Finding] {
     var result: [Finding] = []
     for view in cluster.views {
-      for (question, failure) in view.failures.sorted(by: { $0.value.source < $1.value.source }) {
-        guard case .shards(let collection) = question else { continue }
+      for (request, failure) in view.failures.sorted(by: { $0.value.source < $1.value.source }) {
+        guard case .shards(let collection) = request else { continue }
         let id: String
         let title: String
         if failure.message.contains("resolve node name") {

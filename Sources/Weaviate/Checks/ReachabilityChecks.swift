@@ -1,6 +1,6 @@
 import Findings
 
-/// Which nodes answer, and how.
+/// Checks reachability, readiness, access, modules and versions.
 enum ReachabilityChecks {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     cluster.views.flatMap { view in
@@ -53,10 +53,10 @@ enum ReachabilityChecks {
 
   private static func failedLists(_ view: NodeView) -> [Finding] {
     var result: [Finding] = []
-    for (question, name) in [
+    for (request, name) in [
       (SavedResponse.APIRequest.nodesVerbose, "nodes-failed"), (.statistics, "statistics-failed"),
     ] {
-      guard let failure = view.failures[question], failure.status >= 500 else { continue }
+      guard let failure = view.failures[request], failure.status >= 500 else { continue }
       result.append(
         ClusterFindings.finding(
           name, .error, "The node cannot ask the others over their data ports",

@@ -12,12 +12,12 @@ enum SchemaChecks {
     var holders: [String: Set<Int>] = [:]
     for view in cluster.views {
       guard
-        let place = cluster.groups.firstIndex(where: { group in
+        let index = cluster.groups.firstIndex(where: { group in
           view.node.map(group.contains) ?? false
         })
       else { continue }
       for collection in view.localSchema ?? [] {
-        holders[collection.name, default: []].insert(place)
+        holders[collection.name, default: []].insert(index)
       }
     }
     let names = holders.filter { $0.value.count > 1 }.keys.sorted()

@@ -1,18 +1,18 @@
 import Findings
 
-/// Asks every node of a cluster what it knows; nothing is changed by it.
+/// Queries every node of a cluster, with read-only requests.
 ///
-/// First whether a node is there at all, so that a dead one costs one time-out; then about the
-/// cluster; then about each collection. A slow or dead node delays no other.
+/// Readiness comes first, so that a dead node costs one timeout; then the cluster; then each
+/// collection. A slow or dead node delays no other.
 package struct NodeQuery: Sendable {
   package let endpoints: [NodeEndpoint]
   /// The API key or OIDC token; nil for none.
   package var bearer: String?
   /// Gives the keys of the nodes that refused a request; it is called at most once.
   package var ownKeys: @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
-  /// Seconds for one answer; a server gives up on its peers after 30.
+  /// Seconds for one response; a server gives up on its peers after 30.
   package var timeout = 15.0
-  /// Collections that are asked about one by one, at most.
+  /// The maximum number of collections that are queried individually.
   package var maxCollections = 60
   private let transport: any NodeTransport
 
@@ -22,10 +22,10 @@ package struct NodeQuery: Sendable {
     self.bearer = bearer
   }
 
-  /// What was answered, and what was left out on purpose.
+  /// The responses, and notes about skipped requests.
   package struct Outcome: Sendable {
-    package var answers: [SavedResponse] = []
-    /// What was not asked, and why.
+    package var responses: [SavedResponse] = []
+    /// The skipped requests, with reasons.
     package var notes: [String] = []
     /// The nodes that refuse a request because it carries a key.
     package var keyless: Set<NodeEndpoint> = []
@@ -33,92 +33,98 @@ package struct NodeQuery: Sendable {
 
   package func run() -> Outcome {
     var outcome = Outcome()
-    let ready = ask(endpoints.map { Asked($0, .ready, bearer: nil) })
-    outcome.answers += ready.map(\.answer)
-    // A node that says 503 still answers everything else; one that says nothing is left alone.
-    let alive = ready.filter { $0.answer.status != 0 }.map(\.endpoint)
+    let ready = send(endpoints.map { Exchange($0, .ready, bearer: nil) })
+    outcome.responses += ready.map(\.saved)
+    // A node with status 503 still handles other requests; one without a response is skipped.
+    let alive = ready.filter { $0.saved.status != 0 }.map(\.endpoint)
     let general: [SavedResponse.APIRequest] = [.meta, .nodes, .statistics, .schema, .schemaLocal]
     var keys = Dictionary(alive.map { ($0, bearer) }) { first, _ in first }
-    var answered = ask(alive.flatMap { node in general.map { Asked(node, $0, bearer: bearer) } })
-    refuseNoKey(&answered, &keys)
-    retryWithOwnKeys(&answered, &keys)
-    outcome.answers += answered.map(\.answer)
+    var completed = send(
+      alive.flatMap { node in general.map { Exchange(node, $0, bearer: bearer) } })
+    refuseNoKey(&completed, &keys)
+    retryWithOwnKeys(&completed, &keys)
+    outcome.responses += completed.map(\.saved)
     outcome.keyless = Set(alive.filter { bearer != nil && keys[$0] == .some(nil) })
-    let details = details(answered, &outcome.notes)
-    let detailed = ask(
-      details.map { Asked($0.endpoint, $0.question, bearer: keys[$0.endpoint] ?? nil) })
-    outcome.answers += (detailed + ask(detailed.compactMap(Self.readAfterCount))).map(\.answer)
+    let details = details(completed, &outcome.notes)
+    let detailed = send(
+      details.map { Exchange($0.endpoint, $0.request, bearer: keys[$0.endpoint] ?? nil) })
+    outcome.responses += (detailed + send(detailed.compactMap(Self.readAfterCount))).map(\.saved)
     return outcome
   }
 
-  // MARK: Asking
+  // MARK: Sending
 
-  private struct Asked {
+  private struct Exchange {
     var endpoint: NodeEndpoint
-    var question: SavedResponse.APIRequest
+    var request: SavedResponse.APIRequest
     var bearer: String?
-    var answer: SavedResponse
-    var reply = HTTPReply(status: 0)
+    var saved: SavedResponse
+    var response = HTTPReply(status: 0)
 
-    init(_ endpoint: NodeEndpoint, _ question: SavedResponse.APIRequest, bearer: String?) {
+    init(_ endpoint: NodeEndpoint, _ request: SavedResponse.APIRequest, bearer: String?) {
       self.endpoint = endpoint
-      self.question = question
+      self.request = request
       self.bearer = bearer
-      answer = SavedResponse(
-        service: endpoint.service, question: question, status: 0, body: [],
-        source: endpoint.base + question.path)
+      saved = SavedResponse(
+        service: endpoint.service, request: request, status: 0, body: [],
+        source: endpoint.base + request.path)
     }
   }
 
-  private func ask(_ asked: [Asked]) -> [Asked] {
-    let replies = transport.send(
-      asked.map { item in
-        item.question.request(
+  private func send(_ exchanges: [Exchange]) -> [Exchange] {
+    let responses = transport.send(
+      exchanges.map { item in
+        item.request.httpRequest(
           at: item.endpoint.base, bearer: item.bearer,
-          timeout: item.question == .ready ? min(5, timeout) : timeout)
+          timeout: item.request == .ready ? min(5, timeout) : timeout)
       })
-    return zip(asked, replies).map { item, reply in
+    return zip(exchanges, responses).map { item, response in
       var item = item
-      item.reply = reply
-      item.answer.status = reply.status
-      item.answer.body = reply.status == 0 ? Array(reply.problem.utf8) : reply.body
+      item.response = response
+      item.saved.status = response.status
+      item.saved.body = response.status == 0 ? Array(response.problem.utf8) : response.body
       return item
     }
   }
 
-  /// Asks again without the key where a server takes none.
-  private func refuseNoKey(_ asked: inout [Asked], _ keys: inout [NodeEndpoint: String?]) {
+  /// Repeats the requests without the key for servers that refuse any key.
+  private func refuseNoKey(_ exchanges: inout [Exchange], _ keys: inout [NodeEndpoint: String?]) {
     guard bearer != nil else { return }
-    let keyless = Set(asked.filter { $0.reply.refusesAnyKey }.map(\.endpoint))
+    let keyless = Set(exchanges.filter { $0.response.refusesAnyKey }.map(\.endpoint))
     guard !keyless.isEmpty else { return }
     for endpoint in keyless { keys[endpoint] = .some(nil) }
-    let places = asked.indices.filter { keyless.contains(asked[$0].endpoint) }
-    let again = ask(places.map { Asked(asked[$0].endpoint, asked[$0].question, bearer: nil) })
-    for (place, item) in zip(places, again) { asked[place] = item }
+    let indices = exchanges.indices.filter { keyless.contains(exchanges[$0].endpoint) }
+    let again = send(
+      indices.map { Exchange(exchanges[$0].endpoint, exchanges[$0].request, bearer: nil) })
+    for (index, item) in zip(indices, again) { exchanges[index] = item }
   }
 
   /// Repeats the requests of each node that refused one, with that node's own key.
-  private func retryWithOwnKeys(_ asked: inout [Asked], _ keys: inout [NodeEndpoint: String?]) {
-    let views = ClusterView(expected: [], answers: asked.map(\.answer)).views
+  private func retryWithOwnKeys(
+    _ exchanges: inout [Exchange], _ keys: inout [NodeEndpoint: String?]
+  ) {
+    let views = ClusterView(expected: [], responses: exchanges.map(\.saved)).views
     let services = Set(views.filter(\.isUnauthorized).map(\.service))
     let refusing = endpoints.filter { services.contains($0.service) }
     guard !refusing.isEmpty else { return }
     let own = ownKeys(refusing).filter { refusing.contains($0.key) && $0.value != bearer }
     guard !own.isEmpty else { return }
     for (endpoint, key) in own { keys[endpoint] = key }
-    let indices = asked.indices.filter { own[asked[$0].endpoint] != nil }
-    let again = ask(
-      indices.map { Asked(asked[$0].endpoint, asked[$0].question, bearer: own[asked[$0].endpoint]) }
+    let indices = exchanges.indices.filter { own[exchanges[$0].endpoint] != nil }
+    let again = send(
+      indices.map {
+        Exchange(exchanges[$0].endpoint, exchanges[$0].request, bearer: own[exchanges[$0].endpoint])
+      }
     )
-    for (index, item) in zip(indices, again) { asked[index] = item }
+    for (index, item) in zip(indices, again) { exchanges[index] = item }
   }
 
   // MARK: Collections
 
   private func details(
-    _ answered: [Asked], _ notes: inout [String]
-  ) -> [(endpoint: NodeEndpoint, question: SavedResponse.APIRequest)] {
-    let view = ClusterView(expected: [], answers: answered.map(\.answer))
+    _ completed: [Exchange], _ notes: inout [String]
+  ) -> [(endpoint: NodeEndpoint, request: SavedResponse.APIRequest)] {
+    let view = ClusterView(expected: [], responses: completed.map(\.saved))
     let schemas = view.views.flatMap { ($0.localSchema ?? []) + ($0.schema ?? []) }
     var collections = Dictionary(schemas.map { ($0.name, $0) }) { first, _ in first }
       .values.filter { Self.isPlain($0.name) }.sorted { $0.name < $1.name }
@@ -127,7 +133,7 @@ package struct NodeQuery: Sendable {
         "\(collections.count - maxCollections) collections were not asked about one by one")
       collections = Array(collections.prefix(maxCollections))
     }
-    let alive = endpoints.filter { endpoint in answered.contains { $0.endpoint == endpoint } }
+    let alive = endpoints.filter { endpoint in completed.contains { $0.endpoint == endpoint } }
     var result: [(NodeEndpoint, SavedResponse.APIRequest)] = []
     for (index, endpoint) in alive.enumerated() {
       let version = view.views.first { $0.service == endpoint.service }?.version
@@ -161,12 +167,12 @@ package struct NodeQuery: Sendable {
   }
 
   /// The request for one object that follows a filtered count above 0; see `ReadCheck`.
-  private static func readAfterCount(_ counted: Asked) -> Asked? {
-    guard case .ownCount(let collection) = counted.question else { return nil }
+  private static func readAfterCount(_ counted: Exchange) -> Exchange? {
+    guard case .ownCount(let collection) = counted.request else { return nil }
     var view = NodeView(service: counted.endpoint.service)
-    view.add(counted.answer)
+    view.add(counted.saved)
     guard view.ownCounts[collection, default: 0] > 0 else { return nil }
-    return Asked(counted.endpoint, .firstObject(collection), bearer: counted.bearer)
+    return Exchange(counted.endpoint, .firstObject(collection), bearer: counted.bearer)
   }
 
   /// Whether a name may stand in a path and in GraphQL as it is (what servers allow for classes).

@@ -1,5 +1,5 @@
 extension SavedResponse.APIRequest {
-  /// The path and query that ask it.
+  /// The path and query of the request.
   package var path: String {
     switch self {
     case .ready: "/v1/.well-known/ready"
@@ -19,7 +19,7 @@ extension SavedResponse.APIRequest {
     }
   }
 
-  /// Bytes of an answer that are read; what is asked once per collection has to be short.
+  /// The maximum response size; it is small for requests that are sent per collection.
   private var maxResponseBytes: Int {
     switch self {
     case .ready, .live, .firstObject: 1 << 16
@@ -29,8 +29,8 @@ extension SavedResponse.APIRequest {
     }
   }
 
-  /// The request that asks it; the collection's name must be plain.
-  func request(at base: String, bearer: String?, timeout: Double) -> HTTPRequest {
+  /// The HTTP request; the collection's name must be plain.
+  func httpRequest(at base: String, bearer: String?, timeout: Double) -> HTTPRequest {
     var request = HTTPRequest(.get, base + path, bearer: bearer, timeout: timeout)
     request.maxResponseBytes = maxResponseBytes
     if self == .schemaLocal { request.headers = ["consistency: false"] }

@@ -1,7 +1,7 @@
 import JSON
 
 extension SavedResponse.APIRequest {
-  /// The question that has an answer of this shape; nil for JSON of another kind.
+  /// The request that has a response of this shape; nil for JSON of another kind.
   init?(shape value: JSONValue, words: PathWords) {
     if let list = value["statistics"], !list.elements.isEmpty,
       list.elements.allSatisfy(Self.isStatistics)
@@ -46,8 +46,8 @@ extension SavedResponse.APIRequest {
 
   /// Reads a key of a merged text: a saved file's name, a path or an address.
   init?(key: String) {
-    if let question = Self(name: key) ?? Self(name: key.replacingUnderscores) {
-      self = question
+    if let request = Self(name: key) ?? Self(name: key.replacingUnderscores) {
+      self = request
       return
     }
     guard let start = key.firstRange(of: "/v1/")?.upperBound ?? key.afterLeading("v1/") else {

@@ -1,13 +1,13 @@
-/// The words of a saved file's path: which of them name the question, and which the node.
+/// Splits a saved file's path into the words that name the request and those that name the node.
 struct PathWords {
   /// The words of the file's name without its extension, in lower case.
   let words: [String]
-  /// What is left of the name when the question is taken out; else the folder; else `node`.
+  /// What is left of the name when the request is taken out; else the folder; else `node`.
   let service: String
   /// The name as it was written, split like `words`.
   private let written: [String]
 
-  private static let ofQuestions: Set<String> = [
+  private static let requestWords: Set<String> = [
     "ready", "live", "meta", "nodes", "verbose", "cluster", "statistics", "stats", "schema",
     "local", "leader", "consistency", "false", "true", "raft", "shards", "sharding", "state",
     "count", "counts", "aggregate", "tenants", "replication", "operations", "v1", "get", "output",
@@ -24,7 +24,7 @@ struct PathWords {
     written = stem.split { !$0.isLetter && !$0.isNumber }.map(String.init)
     let words = written.map { $0.lowercased() }
     self.words = words
-    // The longest run of words that name no question, with their own separators.
+    // The longest run of words that name no request, with their own separators.
     var best = ""
     var start: String.Index?
     var end = stem.startIndex
@@ -33,21 +33,21 @@ struct PathWords {
       let run = String(stem[from..<end])
       if run.count > best.count { best = run }
     }
-    var place = stem.startIndex
-    while place < stem.endIndex {
-      guard stem[place].isLetter || stem[place].isNumber else {
-        place = stem.index(after: place)
+    var index = stem.startIndex
+    while index < stem.endIndex {
+      guard stem[index].isLetter || stem[index].isNumber else {
+        index = stem.index(after: index)
         continue
       }
-      let next = stem[place...].firstIndex { !$0.isLetter && !$0.isNumber } ?? stem.endIndex
-      if Self.ofQuestions.contains(stem[place..<next].lowercased()) {
+      let next = stem[index...].firstIndex { !$0.isLetter && !$0.isNumber } ?? stem.endIndex
+      if Self.requestWords.contains(stem[index..<next].lowercased()) {
         close()
         start = nil
       } else {
-        if start == nil { start = place }
+        if start == nil { start = index }
         end = next
       }
-      place = next
+      index = next
     }
     close()
     let folder = pieces.dropLast().last { !Self.foldersOfMany.contains($0.lowercased()) }

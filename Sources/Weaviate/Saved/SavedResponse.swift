@@ -1,6 +1,6 @@
-/// One answer of one node's API, as it was saved.
+/// One response of one node's API, as it was saved.
 package struct SavedResponse: Sendable {
-  /// The question that was asked.
+  /// A request to the API.
   package enum APIRequest: Hashable, Sendable {
     case ready, live, meta, nodes, nodesVerbose, statistics
     /// The schema as the leader has it (the default).
@@ -25,20 +25,20 @@ package struct SavedResponse: Sendable {
     case operations
   }
 
-  /// The service whose API answered.
+  /// The service whose API responded.
   package var service: String
-  package var question: APIRequest
-  /// The HTTP status; 0 when there was no connection or no answer.
+  package var request: APIRequest
+  /// The HTTP status; 0 when there was no connection or no response.
   package var status: Int
   package var body: [UInt8]
-  /// Where the answer lies, relative to the input.
+  /// The path of the response, relative to the input.
   package var source: String
 
   package init(
-    service: String, question: APIRequest, status: Int, body: [UInt8], source: String
+    service: String, request: APIRequest, status: Int, body: [UInt8], source: String
   ) {
     self.service = service
-    self.question = question
+    self.request = request
     self.status = status
     self.body = body
     self.source = source
@@ -51,10 +51,10 @@ extension SavedResponse {
   /// Files with other names are taken for what their content is (`recognise(path:bytes:)`).
   ///
   /// - Parameter files: Path relative to the input, and content, of every file below `api/`.
-  /// - Returns: The answers, sorted by source, and the paths that are none.
+  /// - Returns: The responses, sorted by source, and the paths that are none.
   package static func read(
     _ files: [(path: String, bytes: [UInt8])]
-  ) -> (answers: [SavedResponse], unknown: [String]) {
+  ) -> (responses: [SavedResponse], unknown: [String]) {
     var byStem: [String: [String: [UInt8]]] = [:]
     var unknown: [String] = []
     for file in files {
@@ -67,26 +67,26 @@ extension SavedResponse {
       let kind = String(file.path[file.path.index(after: dot)...])
       byStem[String(file.path[..<dot]), default: [:]][kind] = file.bytes
     }
-    var answers: [SavedResponse] = []
+    var responses: [SavedResponse] = []
     for (stem, parts) in byStem.sorted(by: { $0.key < $1.key }) {
       let pieces = stem.split(separator: "/")
-      guard pieces.count >= 2, let name = pieces.last, let question = APIRequest(name: String(name))
+      guard pieces.count >= 2, let name = pieces.last, let request = APIRequest(name: String(name))
       else {
         for (kind, bytes) in parts.sorted(by: { $0.key < $1.key }) {
           let found = kind == "status" ? [] : recognise(path: "\(stem).\(kind)", bytes: bytes)
-          if found.isEmpty { unknown.append("\(stem).\(kind)") } else { answers += found }
+          if found.isEmpty { unknown.append("\(stem).\(kind)") } else { responses += found }
         }
         continue
       }
       let body = parts["json"] ?? parts["txt"] ?? []
       let kind = parts["json"] != nil ? "json" : parts["txt"] != nil ? "txt" : "status"
-      answers.append(
+      responses.append(
         SavedResponse(
-          service: String(pieces[pieces.count - 2]), question: question,
+          service: String(pieces[pieces.count - 2]), request: request,
           status: status(parts["status"], body: body, isPresent: kind != "status"), body: body,
           source: "\(stem).\(kind)"))
     }
-    return (answers, unknown.sorted())
+    return (responses, unknown.sorted())
   }
 
   private static func status(_ saved: [UInt8]?, body: [UInt8], isPresent: Bool) -> Int {
@@ -97,7 +97,7 @@ extension SavedResponse {
 }
 
 extension SavedResponse.APIRequest {
-  /// The question that a saved file's name (without its extension) stands for.
+  /// The request that a saved file's name (without its extension) stands for.
   package init?(name: String) {
     let fixed: [String: Self] = [
       "ready": .ready, "live": .live, "meta": .meta, "nodes": .nodes,
@@ -105,8 +105,8 @@ extension SavedResponse.APIRequest {
       "schema": .schema, "schema-local": .schemaLocal,
       "replication-operations": .operations,
     ]
-    if let question = fixed[name] {
-      self = question
+    if let request = fixed[name] {
+      self = request
     } else if let collection = name.droppingPrefix("shards-") {
       self = .shards(collection)
     } else if let collection = name.droppingPrefix("sharding-state-") {

@@ -1,15 +1,15 @@
 package import Findings
 
-/// The whole cluster in two tables and what is wrong with it: what an operator verifies.
+/// A summary of the cluster for the operator: nodes, collections and findings.
 package struct ClusterSurvey: Sendable {
-  /// How a node stands, in its own words and those of the others.
+  /// The state of one node, from its own responses and those of its peers.
   package struct Node: Equatable, Sendable {
     package var service: String
-    /// The node's own name; nil where nothing tells it.
+    /// The node's own name; nil if unknown.
     package var name: String?
-    /// nil where it was not asked.
+    /// nil where it was not queried.
     package var isReachable: Bool?
-    /// nil where the readiness question has no answer.
+    /// nil where the readiness request has no response.
     package var isReady: Bool?
     package var version: String?
     /// The leader that it follows; nil where unknown, empty where it knows none.
@@ -19,9 +19,9 @@ package struct ClusterSurvey: Sendable {
     package var voters: [String]
     package var nonVoters: [String]
     package var appliedIndex: Int?
-    /// The members that it sees in gossip; nil where it could not say.
+    /// The members that it sees in gossip; nil if unknown.
     package var sees: [String]?
-    /// Its status as gossip has it (`HEALTHY` …); nil where nobody lists it.
+    /// Its gossip status (`HEALTHY` …); nil if no node lists it.
     package var gossip: String?
   }
 
@@ -31,12 +31,12 @@ package struct ClusterSurvey: Sendable {
   package let collections: [CollectionSurvey]
   /// The nodes that form one RAFT cluster each, the largest first.
   package let groups: [[String]]
-  /// All that the checks found: by severity, then what explains before what follows from it.
+  /// All findings, by severity, and causes before their consequences.
   package let findings: [Finding]
   /// What could not be observed, and why.
   package let coverage: [Coverage]
   package let operations: [ReplicaOperation]
-  /// How many nodes there are at least, asked or not.
+  /// How many nodes there are at least, queried or not.
   package let nodeCount: Int
   /// Members for which nodes have different addresses in their RAFT configurations.
   package let disputedAddresses: [String: [String]]
@@ -108,13 +108,13 @@ package struct ClusterSurvey: Sendable {
     case .diverged: return "one leader, but the nodes hold different collections"
     case .unknown: return "no node could be asked"
     case .whole:
-      let isSpotless = !findings.contains { $0.severity >= .warning }
-      let asked = nodes.count { $0.isReachable != nil }
-      let words =
-        asked < nodeCount
-        ? "one leader, as far as \(asked) of \(nodeCount) nodes say"
+      let hasNoWarning = !findings.contains { $0.severity >= .warning }
+      let queried = nodes.count { $0.isReachable != nil }
+      let summary =
+        queried < nodeCount
+        ? "one leader, as far as \(queried) of \(nodeCount) nodes say"
         : count == 1 ? "one node, ready" : "one cluster of \(count) nodes"
-      return isSpotless ? words : words + ", with warnings"
+      return hasNoWarning ? summary : summary + ", with warnings"
     case .degraded where !away.isEmpty:
       return "\(away.count) of \(count) nodes cannot be reached: \(away.joined(separator: ", "))"
     case .degraded:
@@ -136,7 +136,7 @@ package struct ClusterSurvey: Sendable {
     return byMember.filter { $0.value.count > 1 }.mapValues { $0.sorted() }
   }
 
-  /// The expected and the asked nodes, and members that nobody asked.
+  /// One row for each expected or queried node, and for each other member.
   package static func nodes(_ cluster: ClusterView) -> [Node] {
     var services = cluster.expected.map(\.service)
     services += cluster.views.map(\.service).filter { !services.contains($0) }
@@ -145,7 +145,7 @@ package struct ClusterSurvey: Sendable {
       let name = view?.node ?? cluster.expected.first { $0.service == service }?.node
       return row(service, name, view, cluster)
     }
-    // Members that nobody asked, where every asked node is known by name.
+    // Members that were not queried get a row only if every other row has a name.
     return rows.allSatisfy { $0.name != nil } ? rows + members(missingFrom: rows, cluster) : rows
   }
 
@@ -159,7 +159,7 @@ package struct ClusterSurvey: Sendable {
     _ service: String, _ name: String?, _ view: NodeView?, _ cluster: ClusterView
   ) -> Node {
     let member = name.flatMap { cluster.members[$0] }
-    // What all members say alike also holds for a node whose name is not known.
+    // If all members agree, their leader and voters also apply to a node without a name.
     let any = cluster.members.values.first
     let isAgreed = cluster.members.values.allSatisfy {
       $0.leader == any?.leader && $0.voters == any?.voters

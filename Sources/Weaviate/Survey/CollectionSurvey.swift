@@ -1,4 +1,4 @@
-/// One collection over all nodes: where it should be, where it is, and whether that agrees.
+/// The expected and actual placement of one collection over all nodes.
 package struct CollectionSurvey: Equatable, Sendable {
   /// Whether all that was looked at agrees.
   package enum Agreement: String, Sendable {
@@ -10,9 +10,9 @@ package struct CollectionSurvey: Equatable, Sendable {
   package var name: String
   package var factor: Int
   package var hasTenants: Bool
-  /// Tenants by state; empty where they were not asked about.
+  /// Tenants by state; empty where they were not queried.
   package var tenants: [String: Int]
-  /// Whether replicas compare themselves; nil where nothing says so.
+  /// Whether async replication is on; nil if unknown.
   package var isAsync: Bool?
   /// The nodes whose own schema holds it, sorted.
   package var schemaOn: [String]
@@ -22,7 +22,7 @@ package struct CollectionSurvey: Equatable, Sendable {
   package var shards: Int
   /// Shards by node.
   package var distribution: [String: Int]
-  /// The least nodes on which one of its shards is; nil without shards.
+  /// The minimum number of replicas of any shard; nil without shards.
   package var fewestReplicas: Int?
   /// How many nodes a shard was assigned to; nil before 1.31.
   package var assigned: Int?
@@ -33,15 +33,15 @@ package struct CollectionSurvey: Equatable, Sendable {
   /// Objects in files by node: late by minutes, for display where nothing was counted.
   package var writtenObjects: [String: Int]
   package var agreement: Agreement
-  /// What is wrong or worth knowing, a few words each.
+  /// Short descriptions of problems and caveats.
   package var issues: [String]
 
   /// All collections that any node knows, sorted by name.
   static func all(of cluster: ClusterView, _ placement: Placement) -> [CollectionSurvey] {
-    let asked = cluster.views.filter { $0.localSchema != nil }.map { $0.node ?? $0.service }
+    let queried = cluster.views.filter { $0.localSchema != nil }.map { $0.node ?? $0.service }
     let held = shards(cluster)
     return placement.collections.map { collection in
-      survey(collection, held[collection.name] ?? [:], cluster, schemaAsked: asked.sorted())
+      survey(collection, held[collection.name] ?? [:], cluster, schemaAsked: queried.sorted())
     }
   }
 
@@ -65,8 +65,7 @@ package struct CollectionSurvey: Equatable, Sendable {
     let listed = collection.shards.map(\.assigned.count).max().flatMap { $0 > 0 ? $0 : nil }
     survey.assigned = listed ?? stated
     survey.judge(collection, nodes: cluster.nodeCount)
-    // Shards are loaded at their first use, so that most are not after a start: only where they
-    // cannot be used does it mean anything.
+    // Shards load lazily, so unloaded ones matter only if the collection cannot be counted.
     let isUncounted = cluster.views.contains { $0.failures[.count(collection.name)] != nil }
     if isUncounted, survey.agreement == .yes { survey.agreement = .unknown }
     if survey.unloaded > 0, isUncounted {
@@ -86,7 +85,7 @@ package struct CollectionSurvey: Equatable, Sendable {
     return states.values.reduce(into: [:]) { $0[$1, default: 0] += 1 }
   }
 
-  /// The shards by collection and node, each node's own word before that of the others.
+  /// The shards by collection and node; a node's own response takes precedence.
   private static func shards(
     _ cluster: ClusterView
   ) -> [String: [String: [NodeStatus.Shard]]] {
@@ -115,9 +114,9 @@ package struct CollectionSurvey: Equatable, Sendable {
     if collection.hasTenants {
       judgeTenants(&isUnseen)
     } else {
-      if let fewest = fewestReplicas, fewest < min(factor, nodes), factor > 1 {
+      if let minReplicas = fewestReplicas, minReplicas < min(factor, nodes), factor > 1 {
         isWrong = true
-        issues.append("\(fewest) of \(factor) replicas" + assignment)
+        issues.append("\(minReplicas) of \(factor) replicas" + assignment)
       }
       if collection.shards.isEmpty { isUnseen = true }
       if collection.shards.contains(where: \.mayBeElsewhere) {
@@ -130,7 +129,7 @@ package struct CollectionSurvey: Equatable, Sendable {
     agreement = isWrong ? .no : isUnseen ? .unknown : .yes
   }
 
-  /// Why there are fewer replicas than the factor, where the server tells what it assigned.
+  /// Why there are fewer replicas than the factor, if the server reports its assignment.
   private var assignment: String {
     guard let assigned else { return "" }
     return assigned < factor
@@ -140,7 +139,7 @@ package struct CollectionSurvey: Equatable, Sendable {
 
   /// Tenants that are not active have no shard to be seen, so that fewer replicas prove nothing.
   private mutating func judgeTenants(_ isUnseen: inout Bool) {
-    if factor > 1, let fewest = fewestReplicas, fewest < factor {
+    if factor > 1, let minReplicas = fewestReplicas, minReplicas < factor {
       isUnseen = true
       issues.append("some tenants have shards on fewer nodes: inactive there, or missing")
     }

@@ -1,28 +1,28 @@
-/// Finds out which node is which where only the answers are known.
+/// Matches services to member names when only responses are available.
 ///
-/// No answer of a node says which member of the list it is itself, so this goes by the name under
-/// which it was asked: the same name, or the only member whose name is a whole part of it
-/// (`weaviate-node1` for `node1`), as long as no two claim the same.
+/// No response says which member the node itself is. A node that lists only one member is that
+/// member. Otherwise the service's name must equal a member's, or contain exactly one
+/// (`weaviate-node1` for `node1`). A name that two services match is given to neither.
 package enum NodeNaming {
-  /// The expected nodes with the names that can be told.
+  /// The expected nodes, with the names that can be determined.
   package static func named(
-    _ expected: [ExpectedNode], answers: [SavedResponse]
+    _ expected: [ExpectedNode], responses: [SavedResponse]
   ) -> [ExpectedNode] {
-    let cluster = ClusterView(expected: expected, answers: answers)
+    let cluster = ClusterView(expected: expected, responses: responses)
     let members = Set(cluster.listing.flatMap { ($0.nodes ?? []).map(\.name) })
     let taken = Set(cluster.expectedNames)
     var claims: [String: [Int]] = [:]
-    for (place, node) in expected.enumerated() where node.node == nil {
+    for (index, node) in expected.enumerated() where node.node == nil {
       let free = members.subtracting(taken)
       let alone = cluster.views.first { $0.service == node.service }?.nodes?.map(\.name) ?? []
       if alone.count == 1, free.contains(alone[0]) {
-        claims[alone[0], default: []].append(place)
+        claims[alone[0], default: []].append(index)
       } else if let name = match(node.service, free) {
-        claims[name, default: []].append(place)
+        claims[name, default: []].append(index)
       }
     }
     var result = expected
-    for (name, places) in claims where places.count == 1 { result[places[0]].node = name }
+    for (name, indices) in claims where indices.count == 1 { result[indices[0]].node = name }
     return result
   }
 

@@ -2,7 +2,7 @@ import Basics
 package import Findings
 
 extension NodeView {
-  /// The questions that have no usable answer, each with why; sorted.
+  /// The requests without a usable response, each with the reason; sorted.
   package var unobserved: [Coverage] {
     if !isReachable {
       let first = failures[.ready] ?? failures.values.min { $0.source < $1.source }
@@ -13,39 +13,39 @@ extension NodeView {
           .notObservable(why: why.map { $0.isEmpty ? "no connection" : $0 } ?? "no connection"))
       ]
     }
-    return failures.compactMap { question, failure in
-      let what = "api/\(service)/\(question.name)"
-      guard let why = Self.reason(question, failure) else { return Coverage(what, .absent) }
+    return failures.compactMap { request, failure in
+      let what = "api/\(service)/\(request.name)"
+      guard let why = Self.reason(request, failure) else { return Coverage(what, .absent) }
       return Coverage(what, .notObservable(why: why))
     }.sorted { $0.what < $1.what }
   }
 
-  /// Why an answer says nothing; nil where this version simply does not have the question.
+  /// Why a response is unusable; nil if this version lacks the endpoint.
   private static func reason(
-    _ question: SavedResponse.APIRequest, _ failure: Failure
+    _ request: SavedResponse.APIRequest, _ failure: Failure
   ) -> String? {
-    let words = failure.message.trimmingBlanks
-    switch (failure.status, question) {
+    let message = failure.message.trimmingBlanks
+    switch (failure.status, request) {
     // Saved without naming a collection, only to see whether the version has it.
     case (_, .shardingState("")):
       return nil
     case (404, .statistics), (404, .operations), (404, .shardingState), (501, _):
       return nil
     case (0, _):
-      return words.isEmpty ? "no answer" : words
+      return message.isEmpty ? "no answer" : message
     case (401, _):
       return "the API wants a key: set WEAVIATE_API_KEY or --key-file (401)"
-    case (403, _) where words.contains("leader not found"):
+    case (403, _) where message.contains("leader not found"):
       return "there is no leader to ask (403)"
     case (403, _):
       return "the key may not read this (403)"
     case (300..<400, _):
       return "it redirects elsewhere, which is not followed (\(failure.status))"
     case (200..<300, _):
-      return isPage(words) ? "a web page came instead of JSON: a proxy?" : words
+      return isPage(message) ? "a web page came instead of JSON: a proxy?" : message
     default:
-      let said = isPage(words) ? "a web page, from a proxy?" : words
-      return said.isEmpty ? "HTTP \(failure.status)" : "HTTP \(failure.status): \(said)"
+      let detail = isPage(message) ? "a web page, from a proxy?" : message
+      return detail.isEmpty ? "HTTP \(failure.status)" : "HTTP \(failure.status): \(detail)"
     }
   }
 
@@ -56,7 +56,7 @@ extension NodeView {
 }
 
 extension SavedResponse.APIRequest {
-  /// The name under which a recording saves the answer, without extension.
+  /// The name under which a recording saves the response, without extension.
   package var name: String {
     switch self {
     case .ready: "ready"

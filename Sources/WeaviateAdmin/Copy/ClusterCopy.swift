@@ -7,7 +7,7 @@ package import Weaviate
 package struct ClusterCopy: Sendable {
   /// The nodes that are read, without a slash at the end; the newest version of an object wins.
   package var from: [String]
-  /// Nodes of the cluster: the first is written through, all are asked what they hold in the end.
+  /// The target nodes; writes go through the first, and all are counted at the end.
   package var to: [String]
   /// The collections to copy; empty for all.
   package var collections: [String] = []
@@ -15,13 +15,13 @@ package struct ClusterCopy: Sendable {
   package var bearer: String?
   /// The API keys of single servers, by base URL.
   package var ownBearers: [String: String] = [:]
-  /// Seconds for one answer.
+  /// Seconds for one response.
   package var responseTimeout = 120.0
-  /// Seconds that a server may be away before the copy ends.
+  /// The maximum seconds that a server may be unavailable before the copy ends.
   package var outageTime = 180.0
 
   private let transport: any NodeTransport
-  private let rest: @Sendable (Double) -> Void
+  private let sleep: @Sendable (Double) -> Void
   private let isInterrupted: @Sendable () -> Bool
 
   /// The passes that read every object.
@@ -29,29 +29,29 @@ package struct ClusterCopy: Sendable {
     case objects, references, comparison
   }
 
-  /// What is told while it runs.
-  package enum News: Sendable {
+  /// A progress event.
+  package enum Event: Sendable {
     /// `expected` is the number of objects as far as it is known.
     case progress(Pass, collection: String, done: Int, expected: Int)
-    /// Why nothing moves.
+    /// The reason for a wait.
     case waiting(String)
-    /// A side effect, told before anything is written.
+    /// A side effect, reported before anything is written.
     case notice(collection: String, String)
   }
 
   package init(
     from: [String], to: [String], transport: any NodeTransport,
-    rest: @escaping @Sendable (Double) -> Void,
+    sleep: @escaping @Sendable (Double) -> Void,
     isInterrupted: @escaping @Sendable () -> Bool = { false }
   ) {
     self.from = from
     self.to = to
     self.transport = transport
-    self.rest = rest
+    self.sleep = sleep
     self.isInterrupted = isInterrupted
   }
 
-  /// Tells what `run` would do; nothing is changed.
+  /// Reports what `run` would do, and changes nothing.
   package func plan() -> CopyReport {
     var report = CopyReport(isPlan: true)
     do throws(CopyStop) {
@@ -60,22 +60,22 @@ package struct ClusterCopy: Sendable {
       report = session.report
       report.isPlan = true
     } catch {
-      report.stopped = error.words
+      report.stopped = error.message
     }
     return report
   }
 
-  /// Copies and compares; `tell` hears how far it is.
-  package func run(_ tell: @escaping @Sendable (News) -> Void) -> CopyReport {
+  /// Copies and compares, and reports progress to `notify`.
+  package func run(_ notify: @escaping @Sendable (Event) -> Void) -> CopyReport {
     var started: CopySession?
     do throws(CopyStop) {
-      let session = try session(tell)
+      let session = try session(notify)
       started = session
-      try session.run(tell)
+      try session.run(notify)
       return session.report
     } catch {
       var report = started?.report ?? CopyReport()
-      report.stopped = error.words
+      report.stopped = error.message
       for index in report.collections.indices where report.collections[index].refusal == nil {
         report.collections[index].refusal = "not finished"
       }
@@ -83,10 +83,12 @@ package struct ClusterCopy: Sendable {
     }
   }
 
-  private func session(_ tell: @escaping @Sendable (News) -> Void) throws(CopyStop) -> CopySession {
+  private func session(_ notify: @escaping @Sendable (Event) -> Void) throws(CopyStop)
+    -> CopySession
+  {
     let timeouts = CopyServer.Timeouts(
-      answer: responseTimeout, outage: outageTime, rest: rest, isInterrupted: isInterrupted,
-      tell: { tell(.waiting($0)) })
+      response: responseTimeout, outage: outageTime, sleep: sleep, isInterrupted: isInterrupted,
+      notify: { notify(.waiting($0)) })
     func server(_ base: String) -> CopyServer {
       CopyServer(
         base: base, bearer: ownBearers[base] ?? bearer, transport: transport, timeouts: timeouts

@@ -5,7 +5,7 @@ import Weaviate
 ///
 /// Consistency level ALL means all replicas that run, so a write does not reveal a stopped one.
 struct ClusterMembers {
-  /// Nil where the server does not say.
+  /// Nil if the server does not report it.
   private(set) var running: Set<String>?
   /// The members of RAFT that do not run, sorted.
   private(set) var away: [String] = []

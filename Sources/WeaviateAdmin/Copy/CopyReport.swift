@@ -1,6 +1,6 @@
 /// What a copy did, or would do.
 package struct CopyReport: Equatable, Sendable {
-  /// The objects that one node holds itself; not whole where a request for them had no answer.
+  /// The objects that one node holds itself; not whole where a request for them had no response.
   package struct Count: Equatable, Sendable {
     package var server: String
     package var total = 0
@@ -44,12 +44,12 @@ package struct CopyReport: Equatable, Sendable {
     }
   }
 
-  /// Whether it only tells what a copy would do.
+  /// Whether it only reports what a copy would do.
   package var isPlan = false
   package var collections: [Collection] = []
   /// What could not be seen or copied and belongs to no single collection.
   package var gaps: [String] = []
-  /// Why it ended before its end; nil when it did not.
+  /// Why it stopped early; nil if it finished.
   package var stopped: String?
 
   package var isWhole: Bool { stopped == nil && gaps.isEmpty && collections.allSatisfy(\.isWhole) }

@@ -1,19 +1,19 @@
 import JSON
 import Weaviate
 
-/// One server of a copy, asked with patience: while it is away, it is asked again.
+/// One server of a copy; requests are retried while it is unavailable.
 struct CopyServer: Sendable {
-  /// How long a copy waits, and who is told.
+  /// The timeouts of a copy, and the callbacks for waiting.
   struct Timeouts: Sendable {
-    /// Seconds for one answer.
-    var answer = 120.0
-    /// Seconds that a server may be away.
+    /// Seconds for one response.
+    var response = 120.0
+    /// The maximum seconds that a server may be unavailable.
     var outage = 180.0
     /// Waits so many seconds, or less when ctrl-C is pressed.
-    var rest: @Sendable (Double) -> Void
+    var sleep: @Sendable (Double) -> Void
     var isInterrupted: @Sendable () -> Bool
-    /// Is told why nothing moves.
-    var tell: @Sendable (String) -> Void
+    /// Receives the reason for a wait.
+    var notify: @Sendable (String) -> Void
   }
 
   /// Without a slash at its end.
@@ -22,65 +22,68 @@ struct CopyServer: Sendable {
   let transport: any NodeTransport
   let timeouts: Timeouts
 
-  /// Bytes of one answer that are read at most.
+  /// The maximum size of a response, in bytes.
   static let maxResponseBytes = 64 << 20
 
-  // MARK: Asking
+  // MARK: Sending
 
-  /// Leaves the key away where the server takes none and would refuse it.
+  /// Drops the key if the server refuses any key.
   func withoutUselessKey() -> CopyServer {
     guard bearer != nil else { return self }
-    let request = HTTPRequest(.get, "\(base)/v1/meta", bearer: bearer, timeout: timeouts.answer)
+    let request = HTTPRequest(.get, "\(base)/v1/meta", bearer: bearer, timeout: timeouts.response)
     guard transport.send([request]).first?.refusesAnyKey == true else { return self }
     var server = self
     server.bearer = nil
     return server
   }
 
-  /// The first question, asked once: a wrong address is no server that is away.
-  func greet(_ path: String, headers: [String] = []) throws(CopyStop) -> HTTPReply {
+  /// Sends the first request without retries, so that a wrong address fails at once.
+  func firstResponse(_ path: String, headers: [String] = []) throws(CopyStop) -> HTTPReply {
     let request = HTTPRequest(
-      .get, base + path, headers: headers, bearer: bearer, timeout: timeouts.answer,
+      .get, base + path, headers: headers, bearer: bearer, timeout: timeouts.response,
       maxResponseBytes: Self.maxResponseBytes)
-    let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
-    try expectAccess([reply])
-    guard reply.status == 200 else {
+    let response = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
+    try expectAccess([response])
+    guard response.status == 200 else {
       throw CopyStop(
-        words: "\(base) does not answer as a ready Weaviate does: \(reply.message); is the address "
+        message:
+          "\(base) does not answer as a ready Weaviate does: \(response.message); is the address "
           + "right, and the node started?")
     }
-    return reply
+    return response
   }
 
   /// A path, and the body that is sent there.
   typealias Call = (path: String, body: String?)
 
-  /// Sends requests that may be repeated, again and again while the server is away.
+  /// Sends idempotent requests, and retries while the server is unavailable.
   private func exchange(_ method: HTTPRequest.Method, _ calls: [Call]) throws(CopyStop)
     -> [HTTPReply]
   {
-    var replies = Array(repeating: HTTPReply(status: 0), count: calls.count)
+    var responses = Array(repeating: HTTPReply(status: 0), count: calls.count)
     var waiting = Array(calls.indices)
     var wait = Wait()
     while !waiting.isEmpty {
       let requests = waiting.map { index in
         HTTPRequest(
           method, base + calls[index].path, bearer: bearer, body: calls[index].body,
-          timeout: timeouts.answer, maxResponseBytes: Self.maxResponseBytes)
+          timeout: timeouts.response, maxResponseBytes: Self.maxResponseBytes)
       }
-      for (index, reply) in zip(waiting, transport.send(requests)) { replies[index] = reply }
-      try expectAccess(waiting.map { replies[$0] })
-      waiting = waiting.filter { Self.isAway(replies[$0]) }
-      if let first = waiting.first { try pause(&wait, replies[first].message) }
+      for (index, response) in zip(waiting, transport.send(requests)) {
+        responses[index] = response
+      }
+      try expectAccess(waiting.map { responses[$0] })
+      waiting = waiting.filter { Self.isUnavailable(responses[$0]) }
+      if let first = waiting.first { try pause(&wait, responses[first].message) }
     }
-    return replies
+    return responses
   }
 
   func get(_ path: String) throws(CopyStop) -> HTTPReply {
     try exchange(.get, [(path, nil)])[0]
   }
 
-  func sendUntilAnswered(_ method: HTTPRequest.Method, _ path: String, _ body: String)
+  func sendWithRetries(_ method: HTTPRequest.Method, _ path: String, _ body: String)
     throws(CopyStop) -> HTTPReply
   {
     try exchange(method, [(path, body)])[0]
@@ -90,9 +93,9 @@ struct CopyServer: Sendable {
   func lookUp(_ paths: [String]) throws(CopyStop) -> [HTTPReply] {
     var wait = Wait()
     while true {
-      let replies = try exchange(.get, paths.map { ($0, nil) })
-      guard let unsure = replies.first(where: { ![200, 404].contains($0.status) }) else {
-        return replies
+      let responses = try exchange(.get, paths.map { ($0, nil) })
+      guard let unsure = responses.first(where: { ![200, 404].contains($0.status) }) else {
+        return responses
       }
       try pause(&wait, unsure.message)
     }
@@ -100,99 +103,100 @@ struct CopyServer: Sendable {
 
   /// Sends PUT requests, and a few more times those that fail because a replica is away.
   func put(_ calls: [Call]) throws(CopyStop) -> [HTTPReply] {
-    var replies = try exchange(.put, calls)
+    var responses = try exchange(.put, calls)
     var wait = Wait()
     for _ in 0..<4 {
-      let failed = replies.indices.filter {
-        replies[$0].status != 200 && BatchResult.mayPass(replies[$0].message)
+      let failed = responses.indices.filter {
+        responses[$0].status != 200 && BatchResult.mayPass(responses[$0].message)
       }
       guard let first = failed.first else { break }
-      try pause(&wait, replies[first].message)
-      for (index, reply) in zip(failed, try exchange(.put, failed.map { calls[$0] })) {
-        replies[index] = reply
+      try pause(&wait, responses[first].message)
+      for (index, response) in zip(failed, try exchange(.put, failed.map { calls[$0] })) {
+        responses[index] = response
       }
     }
-    return replies
+    return responses
   }
 
-  /// Asks for what an old version, a node without a leader or a restricted key does not give.
+  /// Requests something that an old version, a leaderless node or a restricted key may refuse.
   ///
-  /// Only a server that gives no response of its own is asked again, and only a few times.
+  /// Only a server that gives no response of its own is queried again, and only a few times.
   func optional(_ path: String) throws(CopyStop) -> HTTPReply {
     let request = HTTPRequest(
-      .get, base + path, bearer: bearer, timeout: timeouts.answer,
+      .get, base + path, bearer: bearer, timeout: timeouts.response,
       maxResponseBytes: Self.maxResponseBytes)
     var wait = Wait()
     while true {
-      let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
-      guard [0, 502, 503, 504].contains(reply.status), wait.waited < 3 else { return reply }
-      try pause(&wait, reply.message)
+      let response = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
+      guard [0, 502, 503, 504].contains(response.status), wait.waited < 3 else { return response }
+      try pause(&wait, response.message)
     }
   }
 
-  /// Sends something once: whether it may be sent again is for the sender to find out.
+  /// Sends a request once; the caller decides whether it may be retried.
   func send(_ method: HTTPRequest.Method, _ path: String, _ body: String) throws(CopyStop)
     -> HTTPReply
   {
     let request = HTTPRequest(
-      method, base + path, bearer: bearer, body: body, timeout: timeouts.answer,
+      method, base + path, bearer: bearer, body: body, timeout: timeouts.response,
       maxResponseBytes: Self.maxResponseBytes)
-    let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
-    try expectAccess([reply])
-    return reply
+    let response = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
+    try expectAccess([response])
+    return response
   }
 
-  /// Whether the server is not there just now, which says nothing about the request.
-  static func isAway(_ reply: HTTPReply) -> Bool {
-    switch reply.status {
-    case 0: reply.problem != "the answer is too long"
+  /// Whether the server is temporarily unavailable, whatever the request was.
+  static func isUnavailable(_ response: HTTPReply) -> Bool {
+    switch response.status {
+    case 0: response.problem != "the answer is too long"
     case 429, 502, 503, 504: true
-    // 1.25 to 1.38 answer so while there is no leader.
-    case 403, 500: reply.message.contains("leader not found")
+    // 1.25 to 1.38 respond like this while there is no leader.
+    case 403, 500: response.message.contains("leader not found")
     default: false
     }
   }
 
   /// Fails for refusals that waiting does not end: a usage limit, or a key that is not accepted.
-  private func expectAccess(_ replies: [HTTPReply]) throws(CopyStop) {
-    let limited = replies.first { reply in
-      reply.status == 429 && JSONValue(reply.body)?["errorCode"]?.string == "USAGE_LIMIT_EXCEEDED"
+  private func expectAccess(_ responses: [HTTPReply]) throws(CopyStop) {
+    let limited = responses.first { response in
+      response.status == 429
+        && JSONValue(response.body)?["errorCode"]?.string == "USAGE_LIMIT_EXCEEDED"
     }
     if let limited {
       throw CopyStop(
-        words: "\(base) is at a usage limit (\(limited.message)); raise it, and give the same "
+        message: "\(base) is at a usage limit (\(limited.message)); raise it, and give the same "
           + "command again",
         isPartial: true)
     }
-    guard let refused = replies.first(where: { [401, 403].contains($0.status) }),
-      !Self.isAway(refused)
+    guard let refused = responses.first(where: { [401, 403].contains($0.status) }),
+      !Self.isUnavailable(refused)
     else { return }
     let next =
       bearer == nil
       ? "give its key with WEAVIATE_API_KEY or --key-file"
       : "the key may not do this; try another (--source-key-file gives the source its own)"
     throw CopyStop(
-      words: "\(base) refuses to answer (\(refused.status)): \(refused.message); \(next)")
+      message: "\(base) refuses to answer (\(refused.status)): \(refused.message); \(next)")
   }
 
   // MARK: Waiting
 
-  /// How long something has been waited for.
+  /// The state of a retry backoff.
   struct Wait {
     fileprivate var waited = 0.0
     fileprivate var next = 0.5
   }
 
-  /// Rests before the next try; ends the copy when the time is up.
+  /// Sleeps before the next try; ends the copy when the timeout expires.
   func pause(_ wait: inout Wait, _ why: String) throws(CopyStop) {
-    guard !timeouts.isInterrupted() else { throw CopyStop(words: "interrupted") }
+    guard !timeouts.isInterrupted() else { throw CopyStop(message: "interrupted") }
     guard wait.waited < timeouts.outage else {
       throw CopyStop(
-        words: "\(base) has not worked for \(Int(wait.waited)) s: \(why); see its log, and give "
+        message: "\(base) has not worked for \(Int(wait.waited)) s: \(why); see its log, and give "
           + "the same command again when it is ready")
     }
-    timeouts.tell("waiting for \(base): \(why)")
-    timeouts.rest(wait.next)
+    timeouts.notify("waiting for \(base): \(why)")
+    timeouts.sleep(wait.next)
     wait.waited += wait.next
     wait.next = min(wait.next * 2, 10)
   }

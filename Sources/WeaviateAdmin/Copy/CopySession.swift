@@ -11,12 +11,12 @@ struct CopySession {
 
   /// Reads both sides; `collections` is empty for all.
   init(sources servers: [CopyServer], nodes: [CopyServer], collections: [String]) throws(CopyStop) {
-    guard let first = nodes.first else { throw CopyStop(words: "no target is given") }
+    guard let first = nodes.first else { throw CopyStop(message: "no target is given") }
     var sources: [CopySide] = []
     for server in servers { try sources.append(CopySide(server, isSource: true)) }
     target = try CopySide(first, isSource: false)
     self.nodes = nodes
-    for node in nodes.dropFirst() { _ = try node.greet("/v1/schema") }
+    for node in nodes.dropFirst() { _ = try node.firstResponse("/v1/schema") }
     let available = Set(sources.flatMap(\.collections.keys)).sorted()
     for name in collections.isEmpty ? available : Set(collections).sorted() {
       if NodeQuery.isPlain(name), let copy = CollectionCopy(name, from: sources, to: target) {
@@ -64,19 +64,19 @@ struct CopySession {
   }
 
   /// Each pass ends for all collections before the next starts, so a reference finds its object.
-  func run(_ tell: (ClusterCopy.News) -> Void) throws(CopyStop) {
+  func run(_ notify: (ClusterCopy.Event) -> Void) throws(CopyStop) {
     try pass { copy throws(CopyStop) in
       try copy.check()
-      for note in copy.report.notes { tell(.notice(collection: copy.name, note)) }
+      for note in copy.report.notes { notify(.notice(collection: copy.name, note)) }
     }
     try pass { copy throws(CopyStop) in try copy.planVectors() }
     try pass { copy throws(CopyStop) in try copy.create() }
     let created = try target.currentCollections()
     try pass { copy throws(CopyStop) in try copy.complete(in: created) }
-    try pass { copy throws(CopyStop) in try copy.writeObjects(tell) }
-    try pass { copy throws(CopyStop) in try copy.writeReferences(tell) }
+    try pass { copy throws(CopyStop) in try copy.writeObjects(notify) }
+    try pass { copy throws(CopyStop) in try copy.writeReferences(notify) }
     try pass { copy throws(CopyStop) in try copy.writeAliases() }
-    try pass { copy throws(CopyStop) in try copy.compare(countingOn: nodes, tell) }
+    try pass { copy throws(CopyStop) in try copy.compare(countingOn: nodes, notify) }
     try compareSettings()
   }
 
@@ -86,7 +86,7 @@ struct CopySession {
     let members = try ClusterMembers(on: target.server)
     try pass { copy throws(CopyStop) in
       guard let settings = collections[copy.name] else {
-        throw CopyStop(words: "the target no longer has it", isPartial: true)
+        throw CopyStop(message: "the target no longer has it", isPartial: true)
       }
       let factor = settings.schema.factor
       let doubt = members.doubt(factor: factor) ?? target.members.doubt(factor: factor)
@@ -96,7 +96,7 @@ struct CopySession {
 
   private func pass(_ step: (CollectionCopy) throws(CopyStop) -> Void) throws(CopyStop) {
     for copy in copies {
-      guard !target.server.timeouts.isInterrupted() else { throw CopyStop(words: "interrupted") }
+      guard !target.server.timeouts.isInterrupted() else { throw CopyStop(message: "interrupted") }
       try copy.attempt(step)
     }
   }

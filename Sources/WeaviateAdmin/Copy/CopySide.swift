@@ -11,11 +11,12 @@ final class CopySide {
   let members: ClusterMembers
   private var tenantsByCollection: [String: TenantStates] = [:]
 
-  /// A source is asked for its own schema: it may be alone, without a leader.
+  /// A source is queried for its own schema: it may be alone, without a leader.
   init(_ server: CopyServer, isSource: Bool) throws(CopyStop) {
     self.server = server
-    let reply = try server.greet("/v1/schema", headers: isSource ? ["consistency: false"] : [])
-    collections = try Self.collections(reply, of: server)
+    let response = try server.firstResponse(
+      "/v1/schema", headers: isSource ? ["consistency: false"] : [])
+    collections = try Self.collections(response, of: server)
     aliases = try AliasList(on: server)
     permissions = try KeyPermissions(on: server)
     members = try ClusterMembers(on: server)
@@ -27,10 +28,10 @@ final class CopySide {
   }
 
   private static func collections(
-    _ reply: HTTPReply, of server: CopyServer
+    _ response: HTTPReply, of server: CopyServer
   ) throws(CopyStop) -> [String: CollectionSettings] {
-    guard let all = CollectionSettings.all(reply.body) else {
-      throw CopyStop(words: "\(server.base) does not answer as Weaviate does")
+    guard let all = CollectionSettings.all(response.body) else {
+      throw CopyStop(message: "\(server.base) does not answer as Weaviate does")
     }
     return all
   }

@@ -1,6 +1,6 @@
-/// Why a copy does not go on: where, what, and what to do next.
+/// The error that stops a copy; its message says where, why, and what to do next.
 struct CopyStop: Error, Equatable {
-  var words: String
+  var message: String
   /// Whether only one collection or tenant ends by it, and the others can still be copied.
   var isPartial = false
 }

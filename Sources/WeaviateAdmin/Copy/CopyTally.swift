@@ -15,7 +15,7 @@ package struct CopyTally: Equatable, Sendable {
   package var danglingReferences = 0
   /// Objects that were copied without a vector whose index was dropped.
   package var droppedVectors = 0
-  /// The first failures and differences, as `id: words`.
+  /// The first failures and differences, as `id: message`.
   package var samples: [String] = []
 
   private static let maxSamples = 10
@@ -26,14 +26,14 @@ package struct CopyTally: Equatable, Sendable {
   /// Whether nothing failed, differs or was left out.
   package var isWhole: Bool { failed + different + danglingReferences + droppedVectors == 0 }
 
-  mutating func fail(_ id: String, _ words: String) {
+  mutating func fail(_ id: String, _ message: String) {
     failed += 1
-    name(id, words)
+    name(id, message)
   }
 
-  /// Adds a sample; the first words about an id stay, as they give the reason.
-  mutating func name(_ id: String, _ words: String) {
-    add(sample: "\(id): \(words)")
+  /// Adds a sample; only the first message for an id is kept, because it gives the reason.
+  mutating func name(_ id: String, _ message: String) {
+    add(sample: "\(id): \(message)")
   }
 
   private mutating func add(sample: String) {

@@ -5,7 +5,7 @@ import Weaviate
 ///
 /// Without a permission, lists of collections, tenants and aliases are shorter, not refused.
 struct KeyPermissions {
-  /// Nil where the server has no roles, or is asked without a key.
+  /// Nil where the server has no roles, or is queried without a key.
   private var permissions: [JSONValue]?
 
   init(on server: CopyServer) throws(CopyStop) {

@@ -1,8 +1,8 @@
 import Weaviate
 
-/// Reads the objects of one place from one source in id order, one page at a time.
+/// Reads the objects of one partition from one source in id order, one page at a time.
 struct SourceCursor {
-  let place: CopyPlace
+  let partition: CopyPartition
   let server: CopyServer
   /// What was read and not yet taken.
   private(set) var buffer: ArraySlice<StoredObject> = []
@@ -14,8 +14,8 @@ struct SourceCursor {
   /// The size of a page that is aimed at.
   private static let pageBytes = 2 << 20
 
-  init(_ place: CopyPlace, on server: CopyServer) {
-    self.place = place
+  init(_ partition: CopyPartition, on server: CopyServer) {
+    self.partition = partition
     self.server = server
   }
 
@@ -26,7 +26,8 @@ struct SourceCursor {
     let ids = [after] + page.map(\.id)
     guard zip(ids, ids.dropFirst()).allSatisfy({ $0 < $1 }) else {
       throw CopyStop(
-        words: "\(server.base) lists \(place.words) in no order behind \(after)", isPartial: true)
+        message: "\(server.base) lists \(partition.displayName) in no order behind \(after)",
+        isPartial: true)
     }
     isAtEnd = page.isEmpty
     after = page.last?.id ?? after
@@ -44,29 +45,30 @@ struct SourceCursor {
     var wait = CopyServer.Wait()
     var tries = 0
     while true {
-      let reply = try server.get(place.pagePath(after: after, limit: limit))
-      if reply.status == 200, let page = StoredObject.page(reply.body, in: place) {
-        let size = reply.body.count / max(1, page.count)
+      let response = try server.get(partition.pagePath(after: after, limit: limit))
+      if response.status == 200, let page = StoredObject.page(response.body, in: partition) {
+        let size = response.body.count / max(1, page.count)
         limit = max(1, min(maxLimit, Self.pageBytes / max(1, size)))
         return page
       }
-      if limit > 1, reply.status == 0 {
+      if limit > 1, response.status == 0 {
         limit = max(1, limit / 8)
         continue
       }
-      if limit > 1, reply.message.contains("query maximum results exceeded") {
+      if limit > 1, response.message.contains("query maximum results exceeded") {
         limit /= 2
         maxLimit = limit
         continue
       }
       // A tenant that was just made active, or a node that has just started, needs a moment.
       tries += 1
-      guard tries < 5, reply.status >= 500 || BatchResult.mayPass(reply.message) else {
+      guard tries < 5, response.status >= 500 || BatchResult.mayPass(response.message) else {
         let position = after.isEmpty ? "" : " behind \(after)"
         throw CopyStop(
-          words: "cannot be read\(position) from \(server.base): \(reply.message)", isPartial: true)
+          message: "cannot be read\(position) from \(server.base): \(response.message)",
+          isPartial: true)
       }
-      try server.pause(&wait, reply.message)
+      try server.pause(&wait, response.message)
     }
   }
 }

@@ -39,7 +39,7 @@ package struct Probe: Sendable {
       return report
     }
     guard var written = write() else { return report }
-    // Weaviate answers 422 for an id that exists: a look that failed did not show what was left.
+    // Weaviate returns 422 if the id exists, which happens after a failed check for an old record.
     if written.status == 422, report.leftOver.isEmpty {
       guard removeLeftOver(&report) else { return report }
       if !report.leftOver.isEmpty, let again = write() { written = again }
@@ -64,12 +64,12 @@ package struct Probe: Sendable {
 
   /// Removes what a killed run left behind; false when the probe must not go on.
   private func removeLeftOver(_ report: inout ProbeReport) -> Bool {
-    let replies = look(nodes)
-    if let refused = replies.first(where: { [401, 403].contains($0.status) }) {
+    let responses = look(nodes)
+    if let refused = responses.first(where: { [401, 403].contains($0.status) }) {
       report.stopped = "the API refuses reading: \(refused.message)"
       return false
     }
-    let holders = zip(nodes, replies).filter { $0.1.status == 200 }
+    let holders = zip(nodes, responses).filter { $0.1.status == 200 }
     guard !holders.isEmpty else { return true }
     guard holders.allSatisfy({ record.isOwn($0.1.body) }) else {
       report.stopped =
@@ -95,12 +95,12 @@ package struct Probe: Sendable {
     var waiting = nodes
     var pause = 0.02
     while true {
-      let replies = look(waiting)
+      let responses = look(waiting)
       let elapsed = (ContinuousClock.now - acknowledged) / .seconds(1)
-      for (node, reply) in zip(waiting, replies) {
-        report.sights[node] = sight(reply, after: elapsed)
+      for (node, response) in zip(waiting, responses) {
+        report.sights[node] = sight(response, after: elapsed)
       }
-      // Only a node that says 404 may still show it; one that cannot be asked keeps failing.
+      // Only nodes that return 404 are polled again; an unreachable one would keep failing.
       waiting = waiting.filter { report.sights[$0] == .absent }
       let isDone = waiting.isEmpty || report.shownBy.count >= replicas
       if isDone || elapsed >= settings.wait || isInterrupted() { return }
@@ -113,11 +113,11 @@ package struct Probe: Sendable {
     transport.send(nodes.map { record.read(from: $0, through: through.base, settings) })
   }
 
-  private func sight(_ reply: HTTPReply, after seconds: Double) -> ProbeReport.Visibility {
-    switch reply.status {
+  private func sight(_ response: HTTPReply, after seconds: Double) -> ProbeReport.Visibility {
+    switch response.status {
     case 200: .shown(after: seconds)
     case 404: .absent
-    default: .unknown(reply.message)
+    default: .unknown(response.message)
     }
   }
 
@@ -125,14 +125,14 @@ package struct Probe: Sendable {
 
   private static let maxDeletions = 4
 
-  /// Deletes until no node that can be asked shows the record.
+  /// Deletes until no node that can be queried shows the record.
   ///
-  /// The answer to the deletion proves nothing: it is 204 with a node stopped, on a split cluster
+  /// The response to the deletion proves nothing: it is 204 with a node stopped, on a split cluster
   /// after ten seconds, and for a record that is not there.
   private func remove(_ report: inout ProbeReport) {
     for attempt in 1...Self.maxDeletions {
-      if let reply = transport.send([record.delete(through: through.base, settings)]).first {
-        report.delete = ProbeReport.Step(reply)
+      if let response = transport.send([record.delete(through: through.base, settings)]).first {
+        report.delete = ProbeReport.Step(response)
       }
       lookForRemains(&report)
       guard !report.stillOn.isEmpty || report.delete?.isSuccess != true else { return }
@@ -143,7 +143,9 @@ package struct Probe: Sendable {
   }
 
   private func lookForRemains(_ report: inout ProbeReport) {
-    for (node, reply) in zip(nodes, look(nodes)) { report.remains[node] = sight(reply, after: 0) }
+    for (node, response) in zip(nodes, look(nodes)) {
+      report.remains[node] = sight(response, after: 0)
+    }
   }
 
   /// A write that failed or was given up may still be carried out behind the deletion.

@@ -7,8 +7,8 @@ package enum ProbePlan: Equatable, Sendable {
 
   /// - Parameters:
   ///   - collection: The exact name of the collection.
-  ///   - cluster: What the nodes answered just now.
-  ///   - endpoints: The nodes that can be asked.
+  ///   - cluster: The current responses of the nodes.
+  ///   - endpoints: The nodes that can be queried.
   ///   - settings: What the user allows.
   package init(
     _ collection: String, in cluster: ClusterView, endpoints: [NodeEndpoint],

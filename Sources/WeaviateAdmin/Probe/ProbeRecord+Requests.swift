@@ -13,11 +13,12 @@ extension ProbeRecord {
     through base: String, _ settings: ProbeSettings
   ) -> HTTPRequest {
     let properties = property.map { "\"\($0)\":\"\(Self.marker)\"" } ?? ""
-    let place = tenant.map { ",\"tenant\":\"\($0)\"" } ?? ""
+    let tenantField = tenant.map { ",\"tenant\":\"\($0)\"" } ?? ""
     return HTTPRequest(
       .post, "\(base)/v1/objects?consistency_level=\(settings.level.rawValue)",
       bearer: settings.bearer,
-      body: "{\"class\":\"\(collection)\",\"id\":\"\(id)\",\"properties\":{\(properties)}\(place)}",
+      body:
+        "{\"class\":\"\(collection)\",\"id\":\"\(id)\",\"properties\":{\(properties)}\(tenantField)}",
       timeout: settings.timeout, maxResponseBytes: Self.maxResponseBytes)
   }
 
@@ -40,8 +41,8 @@ extension ProbeRecord {
   }
 
   private func path(_ base: String, _ query: String) -> String {
-    let place = tenant.map { "&tenant=\(Self.escaped($0))" } ?? ""
-    return "\(base)/v1/objects/\(collection)/\(id)?\(query)\(place)"
+    let tenantField = tenant.map { "&tenant=\(Self.escaped($0))" } ?? ""
+    return "\(base)/v1/objects/\(collection)/\(id)?\(query)\(tenantField)"
   }
 
   /// Percent-encodes all but unreserved characters (RFC 3986).

@@ -36,7 +36,7 @@ package struct ProbeRecord: Equatable, Sendable {
       + "8\(String(digits[7..<10]))-\(String(digits[10..<16]))000001"
   }
 
-  /// Whether an object that has its id is the test record and nobody's data.
+  /// Whether an object with this id is the test record, not user data.
   func isOwn(_ body: [UInt8]) -> Bool {
     guard let object = JSONValue(body), object["id"]?.string == id else { return false }
     guard let property else { return true }

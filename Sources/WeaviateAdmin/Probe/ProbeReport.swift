@@ -2,17 +2,17 @@ import Weaviate
 
 /// What a probe did and saw.
 package struct ProbeReport: Equatable, Sendable {
-  /// How one request went.
+  /// The result of one request.
   package struct Step: Equatable, Sendable {
     package var status: Int
     package var seconds: Double
-    /// The server's words where it was no success.
+    /// The server's error message; empty on success.
     package var message: String
 
-    init(_ reply: HTTPReply) {
-      status = reply.status
-      seconds = reply.seconds
-      message = (200..<300).contains(reply.status) ? "" : reply.message
+    init(_ response: HTTPReply) {
+      status = response.status
+      seconds = response.seconds
+      message = (200..<300).contains(response.status) ? "" : response.message
     }
 
     package var isSuccess: Bool { (200..<300).contains(status) }
@@ -22,9 +22,9 @@ package struct ProbeReport: Equatable, Sendable {
   package enum Visibility: Equatable, Sendable {
     /// So many seconds after the acknowledgement.
     case shown(after: Double)
-    /// It answered that it has no such object.
+    /// The node returned 404.
     case absent
-    /// It could not say, and why.
+    /// The request failed, with the reason.
     case unknown(String)
   }
 
@@ -59,7 +59,7 @@ package struct ProbeReport: Equatable, Sendable {
     remains.filter { if case .shown = $0.value { true } else { false } }.keys.sorted()
   }
 
-  /// The nodes on which nobody could look after the deletion, and which may hold the record.
+  /// The nodes that could not be checked after the deletion, and which may hold the record.
   ///
   /// Once as many nodes showed it as there are replicas, the others hold none.
   package var unproven: [String] {

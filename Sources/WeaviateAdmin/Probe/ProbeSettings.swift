@@ -5,11 +5,11 @@ package enum ProbeLevel: String, CaseIterable, Sendable {
   case all = "ALL"
 }
 
-/// How a probe goes about it, and what the user allows.
+/// The options of a probe.
 package struct ProbeSettings: Sendable {
   package var bearer: String?
   package var level = ProbeLevel.quorum
-  /// Seconds for one request; a split cluster answers after twenty.
+  /// Seconds for one request; a split cluster takes twenty.
   package var timeout = 35.0
   /// Seconds in which every replica has to show the record.
   package var wait = 10.0

@@ -15,7 +15,7 @@ extension ClusterRepair {
   }
 
   /// Sends a request with each key that the node may take, and last without one.
-  func ask(
+  func send(
     _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get, body: String? = nil,
     headers: [String] = []
   ) throws -> HTTPReply {
@@ -25,9 +25,11 @@ extension ClusterRepair {
     var refusal: HTTPReply?
     for key in options.keys(node).map(Optional.some) + [nil] {
       request.bearer = key
-      let reply = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no response")
-      guard [401, 403].contains(reply.status), !CopyServer.isAway(reply) else { return reply }
-      refusal = refusal ?? reply
+      let response = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no response")
+      guard [401, 403].contains(response.status), !CopyServer.isUnavailable(response) else {
+        return response
+      }
+      refusal = refusal ?? response
     }
     throw RepairStop.failed(
       "\(node.service) refuses \(path) (\(refusal?.message ?? "")); set WEAVIATE_API_KEY or use "
@@ -39,7 +41,7 @@ extension ClusterRepair {
     let url = try base(of: node) + "/v1/schema"
     return options.keys(node).first { key in
       transport.send([HTTPRequest(.get, url, bearer: key, timeout: 60)]).allSatisfy {
-        ![401, 403].contains($0.status) || CopyServer.isAway($0)
+        ![401, 403].contains($0.status) || CopyServer.isUnavailable($0)
       }
     }
   }
@@ -49,15 +51,16 @@ extension ClusterRepair {
   func require(
     _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get, body: String? = nil
   ) throws -> JSONValue {
-    let reply = try ask(node, path, method, body: body)
-    guard reply.status == 200 else {
+    let response = try send(node, path, method, body: body)
+    guard response.status == 200 else {
       throw RepairStop.failed(
-        "\(node.service) answers \(method.rawValue) \(path) with \(reply.status): \(reply.message)")
+        "\(node.service) answers \(method.rawValue) \(path) with \(response.status): \(response.message)"
+      )
     }
-    return JSONValue(reply.body) ?? .null
+    return JSONValue(response.body) ?? .null
   }
 
-  /// Whether `/v1/.well-known/ready`, or `live`, answers with success.
+  /// Whether `/v1/.well-known/ready`, or `live`, returns with success.
   func isReady(_ node: RepairNode, _ state: String = "ready") throws -> Bool {
     let request = HTTPRequest(.get, try base(of: node) + "/v1/.well-known/\(state)", timeout: 5)
     return transport.send([request]).first.map { (200..<300).contains($0.status) } ?? false
@@ -65,7 +68,7 @@ extension ClusterRepair {
 
   /// The members that a node sees; empty where it does not say, as before 1.25.
   func statistics(of node: RepairNode) throws -> [RaftStatistics] {
-    let list = JSONValue(try ask(node, "/v1/cluster/statistics").body)?["statistics"]
+    let list = JSONValue(try send(node, "/v1/cluster/statistics").body)?["statistics"]
     return (list?.elements ?? []).compactMap(RaftStatistics.init)
   }
 
@@ -83,7 +86,7 @@ extension ClusterRepair {
       .sorted { $0.name < $1.name }
   }
 
-  /// A node that is ready, to ask about the whole cluster.
+  /// A ready node, for requests about the whole cluster.
   func readyNode() throws -> RepairNode {
     guard let node = try nodes.first(where: { try isReady($0) }) else {
       throw RepairStop.failed("no node is ready; start the nodes first")
@@ -92,24 +95,25 @@ extension ClusterRepair {
   }
 
   /// A collection, or the first of its active tenants.
-  func places(of collection: CollectionSchema, on node: RepairNode) throws -> [CopyPlace] {
-    guard collection.hasTenants else { return [CopyPlace(collection: collection.name)] }
+  func partitions(of collection: CollectionSchema, on node: RepairNode) throws -> [CopyPartition] {
+    guard collection.hasTenants else { return [CopyPartition(collection: collection.name)] }
     let tenants = try require(node, "/v1/schema/\(collection.name)/tenants").elements
     return tenants.filter { ["HOT", "ACTIVE"].contains($0["activityStatus"]?.string ?? "HOT") }
       .compactMap { $0["name"]?.string }
       .filter { NodeQuery.isPlain($0.replacing("-", with: "_")) }.sorted()
-      .prefix(Self.maxTenants).map { CopyPlace(collection: collection.name, tenant: $0) }
+      .prefix(Self.maxTenants).map { CopyPartition(collection: collection.name, tenant: $0) }
   }
 
   /// The objects that a node holds itself; nil if it cannot count them.
-  func count(_ place: CopyPlace, on node: RepairNode) throws -> Int? {
-    OwnCount.read(try ask(node, "/v1/graphql", .post, body: OwnCount.query(place)), place)
+  func count(_ partition: CopyPartition, on node: RepairNode) throws -> Int? {
+    OwnCount.read(try send(node, "/v1/graphql", .post, body: OwnCount.query(partition)), partition)
   }
 
   /// The count of a replicated collection that these nodes agree on; nil unless it is above 0.
   func agreedCount(_ collection: CollectionSchema, on nodes: [RepairNode]) throws -> Int? {
     guard collection.factor > 1, !collection.hasTenants else { return nil }
-    let counts = Set(try nodes.map { try count(CopyPlace(collection: collection.name), on: $0) })
+    let counts = Set(
+      try nodes.map { try count(CopyPartition(collection: collection.name), on: $0) })
     guard counts.count == 1, let only = counts.first, let only, only > 0 else { return nil }
     return only
   }

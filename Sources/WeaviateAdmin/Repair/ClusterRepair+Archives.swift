@@ -30,20 +30,20 @@ extension ClusterRepair {
       guard let size = host.size(of: file), size > 0 else {
         throw RepairStop.failed("\(file) is empty; the data of \(node.service) is not saved")
       }
-      host.tell("saved \(file) (\(size) bytes)")
+      host.log("saved \(file) (\(size) bytes)")
     }
   }
 
   /// Unpacks SERVICE-old.tar, or else SERVICE-data.tar, into a folder without a node's data.
   ///
-  /// A marker file tells an interrupted run from a finished one.
+  /// A marker file distinguishes an interrupted run from a finished one.
   package func load(_ node: RepairNode, into folder: String) throws {
     let files = ["\(node.service)-old.tar", archive(of: node)]
     guard let file = files.first(where: { host.size(of: $0) ?? 0 > 0 }) else {
       throw RepairStop.failed("\(files[1]) is missing; run `logtriage cluster save` first")
     }
     let state = try runBeside(node, "sh", Self.shell(Self.loadState, in: folder)).lines
-    if state == ["loaded"] { return host.tell("\(node.service) has its saved data already") }
+    if state == ["loaded"] { return host.log("\(node.service) has its saved data already") }
     guard state.isEmpty else {
       throw RepairStop.failed(
         "the volume of \(node.service) already holds a node's data, so \(file) was not unpacked. "
@@ -60,7 +60,7 @@ extension ClusterRepair {
 
   /// Replaces the RAFT state of a node by that of a node that works, and keeps the old one.
   package func copyRaft(to node: RepairNode, from source: RepairNode) throws {
-    guard try !isReady(node) else { return host.tell("\(node.service) is ready; nothing to do") }
+    guard try !isReady(node) else { return host.log("\(node.service) is ready; nothing to do") }
     guard try leaders(of: [source]).count == 1 else {
       throw RepairStop.failed("\(source.service) has no leader; start the other nodes first")
     }

@@ -82,7 +82,7 @@ extension ClusterRepair {
   /// Runs some work while idle containers hold an address and the volumes of each node.
   func withPlaceholders(for nodes: [RepairNode], seconds: Int, _ work: () throws -> Void) throws {
     var ids: [String] = []
-    // They remove themselves when their time is up, so a failure to remove them is none.
+    // They remove themselves after a timeout, so a failed removal is ignored.
     defer { if !ids.isEmpty { _ = try? docker(["rm", "-f"] + ids, isCleanup: true) } }
     for node in nodes {
       ids += try docker(newContainer(node, "-d", "sleep") + ["\(seconds)"]).lines.suffix(1)

@@ -2,7 +2,7 @@ import Weaviate
 
 /// Bringing nodes back whose disk was full.
 extension ClusterRepair {
-  /// What is left to do; it is kept in a file, because a disk that has room again tells nothing.
+  /// The remaining work; it is kept in a file, because a disk no longer shows that it was full.
   private struct Work {
     static let path = "full-disk.txt"
     var services: [String] = []
@@ -38,7 +38,7 @@ extension ClusterRepair {
     }
     work.services = full.services
     guard !full.isEmpty else {
-      guard earlier == nil else { return host.tell("\(Work.path) lists nothing that is left") }
+      guard earlier == nil else { return host.log("\(Work.path) lists nothing that is left") }
       throw RepairStop.failed("no disk is full now; add the services that were full to the command")
     }
     try confirm("restart \(full.list) once there is room, and replace what was half written")
@@ -66,7 +66,7 @@ extension ClusterRepair {
       {
         for node in full { try rebuildIndexes(of: collection.name, [], on: node) }
       } else if try full.count > 1 || !inMemory.isEmpty || !replace(collection, on: full[0]) {
-        host.tell(
+        host.log(
           "warning: \(collection.name) is not replaced on \(full.list), since that is not safe; "
             + "vector search there can miss objects that were written while the disk was full")
       }
@@ -96,7 +96,7 @@ extension ClusterRepair {
   }
 
   private func othersHold(_ collection: CollectionSchema, of node: RepairNode) throws -> Bool {
-    let own = try count(CopyPlace(collection: collection.name), on: node) ?? 0
+    let own = try count(CopyPartition(collection: collection.name), on: node) ?? 0
     return try agreedCount(collection, on: nodes.filter { $0 != node }).map { $0 >= own } ?? false
   }
 
@@ -109,7 +109,7 @@ extension ClusterRepair {
       }),
       try size < disk(of: node).available
     else { return false }
-    host.tell("moving the replica of \(collection.name) on \(node.service) into damaged")
+    host.log("moving the replica of \(collection.name) on \(node.service) into damaged")
     try run {
       try stop([node])
       try script(Self.moveToDamaged, on: node, [folder])

@@ -34,7 +34,7 @@ extension ClusterRepair {
         "the data of \(node.service) does not belong to the name \(name), and its objects would "
           + "be missing. Take the last edit back, and make it for the other service")
     }
-    host.tell("the data of each node fits its name")
+    host.log("the data of each node fits its name")
   }
 
   /// Writes into the compose files the old name that the data of each node belongs to.
@@ -54,7 +54,7 @@ extension ClusterRepair {
       if let now = node.name { renamed[now] = name }
       if name != node.name { values[node.service] = ["CLUSTER_HOSTNAME": name] }
     }
-    guard !values.isEmpty else { return host.tell("each node has its old name") }
+    guard !values.isEmpty else { return host.log("each node has its old name") }
     for node in nodes {
       guard let join = node.environment["RAFT_JOIN"], !join.isEmpty else { continue }
       let voters = join.split(separator: ",").map { voter in
@@ -76,7 +76,7 @@ extension ClusterRepair {
         values[node.service, default: [:]].updateValue(source.environment[name], forKey: name)
       }
     }
-    guard !values.isEmpty else { return host.tell("all nodes have the same credentials") }
+    guard !values.isEmpty else { return host.log("all nodes have the same credentials") }
     let names = values.keys.sorted().joined(separator: ", ")
     try confirm("give \(names) the credentials of \(source.service) in the compose file")
     try host.setEnvironment(values)
@@ -87,7 +87,7 @@ extension ClusterRepair {
   /// Writes a service for each lost voter whose volume still exists, as a copy of the first node.
   package func restoreVoters(_ lost: [String], in file: String, port: Int) throws {
     let missing = lost.filter { name in !nodes.contains { $0.name == name } }
-    guard !missing.isEmpty else { return host.tell("each voter has a service") }
+    guard !missing.isEmpty else { return host.log("each voter has a service") }
     let label = "label=com.docker.compose.project=\(project)"
     var candidates: [String: [String]] = [:]
     let own = nodes.compactMap(\.volume).map { "\(project)_\($0)" }

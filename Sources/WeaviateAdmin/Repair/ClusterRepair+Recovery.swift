@@ -40,7 +40,7 @@ extension ClusterRepair {
     }
     var all = ClusterCopy(
       from: sources.compactMap(\.node.base), to: [try base(of: target)], transport: transport,
-      rest: { [host] in host.pause($0) }, isInterrupted: { [host] in host.isInterrupted })
+      sleep: { [host] in host.pause($0) }, isInterrupted: { [host] in host.isInterrupted })
     for node in sources.map(\.node) + [target] {
       all.ownBearers[try base(of: node)] = try acceptedKey(of: node)
     }
@@ -55,7 +55,7 @@ extension ClusterRepair {
 extension CopyReport {
   /// Whether the target has every object of the sources, in their newest version or a later one.
   ///
-  /// Less than `isWhole` asks for: after a split the cluster may hold later versions, other
+  /// This is weaker than `isWhole`: after a split the cluster may hold later versions, other
   /// settings, and the shards that the sources lack.
   package var isRecovered: Bool {
     stopped == nil && gaps.isEmpty

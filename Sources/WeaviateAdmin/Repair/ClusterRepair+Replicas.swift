@@ -10,23 +10,23 @@ extension ClusterRepair {
     let node = try readyNode()
     let replicated = try collections(on: node).filter { $0.factor > 1 }
     if nodes.contains(where: { $0.isOn("ASYNC_REPLICATION_DISABLED") }) {
-      return try readAtAll(replicated.flatMap { try places(of: $0, on: node) })
+      return try readAtAll(replicated.flatMap { try partitions(of: $0, on: node) })
     }
     let off = replicated.filter { !$0.isAsync }.map(\.name)
-    guard !off.isEmpty else { return host.tell("async replication fills all replicas already") }
+    guard !off.isEmpty else { return host.log("async replication fills all replicas already") }
     try confirm("enable async replication for \(off.joined(separator: ", "))")
     for name in off {
       // The text is sent back as it came, since a parser would round large numbers.
-      let reply = try ask(node, "/v1/schema/\(name)")
-      let before = String(decoding: reply.body, as: UTF8.self)
+      let response = try send(node, "/v1/schema/\(name)")
+      let before = String(decoding: response.body, as: UTF8.self)
       let after = before.replacing(#""asyncEnabled":false"#, with: #""asyncEnabled":true"#)
-      guard reply.status == 200 else {
+      guard response.status == 200 else {
         throw RepairStop.failed("\(node.service) does not send the settings of \(name)")
       }
       if after == before {
         // Servers before 1.26 have no such setting.
         try readAtAll(
-          replicated.filter { $0.name == name }.flatMap { try places(of: $0, on: node) })
+          replicated.filter { $0.name == name }.flatMap { try partitions(of: $0, on: node) })
       } else {
         try require(node, "/v1/schema/\(name)", .put, body: after)
       }
@@ -37,39 +37,42 @@ extension ClusterRepair {
   package func readRepair() throws {
     try wait(for: nodes)
     let all = try collections(on: nodes[0]).filter { $0.factor > 1 }
-    let places = try all.flatMap { try self.places(of: $0, on: nodes[0]) }
+    let partitions = try all.flatMap { try self.partitions(of: $0, on: nodes[0]) }
     try readAtAll(
-      places.filter { place in try Set(nodes.map { try count(place, on: $0) }).count > 1 })
+      partitions.filter { partition in try Set(nodes.map { try count(partition, on: $0) }).count > 1
+      })
   }
 
   /// Reads every object at consistency ALL through each node, which passes on what it holds.
-  private func readAtAll(_ places: [CopyPlace]) throws {
-    guard !places.isEmpty else { return host.tell("no replica has to be read") }
-    let names = Set(places.map(\.collection)).sorted().joined(separator: ", ")
+  private func readAtAll(_ partitions: [CopyPartition]) throws {
+    guard !partitions.isEmpty else { return host.log("no replica has to be read") }
+    let names = Set(partitions.map(\.collection)).sorted().joined(separator: ", ")
     try confirm("read \(names) at consistency ALL through each node, which repairs replicas")
-    for place in places {
+    for partition in partitions {
       for node in nodes {
         var (after, total) = ("", 0)
-        while let page = try ids(of: place, after: after, on: node), let last = page.last {
+        while let page = try ids(of: partition, after: after, on: node), let last = page.last {
           guard last > after, last.allSatisfy({ $0.isHexDigit || $0 == "-" }) else {
-            throw RepairStop.failed("\(node.service) lists \(place.words) out of order")
+            throw RepairStop.failed("\(node.service) lists \(partition.displayName) out of order")
           }
           (after, total) = (last, total + page.count)
-          if total % 20_000 == 0 { host.tell("\(place.words): \(total) objects so far") }
+          if total % 20_000 == 0 { host.log("\(partition.displayName): \(total) objects so far") }
         }
-        host.tell("\(place.words): read \(total) objects through \(node.service)")
+        host.log("\(partition.displayName): read \(total) objects through \(node.service)")
       }
     }
   }
 
-  private func ids(of place: CopyPlace, after: String, on node: RepairNode) throws -> [String]? {
-    let tenant = place.tenant.map { #"tenant:\"\#($0)\","# } ?? ""
+  private func ids(of partition: CopyPartition, after: String, on node: RepairNode) throws
+    -> [String]?
+  {
+    let tenant = partition.tenant.map { #"tenant:\"\#($0)\","# } ?? ""
     let page = #"\#(tenant)consistencyLevel:ALL,limit:1000,after:\"\#(after)\""#
-    let query = #"{"query":"{Get{\#(place.collection)(\#(page)){_additional{id}}}}"}"#
-    let reply = try require(node, "/v1/graphql", .post, body: query)
-    guard let rows = reply["data"]?["Get"]?[place.collection], rows.isArray else {
-      let why = reply["errors"]?.elements.first?["message"]?.string ?? "no list came"
-      throw RepairStop.failed("\(node.service) cannot read \(place.words): \(why)")
+    let query = #"{"query":"{Get{\#(partition.collection)(\#(page)){_additional{id}}}}"}"#
+    let response = try require(node, "/v1/graphql", .post, body: query)
+    guard let rows = response["data"]?["Get"]?[partition.collection], rows.isArray else {
+      let why = response["errors"]?.elements.first?["message"]?.string ?? "no list came"
+      throw RepairStop.failed("\(node.service) cannot read \(partition.displayName): \(why)")
     }
     return rows.elements.compactMap { $0["_additional"]?["id"]?.string }
   }
@@ -92,7 +95,7 @@ extension ClusterRepair {
       return count == 0 ? nil : "\(count) shards are read-only"
     }
     if let problem { throw RepairStop.failed("\(problem); free disk space or memory first") }
-    host.tell("no shard is read-only")
+    host.log("no shard is read-only")
   }
 
   /// Sets read-only shards to READY, but only if every disk is below its limit.

@@ -29,7 +29,7 @@ extension ClusterRepair {
       try script(#"for f; do [ ! -e "$f" ] || echo "$f"; done"#, on: node, paths)
         .map { Segment(node: node, path: $0) }
     }
-    guard !segments.isEmpty else { return host.tell("the damaged files are no longer there") }
+    guard !segments.isEmpty else { return host.log("the damaged files are no longer there") }
     try requireDisks(damaged)
     let others = nodes.filter { !damaged.contains($0) }
     let schema = try collections(on: readyNode())
@@ -98,7 +98,7 @@ extension ClusterRepair {
     try confirm("rename the damaged proplengths files of \(damaged.list)")
     for node in damaged {
       let renamed = try script(Self.renameLengths, on: node)
-      host.tell("renamed \(renamed.count) files on \(node.service)")
+      host.log("renamed \(renamed.count) files on \(node.service)")
       if try !disk(of: node).isInMemory { try restart(node) }
     }
     try rejoin(damaged)
@@ -126,7 +126,7 @@ extension ClusterRepair {
         let folder = collection.name.lowercased()
         let shards = Set(named.filter { $0.folder == folder }.map(\.shard)).sorted()
         guard !shards.isEmpty else { continue }
-        let isClosed = try count(CopyPlace(collection: collection.name), on: node) == nil
+        let isClosed = try count(CopyPartition(collection: collection.name), on: node) == nil
         if collection.factor > 1 {
           guard isClosed else { continue }
           try requireCopy(of: collection, on: nodes.filter { $0 != node })
@@ -145,7 +145,7 @@ extension ClusterRepair {
       }
     }
     guard !repaired.isEmpty else {
-      return host.tell("no log names a closed shard with a damaged vector index")
+      return host.log("no log names a closed shard with a damaged vector index")
     }
     try rejoin(repaired)
   }
@@ -170,7 +170,8 @@ extension ClusterRepair {
     return nil
   }
 
-  /// Builds the vector indexes of some shards again from their objects; all shards if none is named.
+  /// Builds the vector indexes of some shards again from their objects; all shards if none is
+  /// named.
   func rebuildIndexes(of collection: String, _ shards: [String], on node: RepairNode) throws {
     guard try canRebuildIndexes(on: node) else {
       throw RepairStop.failed("before 1.32 the vector index of \(collection) needs a backup")
@@ -192,12 +193,12 @@ extension ClusterRepair {
     _ = try becomes("ready", node, within: 120)
     let base = "http://localhost:6060/debug/index/rebuild/vector?collection=\(collection)"
     for shard in moved { try exec(node, ["wget", "-qO-", "\(base)&shard=\(shard)"]) }
-    host.tell("remove both settings when vectorQueueSize in /v1/nodes has been 0 for a minute")
+    host.log("remove both settings when vectorQueueSize in /v1/nodes has been 0 for a minute")
   }
 
   /// False for a version before 1.32, where the rebuild is not known to work.
   func canRebuildIndexes(on node: RepairNode) throws -> Bool {
-    let version: String = JSONValue(try ask(node, "/v1/meta").body)?["version"]?.string ?? ""
+    let version: String = JSONValue(try send(node, "/v1/meta").body)?["version"]?.string ?? ""
     let numbers: [Int] = version.split(separator: ".").compactMap { Int($0) }
     return numbers.isEmpty || !numbers.lexicographicallyPrecedes([1, 32])
   }

@@ -27,7 +27,7 @@ extension ClusterRepair {
       "4. Run `docker compose up -d --remove-orphans`.",
       "5. When it is ready, remove both recovery settings and run `docker compose up -d`.",
     ]
-    for line in steps { host.tell(line) }
+    for line in steps { host.log(line) }
   }
 
   /// The request for each shard that has no replica under a name.

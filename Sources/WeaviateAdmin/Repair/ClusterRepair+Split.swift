@@ -15,14 +15,14 @@ extension ClusterRepair {
         "\(node.service) has data beside the folder \(Self.asideFolder) of an earlier repair. If "
           + "that repair was finished, rename the folder; if not, go on with its next step")
     }
-    guard !pending.isEmpty else { return host.tell("the data of \(wanted.list) is set aside") }
+    guard !pending.isEmpty else { return host.log("the data of \(wanted.list) is set aside") }
     try confirm(
       "save the schemas, stop \(nodes.list), and move the data of \(pending.list) into "
         + Self.asideFolder)
     for node in nodes { try saveSchema(of: node) }
     try stop(nodes)
     for node in pending { try script(Self.moveAside, on: node) }
-    host.tell("all nodes are stopped")
+    host.log("all nodes are stopped")
   }
 
   private static let moveAside = """
@@ -31,12 +31,12 @@ extension ClusterRepair {
     """
 
   private func saveSchema(of node: RepairNode) throws {
-    let reply = try ask(node, "/v1/schema", headers: ["consistency: false"])
-    guard reply.status == 200, let port = node.port else {
-      return host.tell("warning: \(node.service) does not send its schema: \(reply.message)")
+    let response = try send(node, "/v1/schema", headers: ["consistency: false"])
+    guard response.status == 200, let port = node.port else {
+      return host.log("warning: \(node.service) does not send its schema: \(response.message)")
     }
     try keepOlder("schema-\(port).json")
-    try host.write(String(decoding: reply.body, as: UTF8.self), to: "schema-\(port).json")
+    try host.write(String(decoding: response.body, as: UTF8.self), to: "schema-\(port).json")
   }
 
   /// Puts back the shards that emptied nodes stored for the nodes that kept their data.
@@ -48,12 +48,12 @@ extension ClusterRepair {
     }
     guard !pending.isEmpty else { return }
     try requireDisks(nodes)
-    host.tell("stopping all nodes to restore shards on \(pending.list)")
+    host.log("stopping all nodes to restore shards on \(pending.list)")
     // After a failure the nodes stay stopped: writes to them would be replaced by the next run.
     try stop(nodes)
     for node in pending {
       for shard in try script(Self.restore, on: node, in: Self.asideFolder) {
-        host.tell("restored \(shard) on \(node.service)")
+        host.log("restored \(shard) on \(node.service)")
       }
     }
     try up(nodes)
@@ -80,7 +80,7 @@ extension ClusterRepair {
         try transfer(found, from: other, at: path) { file in
           try script(Self.replaceShards, on: node, in: Self.asideFolder, found, input: file)
         }
-        host.tell("took \(found.joined(separator: ", ")) from \(other.service)")
+        host.log("took \(found.joined(separator: ", ")) from \(other.service)")
       }
     }
   }

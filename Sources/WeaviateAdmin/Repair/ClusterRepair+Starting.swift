@@ -5,7 +5,7 @@ extension ClusterRepair {
   /// Waits until nodes are ready, or with `state` "live" until they respond.
   package func wait(for nodes: [RepairNode], state: String = "ready") throws {
     for node in nodes where try !becomes(state, node) {
-      for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.tell("  \(line)") }
+      for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.log("  \(line)") }
       throw RepairStop.failed(
         "\(node.service) is not \(state) after \(Int(options.timeout)) s; its last lines are above. "
           + "If they repeat \"\(Self.joinAttempt)\", run `logtriage cluster readdress`")
@@ -18,7 +18,7 @@ extension ClusterRepair {
     let problem = try poll(for: seconds) {
       try isReady(node, state) ? nil : "\(node.service) is not \(state)"
     }
-    if problem == nil { host.tell("\(node.service) is \(state)") }
+    if problem == nil { host.log("\(node.service) is \(state)") }
     return problem == nil
   }
 
@@ -35,7 +35,8 @@ extension ClusterRepair {
     try wait(for: nodes)
   }
 
-  /// Waits for nodes; one without CLUSTER_JOIN that stays alone is fetched by restarting another.
+  /// Waits for nodes; if one without CLUSTER_JOIN stays alone, restarts a peer so that it
+  /// reconnects.
   package func rejoin(_ wanted: [RepairNode]) throws {
     for node in wanted where !node.hasJoin && nodes.contains(where: \.hasJoin) {
       guard try !becomes("ready", node, within: 40),
@@ -86,7 +87,7 @@ extension ClusterRepair {
           .map { "\($0.service) is not ready" }
       }
       guard problem != nil, try isJoining() else {
-        return host.tell("no node is trying to join; the addresses stay as they are")
+        return host.log("no node is trying to join; the addresses stay as they are")
       }
     }
     try requireDisks(nodes)
@@ -114,7 +115,7 @@ extension ClusterRepair {
     for node in published where try !becomes("ready", node, within: 90) {
       let name = try leaders(of: published).first
       if let leader = nodes.first(where: { name != nil && $0.name == name }) {
-        host.tell("restarting the leader, \(leader.service)")
+        host.log("restarting the leader, \(leader.service)")
         try restart(leader)
       }
       try wait(for: [node])

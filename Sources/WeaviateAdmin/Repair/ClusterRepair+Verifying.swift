@@ -16,7 +16,7 @@ extension ClusterRepair {
       return found
     }
     if let problem { throw Self.unverified(problem) }
-    host.tell(
+    host.log(
       nodes.count == 1
         ? "verified: the node is ready, and its objects can be read"
         : "verified: one cluster of \(nodes.count) nodes, replicas agree, objects can be read")
@@ -34,7 +34,7 @@ extension ClusterRepair {
         "the nodes follow different leaders (\(leaders.joined(separator: ", "))), and joining them "
           + "would lose collections; run `logtriage` for the repair of a split cluster")
     }
-    host.tell(leaders.isEmpty ? "no node names a leader" : "the only leader is \(leaders[0])")
+    host.log(leaders.isEmpty ? "no node names a leader" : "the only leader is \(leaders[0])")
   }
 
   private func clusterProblem() throws -> String? {
@@ -44,12 +44,12 @@ extension ClusterRepair {
       guard try isReady(node) else { return "\(node.service) is not ready" }
       let members = try statistics(of: node)
       leaders.formUnion(members.map(\.leader))
-      let list = JSONValue(try ask(node, "/v1/nodes").body)?["nodes"]?.elements ?? []
+      let list = JSONValue(try send(node, "/v1/nodes").body)?["nodes"]?.elements ?? []
       let seen = list.compactMap(NodeStatus.init).count { $0.status == "HEALTHY" }
       guard seen >= nodes.count else {
         return "\(node.service) sees \(seen) of \(nodes.count) nodes as healthy"
       }
-      let schema = try ask(node, "/v1/schema", headers: ["consistency: false"])
+      let schema = try send(node, "/v1/schema", headers: ["consistency: false"])
       guard let collections = CollectionSettings.all(schema.body) else {
         return "\(node.service) does not send its schema: \(schema.message)"
       }
@@ -62,39 +62,44 @@ extension ClusterRepair {
 
   private func dataProblem() throws -> String? {
     for collection in try collections(on: nodes[0]) {
-      for place in try places(of: collection, on: nodes[0]) {
-        if let problem = try problem(of: place) { return problem }
+      for partition in try partitions(of: collection, on: nodes[0]) {
+        if let problem = try problem(of: partition) { return problem }
       }
     }
     return nil
   }
 
-  private func problem(of place: CopyPlace) throws -> String? {
+  private func problem(of partition: CopyPartition) throws -> String? {
     var counts: [Int] = []
     for node in nodes {
-      let page = try ask(node, "/v1/objects?class=\(place.collection)&limit=1\(place.tenantQuery)")
+      let page = try send(
+        node, "/v1/objects?class=\(partition.collection)&limit=1\(partition.tenantQuery)")
       guard page.status == 200 else {
-        return "\(node.service) cannot read \(place.words): \(page.message)"
+        return "\(node.service) cannot read \(partition.displayName): \(page.message)"
       }
       guard !node.isOn("DISABLE_GRAPHQL") else {
-        host.tell("\(place.words) is not counted on \(node.service): DISABLE_GRAPHQL is set")
+        host.log(
+          "\(partition.displayName) is not counted on \(node.service): DISABLE_GRAPHQL is set")
         continue
       }
-      guard let count = try count(place, on: node) else {
-        return "\(node.service) cannot count \(place.words)"
+      guard let count = try count(partition, on: node) else {
+        return "\(node.service) cannot count \(partition.displayName)"
       }
       // The count comes from the index of ids, which can outlive the objects.
       if count > 0, JSONValue(page.body)?["objects"]?.elements.isEmpty ?? true {
-        return "\(node.service) counts \(count) objects in \(place.words), but none can be read; "
+        return
+          "\(node.service) counts \(count) objects in \(partition.displayName), but none can be read; "
           + "if that stays so, only a backup has them"
       }
       counts.append(count)
     }
-    guard let most = counts.max(), most != counts.min() else { return nil }
+    guard let maxCount = counts.max(), maxCount != counts.min() else { return nil }
     // While clients write, each node has to reach what the fullest one held a moment ago.
-    guard try nodes.contains(where: { try count(place, on: $0) ?? 0 < most }) else { return nil }
+    guard try nodes.contains(where: { try count(partition, on: $0) ?? 0 < maxCount }) else {
+      return nil
+    }
     let numbers = zip(nodes, counts).map { "\($0.service) \($1)" }.joined(separator: ", ")
-    return "the replicas of \(place.words) differ (\(numbers))"
+    return "the replicas of \(partition.displayName) differ (\(numbers))"
   }
 
   /// Fails if a node has the folder of a collection that is in no schema.

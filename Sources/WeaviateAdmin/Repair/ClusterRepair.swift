@@ -3,7 +3,7 @@ package import Weaviate
 
 /// The operations that the remedies for Weaviate are made of.
 ///
-/// Each one examines first and asks for confirmation before its first change. It can be run again,
+/// Each one examines first and requires confirmation before its first change. It can be run again,
 /// and it throws if it does not reach its goal.
 package struct ClusterRepair: Sendable {
   /// Which stack is repaired, and how.
@@ -30,7 +30,7 @@ package struct ClusterRepair: Sendable {
   /// The name of the compose project.
   private(set) var project = "weaviate"
 
-  /// Asks the engine for the nodes.
+  /// Reads the nodes from the engine.
   package init(_ options: Options, host: any RepairHost, transport: any NodeTransport) throws {
     (self.options, self.host, self.transport) = (options, host, transport)
     guard isComposed else {
@@ -64,10 +64,10 @@ package struct ClusterRepair: Sendable {
     return node
   }
 
-  /// Says what happens next; without confirmation the command ends here.
+  /// Prints the plan; without confirmation the command ends here.
   func confirm(_ plan: String) throws {
     guard options.isConfirmed else { throw RepairStop.notConfirmed(plan) }
-    host.tell("going to \(plan)")
+    host.log("going to \(plan)")
   }
 
   /// Repeats a test until it finds no problem; returns the last problem when the time is up.
@@ -78,7 +78,7 @@ package struct ClusterRepair: Sendable {
       guard !host.isInterrupted else { throw RepairStop.interrupted }
       guard host.now < end else { return found }
       if host.now >= nextMessage {
-        host.tell("waiting: \(found)")
+        host.log("waiting: \(found)")
         nextMessage = host.now + 20
       }
       host.pause(min(2, options.timeout / 4))
@@ -91,7 +91,7 @@ package struct ClusterRepair: Sendable {
     do {
       try work()
     } catch {
-      do { try cleanup() } catch RepairStop.failed(let why) { host.tell("cleanup failed: \(why)") }
+      do { try cleanup() } catch RepairStop.failed(let why) { host.log("cleanup failed: \(why)") }
       throw error
     }
     try cleanup()

@@ -23,7 +23,7 @@ struct OldData {
     guard let name = owner.name else {
       throw RepairStop.failed("\(owner.service) has no CLUSTER_HOSTNAME; set it to its old name")
     }
-    repair.host.tell("opening \(node.service)")
+    repair.host.log("opening \(node.service)")
     for name in ["old", name] {
       close()
       let settings = [
@@ -48,7 +48,7 @@ struct OldData {
     }
     guard !isReady else { return }
     let logs = EngineCall(arguments: ["logs", "--tail", "10", container], joinsErrors: true)
-    for line in (try? repair.host.docker(logs))?.lines ?? [] { repair.host.tell("  \(line)") }
+    for line in (try? repair.host.docker(logs))?.lines ?? [] { repair.host.log("  \(line)") }
     throw RepairStop.failed("\(node.service) does not open; its last lines are above")
   }
 
@@ -68,9 +68,9 @@ struct OldData {
   /// The shards are kept in `FOLDER.lost`, and copied into a new collection with factor 1.
   /// `FOLDER.pending` marks the work, so that an interrupted run is finished by the next one.
   func makeReadable(orphans: Bool, target: RepairNode) throws {
-    let reply = try repair.ask(node, "/v1/schema")
-    guard let known = CollectionSettings.all(reply.body) else {
-      throw RepairStop.failed("\(node.service) does not send its schema: \(reply.message)")
+    let response = try repair.send(node, "/v1/schema")
+    guard let known = CollectionSettings.all(response.body) else {
+      throw RepairStop.failed("\(node.service) does not send its schema: \(response.message)")
     }
     let pending = try inside("ls").filter { $0.hasSuffix(".pending") }.map {
       String($0.dropLast(8))
@@ -100,12 +100,12 @@ struct OldData {
 
   private func lacksReplicas(_ settings: CollectionSettings) throws -> Bool {
     guard settings.schema.factor > 1, !settings.schema.hasTenants else { return false }
-    let reply = try repair.ask(node, "/v1/objects?class=\(settings.name)&limit=1")
-    return reply.status != 200 && reply.message.contains("resolve node name")
+    let response = try repair.send(node, "/v1/objects?class=\(settings.name)&limit=1")
+    return response.status != 200 && response.message.contains("resolve node name")
   }
 
   private func rebuild(_ name: String, shards: Int, settings: String) throws {
-    repair.host.tell("rebuilding \(name) in \(node.service) from \(shards) shard folders")
+    repair.host.log("rebuilding \(name) in \(node.service) from \(shards) shard folders")
     var members = JSONValue(settings.utf8)?.members ?? [:]
     members["replicationConfig"] = .object(["factor": .number(1)])
     members["shardingConfig"] = .object(["desiredCount": .number(Double(shards))])

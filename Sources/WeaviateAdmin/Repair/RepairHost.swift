@@ -17,7 +17,7 @@ package protocol RepairHost: Sendable {
   func pause(_ seconds: Double)
   var isInterrupted: Bool { get }
   /// Shows one line to the user at once.
-  func tell(_ line: String)
+  func log(_ line: String)
 }
 
 /// One call of `docker`.

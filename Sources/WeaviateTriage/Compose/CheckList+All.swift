@@ -7,7 +7,7 @@ extension CheckList {
   private static let weaviate: [any ComposeCheck] = [
     RaftJoinUnset(), RaftJoinContent(), RaftBootstrapExpect(), RaftPorts(), GossipJoin(),
     GossipFounder(), NodeNames(), NodePorts(), AdvertisedAddress(), NodeDataPath(), NodeVersions(),
-    SettingsInPlace(), NodeNetworks(), NodeSpelling(), NodeProxies(), NodeProfiles(),
+    CorrectSettings(), NodeNetworks(), NodeSpelling(), NodeProxies(), NodeProfiles(),
     NodeReplication(), NodeModules(), NodeValues(), NodeMemory(), NodeAccess(), NodeSwitches(),
   ]
 }

@@ -10,9 +10,9 @@ package struct ClusterChoice {
   /// The nodes of the other clusters, which are never compared with the chosen one.
   let others: [[WeaviateMember]]
 
-  package init(_ project: ComposeProject?, answers: [SavedResponse] = []) {
+  package init(_ project: ComposeProject?, responses: [SavedResponse] = []) {
     var clusters = project?.weaviateClusters ?? []
-    let ready = Set(answers.filter { $0.question == .ready && $0.status == 200 }.map(\.service))
+    let ready = Set(responses.filter { $0.request == .ready && $0.status == 200 }.map(\.service))
     func rank(_ index: Int) -> (Int, Int) {
       (clusters[index].count, clusters[index].allSatisfy { ready.contains($0.service) } ? 0 : 1)
     }
@@ -23,11 +23,11 @@ package struct ClusterChoice {
   var otherServices: [String] { others.joined().map(\.service) }
 
   /// The first API error of each other cluster, under an id that no cause takes for evidence.
-  func errorsOfOthers(_ answers: [SavedResponse]) -> [Finding] {
+  func errorsOfOthers(_ responses: [SavedResponse]) -> [Finding] {
     others.compactMap { nodes in
       let expected = nodes.map { ExpectedNode(service: $0.service, node: $0.node) }
-      let own = answers.filter { answer in nodes.contains { $0.service == answer.service } }
-      let found = ClusterFindings.all(of: ClusterView(expected: expected, answers: own))
+      let own = responses.filter { response in nodes.contains { $0.service == response.service } }
+      let found = ClusterFindings.all(of: ClusterView(expected: expected, responses: own))
       return found.first { $0.severity == .error }.map { error in
         Finding(
           id: "weaviate/other-cluster", kind: .api, severity: .error, title: error.title,

@@ -2,7 +2,7 @@ import ReportModel
 import Weaviate
 
 extension ClusterMap {
-  /// The map of what saved or live answers show.
+  /// The map of what saved or live responses show.
   init(_ reading: ClusterReading) {
     self.init(
       nodes: ClusterSurvey.nodes(reading.cluster).map { node in

@@ -5,8 +5,8 @@ import Docker
 import Findings
 import Weaviate
 
-/// What the steps of Weaviate's remedies can name beside single services: the nodes together, which
-/// of them keep their data in a repair, a node that works, and the collections to fill.
+/// Computes the `{weaviate.…}` values of remedy steps: all nodes, those that keep their data in a
+/// repair, a working node, and the collections to fill.
 struct ClusterNames {
   private let nodes: [ClusterNode]
   private let reading: ClusterReading
@@ -39,8 +39,8 @@ struct ClusterNames {
       mayHaveReplicas: collections.isEmpty || collections.contains { $0.factor > 1 })
     stack.shell = ClusterShell.texts(wantsKey: stack.apiKey != nil).merging(commands.texts) { $1 }
     if let files = stack.names["weaviate.damaged.segments"] {
-      let words = files.compactMap(ShellWord.quoted).map { "--segment \($0)" }
-      stack.shell["weaviate.segment-options"] = words.joined(separator: " ")
+      let values = files.compactMap(ShellWord.quoted).map { "--segment \($0)" }
+      stack.shell["weaviate.segment-options"] = values.joined(separator: " ")
     }
   }
 
@@ -51,13 +51,13 @@ struct ClusterNames {
     let joiner = nodes.first { $0.hasJoin && !$0.isFounder && !inMemory.contains($0.service) }
     let canStopAll = !nodes.contains { inMemory.contains($0.service) }
     stack.names["serving"] = serving
-    for place in stack.services.indices {
-      guard let node = nodes.first(where: { $0.service == stack.services[place].service }) else {
+    for index in stack.services.indices {
+      guard let node = nodes.first(where: { $0.service == stack.services[index].service }) else {
         continue
       }
-      stack.services[place].names.merge(node.row) { $1 }
-      // Only the node that joins nobody has to be fetched after a restart.
-      if !node.hasJoin, let joiner { stack.services[place].names["fetcher"] = [joiner.service] }
+      stack.services[index].names.merge(node.row) { $1 }
+      // Only the node without CLUSTER_JOIN needs a peer to contact it after a restart.
+      if !node.hasJoin, let joiner { stack.services[index].names["fetcher"] = [joiner.service] }
     }
     stack.lists["weaviate.nodes"] = nodes.map(\.row)
     for (name, ids) in Self.concerned {
@@ -68,30 +68,30 @@ struct ClusterNames {
     }
     var names: [String: [String]?] = [
       "services": nodes.map(\.service), "ports": all(nodes, \.port), "pairs": all(nodes, \.pair),
-      // What only several nodes can have, such as each other's address.
+      // Set only for several nodes; steps about swapped addresses depend on it.
       "together": nodes.count > 1 && canStopAll ? nodes.map(\.service) : nil,
       "count": ["\(nodes.count)"], "project": project.map { [$0] },
       "old-container": ["\(project ?? "weaviate")-before-repair"],
       "named": all(nodes, \.named), "addresses": all(nodes, \.address),
       "first.service": founder.map { [$0.service] },
       "first.port": founder?.port.map { [$0] }, "free-port": [freePort(stack)],
-      "any.port": (sound ?? nodes.first)?.port.map { [$0] },
+      "any.port": (working ?? nodes.first)?.port.map { [$0] },
     ]
     if let paths = all(nodes, \.dataPath), Set(paths).count == 1 { names["data-path"] = [paths[0]] }
     names.merge(kept(&stack)) { $1 }
-    names.merge(sound?.names("sound") ?? [:]) { $1 }
+    names.merge(working?.names("sound") ?? [:]) { $1 }
     names.merge(collections) { $1 }
     names.merge(damage) { $1 }
     let old = Set(Self.oldNames.flatMap { findings.all($0) }.flatMap { $0.values["old"] ?? [] })
     if old.count > 1 { names["old-names"] = old.sorted() }
     names.merge(lostVoters(stack)) { $1 }
-    for (name, words) in names {
-      if let words, !words.isEmpty { stack.names["weaviate.\(name)"] = words }
+    for (name, values) in names {
+      if let values, !values.isEmpty { stack.names["weaviate.\(name)"] = values }
     }
   }
 
-  /// The nodes that a fault is on, by the findings that say so: a step that changes data must never
-  /// be about a node which only complains.
+  /// The nodes that have a fault, by finding. A step that changes data must never act on a node
+  /// that only reports the fault.
   private static let concerned = [
     "with-damaged-store": ["weaviate/raft/store-corrupt"],
     "with-damaged-shards": ["weaviate/storage/segment-of-shard"],
@@ -107,10 +107,10 @@ struct ClusterNames {
     "weaviate/api/configuration-of-other-names", "weaviate/logs/state-of-other-name",
   ]
 
-  /// Words of every node; nil where one is not known, since a command for most is none for all.
-  private func all(_ nodes: [ClusterNode], _ word: (ClusterNode) -> String?) -> [String]? {
-    let words = nodes.compactMap(word)
-    return words.count == nodes.count ? words : nil
+  /// One value per node; nil if any is unknown, because a command must cover all nodes.
+  private func all(_ nodes: [ClusterNode], _ value: (ClusterNode) -> String?) -> [String]? {
+    let values = nodes.compactMap(value)
+    return values.count == nodes.count ? values : nil
   }
 
   /// A port of the host that no service of the stack publishes.
@@ -119,7 +119,7 @@ struct ClusterNames {
     return (18_080..<18_180).lazy.map { "\($0)" }.first { !taken.contains($0) } ?? "18080"
   }
 
-  /// What is needed to write services anew whose voters are still on disk, from one that is left.
+  /// The values for recreating the services of stored voters, taken from a remaining service.
   private func lostVoters(_ stack: KnownStack) -> [String: [String]?] {
     let found = findings.all("weaviate/api/voters-without-service")
     let lost = Set(found.flatMap { $0.values["voters"] ?? [] }).sorted()
@@ -162,7 +162,8 @@ struct ClusterNames {
     ]
   }
 
-  /// The services that respond to API requests; without responses, the last one that began to serve.
+  /// The services that respond to API requests; without responses, the last one that began to
+  /// serve.
   private var serving: [String] {
     let responding = reading.cluster.views.filter(\.isReachable).map(\.service)
     guard responding.isEmpty else { return responding }
@@ -172,8 +173,8 @@ struct ClusterNames {
     return latest?.subject.map { [$0.name] } ?? []
   }
 
-  /// A node that works, to take things from.
-  private var sound: ClusterNode? {
+  /// A working node to copy data from.
+  private var working: ClusterNode? {
     let ready = reading.cluster.views.filter { $0.ready == 200 }.map(\.service)
     return nodes.first { ready.contains($0.service) }
   }
@@ -185,7 +186,7 @@ struct ClusterNames {
     let unequal = all.filter { $0.factor > 1 && Set($0.counts.values).count > 1 }
     let every = reading.placement.collections
     return [
-      // What a node that was emptied gets from no other.
+      // The collections without replicas, which no peer can restore on an emptied node.
       "single": every.isEmpty
         ? ["collections with factor 1"] : every.filter { $0.factor < 2 }.map(\.name),
       "collections": all.map(\.name), "replicated": all.filter { $0.factor > 1 }.map(\.name),
@@ -197,14 +198,14 @@ struct ClusterNames {
     ]
   }
 
-  /// Damaged shards as their folders and files are called, apart by whether another copy exists: the
-  /// collection is replicated, and the shard is damaged on one node only.
+  /// The folders and files of damaged shards, grouped by whether another copy exists. It does if
+  /// the collection is replicated and only one node's shard is damaged.
   private var damage: [String: [String]?] {
     let found = findings.all("weaviate/storage/segment-of-shard")
-    var places: [String: Set<Subject?>] = [:]
+    var holders: [String: Set<Subject?>] = [:]
     for finding in found {
       for shard in finding.values["index"] ?? [] {
-        places[shard, default: []].insert(finding.subject)
+        holders[shard, default: []].insert(finding.subject)
       }
     }
     let factors = Dictionary(
@@ -216,10 +217,10 @@ struct ClusterNames {
     }
     let files = Set(found.flatMap { $0.values["path"] ?? [] }).sorted()
     return [
-      "damaged.replicated": places.filter { $0.value.count == 1 && (factor($0.key) ?? 0) > 1 }
+      "damaged.replicated": holders.filter { $0.value.count == 1 && (factor($0.key) ?? 0) > 1 }
         .keys.sorted(),
       "damaged.segments": files,
-      "damaged.files": places.contains { $0.value.count > 1 || factor($0.key) == 1 } ? files : nil,
+      "damaged.files": holders.contains { $0.value.count > 1 || factor($0.key) == 1 } ? files : nil,
     ]
   }
 }

@@ -3,7 +3,7 @@ import Diagnosis
 import Findings
 import Weaviate
 
-/// What the saved API answers show, for the diagnosis and for the reader.
+/// Derives facts for the diagnosis, and tables for the report, from the API responses.
 struct ClusterReading {
   let cluster: ClusterView
   let placement: Placement
@@ -44,7 +44,7 @@ struct ClusterReading {
     let name = view.node ?? view.service
     let group = cluster.groups.first { $0.contains(name) }?.count ?? 0
     let objects = (view.ownCounts.isEmpty ? view.counts : view.ownCounts).values.reduce(0, +)
-    // The name decides between equals, reversed so that the first one wins.
+    // The name breaks ties; it is inverted so that the first one wins.
     return (
       view.localSchema?.count ?? 0, objects, group,
       String(
@@ -56,8 +56,8 @@ struct ClusterReading {
 
   // MARK: Effects
 
-  /// The table that shows where each collection is; none when every node that answered holds
-  /// everything alike, or when fewer than two answered.
+  /// The table that shows where each collection is; none when every node that responded holds
+  /// everything alike, or when fewer than two responded.
   var effects: [Effect] {
     let names = cluster.views.filter { $0.localSchema != nil }.map { $0.node ?? $0.service }
     guard names.count > 1 else { return [] }
@@ -68,7 +68,7 @@ struct ClusterReading {
           && collection.shards.contains { $0.nodes.count < min(collection.factor, names.count) })
     }
     guard isUneven else { return [] }
-    let silent = cluster.expected.filter { node in
+    let unobserved = cluster.expected.filter { node in
       !cluster.views.contains { $0.service == node.service && $0.localSchema != nil }
     }.map { $0.node ?? $0.service }
     let rows = placement.collections.prefix(20).map { collection in
@@ -79,8 +79,9 @@ struct ClusterReading {
       ]
     }
     var text =
-      silent.isEmpty
-      ? "" : "What \(silent.joined(separator: ", ")) hold is not known: their API did not answer."
+      unobserved.isEmpty
+      ? ""
+      : "What \(unobserved.joined(separator: ", ")) hold is not known: their API did not answer."
     if placement.collections.count > rows.count {
       text += " \(placement.collections.count - rows.count) more collections are not shown."
     }

@@ -1,7 +1,8 @@
 /// Shell text that steps about Weaviate share: how curl is called, and functions that a command
 /// defines before it uses them.
 ///
-/// Names in braces are those of the steps. The functions need a POSIX shell, curl, sed, grep and awk.
+/// Names in braces are those of the steps. The functions need a POSIX shell, curl, sed, grep and
+/// awk.
 enum ClusterShell {
   /// The variable that this program and the steps take the key of the API from.
   static let variable = "WEAVIATE_API_KEY"
@@ -23,15 +24,15 @@ enum ClusterShell {
 
   /// `count PORT COLLECTION` prints how many objects the node itself holds, or `none`.
   ///
-  /// Without the filter, a node of 1.37 or later asks all replicas.
+  /// Without the filter, a node of 1.37 or later queries all replicas.
   private static let count = #"""
     count() { {weaviate.curl} -s -m 60 localhost:$1/v1/graphql -H 'content-type: application/json' -d '{"query":"{ Aggregate { '$2'(where:{path:[\"id\"],operator:Like,valueText:\"*\"}) { meta { count } } } }"}' | sed -n 's/.*"count": *\([0-9]*\).*/\1/p' | grep . || echo none; }
     """#
 
   /// `back PORT` waits until a node is ready and sees all others.
   ///
-  /// Neither is enough alone: a node is ready where others refuse it, and is called healthy while it
-  /// is not ready. Old releases do not tell whom they see.
+  /// Neither is enough alone: a node is ready where others refuse it, and is called healthy while
+  /// it is not ready. Old releases do not list their peers.
   private static let back = #"""
     back() { ready $1 || return; i=0; while n=$({weaviate.curl} -s -m 5 localhost:$1/v1/cluster/statistics | grep -o '"status":"HEALTHY"' | wc -l); [ $n -gt 0 ] && [ $n -lt {weaviate.count} ]; do i=$((i+1))
       [ $i -lt 90 ] || { echo "port $1 sees only $n of {weaviate.count} nodes"; return 1; }; sleep 2; done; }
@@ -48,7 +49,8 @@ enum ClusterShell {
         [ $i -lt 300 ] && [ -n "$(docker ps --quiet --filter name={weaviate.old-container})" ] || { echo "the old data of ${1%:*} does not open; its last lines:"; docker logs --tail 20 {weaviate.old-container} 2>&1; return 1; }; sleep 2; done; done; }
     """#
 
-  /// `adopt SERVICE:NODE` takes in folders that no schema names any more, while the old data is open.
+  /// `adopt SERVICE:NODE` takes in folders that no schema names any more, while the old data is
+  /// open.
   ///
   /// The name of a collection is read from the RAFT log, since folders are in small letters.
   private static let adopt = #"""
@@ -77,7 +79,8 @@ enum ClusterShell {
 
   /// `$look` prints which of some names the data in a folder can have.
   ///
-  /// They are those of the owners of each shard with objects. `choose` gives each line's first word one of the names behind it.
+  /// They are those of the owners of each shard with objects. `choose` gives each line's first word
+  /// one of the names behind it.
   private static let names = #"""
     look='cd "$1" && [ -e raft/raft.db ] || exit 0; shift
     src() { cat raft/raft.db; grep -ohs "\"schema\":\"[^\"]*" raft/snapshots/*/state.bin | sed "s/.*\"//" | while read -r b; do echo "$b" | busybox base64 -d; done; }

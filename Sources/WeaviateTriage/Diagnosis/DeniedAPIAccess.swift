@@ -20,9 +20,9 @@ struct DeniedAPIAccess {
   /// Whether the responses show the nodes' state, so that a missing API finding is evidence.
   ///
   /// Readiness needs no key, so it does not count if all other requests got 401.
-  static func showsState(_ answers: [SavedResponse]) -> Bool {
-    let received = answers.filter { $0.status != 0 }
-    let guarded = received.filter { $0.question != .ready && $0.question != .live }
+  static func showsState(_ responses: [SavedResponse]) -> Bool {
+    let received = responses.filter { $0.status != 0 }
+    let guarded = received.filter { $0.request != .ready && $0.request != .live }
     return guarded.isEmpty ? !received.isEmpty : guarded.contains { $0.status != 401 }
   }
 

@@ -7,7 +7,7 @@ enum OtherClusters {
   /// The Weaviate services of other projects: other clusters, which are compared with no node of
   /// this one.
   ///
-  /// The cluster of the compose file is at home; without one, that of the project with most nodes.
+  /// The analysed cluster is that of the compose file, or else that of the project with most nodes.
   static func services(
     _ inspections: [ContainerInspection], members: [String]
   ) -> Set<String> {
@@ -24,11 +24,11 @@ enum OtherClusters {
     return Set(nodes.filter { ($0.project ?? "") != home }.map(\.service))
   }
 
-  /// One finding for each other cluster whose own answers show an error.
+  /// One finding for each other cluster whose own responses show an error.
   ///
-  /// Their findings are not passed on, since a cause would take them for those of the home cluster.
+  /// Their findings are dropped, because a cause would attribute them to the analysed cluster.
   static func errors(
-    of others: Set<String>, _ inspections: [ContainerInspection], _ answers: [SavedResponse]
+    of others: Set<String>, _ inspections: [ContainerInspection], _ responses: [SavedResponse]
   ) -> [Finding] {
     let nodes = inspections.filter { others.contains($0.service) }
     return Dictionary(grouping: nodes) { $0.project ?? "" }.compactMap { project, nodes in
@@ -37,8 +37,8 @@ enum OtherClusters {
           service: $0.service, node: $0.variable("CLUSTER_HOSTNAME") ?? $0.hostname, version: nil,
           isRunning: $0.state.isRunning)
       }
-      let own = answers.filter { answer in nodes.contains { $0.service == answer.service } }
-      let found = ClusterFindings.all(of: ClusterView(expected: expected, answers: own))
+      let own = responses.filter { response in nodes.contains { $0.service == response.service } }
+      let found = ClusterFindings.all(of: ClusterView(expected: expected, responses: own))
       guard let error = found.first(where: { $0.severity == .error }) else { return nil }
       return Finding(
         id: "weaviate/other-cluster", kind: .api, severity: .error,

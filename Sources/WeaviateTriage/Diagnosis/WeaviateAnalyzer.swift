@@ -8,12 +8,12 @@ import JSON
 package import ReportModel
 package import Weaviate
 
-/// Brings what is known of Weaviate into the analysis.
+/// The `ProductAnalyzer` for Weaviate.
 package struct WeaviateAnalyzer: ProductAnalyzer {
   package private(set) var responses: [SavedResponse]
   package private(set) var respondingServices: [String] = []
   private var layout = ClusterLayout()
-  private var reading = ClusterReading(ClusterView(expected: [], answers: []))
+  private var reading = ClusterReading(ClusterView(expected: [], responses: []))
   /// The nodes of other compose projects.
   private var otherProjects: Set<String> = []
 
@@ -57,7 +57,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   }
 
   package var readyServices: [String] {
-    responses.filter { $0.question == .ready && $0.status == 200 }.map(\.service)
+    responses.filter { $0.request == .ready && $0.status == 200 }.map(\.service)
   }
 
   package mutating func examine(
@@ -66,11 +66,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     let inspections = evidence.engine.inspections.values
     otherProjects = OtherClusters.services(
       inspections, members: evidence.project?.services.map(\.name) ?? [])
-    let choice = ClusterChoice(evidence.project, answers: responses)
+    let choice = ClusterChoice(evidence.project, responses: responses)
     let nonMembers = otherProjects.union(
       choice.otherServices + inspections.filter(\.isOneOff).map(\.service))
     var findings = logged
-    // These also rest on lines that are not there.
+    // These checks draw conclusions from missing lines, so they need the whole log.
     if evidence.selection == nil {
       findings.merge(FindingSet(LogChecks.findings(in: logged, logs: logs, leavingOut: nonMembers)))
     }
@@ -79,7 +79,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     layout = ClusterLayout(
       members: choice.members, inspections: inspections, responding: respondingServices,
       logged: findings)
-    reading = ClusterReading(ClusterView(expected: layout.expected, answers: own))
+    reading = ClusterReading(ClusterView(expected: layout.expected, responses: own))
     findings.merge(FindingSet(ClusterFindings.all(of: reading.cluster, reading.placement)))
     findings.merge(stated)
     findings.merge(FindingSet(OtherClusters.errors(of: otherProjects, inspections, responses)))
@@ -123,7 +123,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     base.facts["weaviate.readdress"] =
       base.stack.shell["cluster:readdress"].flatMap { $0.hasPrefix("{") ? nil : $0 }
       ?? "logtriage cluster readdress"
-    // A node that belongs to no cluster of this stack serves all the same.
+    // A ready node counts as serving even if it belongs to no cluster of this stack.
     if !readyServices.isEmpty { base.stack.names["serving"] = readyServices }
     base.stack.names["weaviate.endpoints"] = reading.endpoints(layout)
   }

@@ -32,7 +32,7 @@ package struct ClusterMarkdown {
       .joined(separator: "\n")
   }
 
-  /// Text from outside as plain words: nothing in it is markup.
+  /// Escapes untrusted text so that none of it is markup.
   private static func cell(_ text: String) -> String {
     var result = ""
     for character in SanitizedText.line(text) {

@@ -1,24 +1,24 @@
 import Findings
 import Weaviate
 
-/// What no node could say: all of it for programs, and in a few lines for a person.
+/// Lists what could not be observed: in full for programs, and briefly for people.
 extension ClusterTables {
-  /// What could not be seen, and why; questions of one node with one reason stand together.
+  /// What could not be seen, and why; requests of one node with one reason stand together.
   var unobserved: [String] {
-    var lines: [(node: String, questions: [String], why: String)] = []
+    var lines: [(node: String, requests: [String], why: String)] = []
     for item in survey.coverage {
       guard case .notObservable(let why) = item.state else { continue }
       let parts = item.what.split(separator: "/", maxSplits: 2).map(String.init)
       let node = parts.prefix(2).joined(separator: "/")
-      if let place = lines.firstIndex(where: { $0.node == node && $0.why == why }) {
-        lines[place].questions += parts.dropFirst(2)
+      if let index = lines.firstIndex(where: { $0.node == node && $0.why == why }) {
+        lines[index].requests += parts.dropFirst(2)
       } else {
         lines.append((node, Array(parts.dropFirst(2)), why))
       }
     }
     return lines.map { line in
-      let questions = line.questions.isEmpty ? "" : "/" + line.questions.joined(separator: ", ")
-      return "\(line.node)\(questions): \(line.why)"
+      let requests = line.requests.isEmpty ? "" : "/" + line.requests.joined(separator: ", ")
+      return "\(line.node)\(requests): \(line.why)"
     }
   }
 
@@ -29,10 +29,10 @@ extension ClusterTables {
     for item in survey.coverage {
       guard case .notObservable(let why) = item.state else { continue }
       let parts = item.what.split(separator: "/", maxSplits: 2).map(String.init)
-      guard parts.count > 1, !isKnown(why, question: parts.dropFirst(2).first) else { continue }
+      guard parts.count > 1, !isKnown(why, request: parts.dropFirst(2).first) else { continue }
       let short = Self.shortened(why)
-      if let place = reasons.firstIndex(where: { $0.why == short }) {
-        if !reasons[place].nodes.contains(parts[1]) { reasons[place].nodes.append(parts[1]) }
+      if let index = reasons.firstIndex(where: { $0.why == short }) {
+        if !reasons[index].nodes.contains(parts[1]) { reasons[index].nodes.append(parts[1]) }
       } else {
         reasons.append((short, [parts[1]]))
       }
@@ -46,14 +46,14 @@ extension ClusterTables {
 
   private static let maxReasons = 4
 
-  /// Whether the issues say it, or it is as it should be: an inactive tenant has no shard.
-  private func isKnown(_ why: String, question: String?) -> Bool {
+  /// Whether the reason is already listed as an issue, or is normal: an inactive tenant has no
+  /// shard.
+  private func isKnown(_ why: String, request: String?) -> Bool {
     if why.hasPrefix("there is no leader") { return true }
-    return survey.collections.contains { $0.hasTenants && question == "shards-\($0.name)" }
+    return survey.collections.contains { $0.hasTenants && request == "shards-\($0.name)" }
   }
 
-  /// Of a chain of errors the innermost one, which is the same for many questions, with the address
-  /// that it is about.
+  /// Shortens a chain of errors to the innermost one and its address, which many requests share.
   static func shortened(_ why: String) -> String {
     guard why.hasPrefix("HTTP ") else { return why }
     let parts = why.split(separator: ": ")

@@ -2,7 +2,7 @@ import Diagnosis
 import Findings
 import Weaviate
 
-/// The verification table of a cluster in words, for every form that it is written in.
+/// The tables and lists of a cluster survey, shared by all output formats.
 struct ClusterTables {
   let survey: ClusterSurvey
 
@@ -44,7 +44,7 @@ struct ClusterTables {
     node.leader.map { $0.isEmpty ? "none" : $0 } ?? "-"
   }
 
-  /// Services in one word where it is all of them.
+  /// Joins service names, or says "all N nodes".
   func together(_ services: [String]) -> String {
     let isAll = services.count > 2 && Set(services) == Set(survey.nodes.map(\.service))
     return isAll ? "all \(services.count) nodes" : services.joined(separator: ", ")
@@ -60,7 +60,7 @@ struct ClusterTables {
     }
   }
 
-  /// All node names that anybody knows.
+  /// All node names in any response.
   private var names: [String] {
     Set(survey.nodes.compactMap(\.name) + survey.nodes.flatMap { $0.sees ?? [] }).sorted()
   }
@@ -95,23 +95,24 @@ struct ClusterTables {
       })
   }
 
-  /// On how many of all nodes it is, with those that could not say.
+  /// How many nodes have the collection, and how many did not respond.
   private func presence(_ collection: CollectionSurvey) -> String {
     guard !collection.schemaAsked.isEmpty else { return "-" }
-    let silent = max(0, survey.nodeCount - collection.schemaAsked.count)
-    let all = collection.schemaAsked.count + silent
-    return "\(collection.schemaOn.count) of \(all)" + (silent > 0 ? ", \(silent) silent" : "")
+    let unobserved = max(0, survey.nodeCount - collection.schemaAsked.count)
+    let all = collection.schemaAsked.count + unobserved
+    return "\(collection.schemaOn.count) of \(all)"
+      + (unobserved > 0 ? ", \(unobserved) silent" : "")
   }
 
-  /// What there is to say about single collections: it would make the table too wide.
+  /// The issues of single collections, which would make the table too wide.
   ///
-  /// Collections of which the same is to be said stand together.
+  /// Collections with the same issues share a line.
   var collectionIssues: [String] {
     var lines: [(issues: String, names: [String])] = []
     for collection in survey.collections where !collection.issues.isEmpty {
       let issues = collection.issues.joined(separator: "; ")
-      if let place = lines.firstIndex(where: { $0.issues == issues }) {
-        lines[place].names.append(collection.name)
+      if let index = lines.firstIndex(where: { $0.issues == issues }) {
+        lines[index].names.append(collection.name)
       } else {
         lines.append((issues, [collection.name]))
       }
@@ -170,9 +171,9 @@ struct ClusterTables {
     for finding in survey.findings where finding.severity >= .warning {
       let head = "\(finding.severity.rawValue): \(finding.title)"
       let subject = finding.subject.map { [$0.name] } ?? []
-      if let place = lines.firstIndex(where: { $0.head == head }) {
+      if let index = lines.firstIndex(where: { $0.head == head }) {
         // Two findings can have one title and say it of the same node.
-        lines[place].subjects += subject.filter { !lines[place].subjects.contains($0) }
+        lines[index].subjects += subject.filter { !lines[index].subjects.contains($0) }
       } else {
         lines.append((head, subject))
       }
@@ -190,7 +191,7 @@ struct ClusterTables {
     }
   }
 
-  /// What the table cannot say by itself.
+  /// Notes below the tables.
   var notes: [String] {
     var notes: [String] = []
     let indexes = Set((survey.nodes + survey.unmatchedMembers).compactMap(\.appliedIndex))

@@ -2,7 +2,7 @@ import Rendering
 import ReportModel
 package import WeaviateAdmin
 
-/// What a copy did, or would do, in words.
+/// The text of a copy's report or plan.
 package struct CopyPage {
   private let report: CopyReport
   private let copy: ClusterCopy
@@ -41,10 +41,10 @@ package struct CopyPage {
 
   private var headline: String {
     let total = report.total
-    let words = "\(total.copied) objects copied, \(total.present) were there already"
+    let counts = "\(total.copied) objects copied, \(total.present) were there already"
     if let stopped = report.stopped {
       return "stopped: \(stopped)"
-        + (total.read > 0 ? " (\(words); the same command goes on from there)" : "")
+        + (total.read > 0 ? " (\(counts); the same command goes on from there)" : "")
     }
     if report.isPlan {
       let sources = copy.from.joined(separator: ", ")
@@ -53,9 +53,9 @@ package struct CopyPage {
         : "there is nothing to copy in \(sources)"
     }
     if isRecovery, report.isRecovered, !report.isWhole {
-      return "recovered: \(words); keep before-repair until you have read the notes below"
+      return "recovered: \(counts); keep before-repair until you have read the notes below"
     }
-    return report.isWhole ? "all there: \(words)" : "MISSING: not everything is there; \(words)"
+    return report.isWhole ? "all there: \(counts)" : "MISSING: not everything is there; \(counts)"
   }
 
   private func outlook(_ collection: CopyReport.Collection) -> String {

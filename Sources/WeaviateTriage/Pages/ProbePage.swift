@@ -7,7 +7,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// What a probe did, in words or as JSON.
+/// A probe's report as text or JSON.
 package struct ProbePage {
   private let report: ProbeReport
   private let width: Int
@@ -28,9 +28,9 @@ package struct ProbePage {
 
   private var lines: [String] {
     var lines = [verdict]
-    let place = report.record.tenant.map { "\(report.record.collection), tenant \($0)" }
+    let target = report.record.tenant.map { "\(report.record.collection), tenant \($0)" }
     lines.append(
-      "record: \(report.record.id) in \(place ?? report.record.collection), through "
+      "record: \(report.record.id) in \(target ?? report.record.collection), through "
         + report.through)
     if !report.leftOver.isEmpty {
       lines.append("an earlier run had left it on \(report.leftOver.joined(separator: ", "))")

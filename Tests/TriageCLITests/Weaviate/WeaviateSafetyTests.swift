@@ -46,8 +46,8 @@ import Testing
       Remedy(cause: $0, title: "", steps: [Remedy.Step("Stop"), Remedy.Step("Move")])
     }
     let answer = SavedResponse(
-      service: "a", question: .schema, status: status, body: Array("{}".utf8), source: "")
-    DeniedAPIAccess(ClusterView(expected: [], answers: [answer]))?.apply(to: &assessment)
+      service: "a", request: .schema, status: status, body: Array("{}".utf8), source: "")
+    DeniedAPIAccess(ClusterView(expected: [], responses: [answer]))?.apply(to: &assessment)
     return assessment
   }
 

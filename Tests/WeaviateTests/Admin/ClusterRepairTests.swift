@@ -44,7 +44,7 @@ private final class FakeHost: RepairHost, NodeTransport {
   var now: Double { clock.withLock { $0 } }
   func pause(_ seconds: Double) { clock.withLock { $0 += seconds } }
   var isInterrupted: Bool { made.contains { $0 == signalAfter } }
-  func tell(_ line: String) {}
+  func log(_ line: String) {}
   var made: [String] { changes.withLock { $0 } }
 }
 

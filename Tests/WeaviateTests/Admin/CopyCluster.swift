@@ -42,7 +42,7 @@ final class CopyCluster: Sendable {
     var copy = ClusterCopy(
       from: [source.base], to: [target.base],
       transport: WebTransport(environment: [:], perHost: 16),
-      rest: { [weak self] seconds in self?.rested.withLock { $0 += seconds } },
+      sleep: { [weak self] seconds in self?.rested.withLock { $0 += seconds } },
       isInterrupted: { [weak self] in self?.isInterrupted.withLock { $0 } ?? false })
     copy.responseTimeout = 20
     return copy

@@ -1,12 +1,12 @@
 import JSON
 import Weaviate
 
-/// What a server says of each item of a batch: it answers 200 also where some of them failed.
+/// The result of each item of a batch; the status is 200 even if some failed.
 struct BatchResult {
-  /// The server's words for each item, in the order of the batch; nil for one that was taken.
+  /// The error message of each item, in the order of the batch; nil if it was accepted.
   var failures: [String?]
 
-  /// Nil where the answer does not speak of exactly so many items.
+  /// Nil unless the response has exactly this number of items.
   init?(_ body: [UInt8], count: Int) {
     guard let items = JSONPieces(body).elements, items.count == count else { return nil }
     failures = items.map { item in
@@ -20,16 +20,16 @@ struct BatchResult {
     }
   }
 
-  /// Whether a failure may pass by itself: a replica or the leader is away, nothing is wrong with
-  /// the object.
-  static func mayPass(_ words: String) -> Bool {
+  /// Whether a failure is transient: a replica or the leader is unavailable, and the object is
+  /// valid.
+  static func mayPass(_ message: String) -> Bool {
     [
       "consistency level", "deadline exceeded", "connection refused", "connection reset",
       "no such host", "resolve node name", "leader not found", "shutting down",
       "tenant not active",
-    ].contains { words.contains($0) }
+    ].contains { message.contains($0) }
   }
 
   /// Whether an object was refused because another one that it refers to is not there (yet).
-  static func lacksReferred(_ words: String) -> Bool { words.contains("no object with id") }
+  static func lacksReferred(_ message: String) -> Bool { message.contains("no object with id") }
 }

@@ -1,8 +1,7 @@
-/// Finds where the values of a JSON text stand, without reading what is inside.
+/// Finds the byte ranges of the values in a JSON text without parsing them.
 ///
-/// An object of a page goes into a batch as its server wrote it: no number is rounded, and a
-/// vector of thousands of numbers costs one walk over its bytes. Whether a piece is sound JSON is
-/// for the server to say that gets it; nesting costs no stack.
+/// An object is copied into a batch as its server wrote it: no number is rounded, and a long vector
+/// costs one pass over its bytes. The receiving server validates the JSON. Nesting uses no stack.
 struct JSONPieces {
   let bytes: ArraySlice<UInt8>
 
@@ -17,9 +16,9 @@ struct JSONPieces {
   /// The members of an object in their order; nil for anything else.
   var members: [(name: String, value: JSONPieces)]? {
     var result: [(name: String, value: JSONPieces)] = []
-    let isObject = walk(from: UInt8(ascii: "{"), to: UInt8(ascii: "}")) { place in
-      guard let end = endOfString(place) else { return nil }
-      let name = bytes[(place + 1)..<(end - 1)]
+    let isObject = walk(from: UInt8(ascii: "{"), to: UInt8(ascii: "}")) { index in
+      guard let end = endOfString(index) else { return nil }
+      let name = bytes[(index + 1)..<(end - 1)]
       let colon = afterBlanks(end)
       guard colon < bytes.endIndex, bytes[colon] == UInt8(ascii: ":") else { return nil }
       let start = afterBlanks(colon + 1)
@@ -33,9 +32,9 @@ struct JSONPieces {
   /// The elements of an array; nil for anything else.
   var elements: [JSONPieces]? {
     var result: [JSONPieces] = []
-    let isArray = walk(from: UInt8(ascii: "["), to: UInt8(ascii: "]")) { place in
-      guard let next = endOfValue(place) else { return nil }
-      result.append(JSONPieces(slice: bytes[place..<next]))
+    let isArray = walk(from: UInt8(ascii: "["), to: UInt8(ascii: "]")) { index in
+      guard let next = endOfValue(index) else { return nil }
+      result.append(JSONPieces(slice: bytes[index..<next]))
       return next
     }
     return isArray ? result : nil
@@ -55,66 +54,66 @@ struct JSONPieces {
 
   // MARK: Walking
 
-  /// Gives the start of each item to `take`, which says where the item ends.
+  /// Calls `take` with the start of each item; it returns the item's end.
   private func walk(from open: UInt8, to close: UInt8, _ take: (Int) -> Int?) -> Bool {
-    var place = afterBlanks(bytes.startIndex)
-    guard place < bytes.endIndex, bytes[place] == open else { return false }
-    place = afterBlanks(place + 1)
-    if place < bytes.endIndex, bytes[place] == close { return true }
-    while place < bytes.endIndex {
-      guard let end = take(place) else { return false }
-      place = afterBlanks(end)
-      guard place < bytes.endIndex else { return false }
-      if bytes[place] == close { return true }
-      guard bytes[place] == UInt8(ascii: ",") else { return false }
-      place = afterBlanks(place + 1)
+    var index = afterBlanks(bytes.startIndex)
+    guard index < bytes.endIndex, bytes[index] == open else { return false }
+    index = afterBlanks(index + 1)
+    if index < bytes.endIndex, bytes[index] == close { return true }
+    while index < bytes.endIndex {
+      guard let end = take(index) else { return false }
+      index = afterBlanks(end)
+      guard index < bytes.endIndex else { return false }
+      if bytes[index] == close { return true }
+      guard bytes[index] == UInt8(ascii: ",") else { return false }
+      index = afterBlanks(index + 1)
     }
     return false
   }
 
   private func afterBlanks(_ start: Int) -> Int {
-    var place = start
-    while place < bytes.endIndex, [0x20, 0x09, 0x0a, 0x0d].contains(bytes[place]) { place += 1 }
-    return place
+    var index = start
+    while index < bytes.endIndex, [0x20, 0x09, 0x0a, 0x0d].contains(bytes[index]) { index += 1 }
+    return index
   }
 
   private func endOfString(_ start: Int) -> Int? {
     guard start < bytes.endIndex, bytes[start] == UInt8(ascii: "\"") else { return nil }
-    var place = start + 1
-    while place < bytes.endIndex {
-      switch bytes[place] {
-      case UInt8(ascii: "\""): return place + 1
-      case UInt8(ascii: "\\"): place += 2
-      default: place += 1
+    var index = start + 1
+    while index < bytes.endIndex {
+      switch bytes[index] {
+      case UInt8(ascii: "\""): return index + 1
+      case UInt8(ascii: "\\"): index += 2
+      default: index += 1
       }
     }
     return nil
   }
 
   private func endOfValue(_ start: Int) -> Int? {
-    var place = start
+    var index = start
     var depth = 0
-    while place < bytes.endIndex {
-      switch bytes[place] {
+    while index < bytes.endIndex {
+      switch bytes[index] {
       case UInt8(ascii: "\""):
-        guard let end = endOfString(place) else { return nil }
-        place = end
-        if depth == 0 { return place }
+        guard let end = endOfString(index) else { return nil }
+        index = end
+        if depth == 0 { return index }
       case UInt8(ascii: "{"), UInt8(ascii: "["):
         depth += 1
-        place += 1
+        index += 1
       case UInt8(ascii: "}"), UInt8(ascii: "]"):
-        // The end of what the value stands in.
-        if depth == 0 { return place > start ? place : nil }
+        // The end of the enclosing object or array.
+        if depth == 0 { return index > start ? index : nil }
         depth -= 1
-        place += 1
-        if depth == 0 { return place }
+        index += 1
+        if depth == 0 { return index }
       case UInt8(ascii: ","), 0x20, 0x09, 0x0a, 0x0d:
-        if depth == 0 { return place > start ? place : nil }
-        place += 1
-      default: place += 1
+        if depth == 0 { return index > start ? index : nil }
+        index += 1
+      default: index += 1
       }
     }
-    return depth == 0 && place > start ? place : nil
+    return depth == 0 && index > start ? index : nil
   }
 }

@@ -1,4 +1,4 @@
-/// Compares the properties, vectors and references of the objects of one place.
+/// Compares the properties, vectors and references of the objects of one partition.
 struct ObjectComparison {
   let resolver: ReferenceResolver
   private(set) var tally = CopyTally()
@@ -14,7 +14,7 @@ struct ObjectComparison {
       if object.newest.hasDroppedVector { tally.droppedVectors += 1 }
       guard let difference = try difference(object) else { continue }
       tally.different += 1
-      tally.name(resolver.place.label(object.id), difference)
+      tally.name(resolver.partition.label(object.id), difference)
     }
   }
 

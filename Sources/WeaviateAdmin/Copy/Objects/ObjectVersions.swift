@@ -1,6 +1,6 @@
 /// What the sources and the target hold under one id, and which version should stay.
 struct ObjectVersions {
-  let place: CopyPlace
+  let partition: CopyPartition
   /// The version of the source that changed it last.
   let newest: StoredObject
   /// The versions of the other sources.
@@ -11,21 +11,21 @@ struct ObjectVersions {
   var id: String { newest.id }
 
   /// Nil without a version.
-  init?(_ versions: [StoredObject], in place: CopyPlace) {
+  init?(_ versions: [StoredObject], in partition: CopyPartition) {
     guard let newest = versions.max(by: { $0.updated < $1.updated }) else { return nil }
-    self.place = place
+    self.partition = partition
     self.newest = newest
     older = versions.filter { $0.updated < newest.updated }
   }
 
   /// Whether the target has the newest properties and vectors, as far as they need no references.
   var hasValues: Bool {
-    target?.differences(from: newest, ignoring: place.derivedVectors).isEmpty == true
+    target?.differences(from: newest, ignoring: partition.derivedVectors).isEmpty == true
   }
 
   /// The reference properties whose list on the target is not the newest one.
   var differentLists: [String] {
-    place.references.keys.sorted().filter { name in
+    partition.references.keys.sorted().filter { name in
       !Beacon.match(target?.references[name] ?? [], newest.references[name] ?? [])
     }
   }
@@ -42,7 +42,7 @@ struct ObjectVersions {
   var isReplaceable: Bool {
     guard let target, target.updated >= newest.updated else { return true }
     return older.contains { version in
-      target.differences(from: version, ignoring: place.derivedVectors).isEmpty
+      target.differences(from: version, ignoring: partition.derivedVectors).isEmpty
         && target.references.allSatisfy { Beacon.match($0.value, version.references[$0.key] ?? []) }
     }
   }

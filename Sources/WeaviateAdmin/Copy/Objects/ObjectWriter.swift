@@ -1,24 +1,24 @@
 import Weaviate
 
-/// Writes objects without their references to one place of the target.
+/// Writes objects without their references to one partition of the target.
 struct ObjectWriter {
-  let place: CopyPlace
+  let partition: CopyPartition
   let target: CopyServer
   private(set) var tally = CopyTally()
   private var refusedInARow = 0
   private var givenUp = 0
 
-  /// So many refusals without one success are no matter of single objects.
+  /// This many refusals in a row mean that the server is at fault, not single objects.
   private static let maxRefusals = 1000
   /// How often a few objects of a batch are tried again while the others are accepted.
   private static let maxTries = 4
-  /// So many objects that fail in every try are a matter of the server.
+  /// This many objects that fail in every try mean that the server is at fault.
   private static let maxGivenUp = 100
 
-  private typealias Failure = (object: ObjectVersions, words: String)
+  private typealias Failure = (object: ObjectVersions, message: String)
 
-  init(_ place: CopyPlace, to target: CopyServer) {
-    self.place = place
+  init(_ partition: CopyPartition, to target: CopyServer) {
+    self.partition = partition
     self.target = target
   }
 
@@ -37,36 +37,37 @@ struct ObjectWriter {
     var wait = CopyServer.Wait()
     var tries = 0
     while !waiting.isEmpty {
-      let reply = try target.send(
+      let response = try target.send(
         .post, "/v1/batch/objects?consistency_level=ALL",
-        StoredObject.batch(waiting.map(\.newest.withoutReferences), in: place))
-      if reply.status == 200, let answer = BatchResult(reply.body, count: waiting.count) {
-        let passing = try take(answer, of: waiting)
-        guard let words = passing.first?.words else { return }
+        StoredObject.batch(waiting.map(\.newest.withoutReferences), in: partition))
+      if response.status == 200, let result = BatchResult(response.body, count: waiting.count) {
+        let passing = try take(result, of: waiting)
+        guard let message = passing.first?.message else { return }
         tries += 1
-        // The words may be those of the object, which then fails for ever.
+        // The message may quote the object's own text; such an object never succeeds.
         if tries >= Self.maxTries, passing.count * 2 <= objects.count { return try giveUp(passing) }
-        try target.pause(&wait, words)
+        try target.pause(&wait, message)
         waiting = try stillMissing(passing.map(\.object))
-      } else if CopyServer.isAway(reply) || BatchResult.mayPass(reply.message) {
-        try target.pause(&wait, reply.message)
+      } else if CopyServer.isUnavailable(response) || BatchResult.mayPass(response.message) {
+        try target.pause(&wait, response.message)
         try expectCollection()
         waiting = try stillMissing(waiting)
       } else if waiting.count > 1 {
-        // One object can spoil a whole batch; halves find it.
+        // One object can fail a whole batch, so the batch is bisected to find it.
         try write(Array(waiting[..<(waiting.count / 2)]))
         waiting = Array(waiting[(waiting.count / 2)...])
       } else {
-        return try refuse(waiting[0], reply.message)
+        return try refuse(waiting[0], response.message)
       }
     }
   }
 
   /// A server that came back without the collection would create one with guessed settings.
   private func expectCollection() throws(CopyStop) {
-    guard try target.get("/v1/schema/\(place.collection)").status != 200 else { return }
+    guard try target.get("/v1/schema/\(partition.collection)").status != 200 else { return }
     throw CopyStop(
-      words: "\(target.base) has lost \(place.collection) while it was copied; see whether its "
+      message:
+        "\(target.base) has lost \(partition.collection) while it was copied; see whether its "
         + "data folder is on a volume, and give the same command again")
   }
 
@@ -74,7 +75,7 @@ struct ObjectWriter {
   private mutating func stillMissing(
     _ objects: [ObjectVersions]
   ) throws(CopyStop) -> [ObjectVersions] {
-    let missing = try PlaceReader.refresh(objects, on: target)
+    let missing = try PartitionReader.refresh(objects, on: target)
       .filter { !$0.hasValues && $0.isReplaceable }
     tally.copied += objects.count - missing.count
     return missing
@@ -82,39 +83,40 @@ struct ObjectWriter {
 
   /// Counts what a batch did; returns what may be tried again.
   private mutating func take(
-    _ answer: BatchResult, of objects: [ObjectVersions]
+    _ result: BatchResult, of objects: [ObjectVersions]
   ) throws(CopyStop) -> [Failure] {
     var passing: [Failure] = []
-    for (object, words) in zip(objects, answer.failures) {
-      guard let words else {
+    for (object, message) in zip(objects, result.failures) {
+      guard let message else {
         tally.copied += 1
         refusedInARow = 0
         continue
       }
-      if BatchResult.mayPass(words) {
-        passing.append((object, words))
+      if BatchResult.mayPass(message) {
+        passing.append((object, message))
       } else {
-        try refuse(object, words)
+        try refuse(object, message)
       }
     }
     return passing
   }
 
   private mutating func giveUp(_ failures: [Failure]) throws(CopyStop) {
-    for (object, words) in failures { try refuse(object, words) }
+    for (object, message) in failures { try refuse(object, message) }
     givenUp += failures.count
-    guard givenUp > Self.maxGivenUp, let words = failures.first?.words else { return }
+    guard givenUp > Self.maxGivenUp, let message = failures.first?.message else { return }
     throw CopyStop(
-      words: "\(target.base) does not take a part of the objects: \(words); see whether all nodes "
+      message:
+        "\(target.base) does not take a part of the objects: \(message); see whether all nodes "
         + "run, and give the same command again")
   }
 
-  private mutating func refuse(_ object: ObjectVersions, _ words: String) throws(CopyStop) {
-    tally.fail(place.label(object.id), words)
+  private mutating func refuse(_ object: ObjectVersions, _ message: String) throws(CopyStop) {
+    tally.fail(partition.label(object.id), message)
     refusedInARow += 1
     guard refusedInARow < Self.maxRefusals else {
       throw CopyStop(
-        words: "\(target.base) refused \(refusedInARow) objects one after the other: \(words)",
+        message: "\(target.base) refused \(refusedInARow) objects one after the other: \(message)",
         isPartial: true)
     }
   }

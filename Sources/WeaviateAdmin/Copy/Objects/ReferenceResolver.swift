@@ -2,7 +2,7 @@ import Weaviate
 
 /// Finds out which objects of a reference list exist, and in which collection.
 struct ReferenceResolver {
-  let place: CopyPlace
+  let partition: CopyPartition
   let sources: [CopyServer]
   let target: CopyServer
   /// The collections with tenants; an object in another one is read without a tenant.
@@ -34,14 +34,14 @@ struct ReferenceResolver {
     _ beacon: Beacon, of property: String, on server: CopyServer
   ) throws(CopyStop) -> Beacon? {
     guard let id = beacon.id else { return nil }
-    for collection in beacon.collection.map({ [$0] }) ?? place.references[property] ?? [] {
-      let tenant = tenantCollections.contains(collection) ? place.tenant : nil
+    for collection in beacon.collection.map({ [$0] }) ?? partition.references[property] ?? [] {
+      let tenant = tenantCollections.contains(collection) ? partition.tenant : nil
       let query = tenant.map { "?tenant=\($0)" } ?? ""
-      let reply = try server.get("/v1/objects/\(collection)/\(id)\(query)")
-      if reply.status == 200 { return Beacon(collection: collection, id: id) }
-      guard reply.status == 404 || reply.message.contains("tenant not found") else {
+      let response = try server.get("/v1/objects/\(collection)/\(id)\(query)")
+      if response.status == 200 { return Beacon(collection: collection, id: id) }
+      guard response.status == 404 || response.message.contains("tenant not found") else {
         throw CopyStop(
-          words: "\(server.base) cannot say whether \(collection) has \(id): \(reply.message)",
+          message: "\(server.base) cannot say whether \(collection) has \(id): \(response.message)",
           isPartial: true)
       }
     }

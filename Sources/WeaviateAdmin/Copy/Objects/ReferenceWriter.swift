@@ -1,7 +1,7 @@
 import JSON
 import Weaviate
 
-/// Writes the reference lists of one place, after the objects of all collections.
+/// Writes the reference lists of one partition, after the objects of all collections.
 ///
 /// A list is replaced as a whole (PUT), which can be repeated; the routes that add a reference
 /// would add it twice.
@@ -10,7 +10,7 @@ struct ReferenceWriter {
   /// The reasons of failed writes; the comparison counts them.
   private(set) var tally = CopyTally()
 
-  private var place: CopyPlace { resolver.place }
+  private var partition: CopyPartition { resolver.partition }
   private var target: CopyServer { resolver.target }
 
   init(_ resolver: ReferenceResolver) {
@@ -19,22 +19,22 @@ struct ReferenceWriter {
 
   /// Writes the lists that the target lacks or has in an older version.
   mutating func write(_ objects: [ObjectVersions]) throws(CopyStop) {
-    guard place.derivedVectors.isEmpty else {
+    guard partition.derivedVectors.isEmpty else {
       for object in objects where object.hasValues { try rewrite(object) }
       return
     }
     let work = objects.map { (object: $0, lists: $0.writableLists) }
     // One property at a time: a server reads and writes the whole object for each list.
-    for property in place.references.keys.sorted() {
+    for property in partition.references.keys.sorted() {
       let objects = work.filter { $0.lists.contains(property) }.map(\.object)
       var lists: [[Beacon]] = []
       for object in objects {
         try lists.append(resolver.qualified(object.newest.references[property] ?? [], of: property))
       }
-      let replies = try target.put(zip(objects, lists).map { request($0.id, property, $1) })
-      for (index, reply) in replies.enumerated() where reply.status != 200 {
-        var failure: String? = reply.message
-        if BatchResult.lacksReferred(reply.message) {
+      let responses = try target.put(zip(objects, lists).map { request($0.id, property, $1) })
+      for (index, response) in responses.enumerated() where response.status != 200 {
+        var failure: String? = response.message
+        if BatchResult.lacksReferred(response.message) {
           failure = try writeDangling(lists[index], of: objects[index], property)
         }
         if let failure { name(objects[index], failure) }
@@ -43,12 +43,12 @@ struct ReferenceWriter {
   }
 
   private func request(_ id: String, _ property: String, _ list: [Beacon]) -> CopyServer.Call {
-    let path = "/v1/objects/\(place.collection)/\(id)/references/\(property)"
-    return (path + "?consistency_level=ALL\(place.tenantQuery)", StoredObject.list(list))
+    let path = "/v1/objects/\(partition.collection)/\(id)/references/\(property)"
+    return (path + "?consistency_level=ALL\(partition.tenantQuery)", StoredObject.list(list))
   }
 
   private mutating func name(_ object: ObjectVersions, _ failure: String) {
-    tally.name(place.label(object.id), "its references were refused: \(failure)")
+    tally.name(partition.label(object.id), "its references were refused: \(failure)")
   }
 
   /// Writes a list with a reference to an object that the target lacks; returns why it failed.
@@ -58,27 +58,27 @@ struct ReferenceWriter {
   private func writeDangling(
     _ list: [Beacon], of object: ObjectVersions, _ property: String
   ) throws(CopyStop) -> String? {
-    let isAdded = place.tenant == nil
+    let isAdded = partition.tenant == nil
     if !isAdded || object.target?.references[property]?.isEmpty == false {
       let rest = isAdded ? [] : try resolver.withoutDangling(list, of: property)
-      let reply = try target.put([request(object.id, property, rest)])[0]
-      guard reply.status == 200 else { return reply.message }
+      let response = try target.put([request(object.id, property, rest)])[0]
+      guard response.status == 200 else { return response.message }
     }
     guard isAdded else { return nil }
-    let start = Beacon(collection: place.collection, id: object.id).text + "/" + property
+    let start = Beacon(collection: partition.collection, id: object.id).text + "/" + property
     let body = JSONValue.array(
       list.map { .object(["from": .string(start), "to": .string($0.text)]) })
-    let reply = try target.send(
+    let response = try target.send(
       .post, "/v1/batch/references?consistency_level=ALL",
       String(decoding: body.bytes, as: UTF8.self))
-    let failures = BatchResult(reply.body, count: list.count)?.failures ?? [reply.message]
+    let failures = BatchResult(response.body, count: list.count)?.failures ?? [response.message]
     return failures.compactMap { $0 }.first
   }
 
   /// Writes the whole object again: only that makes a server compute a vector from references.
   private mutating func rewrite(_ object: ObjectVersions) throws(CopyStop) {
     let writable = object.writableLists
-    let lacksVector = place.derivedVectors.contains { name in
+    let lacksVector = partition.derivedVectors.contains { name in
       object.newest.vectors[name] != nil && object.target?.vectors[name] == nil
     }
     guard !writable.isEmpty || lacksVector else { return }
@@ -88,9 +88,9 @@ struct ReferenceWriter {
       whole.references[property] = try resolver.withoutDangling(
         object.newest.references[property] ?? [], of: property)
     }
-    let reply = try target.sendUntilAnswered(
-      .post, "/v1/batch/objects?consistency_level=ALL", StoredObject.batch([whole], in: place))
-    let failures = BatchResult(reply.body, count: 1)?.failures ?? [reply.message]
+    let response = try target.sendWithRetries(
+      .post, "/v1/batch/objects?consistency_level=ALL", StoredObject.batch([whole], in: partition))
+    let failures = BatchResult(response.body, count: 1)?.failures ?? [response.message]
     if let failure = failures[0] { name(object, failure) }
   }
 }

@@ -2,8 +2,8 @@ import JSON
 
 extension StoredObject {
   /// The body of a batch that writes the objects with their ids.
-  static func batch(_ objects: [StoredObject], in place: CopyPlace) -> String {
-    let list = objects.map { $0.text(in: place) }.joined(separator: ",")
+  static func batch(_ objects: [StoredObject], in partition: CopyPartition) -> String {
+    let list = objects.map { $0.text(in: partition) }.joined(separator: ",")
     return "{\"objects\":[\(list)]}"
   }
 
@@ -20,9 +20,9 @@ extension StoredObject {
     return object
   }
 
-  private func text(in place: CopyPlace) -> String {
-    var members = ["class": "\"\(place.collection)\"", "id": "\"\(id)\""]
-    members["tenant"] = place.tenant.map { "\"\($0)\"" }
+  private func text(in partition: CopyPartition) -> String {
+    var members = ["class": "\"\(partition.collection)\"", "id": "\"\(id)\""]
+    members["tenant"] = partition.tenant.map { "\"\($0)\"" }
     members["properties"] = Self.object(
       values.mapValues(Self.clampingIntegers).merging(references.mapValues(Self.list)) { $1 })
     var named = vectors.mapValues { String(decoding: $0, as: UTF8.self) }

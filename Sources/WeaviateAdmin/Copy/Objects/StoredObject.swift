@@ -19,16 +19,16 @@ struct StoredObject: Equatable, Sendable {
   /// The key in `vectors` of the vector without a name.
   static let unnamedVector = ""
 
-  /// The objects of one page (`/v1/objects?class=…`); nil for an answer of another shape.
-  static func page(_ body: [UInt8], in place: CopyPlace) -> [StoredObject]? {
+  /// The objects of one page (`/v1/objects?class=…`); nil for a response of another shape.
+  static func page(_ body: [UInt8], in partition: CopyPartition) -> [StoredObject]? {
     let list = JSONPieces(body).members?.first { $0.name == "objects" }?.value.elements
     guard let list else { return nil }
-    let objects = list.compactMap { StoredObject($0, in: place) }
+    let objects = list.compactMap { StoredObject($0, in: partition) }
     return objects.count == list.count ? objects : nil
   }
 
   /// Nil without an id that may stand in a path.
-  init?(_ text: JSONPieces, in place: CopyPlace) {
+  init?(_ text: JSONPieces, in partition: CopyPartition) {
     guard let members = text.members,
       let id = members.first(where: { $0.name == "id" })?.value.plain, Self.isID(id)
     else { return nil }
@@ -36,17 +36,18 @@ struct StoredObject: Equatable, Sendable {
     for (name, value) in members where !value.isNull {
       switch name {
       case "lastUpdateTimeUnix": updated = value.plain.flatMap { Int($0) } ?? 0
-      case "properties": readProperties(value, place)
-      case "vector": readVector(Self.unnamedVector, value, place)
-      case "vectors": for (name, vector) in value.members ?? [] { readVector(name, vector, place) }
+      case "properties": readProperties(value, partition)
+      case "vector": readVector(Self.unnamedVector, value, partition)
+      case "vectors":
+        for (name, vector) in value.members ?? [] { readVector(name, vector, partition) }
       default: break
       }
     }
   }
 
-  private mutating func readProperties(_ text: JSONPieces, _ place: CopyPlace) {
+  private mutating func readProperties(_ text: JSONPieces, _ partition: CopyPartition) {
     for (name, value) in text.members ?? [] where !value.isNull {
-      if place.references[name] == nil {
+      if partition.references[name] == nil {
         values[name] = value.bytes
       } else {
         references[name] = (JSONValue(value.bytes)?.elements ?? [])
@@ -55,9 +56,9 @@ struct StoredObject: Equatable, Sendable {
     }
   }
 
-  private mutating func readVector(_ name: String, _ text: JSONPieces, _ place: CopyPlace) {
+  private mutating func readVector(_ name: String, _ text: JSONPieces, _ partition: CopyPartition) {
     guard !text.isNull, !text.bytes.elementsEqual("[]".utf8) else { return }
-    if place.droppedVectors.contains(name) {
+    if partition.droppedVectors.contains(name) {
       hasDroppedVector = true
     } else {
       vectors[name] = text.bytes
@@ -73,7 +74,7 @@ struct StoredObject: Equatable, Sendable {
 
   // MARK: Comparing
 
-  /// The properties and vectors of `original` that this object does not have, as words.
+  /// The names of the properties and vectors of `original` that this object lacks.
   ///
   /// References are not compared. A vector that only this object has is no difference: a
   /// vectorizer adds it.

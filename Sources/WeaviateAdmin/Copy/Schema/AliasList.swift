@@ -11,10 +11,10 @@ struct AliasList {
   let isSupported: Bool
 
   init(on server: CopyServer) throws(CopyStop) {
-    let reply = try server.optional("/v1/aliases")
-    isSupported = reply.status != 404
-    if ![200, 404].contains(reply.status) { problem = reply.message }
-    for entry in JSONValue(reply.body)?["aliases"]?.elements ?? [] {
+    let response = try server.optional("/v1/aliases")
+    isSupported = response.status != 404
+    if ![200, 404].contains(response.status) { problem = response.message }
+    for entry in JSONValue(response.body)?["aliases"]?.elements ?? [] {
       guard let alias = entry["alias"]?.string else { continue }
       collections[alias] = entry["class"]?.string ?? ""
     }

@@ -7,7 +7,7 @@ extension CollectionCopy {
     let obstacle =
       settings.obstacle ?? existing.flatMap(settings.conflict) ?? nameConflict
       ?? target.members.shortage(factor: (existing ?? settings).schema.factor)
-    if let obstacle { throw CopyStop(words: obstacle, isPartial: true) }
+    if let obstacle { throw CopyStop(message: obstacle, isPartial: true) }
     try readTenants()
     let unseen = try settings.schema.hasTenants ? unseenTenants() : unseenShards()
     report.gaps += unseen
@@ -69,16 +69,16 @@ extension CollectionCopy {
   }
 
   /// Fails for a tenant whose shard is on a stopped node, which some versions list as empty.
-  func expectShard(of place: CopyPlace) throws(CopyStop) {
-    let sources = sources(of: place)
-    guard let tenant = place.tenant, sources.allSatisfy({ !$0.members.away.isEmpty }) else {
+  func expectShard(of partition: CopyPartition) throws(CopyStop) {
+    let sources = sources(of: partition)
+    guard let tenant = partition.tenant, sources.allSatisfy({ !$0.members.away.isEmpty }) else {
       return
     }
     for side in sources
     where try ClusterMembers.shards(of: name, on: side.server)?.contains(tenant) == true {
       return
     }
-    throw CopyStop(words: "no running node of the source holds it", isPartial: true)
+    throw CopyStop(message: "no running node of the source holds it", isPartial: true)
   }
 
   // MARK: Side effects

@@ -1,24 +1,25 @@
 import Weaviate
 
 extension CollectionCopy {
-  typealias Progress = (ClusterCopy.News) -> Void
+  typealias Progress = (ClusterCopy.Event) -> Void
 
-  /// Writes the objects without references; each deferred vector is added before those that have it.
-  func writeObjects(_ tell: Progress) throws(CopyStop) {
+  /// Writes the objects without references; each deferred vector is added before those that have
+  /// it.
+  func writeObjects(_ notify: Progress) throws(CopyStop) {
     var expected = 0
     for stage in 0...deferredVectors.count {
       if stage > 0 { try addVector(deferredVectors[stage - 1]) }
-      try forEachPlace { place throws(CopyStop) in
-        if stage == 0, let source = sources(of: place).first {
-          expected += min(max(0, try OwnCount.ask(source.server, place) ?? 0), 1 << 40)
+      try forEachPartition { partition throws(CopyStop) in
+        if stage == 0, let source = sources(of: partition).first {
+          expected += min(max(0, try OwnCount.fetch(source.server, partition) ?? 0), 1 << 40)
         }
-        var reader = reader(place)
-        var writer = ObjectWriter(place, to: target.server)
+        var reader = reader(partition)
+        var writer = ObjectWriter(partition, to: target.server)
         defer { report.tally.add(writer.tally) }
         while let page = try reader.next() {
           try writer.write(page.filter { self.stage(of: $0.newest) == stage })
           let done = report.tally.read + writer.tally.read
-          tell(.progress(.objects, collection: name, done: done, expected: expected))
+          notify(.progress(.objects, collection: name, done: done, expected: expected))
         }
       }
     }
@@ -30,35 +31,35 @@ extension CollectionCopy {
   }
 
   /// Writes the references, also of objects that an earlier run copied.
-  func writeReferences(_ tell: Progress) throws(CopyStop) {
-    guard !settings.place.references.isEmpty else { return }
+  func writeReferences(_ notify: Progress) throws(CopyStop) {
+    guard !settings.partition.references.isEmpty else { return }
     var done = 0
-    try forEachPlace(followsReferences: true) { place throws(CopyStop) in
-      var reader = reader(place)
-      var writer = ReferenceWriter(resolver(place))
+    try forEachPartition(followsReferences: true) { partition throws(CopyStop) in
+      var reader = reader(partition)
+      var writer = ReferenceWriter(resolver(partition))
       defer { report.tally.add(writer.tally) }
       while let page = try reader.next() {
         try writer.write(page)
         done += page.count
-        tell(.progress(.references, collection: name, done: done, expected: report.tally.read))
+        notify(.progress(.references, collection: name, done: done, expected: report.tally.read))
       }
     }
   }
 
   /// Reads both sides again and compares every object; each of `nodes` counts what it holds.
-  func compare(countingOn nodes: [CopyServer], _ tell: Progress) throws(CopyStop) {
+  func compare(countingOn nodes: [CopyServer], _ notify: Progress) throws(CopyStop) {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
-    try forEachPlace(followsReferences: true) { place throws(CopyStop) in
-      var reader = reader(place)
-      var comparison = ObjectComparison(resolver(place))
+    try forEachPartition(followsReferences: true) { partition throws(CopyStop) in
+      var reader = reader(partition)
+      var comparison = ObjectComparison(resolver(partition))
       defer { report.tally.add(comparison.tally) }
       while let page = try reader.next() {
         try comparison.compare(page)
         let done = report.tally.compared + comparison.tally.compared
-        tell(.progress(.comparison, collection: name, done: done, expected: report.tally.read))
+        notify(.progress(.comparison, collection: name, done: done, expected: report.tally.read))
       }
-      if comparison.tally.compared == 0 { try expectShard(of: place) }
-      try count(place, on: nodes)
+      if comparison.tally.compared == 0 { try expectShard(of: partition) }
+      try count(partition, on: nodes)
     }
   }
 
@@ -66,19 +67,19 @@ extension CollectionCopy {
   func countAhead(on nodes: [CopyServer]) throws(CopyStop) {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
     guard settings.schema.hasTenants else {
-      return try count(settings.place, on: report.isNew ? [] : nodes)
+      return try count(settings.partition, on: report.isNew ? [] : nodes)
     }
     for index in report.sources.indices { report.sources[index].add(nil) }
   }
 
-  private func count(_ place: CopyPlace, on nodes: [CopyServer]) throws(CopyStop) {
-    let holders = sources(of: place)
+  private func count(_ partition: CopyPartition, on nodes: [CopyServer]) throws(CopyStop) {
+    let holders = sources(of: partition)
     for (index, side) in sources.enumerated() where holders.contains(where: { $0 === side }) {
-      let count = try OwnCount.ask(side.server, place)
+      let count = try OwnCount.fetch(side.server, partition)
       report.sources[index].add(count)
     }
     for (index, node) in nodes.enumerated() {
-      let count = try OwnCount.ask(node, place)
+      let count = try OwnCount.fetch(node, partition)
       report.targets[index].add(count)
     }
   }
@@ -88,7 +89,7 @@ extension CollectionCopy {
     let wanted = Set(sources.flatMap { $0.aliases.collections.filter { $0.value == name }.keys })
     var failures: [String: String] = [:]
     for alias in wanted where target.aliases.collections[alias] == nil && NodeQuery.isPlain(alias) {
-      failures[alias] = try target.server.sendUntilAnswered(
+      failures[alias] = try target.server.sendWithRetries(
         .post, "/v1/aliases", #"{"alias":"\#(alias)","class":"\#(name)"}"#
       ).message
     }

@@ -35,9 +35,9 @@ extension CollectionCopy {
     var known = target.knownTenants(of: name).map { Set($0.states.keys) } ?? []
     var hasOwnObjects = !added.isEmpty && !known.isSubset(of: tenants.keys)
     if added.isEmpty { known = [] }
-    try forEachPlace { place throws(CopyStop) in
-      let isOnTarget = place.tenant.map { known.contains($0) } ?? !added.isEmpty
-      var reader = reader(place)
+    try forEachPartition { partition throws(CopyStop) in
+      let isOnTarget = partition.tenant.map { known.contains($0) } ?? !added.isEmpty
+      var reader = reader(partition)
       var shared = 0
       while let page = try isOnTarget ? reader.next() : reader.nextOfSources() {
         shared += page.count { $0.target != nil }
@@ -47,11 +47,11 @@ extension CollectionCopy {
           }
         }
       }
-      if isOnTarget, try OwnCount.ask(target.server, place) != shared { hasOwnObjects = true }
+      if isOnTarget, try OwnCount.fetch(target.server, partition) != shared { hasOwnObjects = true }
     }
     guard hasOwnObjects else { return lacking }
     throw CopyStop(
-      words: "the one of its name there has no vectors called "
+      message: "the one of its name there has no vectors called "
         + "\(added.sorted().joined(separator: ", ")); add them there first",
       isPartial: true)
   }
@@ -73,11 +73,11 @@ extension CollectionCopy {
   /// Adds the missing properties and tenants; a server would guess the settings of a property.
   ///
   /// `current` is the target's schema after `create()`. Only a collection in it is written to:
-  /// "already exists" is also the answer for an alias that the key may not list.
+  /// "already exists" is also the response for an alias that the key may not list.
   func complete(in current: [String: CollectionSettings]) throws(CopyStop) {
     guard let created = current[name] else {
       throw CopyStop(
-        words: "on the target, an alias or a similar collection has this name", isPartial: true)
+        message: "on the target, an alias or a similar collection has this name", isPartial: true)
     }
     for property in settings.properties(missingIn: created) {
       try change(
@@ -89,7 +89,7 @@ extension CollectionCopy {
 
   private func currentSettings() throws(CopyStop) -> CollectionSettings {
     guard let current = try target.currentCollections()[name] else {
-      throw CopyStop(words: "\(target.server.base) has lost \(name) while it was copied")
+      throw CopyStop(message: "\(target.server.base) has lost \(name) while it was copied")
     }
     return current
   }
@@ -97,9 +97,9 @@ extension CollectionCopy {
   private func change(
     _ method: HTTPRequest.Method, _ path: String, _ body: String, failure: String
   ) throws(CopyStop) {
-    let reply = try target.server.sendUntilAnswered(method, path, body)
+    let response = try target.server.sendWithRetries(method, path, body)
     // An earlier try may have arrived although its response was lost.
-    guard reply.status != 200, !reply.message.contains("already exists") else { return }
-    throw CopyStop(words: failure + reply.message, isPartial: true)
+    guard response.status != 200, !response.message.contains("already exists") else { return }
+    throw CopyStop(message: failure + response.message, isPartial: true)
   }
 }

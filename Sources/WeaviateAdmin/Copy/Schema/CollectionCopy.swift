@@ -40,7 +40,7 @@ final class CollectionCopy {
       try step(self)
     } catch {
       guard error.isPartial else { throw error }
-      report.refusal = error.words
+      report.refusal = error.message
     }
   }
 
@@ -69,15 +69,15 @@ final class CollectionCopy {
     report.tally.fail("tenant \(tenant)", reason)
   }
 
-  /// The sources that have a place.
-  func sources(of place: CopyPlace) -> [CopySide] {
-    guard let tenant = place.tenant else { return sources }
+  /// The sources that have a partition.
+  func sources(of partition: CopyPartition) -> [CopySide] {
+    guard let tenant = partition.tenant else { return sources }
     return sources.filter { $0.knownTenants(of: name)?.states[tenant] != nil }
   }
 
   /// The collections with tenants that this one refers to.
   func referredTenantCollections(on side: CopySide) -> Set<String> {
-    Set(settings.place.references.values.joined()).filter { referred in
+    Set(settings.partition.references.values.joined()).filter { referred in
       (side === target ? sources + [target] : [side])
         .contains { $0.collections[referred]?.schema.hasTenants == true }
     }
@@ -85,13 +85,13 @@ final class CollectionCopy {
 
   // MARK: Places
 
-  func reader(_ place: CopyPlace) -> PlaceReader {
-    PlaceReader(place, from: sources(of: place).map(\.server), to: target.server)
+  func reader(_ partition: CopyPartition) -> PartitionReader {
+    PartitionReader(partition, from: sources(of: partition).map(\.server), to: target.server)
   }
 
-  func resolver(_ place: CopyPlace) -> ReferenceResolver {
+  func resolver(_ partition: CopyPartition) -> ReferenceResolver {
     ReferenceResolver(
-      place: place, sources: sources(of: place).map(\.server), target: target.server,
+      partition: partition, sources: sources(of: partition).map(\.server), target: target.server,
       tenantCollections: referredTenantCollections(on: target))
   }
 
@@ -99,11 +99,11 @@ final class CollectionCopy {
   ///
   /// With `followsReferences` the tenant is active in the referred collections too. A tenant that
   /// fails keeps no other from being visited, and is left out from then on.
-  func forEachPlace(
-    followsReferences: Bool = false, _ visit: (CopyPlace) throws(CopyStop) -> Void
+  func forEachPartition(
+    followsReferences: Bool = false, _ visit: (CopyPartition) throws(CopyStop) -> Void
   ) throws(CopyStop) {
-    var place = settings.place
-    guard settings.schema.hasTenants else { return try visit(place) }
+    var partition = settings.partition
+    guard settings.schema.hasTenants else { return try visit(partition) }
     var lists: [TenantStates] = []
     for side in sources + [target] {
       if let own = side.knownTenants(of: name) { lists.append(own) }
@@ -119,12 +119,12 @@ final class CollectionCopy {
       defer { report.gaps += lists.compactMap { $0.restore(group) } }
       for list in lists { try list.activate(group) }
       for tenant in group {
-        place.tenant = tenant
+        partition.tenant = tenant
         do {
-          try visit(place)
+          try visit(partition)
         } catch {
           guard error.isPartial else { throw error }
-          drop(tenant, error.words)
+          drop(tenant, error.message)
         }
       }
     }

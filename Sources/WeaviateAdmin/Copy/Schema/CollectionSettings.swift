@@ -15,7 +15,7 @@ struct CollectionSettings {
     members = value.members
   }
 
-  /// The collections of an answer of `/v1/schema` by name; nil where it is none.
+  /// The collections of a response of `/v1/schema` by name; nil where it is none.
   static func all(_ body: [UInt8]) -> [String: CollectionSettings]? {
     JSONValue(body)?["classes"].map { list in
       Dictionary(list.elements.compactMap(CollectionSettings.init).map { ($0.name, $0) }) { $1 }
@@ -38,16 +38,16 @@ struct CollectionSettings {
     return expiry?["enabled"]?.bool == true && expiry?["deleteOn"]?.string?.hasPrefix("_") == true
   }
 
-  /// Where its objects are, apart from a tenant.
-  var place: CopyPlace {
-    var place = CopyPlace(collection: name)
+  /// The partition of its objects, without a tenant.
+  var partition: CopyPartition {
+    var partition = CopyPartition(collection: name)
     for property in properties where !Self.targets(property).isEmpty {
       guard let name = property["name"]?.string, NodeQuery.isPlain(name) else { continue }
-      place.references[name] = Self.targets(property).filter(NodeQuery.isPlain)
+      partition.references[name] = Self.targets(property).filter(NodeQuery.isPlain)
     }
-    place.derivedVectors = Set(vectors.filter(\.value.isDerived).keys)
-    place.droppedVectors = Set(namedVectors.keys).subtracting(vectors.keys)
-    return place
+    partition.derivedVectors = Set(vectors.filter(\.value.isDerived).keys)
+    partition.droppedVectors = Set(namedVectors.keys).subtracting(vectors.keys)
+    return partition
   }
 
   // MARK: Properties

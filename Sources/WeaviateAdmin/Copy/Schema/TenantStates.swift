@@ -23,18 +23,18 @@ struct TenantStates {
     self.server = server
     self.collection = collection
     // With the header `consistency: false` this list would always be empty.
-    let reply = try server.optional("/v1/schema/\(collection)/tenants")
-    if reply.message.contains("leader not found"),
+    let response = try server.optional("/v1/schema/\(collection)/tenants")
+    if response.message.contains("leader not found"),
       let shards = try ClusterMembers.shards(of: collection, on: server)
     {
       isComplete = false
       for name in shards where Self.isPlain(name) { states[name] = .active }
       return
     }
-    guard reply.status == 200, let list = JSONValue(reply.body) else {
+    guard response.status == 200, let list = JSONValue(response.body) else {
       throw CopyStop(
-        words: "the tenants cannot be read from \(server.base): \(reply.message)",
-        isPartial: !CopyServer.isAway(reply))
+        message: "the tenants cannot be read from \(server.base): \(response.message)",
+        isPartial: !CopyServer.isUnavailable(response))
     }
     for tenant in list.elements {
       guard let name = tenant["name"]?.string, Self.isPlain(name) else { continue }
@@ -72,7 +72,7 @@ struct TenantStates {
       return nil
     } catch {
       return "tenants of \(collection) that were inactive may still be active on \(server.base) "
-        + "(\(wanted.keys.sorted().joined(separator: ", "))): \(error.words)"
+        + "(\(wanted.keys.sorted().joined(separator: ", "))): \(error.message)"
     }
   }
 
@@ -86,12 +86,13 @@ struct TenantStates {
       let list = rest.prefix(Self.maxAtOnce).map { name, state in
         #"{"name":"\#(name)","activityStatus":"\#(state.rawValue)"}"#
       }
-      // The same state may be asked for twice; a tenant that is there already is passed over.
-      let reply = try server.sendUntilAnswered(
+      // Setting a state is idempotent, and an existing tenant is skipped.
+      let response = try server.sendWithRetries(
         method, "/v1/schema/\(collection)/tenants", "[\(list.joined(separator: ","))]")
-      guard reply.status == 200 else {
+      guard response.status == 200 else {
         throw CopyStop(
-          words: "\(server.base) does not change the tenants: \(reply.message)", isPartial: true)
+          message: "\(server.base) does not change the tenants: \(response.message)",
+          isPartial: true)
       }
       rest = rest.dropFirst(list.count)
     }

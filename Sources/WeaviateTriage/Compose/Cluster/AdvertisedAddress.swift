@@ -2,7 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 
-/// What a node tells its peers to call it by.
+/// Checks the address that a node advertises to its peers.
 struct AdvertisedAddress: ComposeCheck {
   static let loopback = CheckRule(
     "compose/weaviate/advertise-loopback",

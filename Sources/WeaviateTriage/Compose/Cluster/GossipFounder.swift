@@ -2,7 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 
-/// Who founds the gossip cluster, and whether everybody else reaches the founder.
+/// Checks which node founds the gossip cluster, and whether all others reach it.
 struct GossipFounder: ComposeCheck {
   static let unsetEverywhere = CheckRule(
     "compose/weaviate/join-unset-everywhere",
@@ -30,25 +30,25 @@ struct GossipFounder: ComposeCheck {
     }
   }
 
-  /// Nodes whose gossip group is not the founder's although all their entries lead somewhere.
+  /// Nodes outside the founder's gossip group although all their CLUSTER_JOIN entries are valid.
   private func alone(_ cluster: WeaviateCluster, _ stack: CheckedStack) -> [Finding] {
     let nodes = cluster.nodes
     let byHost = WeaviateCluster.placesByHost(nodes)
     var groups = DisjointSets(count: nodes.count)
-    for (place, node) in nodes.enumerated() {
+    for (index, node) in nodes.enumerated() {
       for entry in node.joinEntries {
         // A name that is not of this file: another check reports it, or it is another host's.
         guard let other = byHost[entry.host] else { return [] }
-        groups.unite(place, other)
+        groups.unite(index, other)
       }
     }
     let founders = groups.representative(of: cluster.founderPlace)
     let apart = nodes.indices.filter { groups.representative(of: $0) != founders }
-    return apart.map { place in
-      guard nodes[place].setting("CLUSTER_JOIN") != nil else {
-        return unset(Self.unset, nodes[place], cluster)
+    return apart.map { index in
+      guard nodes[index].setting("CLUSTER_JOIN") != nil else {
+        return unset(Self.unset, nodes[index], cluster)
       }
-      return selfOnly(nodes[place], cluster)
+      return selfOnly(nodes[index], cluster)
     }
   }
 

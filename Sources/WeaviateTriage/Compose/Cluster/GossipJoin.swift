@@ -34,12 +34,12 @@ struct GossipJoin: ComposeCheck {
     let entries = node.joinEntries
     var works = entries.map { _ in true }
     var found: [Finding] = []
-    for (place, entry) in entries.enumerated() {
+    for (index, entry) in entries.enumerated() {
       guard let problem = problem(entry, node, cluster, stack) else { continue }
-      works[place] = false
+      works[index] = false
       found.append(problem)
     }
-    // One entry that answers is enough, but only the first is looked up and decides for all.
+    // One reachable entry is enough, but only the first is resolved, and its failure fails all.
     let firstUnknown = found.first?.id == Self.hostUnknown.id && works.first == false
     guard works.contains(true), !firstUnknown else { return found }
     return found.map { finding in

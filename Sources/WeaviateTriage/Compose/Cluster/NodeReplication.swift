@@ -68,16 +68,15 @@ struct NodeReplication: ComposeCheck {
       at: [minimum.evidence, maximum.evidence])
   }
 
-  /// The nodes whose credentials are not those of most; of two kinds that are as many, the first is
-  /// right.
+  /// The nodes whose credentials differ from the majority's; in a tie the first node's are right.
   private func auth(_ cluster: WeaviateCluster) -> [Finding] {
     let names = ["CLUSTER_BASIC_AUTH_USERNAME", "CLUSTER_BASIC_AUTH_PASSWORD"]
     func credentials(_ node: WeaviateNode) -> [String?] { names.map { node.setting($0)?.text } }
     func agreeing(_ node: WeaviateNode) -> Int {
       cluster.nodes.count { credentials($0) == credentials(node) }
     }
-    let most = cluster.nodes.map(agreeing).max()
-    guard let right = cluster.nodes.first(where: { agreeing($0) == most }) else { return [] }
+    let maxCount = cluster.nodes.map(agreeing).max()
+    guard let right = cluster.nodes.first(where: { agreeing($0) == maxCount }) else { return [] }
     return cluster.nodes.compactMap { node in
       let unequal = names.filter { node.setting($0)?.text != right.setting($0)?.text }
       guard let name = unequal.first else { return nil }

@@ -1,7 +1,7 @@
 import ComposeChecks
 import Findings
 
-/// RAFT_BOOTSTRAP_EXPECT against the list that it counts in.
+/// Checks RAFT_BOOTSTRAP_EXPECT against RAFT_JOIN.
 struct RaftBootstrapExpect: ComposeCheck {
   static let invalid = CheckRule(
     "compose/weaviate/raft-expect-invalid",
@@ -71,7 +71,7 @@ struct RaftBootstrapExpect: ComposeCheck {
       values: ["expect": ["\(expect)"], "listed": ["\(listed)"]], fixes: fixes.compactMap { $0 })
   }
 
-  /// Nodes on other hosts may make up the number, so this is a question, not a fault.
+  /// Nodes on other hosts may make up the number, so this is only a doubt.
   private func aboveNodes(
     _ node: WeaviateNode, _ cluster: WeaviateCluster, _ expect: Int, _ names: [String]
   ) -> Finding {

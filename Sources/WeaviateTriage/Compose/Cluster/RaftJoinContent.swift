@@ -2,7 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 
-/// What stands in RAFT_JOIN, against the names that the nodes have and against each other.
+/// Checks the RAFT_JOIN lists against the node names and against each other.
 struct RaftJoinContent: ComposeCheck {
   static let names = CheckRule(
     "compose/weaviate/raft-join-names",
@@ -61,8 +61,8 @@ struct RaftJoinContent: ComposeCheck {
       at: [setting.evidence], values: ["name": Array(twice.keys)], fixes: fix(node, cluster))
   }
 
-  /// Wrong names when a listed name is nobody's and somebody's name is not listed; a list that
-  /// also names nodes of other hosts is right.
+  /// The names are wrong if one is unknown and a node is also missing. A list that only adds nodes
+  /// of other hosts is right.
   private func names(_ cluster: WeaviateCluster, _ nodes: [WeaviateNode]) -> [Finding] {
     let hostnames = Set(cluster.nodes.compactMap(\.hostname))
     guard cluster.nodes.allSatisfy({ $0.hostname != nil }),
@@ -72,12 +72,12 @@ struct RaftJoinContent: ComposeCheck {
       guard let setting = node.setting("RAFT_JOIN"), let listed = node.raftJoinNames else {
         return nil
       }
-      let strangers = listed.filter { !hostnames.contains($0) }
+      let excluded = listed.filter { !hostnames.contains($0) }
       let missing = hostnames.subtracting(listed).sorted()
-      guard !strangers.isEmpty, !missing.isEmpty else { return nil }
+      guard !excluded.isEmpty, !missing.isEmpty else { return nil }
       return Self.names.finding(
         .error, node.service,
-        "RAFT_JOIN names \(strangers.joined(separator: ", ")), which no node is called",
+        "RAFT_JOIN names \(excluded.joined(separator: ", ")), which no node is called",
         proves: "The entries are node names (CLUSTER_HOSTNAME), not services or hosts; the nodes "
           + "are called \(hostnames.sorted().joined(separator: ", ")), so no leader is elected.",
         at: [setting.evidence, node.hostnameEvidence],
@@ -98,7 +98,7 @@ struct RaftJoinContent: ComposeCheck {
     let hostnames = Set(cluster.nodes.compactMap(\.hostname))
     guard listedSet.isSubset(of: hostnames) else { return [] }
     let missing = nodes.filter { $0.hostname.map { !listedSet.contains($0) } ?? false }
-    return missing.enumerated().map { place, node in
+    return missing.enumerated().map { index, node in
       let voters = min(node.expect ?? 1, listed.count)
       let isDesign = voters >= 3 && voters % 2 == 1
       return Self.incomplete.finding(
@@ -108,8 +108,8 @@ struct RaftJoinContent: ComposeCheck {
           + "\(voters) voter\(voters == 1 ? "" : "s") tolerate \((max(1, voters) - 1) / 2) failures.",
         at: [node.setting("RAFT_JOIN")?.evidence, node.hostnameEvidence],
         values: ["missing": [node.hostname ?? ""], "wanted": [cluster.wanted.raftJoin]],
-        // All lists have to change, which the first finding says for all.
-        fixes: isDesign || place > 0
+        // All lists have to change; the first finding carries all the changes.
+        fixes: isDesign || index > 0
           ? [] : cluster.nodes.flatMap { fix($0, cluster, withExpect: true) })
     }
   }
@@ -118,7 +118,7 @@ struct RaftJoinContent: ComposeCheck {
     _ node: WeaviateNode, _ cluster: WeaviateCluster, isFirst: Bool
   ) -> Finding {
     let setting = node.setting("RAFT_JOIN")
-    // Releases that also ask gossip peers may still form one cluster.
+    // Releases that also try gossip peers may still form one cluster.
     return Self.differs.finding(
       node.has(.gossipFallback) == false ? .error : .warning, node.service,
       "RAFT_JOIN is \(setting?.text ?? "unset") here and another list elsewhere",

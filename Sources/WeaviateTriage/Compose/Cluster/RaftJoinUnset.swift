@@ -1,7 +1,7 @@
 import ComposeChecks
 import Findings
 
-/// Nodes of a cluster that do not say who the RAFT members are.
+/// Detects cluster nodes without RAFT_JOIN.
 struct RaftJoinUnset: ComposeCheck {
   static let unset = CheckRule(
     "compose/weaviate/raft-join-unset",

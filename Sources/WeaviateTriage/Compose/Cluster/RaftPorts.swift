@@ -22,7 +22,7 @@ struct RaftPorts: ComposeCheck {
 
   private func deviating(_ node: WeaviateNode, _ nodes: [WeaviateNode]) -> Finding? {
     var fixes: [SettingChange] = []
-    var places: [Evidence?] = []
+    var evidence: [Evidence?] = []
     var values: [String: [String]] = [:]
     for (variable, fallback) in Self.ports {
       let used = nodes.map { $0.port(variable, default: fallback) ?? fallback }
@@ -30,7 +30,7 @@ struct RaftPorts: ComposeCheck {
       let wanted = Self.mostCommon(used) ?? fallback
       guard node.port(variable, default: fallback) != wanted else { continue }
       values[variable] = used.map { "\($0)" }
-      places.append(node.setting(variable)?.evidence)
+      evidence.append(node.setting(variable)?.evidence)
       let change = node.change(variable, to: wanted == fallback ? nil : "\(wanted)")
       if let change { fixes.append(change) }
     }
@@ -40,13 +40,13 @@ struct RaftPorts: ComposeCheck {
       "\(values.keys.sorted().joined(separator: " and ")) differ between nodes",
       proves: "A node dials its peers on its own values of these ports, so they must be equal on "
         + "all nodes; ports inside RAFT_JOIN do not change that.",
-      at: places, values: values, fixes: fixes)
+      at: evidence, values: values, fixes: fixes)
   }
 
   /// The port that most nodes use, the first node's among equals.
   private static func mostCommon(_ ports: [Int]) -> Int? {
     let counts = Dictionary(ports.map { ($0, 1) }, uniquingKeysWith: +)
-    let most = counts.values.max()
-    return ports.first { counts[$0] == most }
+    let maxCount = counts.values.max()
+    return ports.first { counts[$0] == maxCount }
   }
 }

@@ -2,7 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 
-/// Who may use a node, and where it listens.
+/// Checks a node's authentication, authorization and listening address.
 struct NodeAccess: ComposeCheck {
   static let host = CheckRule(
     "compose/weaviate/command-without-host",
@@ -134,11 +134,11 @@ struct NodeAccess: ComposeCheck {
 }
 
 extension WeaviateNode {
-  /// Whether users can say who they are.
+  /// Whether an authentication method is enabled.
   var hasLogin: Bool {
     ["APIKEY", "OIDC", "DB_USERS"].contains { isOn("AUTHENTICATION_\($0)_ENABLED") }
   }
 
-  /// Whether anybody may come in: switched on, or left as the only way.
+  /// Whether anonymous access is on, explicitly or because no other method is.
   var isOpen: Bool { isOn("AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED") || !hasLogin }
 }

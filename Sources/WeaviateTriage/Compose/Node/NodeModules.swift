@@ -145,7 +145,7 @@ struct NodeModules: ComposeCheck {
       ].compactMap { $0 })
   }
 
-  /// Whether a module needs a service and nothing says any more where that is.
+  /// Whether a module needs a service whose address is no longer set.
   private func wasTakenOut(_ name: String, _ node: WeaviateNode) -> Bool {
     guard let module = WeaviateModule.all.first(where: { $0.name == name }), module.isService
     else { return false }

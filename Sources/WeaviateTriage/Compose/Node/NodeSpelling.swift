@@ -46,7 +46,8 @@ extension WeaviateNode {
 }
 
 extension EnvironmentVariable {
-  /// The change that gives a service this value; nil if it would move a secret into the compose file.
+  /// The change that gives a service this value; nil if it would move a secret into the compose
+  /// file.
   func copy(to service: ComposeService, as name: String) -> SettingChange? {
     if origin.kind == .compose, variables.count == 1, let source = variables.first?.name,
       written == "${\(source)}" || written == "$\(source)"

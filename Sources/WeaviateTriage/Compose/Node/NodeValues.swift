@@ -2,7 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 
-/// Values that the server cannot read, or reads other than they look.
+/// Detects values that the server cannot parse, or interprets unexpectedly.
 struct NodeValues: ComposeCheck {
   static let invalid = CheckRule(
     "compose/weaviate/env-value-invalid",
@@ -30,7 +30,7 @@ struct NodeValues: ComposeCheck {
     "RAFT_SNAPSHOT_THRESHOLD", "RAFT_TRAILING_LOGS", "RAFT_CONSISTENCY_WAIT_TIMEOUT", "GRPC_PORT",
     "REPLICATION_MINIMUM_FACTOR",
   ]
-  /// Zero and numbers below it have a meaning, or none that ends the server.
+  /// Zero and negative numbers are either valid or harmless.
   private static let anyNumbers = ["QUERY_DEFAULTS_LIMIT", "QUERY_MAXIMUM_RESULTS"]
   private static let percentages = [
     "DISK_USE_WARNING_PERCENTAGE", "DISK_USE_READONLY_PERCENTAGE", "MEMORY_WARNING_PERCENTAGE",
@@ -41,7 +41,7 @@ struct NodeValues: ComposeCheck {
     var bad: [(variable: EnvironmentVariable, what: String, fix: String?)] = []
     for name in Self.ports {
       guard let variable = node.service[environment: name] else { continue }
-      // Set but empty is no default here, unlike everywhere else.
+      // Unlike elsewhere, an empty value does not select the default.
       if Int(variable.value).map({ (1...65_535).contains($0) }) != true {
         bad.append((variable, "no port", nil))
       } else if let port = Int(variable.value), port < 1024, node.has(.validatedAddresses) == true {
@@ -99,7 +99,7 @@ struct NodeValues: ComposeCheck {
       else { return nil }
       return boolean(setting, node, "on, enabled, 1 or true")
     }
-    // Auto-schema is the one switch that is on unless it is told "false".
+    // Auto-schema is the only switch that is on unless it is set to "false".
     if let setting = node.setting("AUTOSCHEMA_ENABLED"),
       ["no", "off", "0", "n", "disabled"].contains(setting.text.lowercased())
     {

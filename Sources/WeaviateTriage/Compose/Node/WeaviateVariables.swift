@@ -105,7 +105,8 @@ enum WeaviateVariables {
     TX_SLOW_LOG_CHANGE_THRESHOLD_SECONDS USE_GOOGLE_AUTH USE_GSE VOYAGEAI_APIKEY
     """
 
-  /// The variables that the last patch of 1.27 lacks, by the first minor version whose last patch has them.
+  /// The variables that the last patch of 1.27 lacks, by the first minor version whose last patch
+  /// has them.
   private static let laterNames: [Int: String] = [
     28: """
     ASYNC_INDEXING_STALE_TIMEOUT ASYNC_REPLICATION_ALIVE_NODES_CHECKING_FREQUENCY

@@ -3,7 +3,7 @@ import Weaviate
 import Testing
 
 /// What counts say when each node told what it holds itself, and when it could not.
-@Suite struct HoldingsTests {
+@Suite struct ObjectTotalsTests {
   private static func cluster(_ version: String, plain: [Int], own: [Int] = []) -> FakeCluster {
     var cluster = FakeCluster { nodes in
       for place in nodes.indices {

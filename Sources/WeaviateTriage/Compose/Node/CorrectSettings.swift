@@ -1,10 +1,10 @@
 import ComposeChecks
 import Findings
 
-/// What is set as it should be: findings that rule causes out, all neutral.
+/// Reports correct settings as neutral findings, which rule out causes.
 ///
 /// A diagnosis must not advise what is already set; these say so with the file and line.
-struct SettingsInPlace: ComposeCheck {
+struct CorrectSettings: ComposeCheck {
   static let raftJoin = CheckRule(
     "compose/weaviate/raft-join-complete",
     "RAFT_JOIN is the same on all nodes and names all of them.")
@@ -66,8 +66,8 @@ struct SettingsInPlace: ComposeCheck {
     let joining = cluster.nodes.filter { !$0.joinEntries.isEmpty }
     let areRight = joining.allSatisfy { node in
       node.joinEntries.allSatisfy { entry in
-        guard let place = byHost[entry.host] else { return false }
-        return (entry.port ?? node.gossipPort) == cluster.nodes[place].gossipPort
+        guard let index = byHost[entry.host] else { return false }
+        return (entry.port ?? node.gossipPort) == cluster.nodes[index].gossipPort
       }
     }
     guard let first = joining.first, areRight else { return [] }

@@ -1,5 +1,5 @@
 /// Where objects are copied: a collection, or one of its tenants.
-struct CopyPlace: Equatable, Sendable {
+struct CopyPartition: Equatable, Sendable {
   /// A plain name; see `NodeQuery.isPlain`.
   var collection: String
   /// Letters, digits, `-` and `_` only.
@@ -11,11 +11,11 @@ struct CopyPlace: Equatable, Sendable {
   /// The named vectors whose index was dropped; no server accepts them.
   var droppedVectors: Set<String> = []
 
-  /// What follows a query to name the tenant.
+  /// The query parameter for the tenant; empty without one.
   var tenantQuery: String { tenant.map { "&tenant=\($0)" } ?? "" }
 
-  /// As a person reads it.
-  var words: String { tenant.map { "\(collection), tenant \($0)" } ?? collection }
+  /// The name for messages.
+  var displayName: String { tenant.map { "\(collection), tenant \($0)" } ?? collection }
 
   /// The path of one page of objects in id order, with vectors.
   func pagePath(after: String, limit: Int) -> String {

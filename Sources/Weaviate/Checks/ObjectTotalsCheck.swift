@@ -1,19 +1,19 @@
 import Findings
 
-/// What all counts say together: that every collection is whole, or that nothing is left.
+/// Checks all counts together: whether all replicas agree, or no object is left.
 ///
-/// The first ends what logs said about damaged files and missed writes. The second is no fault by
-/// itself, since a new cluster is empty too; together with a replaced container it is a loss.
-enum HoldingsCheck {
+/// Agreement ends logged errors about damaged files and missed writes. An empty cluster may be new,
+/// so it means a loss only together with a replaced container.
+enum ObjectTotalsCheck {
   static func findings(
     _ cluster: ClusterView, _ collections: [Placement.Collection]
   ) -> [Finding] {
     emptyFiles(cluster) + ofCounts(cluster, collections)
   }
 
-  /// By the files of all shards.
+  /// Reports that no shard has objects on disk.
   ///
-  /// They lag by minutes, so this is a loss only where more speaks for it.
+  /// These numbers lag by minutes, so a loss needs further evidence.
   private static func emptyFiles(_ cluster: ClusterView) -> [Finding] {
     let shards = cluster.views.map { view in
       (view, (view.nodes ?? []).flatMap { $0.shards ?? [] })
