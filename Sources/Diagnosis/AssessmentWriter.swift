@@ -42,8 +42,14 @@ struct AssessmentWriter {
     let isOpen = result.verdict == .unknown || result.verdict == .faulty && accepted.isEmpty
     result.nextCheck =
       diagnoses.lazy.compactMap { diagnosis in
-        NextCheckChoice(library: library, text: text(of: diagnosis))
-          .best(diagnosis.causes, accepted: diagnosis.causes.filter { $0.confidence > .possible })
+        var causes = diagnosis.causes
+        for index in causes.indices {
+          // A check runs in the service at fault, unless that one is down.
+          causes[index].service = diagnosis.service(of: causes[index], changes: [])
+            .flatMap { base.health.services[$0]?.isDown == true ? nil : $0 }
+        }
+        return NextCheckChoice(library: library, text: text(of: diagnosis))
+          .best(causes, accepted: causes.filter { $0.confidence > .possible })
       }.first ?? (isOpen ? WantedEvidence(base: base).check : nil)
     return result
   }

@@ -44,7 +44,8 @@ struct ClusterSource {
     var weaviate = WeaviateAnalyzer()
     let files = reader.responseFiles(&inputs, &problems)
     problems += weaviate.read(responses: files) { _, _ in nil }.problems
-    responses = weaviate.responses
+    let oneOff = Set(engine.inspections.values.filter(\.isOneOff).map(\.service))
+    responses = weaviate.responses.filter { !oneOff.contains($0.service) }
     expected =
       ClusterLayout(
         members: ClusterChoice(project).members, inspections: engine.inspections.values,

@@ -15,8 +15,8 @@ enum ReadCheck {
         ClusterFindings.finding(
           isLost ? "objects-lost" : "replica-unreadable", .error,
           isLost
-            ? "Objects are counted, but no node can read one"
-            : "The node counts objects, but cannot read one",
+            ? "No node returns an object of \(collection)"
+            : "The node counts objects of \(collection), but returns none",
           proves: "The index of ids lists objects that the object store does not have.",
           about: .service(view.service),
           samples: [

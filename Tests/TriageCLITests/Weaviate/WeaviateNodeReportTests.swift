@@ -59,6 +59,21 @@ import Testing
     #expect(rows.count { $0.contains("Leader") } == leaders)
   }
 
+  @Test(.enabled(if: Repository.shared != nil, "needs ../shared"))
+  func theCheckLooksAtTheFullNodeNotAtThePeerThatReportsIt() throws {
+    let folder = try #require(Repository.shared).appending(path: "faults/weaviate")
+    let json = AnalyzeCommand.run(arguments: [folder.path() + "/disk-full-on-node2", "--json"])
+    #expect(json.output.contains("exec -T weaviate-node2 df -h"))
+    #expect(!json.output.contains("exec -T weaviate-node1 df -h"))
+  }
+
+  @Test(.enabled(if: Repository.shared != nil, "needs ../shared"))
+  func savedResponsesOfOneOffContainersAreNoNodes() throws {
+    let folder = try #require(Repository.shared).appending(path: "faults/weaviate")
+    let table = ClusterCommand.run(arguments: ["--saved", folder.path() + "/temporary-containers"])
+    #expect(table.output.hasPrefix("one cluster of 3 nodes"))
+  }
+
   /// One ready node of 1.39 that counts 30 objects, and returns these rows when one is read.
   private static func countingStack(rows: String = #"{"_additional":{"id":"1"}}"#) -> MadeStack {
     var stack = MadeStack()
