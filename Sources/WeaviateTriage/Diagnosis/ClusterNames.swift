@@ -90,8 +90,9 @@ struct ClusterNames {
     }
   }
 
-  /// The nodes that have a fault, by finding. A step that changes data must never act on a node
-  /// that only reports the fault.
+  /// The findings that show which nodes have a fault.
+  ///
+  /// A step that changes data must never act on a node that only reports the fault.
   private static let concerned = [
     "with-damaged-store": ["weaviate/raft/store-corrupt"],
     "with-damaged-shards": ["weaviate/storage/segment-of-shard"],
@@ -198,8 +199,9 @@ struct ClusterNames {
     ]
   }
 
-  /// The folders and files of damaged shards, grouped by whether another copy exists. It does if
-  /// the collection is replicated and only one node's shard is damaged.
+  /// The folders and files of damaged shards, grouped by whether another copy exists.
+  ///
+  /// One exists if the collection is replicated and the shard is damaged on one node only.
   private var damage: [String: [String]?] {
     let found = findings.all("weaviate/storage/segment-of-shard")
     var holders: [String: Set<Subject?>] = [:]

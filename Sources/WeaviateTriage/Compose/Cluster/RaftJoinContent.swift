@@ -61,8 +61,9 @@ struct RaftJoinContent: ComposeCheck {
       at: [setting.evidence], values: ["name": Array(twice.keys)], fixes: fix(node, cluster))
   }
 
-  /// The names are wrong if one is unknown and a node is also missing. A list that only adds nodes
-  /// of other hosts is right.
+  /// Detects a list that has an unknown name and also lacks a node.
+  ///
+  /// A list that only adds nodes of other hosts is right.
   private func names(_ cluster: WeaviateCluster, _ nodes: [WeaviateNode]) -> [Finding] {
     let hostnames = Set(cluster.nodes.compactMap(\.hostname))
     guard cluster.nodes.allSatisfy({ $0.hostname != nil }),
