@@ -232,7 +232,7 @@ struct TransportTests {
     let request = HTTPRequest(.get, "https://localhost:\(port)/", timeout: 5)
     let trusting = WebTransport(
       environment: environment, authorityFile: folder.appending(path: "cert.pem").path())
-    var trusted = HTTPReply(status: 0)
+    var trusted = HTTPResponse(status: 0)
     for _ in 0..<50 where trusted.status == 0 {
       trusted = trusting.send([request]).first ?? trusted
       usleep(100_000)

@@ -18,7 +18,7 @@ package struct CurlTransport: NodeTransport {
     self.authorityFile = authorityFile
   }
 
-  package func send(_ requests: [HTTPRequest]) -> [HTTPReply] {
+  package func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
     let jobs = requests.map { request in
       ProcessBatch.Job(
         ["curl", "-q", "--config", "-"], input: .bytes(Array(configuration(request).utf8)),
@@ -26,7 +26,7 @@ package struct CurlTransport: NodeTransport {
         timeout: request.timeout + 2, maxOutputBytes: request.maxResponseBytes + Self.trailer,
         group: String(request.host))
     }
-    return ProcessBatch(environment: environment).run(jobs).map(Self.reply)
+    return ProcessBatch(environment: environment).run(jobs).map(Self.response)
   }
 
   // MARK: The request
@@ -35,7 +35,7 @@ package struct CurlTransport: NodeTransport {
   /// one) read no line above 100 KB.
   private static func isLong(_ body: String?) -> Bool { (body?.utf8.count ?? 0) > 40_000 }
 
-  /// Bytes that curl may write behind the answer.
+  /// Bytes that curl may write behind the response.
   private static let trailer = 256
   private static let marker = "\n\u{1}logtriage "
 
@@ -80,7 +80,7 @@ package struct CurlTransport: NodeTransport {
 
   // MARK: The reply
 
-  private static func reply(_ ending: ProcessBatch.Result) -> HTTPReply {
+  private static func response(_ ending: ProcessBatch.Result) -> HTTPResponse {
     let marker = Array(marker.utf8)
     guard let start = lastRange(of: marker, in: ending.output) else {
       let why =
@@ -88,15 +88,15 @@ package struct CurlTransport: NodeTransport {
         ? "the answer is too long"
         : ending.end == .timedOut
           ? "no answer in time" : "no connection: the program `curl` cannot be run"
-      return HTTPReply(status: 0, problem: why)
+      return HTTPResponse(status: 0, problem: why)
     }
     let words = String(decoding: ending.output[(start + marker.count)...], as: UTF8.self)
       .split(whereSeparator: \.isWhitespace)
     let seconds = words.count > 1 ? Double(words[1]) ?? 0 : 0
     guard ending.status == 0, let status = words.first.flatMap({ Int($0) }), status > 0 else {
-      return HTTPReply(status: 0, seconds: seconds, problem: problem(ending.status))
+      return HTTPResponse(status: 0, seconds: seconds, problem: problem(ending.status))
     }
-    return HTTPReply(
+    return HTTPResponse(
       status: status, body: Array(ending.output[..<start]), seconds: seconds)
   }
 

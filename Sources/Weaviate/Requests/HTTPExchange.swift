@@ -1,6 +1,6 @@
 import Platform
 
-/// One request on its way and its answer on the way back, over one socket that never blocks.
+/// One request on its way and its response on the way back, over one socket that never blocks.
 struct HTTPExchange {
   private enum Phase {
     case idle, connecting, sending, reading
@@ -11,7 +11,7 @@ struct HTTPExchange {
   /// When it is given up: the connection earlier than the whole.
   private(set) var deadline = ContinuousClock.now
   /// What came of it; nil while it is under way.
-  private(set) var reply: HTTPReply?
+  private(set) var response: HTTPResponse?
 
   private let timeout: Double
   private var addresses: ArraySlice<SocketAddress>
@@ -73,7 +73,7 @@ struct HTTPExchange {
       case .reading: receive()
       }
     }
-    guard reply == nil, ContinuousClock.now >= deadline else { return }
+    guard response == nil, ContinuousClock.now >= deadline else { return }
     if phase == .connecting, !addresses.isEmpty {
       failure = "no answer in time"
       connectNext()
@@ -103,7 +103,7 @@ struct HTTPExchange {
   }
 
   private mutating func send() {
-    // After an error it reads: the server may have answered and closed before it read everything.
+    // After an error it reads: the server may have responded and closed before it read everything.
     while !output.isEmpty, let count = try? socket?.write(output) {
       guard count > 0 else { return }
       output = output.dropFirst(count)
@@ -116,7 +116,7 @@ struct HTTPExchange {
     let chunk = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 16, alignment: 16)
     defer { chunk.deallocate() }
     // A fast sender must not keep the others waiting: the rest is taken at the next turn.
-    for _ in 0..<16 where reply == nil {
+    for _ in 0..<16 where response == nil {
       let count: Int?
       do {
         count = try socket?.descriptor.readAvailable(into: chunk)
@@ -128,7 +128,7 @@ struct HTTPExchange {
       switch progress {
       case .more: break
       case .whole:
-        reply = HTTPReply(status: reader.status, body: reader.body, seconds: seconds)
+        response = HTTPResponse(status: reader.status, body: reader.body, seconds: seconds)
       case .failed(let why): fail(why)
       }
     }
@@ -137,6 +137,6 @@ struct HTTPExchange {
   private var seconds: Double { (ContinuousClock.now - started) / .seconds(1) }
 
   private mutating func fail(_ why: String) {
-    reply = HTTPReply(status: 0, seconds: seconds, problem: why)
+    response = HTTPResponse(status: 0, seconds: seconds, problem: why)
   }
 }

@@ -19,7 +19,7 @@ package struct HTTPRequest: Equatable, Sendable {
   package var body: String?
   /// The seconds after which the request is given up.
   package var timeout: Double
-  /// Bytes of the answer that are read at most.
+  /// Bytes of the response that are read at most.
   package var maxResponseBytes: Int
 
   package init(
@@ -43,13 +43,13 @@ package struct HTTPRequest: Equatable, Sendable {
 }
 
 /// What came back for a request.
-package struct HTTPReply: Equatable, Sendable {
-  /// The HTTP status; 0 when no whole answer came.
+package struct HTTPResponse: Equatable, Sendable {
+  /// The HTTP status; 0 when no whole response came.
   package var status: Int
   package var body: [UInt8]
   /// From the first byte sent to the last one received.
   package var seconds: Double
-  /// Why there is no whole answer; empty when there is one.
+  /// Why there is no whole response; empty when there is one.
   package var problem: String
 
   package init(status: Int, body: [UInt8] = [], seconds: Double = 0, problem: String = "") {
@@ -59,7 +59,7 @@ package struct HTTPReply: Equatable, Sendable {
     self.problem = problem
   }
 
-  /// Whether the request may have reached the server although no answer came.
+  /// Whether the request may have reached the server although no response came.
   package var mayHaveArrived: Bool { status == 0 && !problem.hasPrefix("no connection") }
 
   /// Whether the request was refused because it carries a key at all.
@@ -83,5 +83,5 @@ package struct HTTPReply: Equatable, Sendable {
 /// Something that carries requests to nodes, all of them side by side.
 package protocol NodeTransport: Sendable {
   /// Sends all requests and returns one reply for each, in their order.
-  func send(_ requests: [HTTPRequest]) -> [HTTPReply]
+  func send(_ requests: [HTTPRequest]) -> [HTTPResponse]
 }

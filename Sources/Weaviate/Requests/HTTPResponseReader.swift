@@ -1,11 +1,11 @@
 import Basics
 
-/// Reads one HTTP/1.1 answer from bytes as they arrive (RFC 9112), in bounded memory.
+/// Reads one HTTP/1.1 response from bytes as they arrive (RFC 9112), in bounded memory.
 ///
 /// The body is delimited by chunks, by Content-Length, or by the end of the connection. Interim
-/// answers (1xx) are passed over. Nothing is followed and nothing is decoded.
+/// responses (1xx) are passed over. Nothing is followed and nothing is decoded.
 struct HTTPResponseReader {
-  /// How far the answer is.
+  /// How far the response is.
   enum Progress: Equatable {
     case more
     case whole

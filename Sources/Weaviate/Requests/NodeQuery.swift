@@ -59,7 +59,7 @@ package struct NodeQuery: Sendable {
     var request: SavedResponse.APIRequest
     var bearer: String?
     var saved: SavedResponse
-    var response = HTTPReply(status: 0)
+    var response = HTTPResponse(status: 0)
 
     init(_ endpoint: NodeEndpoint, _ request: SavedResponse.APIRequest, bearer: String?) {
       self.endpoint = endpoint

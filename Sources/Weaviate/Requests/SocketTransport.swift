@@ -9,36 +9,36 @@ struct SocketTransport: NodeTransport {
   var perHost = 4
   var atOnce = 32
 
-  func send(_ requests: [HTTPRequest]) -> [HTTPReply] {
-    var replies = Array(repeating: HTTPReply(status: 0), count: requests.count)
+  func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
+    var responses = Array(repeating: HTTPResponse(status: 0), count: requests.count)
     let addresses = requests.map { WebAddress($0.url) }
-    let places = Set(
+    let hosts = Set(
       addresses.compactMap { $0 }.map { SocketAddress.Name(host: $0.host, port: $0.port) })
-    let found = SocketAddress.resolve(places, timeout: min(4, requests.map(\.timeout).max() ?? 4))
-    var waiting: [(place: Int, exchange: HTTPExchange)] = []
-    for (place, request) in requests.enumerated() {
-      guard let address = addresses[place], !address.isSecure else {
-        replies[place].problem = "no connection: the address is no HTTP address"
+    let found = SocketAddress.resolve(hosts, timeout: min(4, requests.map(\.timeout).max() ?? 4))
+    var waiting: [(position: Int, exchange: HTTPExchange)] = []
+    for (position, request) in requests.enumerated() {
+      guard let address = addresses[position], !address.isSecure else {
+        responses[position].problem = "no connection: the address is no HTTP address"
         continue
       }
       let key = SocketAddress.Name(host: address.host, port: address.port)
       guard let known = found[key], !known.isEmpty else {
-        replies[place].problem = "no connection: the host name cannot be resolved"
+        responses[position].problem = "no connection: the host name cannot be resolved"
         continue
       }
-      waiting.append((place, HTTPExchange(request, to: address, at: known)))
+      waiting.append((position, HTTPExchange(request, to: address, at: known)))
     }
-    run(waiting, &replies)
-    return replies
+    run(waiting, &responses)
+    return responses
   }
 
   private func run(
-    _ exchanges: [(place: Int, exchange: HTTPExchange)], _ replies: inout [HTTPReply]
+    _ exchanges: [(position: Int, exchange: HTTPExchange)], _ responses: inout [HTTPResponse]
   ) {
     var waiting = exchanges[...]
-    var running: [(place: Int, exchange: HTTPExchange)] = []
+    var running: [(position: Int, exchange: HTTPExchange)] = []
     while !waiting.isEmpty || !running.isEmpty {
-      var held: [(place: Int, exchange: HTTPExchange)] = []
+      var held: [(position: Int, exchange: HTTPExchange)] = []
       for var item in waiting {
         let busy = running.count { $0.exchange.host == item.exchange.host }
         guard running.count < atOnce, busy < perHost else {
@@ -51,15 +51,15 @@ struct SocketTransport: NodeTransport {
       waiting = held[...]
       wait(&running)
       for index in running.indices.reversed() {
-        guard let reply = running[index].exchange.reply else { continue }
-        replies[running[index].place] = reply
+        guard let response = running[index].exchange.response else { continue }
+        responses[running[index].position] = response
         running.remove(at: index)
       }
     }
   }
 
-  private func wait(_ running: inout [(place: Int, exchange: HTTPExchange)]) {
-    guard running.allSatisfy({ $0.exchange.reply == nil }),
+  private func wait(_ running: inout [(position: Int, exchange: HTTPExchange)]) {
+    guard running.allSatisfy({ $0.exchange.response == nil }),
       let next = running.map(\.exchange.deadline).min()
     else { return }
     let ready = Poller.wait(

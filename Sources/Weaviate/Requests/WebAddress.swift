@@ -21,18 +21,18 @@ struct WebAddress: Equatable {
     default: return nil
     }
     let rest = text[mark.upperBound...]
-    let place = rest.prefix { $0 != "/" && $0 != "?" && $0 != "#" }
-    guard !place.contains("@"), !place.isEmpty else { return nil }
-    authority = String(place)
+    let authority = rest.prefix { $0 != "/" && $0 != "?" && $0 != "#" }
+    guard !authority.contains("@"), !authority.isEmpty else { return nil }
+    self.authority = String(authority)
     var portText: Substring?
-    if place.hasPrefix("[") {
-      guard let close = place.firstIndex(of: "]") else { return nil }
-      host = String(place[place.index(after: place.startIndex)..<close])
-      let tail = place[place.index(after: close)...]
+    if authority.hasPrefix("[") {
+      guard let close = authority.firstIndex(of: "]") else { return nil }
+      host = String(authority[authority.index(after: authority.startIndex)..<close])
+      let tail = authority[authority.index(after: close)...]
       guard tail.isEmpty || tail.hasPrefix(":") else { return nil }
       portText = tail.isEmpty ? nil : tail.dropFirst()
     } else {
-      let parts = place.split(separator: ":", omittingEmptySubsequences: false)
+      let parts = authority.split(separator: ":", omittingEmptySubsequences: false)
       guard parts.count <= 2 else { return nil }
       host = String(parts[0])
       portText = parts.count == 2 ? parts[1] : nil
@@ -44,7 +44,7 @@ struct WebAddress: Equatable {
     } else {
       port = isSecure ? 443 : 80
     }
-    let path = rest[place.endIndex...].prefix { $0 != "#" }
+    let path = rest[authority.endIndex...].prefix { $0 != "#" }
     target = path.hasPrefix("/") ? String(path) : "/" + path
   }
 }

@@ -15,17 +15,17 @@ package struct WebTransport: NodeTransport {
     secure = CurlTransport(environment: environment, authorityFile: authorityFile)
   }
 
-  package func send(_ requests: [HTTPRequest]) -> [HTTPReply] {
+  package func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
     let isSecure = requests.map { WebAddress($0.url)?.isSecure == true }
     guard isSecure.contains(true) else { return plain.send(requests) }
     guard isSecure.contains(false) else { return secure.send(requests) }
-    var replies = Array(repeating: HTTPReply(status: 0), count: requests.count)
+    var responses = Array(repeating: HTTPResponse(status: 0), count: requests.count)
     for (wanted, transport) in [(false, plain), (true, secure)] as [(Bool, any NodeTransport)] {
-      let places = requests.indices.filter { isSecure[$0] == wanted }
-      for (place, reply) in zip(places, transport.send(places.map { requests[$0] })) {
-        replies[place] = reply
+      let indices = requests.indices.filter { isSecure[$0] == wanted }
+      for (index, response) in zip(indices, transport.send(indices.map { requests[$0] })) {
+        responses[index] = response
       }
     }
-    return replies
+    return responses
   }
 }

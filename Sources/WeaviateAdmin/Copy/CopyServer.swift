@@ -38,11 +38,11 @@ struct CopyServer: Sendable {
   }
 
   /// Sends the first request without retries, so that a wrong address fails at once.
-  func firstResponse(_ path: String, headers: [String] = []) throws(CopyStop) -> HTTPReply {
+  func firstResponse(_ path: String, headers: [String] = []) throws(CopyStop) -> HTTPResponse {
     let request = HTTPRequest(
       .get, base + path, headers: headers, bearer: bearer, timeout: timeouts.response,
       maxResponseBytes: Self.maxResponseBytes)
-    let response = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
+    let response = transport.send([request]).first ?? HTTPResponse(status: 0, problem: "no answer")
     try expectAccess([response])
     guard response.status == 200 else {
       throw CopyStop(
@@ -58,9 +58,9 @@ struct CopyServer: Sendable {
 
   /// Sends idempotent requests, and retries while the server is unavailable.
   private func exchange(_ method: HTTPRequest.Method, _ calls: [Call]) throws(CopyStop)
-    -> [HTTPReply]
+    -> [HTTPResponse]
   {
-    var responses = Array(repeating: HTTPReply(status: 0), count: calls.count)
+    var responses = Array(repeating: HTTPResponse(status: 0), count: calls.count)
     var waiting = Array(calls.indices)
     var wait = Wait()
     while !waiting.isEmpty {
@@ -79,18 +79,18 @@ struct CopyServer: Sendable {
     return responses
   }
 
-  func get(_ path: String) throws(CopyStop) -> HTTPReply {
+  func get(_ path: String) throws(CopyStop) -> HTTPResponse {
     try exchange(.get, [(path, nil)])[0]
   }
 
   func sendWithRetries(_ method: HTTPRequest.Method, _ path: String, _ body: String)
-    throws(CopyStop) -> HTTPReply
+    throws(CopyStop) -> HTTPResponse
   {
     try exchange(method, [(path, body)])[0]
   }
 
   /// Reads objects until each response is 200 or 404: a guess could replace a newer version.
-  func lookUp(_ paths: [String]) throws(CopyStop) -> [HTTPReply] {
+  func lookUp(_ paths: [String]) throws(CopyStop) -> [HTTPResponse] {
     var wait = Wait()
     while true {
       let responses = try exchange(.get, paths.map { ($0, nil) })
@@ -102,7 +102,7 @@ struct CopyServer: Sendable {
   }
 
   /// Sends PUT requests, and a few more times those that fail because a replica is away.
-  func put(_ calls: [Call]) throws(CopyStop) -> [HTTPReply] {
+  func put(_ calls: [Call]) throws(CopyStop) -> [HTTPResponse] {
     var responses = try exchange(.put, calls)
     var wait = Wait()
     for _ in 0..<4 {
@@ -121,13 +121,14 @@ struct CopyServer: Sendable {
   /// Requests something that an old version, a leaderless node or a restricted key may refuse.
   ///
   /// Only a server that gives no response of its own is queried again, and only a few times.
-  func optional(_ path: String) throws(CopyStop) -> HTTPReply {
+  func optional(_ path: String) throws(CopyStop) -> HTTPResponse {
     let request = HTTPRequest(
       .get, base + path, bearer: bearer, timeout: timeouts.response,
       maxResponseBytes: Self.maxResponseBytes)
     var wait = Wait()
     while true {
-      let response = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
+      let response =
+        transport.send([request]).first ?? HTTPResponse(status: 0, problem: "no answer")
       guard [0, 502, 503, 504].contains(response.status), wait.waited < 3 else { return response }
       try pause(&wait, response.message)
     }
@@ -135,18 +136,18 @@ struct CopyServer: Sendable {
 
   /// Sends a request once; the caller decides whether it may be retried.
   func send(_ method: HTTPRequest.Method, _ path: String, _ body: String) throws(CopyStop)
-    -> HTTPReply
+    -> HTTPResponse
   {
     let request = HTTPRequest(
       method, base + path, bearer: bearer, body: body, timeout: timeouts.response,
       maxResponseBytes: Self.maxResponseBytes)
-    let response = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no answer")
+    let response = transport.send([request]).first ?? HTTPResponse(status: 0, problem: "no answer")
     try expectAccess([response])
     return response
   }
 
   /// Whether the server is temporarily unavailable, whatever the request was.
-  static func isUnavailable(_ response: HTTPReply) -> Bool {
+  static func isUnavailable(_ response: HTTPResponse) -> Bool {
     switch response.status {
     case 0: response.problem != "the answer is too long"
     case 429, 502, 503, 504: true
@@ -157,7 +158,7 @@ struct CopyServer: Sendable {
   }
 
   /// Fails for refusals that waiting does not end: a usage limit, or a key that is not accepted.
-  private func expectAccess(_ responses: [HTTPReply]) throws(CopyStop) {
+  private func expectAccess(_ responses: [HTTPResponse]) throws(CopyStop) {
     let limited = responses.first { response in
       response.status == 429
         && JSONValue(response.body)?["errorCode"]?.string == "USAGE_LIMIT_EXCEEDED"

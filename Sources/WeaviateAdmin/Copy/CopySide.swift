@@ -28,7 +28,7 @@ final class CopySide {
   }
 
   private static func collections(
-    _ response: HTTPReply, of server: CopyServer
+    _ response: HTTPResponse, of server: CopyServer
   ) throws(CopyStop) -> [String: CollectionSettings] {
     guard let all = CollectionSettings.all(response.body) else {
       throw CopyStop(message: "\(server.base) does not answer as Weaviate does")

@@ -18,7 +18,7 @@ enum OwnCount {
     return #"{"query":"{Aggregate{\#(partition.collection)(\#(tenant)\#(filter)){meta{count}}}}"}"#
   }
 
-  static func read(_ response: HTTPReply, _ partition: CopyPartition) -> Int? {
+  static func read(_ response: HTTPResponse, _ partition: CopyPartition) -> Int? {
     let rows = JSONValue(response.body)?["data"]?["Aggregate"]?[partition.collection]
     return rows?.elements.first?["meta"]?["count"]?.integer
   }

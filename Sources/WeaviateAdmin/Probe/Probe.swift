@@ -56,7 +56,7 @@ package struct Probe: Sendable {
     return report
   }
 
-  private func write() -> HTTPReply? {
+  private func write() -> HTTPResponse? {
     transport.send([record.write(through: through.base, settings)]).first
   }
 
@@ -109,11 +109,11 @@ package struct Probe: Sendable {
     }
   }
 
-  private func look(_ nodes: [String]) -> [HTTPReply] {
+  private func look(_ nodes: [String]) -> [HTTPResponse] {
     transport.send(nodes.map { record.read(from: $0, through: through.base, settings) })
   }
 
-  private func sight(_ response: HTTPReply, after seconds: Double) -> ProbeReport.Visibility {
+  private func sight(_ response: HTTPResponse, after seconds: Double) -> ProbeReport.Visibility {
     switch response.status {
     case 200: .shown(after: seconds)
     case 404: .absent

@@ -9,7 +9,7 @@ package struct ProbeReport: Equatable, Sendable {
     /// The server's error message; empty on success.
     package var message: String
 
-    init(_ response: HTTPReply) {
+    init(_ response: HTTPResponse) {
       status = response.status
       seconds = response.seconds
       message = (200..<300).contains(response.status) ? "" : response.message

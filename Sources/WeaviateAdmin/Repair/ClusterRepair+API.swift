@@ -18,14 +18,15 @@ extension ClusterRepair {
   func send(
     _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get, body: String? = nil,
     headers: [String] = []
-  ) throws -> HTTPReply {
+  ) throws -> HTTPResponse {
     guard !host.isInterrupted else { throw RepairStop.interrupted }
     var request = HTTPRequest(
       method, try base(of: node) + path, headers: headers, body: body, timeout: 60)
-    var refusal: HTTPReply?
+    var refusal: HTTPResponse?
     for key in options.keys(node).map(Optional.some) + [nil] {
       request.bearer = key
-      let response = transport.send([request]).first ?? HTTPReply(status: 0, problem: "no response")
+      let response =
+        transport.send([request]).first ?? HTTPResponse(status: 0, problem: "no response")
       guard [401, 403].contains(response.status), !CopyServer.isUnavailable(response) else {
         return response
       }

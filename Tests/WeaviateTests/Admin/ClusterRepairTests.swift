@@ -32,8 +32,8 @@ private final class FakeHost: RepairHost, NodeTransport {
     return "id\n"
   }
 
-  func send(_ requests: [HTTPRequest]) -> [HTTPReply] {
-    requests.map { _ in HTTPReply(status: 200) }
+  func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
+    requests.map { _ in HTTPResponse(status: 200) }
   }
   func size(of path: String) -> Int? { nil }
   func read(_ path: String) -> String? { nil }

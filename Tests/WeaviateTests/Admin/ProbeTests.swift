@@ -176,11 +176,11 @@ struct ProbeTests {
 
     final class Counter: @unchecked Sendable { var value = 0 }
 
-    func send(_ requests: [HTTPRequest]) -> [HTTPReply] {
+    func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
       counter.value += 1
       if counter.value < last { return inner.send(requests) }
       if counter.value == last, arrives { _ = inner.send(requests) }
-      return requests.map { _ in HTTPReply(status: 0, problem: "no connection: dead") }
+      return requests.map { _ in HTTPResponse(status: 0, problem: "no connection: dead") }
     }
   }
 

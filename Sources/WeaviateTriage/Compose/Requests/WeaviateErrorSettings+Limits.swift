@@ -2,7 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 
-/// Errors of configured limits; the fix doubles a limit, or raises it to what was asked for.
+/// Errors of configured limits; the fix doubles a limit, or raises it to what was queried for.
 extension WeaviateErrorSettings {
   var limitFindings: [Finding] {
     let results = errors("request/query-maximum")

@@ -73,7 +73,7 @@ extension WeaviateErrorSettings {
       off.contains(module.name) && module.variables.allSatisfy { node.setting($0) == nil }
     }
     fixes += needed.map { module in
-      place(of: module, for: node).flatMap { node.change(module.variables[0], to: $0) }
+      location(of: module, for: node).flatMap { node.change(module.variables[0], to: $0) }
     }
     return finding(
       name, node.service,
@@ -83,7 +83,7 @@ extension WeaviateErrorSettings {
   }
 
   /// The URL of the service that runs a module's image, or a folder for backups.
-  private func place(of module: WeaviateModule, for node: WeaviateNode) -> String? {
+  private func location(of module: WeaviateModule, for node: WeaviateNode) -> String? {
     if module.name == "backup-filesystem" {
       return node.service.volumes.first { $0.target.contains("backup") && !$0.isReadOnly }?.target
         ?? node.dataPath + "/backups"
