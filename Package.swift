@@ -50,7 +50,7 @@ let package = Package(
     module("EvidenceFiles", ["LogImport", "LogStream", "Platform"]),
     module("YAML", ["JSON"]),
     module("JSON"),
-    module("Matching", ["LogStream", "Platform"]),
+    module("Matching", ["LogStream"]),
     module("Health", ["Findings"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
@@ -70,7 +70,7 @@ let package = Package(
     module("Rules", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Platform", "YAML"]),
     module(
       "Failures",
-      ["Basics", "Findings", "Health", "Matching", "Platform", "Redaction", "Rules", "YAML"]),
+      ["Basics", "Findings", "Health", "LogStream", "Matching", "Redaction", "Rules", "YAML"]),
     module(
       "Signatures",
       ["Basics", "Failures", "Findings", "LogStream", "Matching", "Redaction", "Rules", "YAML"]),
@@ -82,7 +82,7 @@ let package = Package(
     module("WeaviateAdmin", ["Basics", "JSON", "Platform", "Weaviate"]),
     module("Docker", ["Basics", "Findings", "Health", "JSON"]),
 
-    module("Live", ["Basics", "Docker", "Findings", "Platform"]),
+    module("Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),
 
     module("Diagnosis", ["Basics", "Findings", "Health", "Platform", "YAML"]),
     module("Remedies", ["ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings"]),

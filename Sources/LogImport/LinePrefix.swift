@@ -19,7 +19,7 @@ enum LinePrefix: Sendable, Equatable {
   func end(in line: ByteText) -> Int? {
     switch self {
     case .same(let bytes):
-      bytes.withUnsafeBytes { line.holds($0, at: 0) } ? bytes.count : nil
+      bytes.withUnsafeBytes { line.holds(ByteText($0), at: 0) } ? bytes.count : nil
     case .number: Self.numberEnd(line, from: 0)
     case .file: Self.fileEnd(line)?.text
     case .pod: Self.podNames(line)?.text

@@ -17,3 +17,9 @@ package func findByte(_ byte: UInt8, from start: UnsafeRawPointer, count: Int) -
 package func bytesEqual(_ left: UnsafeRawPointer, _ right: UnsafeRawPointer, count: Int) -> Bool {
   memcmp(left, right, count) == 0
 }
+
+/// Below zero if the left `count` bytes come first in byte order, zero if they are equal (`memcmp`).
+@inlinable @inline(__always)
+package func compareBytes(_ left: UnsafeRawPointer, _ right: UnsafeRawPointer, count: Int) -> Int {
+  Int(memcmp(left, right, count))
+}

@@ -22,10 +22,10 @@ enum Excerpt {
   private static func plain(_ text: ByteText, _ entry: CompiledSignature) -> String {
     let head = line(at: 0, in: text)
     guard head.upperBound < text.count else { return text.string(limit: longest) }
-    let places = entry.signature.match.compactMap { $0.firstMatch(in: text)?.range.lowerBound }
+    let offsets = entry.signature.match.compactMap { $0.firstMatch(in: text)?.range.lowerBound }
     let first = text[head].string(limit: longest)
-    guard let place = places.first, place > head.upperBound else { return first }
-    var shown = line(at: place, in: text)
+    guard let offset = offsets.first, offset > head.upperBound else { return first }
+    var shown = line(at: offset, in: text)
     var lines = [text[shown].string(limit: longest)]
     // An indented line is a frame, and the next line without an indent names the exception.
     while lines[0].first?.isWhitespace == true, shown.upperBound + 1 < text.count {
@@ -53,12 +53,12 @@ enum Excerpt {
     return text.split(whereSeparator: \.isNewline).joined(separator: " ")
   }
 
-  /// The range of the line around a place, without its end.
-  private static func line(at place: Int, in text: ByteText) -> Range<Int> {
+  /// The range of the line around an offset, without its end.
+  private static func line(at offset: Int, in text: ByteText) -> Range<Int> {
     text.withBytes { bytes in
       let newline = UInt8(ascii: "\n")
-      let start = bytes[..<place].lastIndex(of: newline).map { $0 + 1 } ?? 0
-      return start..<(ByteSearch.first(newline, in: bytes, from: place) ?? bytes.count)
+      let start = bytes[..<offset].lastIndex(of: newline).map { $0 + 1 } ?? 0
+      return start..<(text.firstIndex(of: newline, from: offset) ?? bytes.count)
     }
   }
 }

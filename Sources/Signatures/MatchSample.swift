@@ -14,12 +14,18 @@ struct MatchSample: Codable {
   var isUnsure: Bool
 
   init(
-    _ match: SignatureMatch, of entry: CompiledSignature, _ record: Record, source: String,
+    _ captures: [Capture], of entry: CompiledSignature, _ record: Record, source: String,
     isUnsure: Bool
   ) {
     evidence = Excerpt.evidence(record, of: entry, source: source)
-    values = match.captures.map { Value(name: $0.name, value: Tally.value($0.text)) }
+    values = captures.map { Value(name: entry.names[$0.name], value: Tally.value($0.text)) }
     self.isUnsure = isUnsure
+  }
+
+  /// A match that is counted already, of which only the time matters.
+  init(countedAt time: Int64) {
+    evidence = Evidence(source: "", time: Timestamp(nanoseconds: time))
+    (values, isUnsure) = ([], false)
   }
 
   var nanoseconds: Int64? { evidence.time?.nanoseconds }

@@ -31,26 +31,32 @@ package struct MatcherPart: Codable, Sendable {
   package init(_ matcher: SignatureMatcher) {
     let ids = matcher.index.ids
     services = matcher.services.map { service in
-      Service(
-        name: service.name,
-        tallies: Dictionary(uniqueKeysWithValues: service.tallies.map { (ids[$0], $1) }),
-        unsure: Dictionary(uniqueKeysWithValues: service.unsure.map { (ids[$0], $1) }),
+      func byID(_ tally: (SignatureTally) -> Tally) -> [String: Tally] {
+        let all = zip(service.signatures, service.tallies).map { (ids[$0], tally($1)) }
+        return Dictionary(all.filter { $1.count > 0 }) { first, _ in first }
+      }
+      return Service(
+        name: service.name, tallies: byID(\.sure), unsure: byID(\.unsure),
         products: service.products.sorted(), stated: service.stated,
         unexplained: service.unexplained,
         explainedIf: service.explainedIf.map { numbers, records in
           Restricted(ids: numbers.map { ids[$0] }, records: records)
         }.sorted { $0.ids.lexicographicallyPrecedes($1.ids) })
     }
-    rates = Self.runs(matcher.rates, ids)
-    sequences = Self.runs(matcher.sequences, ids)
+    rates = Self.runs(of: matcher, ids, \.rate)
+    sequences = Self.runs(of: matcher, ids, \.sequence)
     latest = matcher.latest
   }
 
   private static func runs<Content>(
-    _ runs: [RunKey: Content], _ ids: [String]
+    of matcher: SignatureMatcher, _ ids: [String], _ content: (SignatureTally.Run) -> Content?
   ) -> [Run<Content>] {
-    runs.map { key, run in
-      Run(id: ids[key.signature], service: key.container, source: key.source, content: run)
+    matcher.services.flatMap { zip($0.signatures, $0.tallies) }.flatMap { number, tally in
+      tally.runs.compactMap { run in
+        content(run).map {
+          Run(id: ids[number], service: run.container, source: run.source, content: $0)
+        }
+      }
     }.sorted { ($0.id, $0.service, $0.source) < ($1.id, $1.service, $1.source) }
   }
 
@@ -72,32 +78,37 @@ package struct MatcherPart: Codable, Sendable {
     let numbers = Dictionary(
       uniqueKeysWithValues: index.ids.enumerated().map { ($1, $0) })
     var matcher = SignatureMatcher(index)
+    func add(_ matches: SignatureTally, of id: String, to service: String) {
+      guard let number = numbers[id] else { return }
+      var tally = ServiceTally(name: service)
+      let index = tally.indexOfTally(number)
+      tally.tallies[index] = matches
+      matcher.merge(tally)
+    }
     for service in services {
       var tally = ServiceTally(name: service.name)
-      for (id, counted) in service.tallies {
-        if let number = numbers[id] { tally.tallies[number] = counted }
-      }
-      for (id, counted) in service.unsure {
-        if let number = numbers[id] { tally.unsure[number] = counted }
-      }
       tally.add(products: service.products, stated: service.stated)
       tally.unexplained = service.unexplained
       for restricted in service.explainedIf {
         tally.explainedIf[restricted.ids.compactMap { numbers[$0] }, default: 0] +=
           restricted.records
       }
-      let place = matcher.place(of: service.name)
-      matcher.services[place].merge(tally)
+      matcher.merge(tally)
+      for (id, counted) in service.tallies {
+        add(SignatureTally(sure: counted), of: id, to: service.name)
+      }
+      for (id, counted) in service.unsure {
+        add(SignatureTally(unsure: counted), of: id, to: service.name)
+      }
     }
     for run in rates {
-      guard let number = numbers[run.id] else { continue }
-      let key = RunKey(signature: number, service: run.service, source: run.source)
-      matcher.rates[key] = run.content
+      let kept = SignatureTally.Run(container: run.service, source: run.source, rate: run.content)
+      add(SignatureTally(runs: [kept]), of: run.id, to: run.service)
     }
     for run in sequences {
-      guard let number = numbers[run.id] else { continue }
-      let key = RunKey(signature: number, service: run.service, source: run.source)
-      matcher.sequences[key] = run.content
+      let kept = SignatureTally.Run(
+        container: run.service, source: run.source, sequence: run.content)
+      add(SignatureTally(runs: [kept]), of: run.id, to: run.service)
     }
     matcher.latest = latest
     return matcher

@@ -10,7 +10,7 @@ import Rules
 struct RateRun: Codable {
   private struct Mark: Codable {
     var sighting: MatchSample
-    /// Whether it was told as one that counts.
+    /// Whether it was returned as one that counts.
     var isShown = false
 
     var time: Int64 { sighting.nanoseconds ?? 0 }
@@ -22,24 +22,38 @@ struct RateRun: Codable {
   private var tail: [Mark] = []
   private var total = 0
 
-  /// Adds a match; those that count by it, each told once.
+  /// Adds a match if it continues a run that counts, as nearly all of a flood do; it needs no sample here.
+  mutating func continueRun(at time: Int64, rate: Rule.Rate) -> Bool {
+    let kept = rate.count - 1
+    guard kept > 0, head.count >= kept, tail.count >= kept, tail[tail.count - 1].isShown,
+      time - tail[tail.count - kept].time <= rate.within
+    else { return false }
+    append(Mark(sighting: MatchSample(countedAt: time), isShown: true), kept: kept)
+    return true
+  }
+
+  private mutating func append(_ mark: Mark, kept: Int) {
+    if tail.count > 64, tail.count > 2 * kept { tail.removeFirst(tail.count - kept) }
+    tail.append(mark)
+    total += 1
+  }
+
+  /// Adds a match, and returns those that count by it, each once.
   mutating func add(_ sighting: MatchSample, rate: Rule.Rate) -> [MatchSample] {
     guard sighting.nanoseconds != nil else { return [] }
     let kept = rate.count - 1
-    if tail.count > 64, tail.count > 2 * kept { tail.removeFirst(tail.count - kept) }
-    tail.append(Mark(sighting: sighting))
-    total += 1
+    append(Mark(sighting: sighting), kept: kept)
     if head.count < kept { head.append(Mark(sighting: sighting)) }
     var shown: [MatchSample] = []
     let start = tail.count - rate.count
     guard start >= 0, tail[tail.count - 1].time - tail[start].time <= rate.within else { return [] }
     // Before one that is shown all of the run are.
-    var place = tail.count - 1
-    while place >= start, !tail[place].isShown {
-      tail[place].isShown = true
-      markHead(total - tail.count + place)
-      shown.append(tail[place].sighting)
-      place -= 1
+    var index = tail.count - 1
+    while index >= start, !tail[index].isShown {
+      tail[index].isShown = true
+      markHead(total - tail.count + index)
+      shown.append(tail[index].sighting)
+      index -= 1
     }
     return shown
   }
@@ -54,18 +68,18 @@ struct RateRun: Codable {
     var shown: [MatchSample] = []
     for end in mine..<max(mine, joined.count) where end >= kept {
       guard joined[end].time - joined[end - kept].time <= rate.within else { continue }
-      for place in (end - kept)...end where !joined[place].isShown {
-        joined[place].isShown = true
-        shown.append(joined[place].sighting)
+      for index in (end - kept)...end where !joined[index].isShown {
+        joined[index].isShown = true
+        shown.append(joined[index].sighting)
       }
     }
-    for place in 0..<mine where joined[place].isShown {
-      tail[place].isShown = true
-      markHead(total - mine + place)
+    for index in 0..<mine where joined[index].isShown {
+      tail[index].isShown = true
+      markHead(total - mine + index)
     }
-    for place in mine..<max(mine, joined.count) where joined[place].isShown {
-      next.head[place - mine].isShown = true
-      let inTail = place - mine - (next.total - next.tail.count)
+    for index in mine..<max(mine, joined.count) where joined[index].isShown {
+      next.head[index - mine].isShown = true
+      let inTail = index - mine - (next.total - next.tail.count)
       if next.tail.indices.contains(inTail) { next.tail[inTail].isShown = true }
     }
     head += next.head.prefix(max(0, kept - head.count))
@@ -79,7 +93,7 @@ struct RateRun: Codable {
   }
 
   mutating func shift(lines: Int) {
-    for place in head.indices { head[place].sighting.shift(lines: lines) }
-    for place in tail.indices { tail[place].sighting.shift(lines: lines) }
+    for index in head.indices { head[index].sighting.shift(lines: lines) }
+    for index in tail.indices { tail[index].sighting.shift(lines: lines) }
   }
 }

@@ -1,4 +1,4 @@
-import LogStream
+package import LogStream
 import Matching
 
 /// The texts of one record in which templates are searched: message and errors of a structured
@@ -6,7 +6,8 @@ import Matching
 ///
 /// Made once per record and without allocation, since every signature that may match asks for it.
 struct SearchedTexts {
-  private let first: ByteText
+  /// The message, or the whole text.
+  let main: ByteText
   private let second: ByteText?
   private let third: ByteText?
   private let fourth: ByteText?
@@ -17,21 +18,21 @@ struct SearchedTexts {
 
   init(_ record: Record) {
     let isStructured = !record.fields.isEmpty
-    first = isStructured ? record.message : record.text
+    main = record.searchedText
     second = isStructured ? record.fields[Self.error] : nil
     third = isStructured ? record.fields[Self.err] : nil
     fourth = isStructured ? record.fields[Self.exception] : nil
   }
 
   init(only text: ByteText) {
-    first = text
+    main = text
     (second, third, fourth) = (nil, nil, nil)
   }
 
   /// The first text for which `body` gives something.
   @inline(__always)
   func first<Result>(_ body: (ByteText) -> Result?) -> Result? {
-    if let result = body(first) { return result }
+    if let result = body(main) { return result }
     if let second, let result = body(second) { return result }
     if let third, let result = body(third) { return result }
     if let fourth, let result = body(fourth) { return result }
@@ -46,7 +47,7 @@ struct SearchedTexts {
   /// Calls `body` with each text.
   @inline(__always)
   func forEach(_ body: (ByteText) -> Void) {
-    body(first)
+    body(main)
     if let second { body(second) }
     if let third { body(third) }
     if let fourth { body(fourth) }
@@ -54,6 +55,11 @@ struct SearchedTexts {
 
   /// All texts, for messages and samples.
   var all: [ByteText] {
-    [first] + [second, third, fourth].compactMap { $0 }
+    [main] + [second, third, fourth].compactMap { $0 }
   }
+}
+
+extension Record {
+  /// The first of its `SearchedTexts`: the message of a structured record, all of any other.
+  package var searchedText: ByteText { fields.isEmpty ? text : message }
 }

@@ -49,6 +49,6 @@ struct SequenceRun: Codable {
   }
 
   mutating func shift(lines: Int) {
-    for place in pending.indices { pending[place].shift(lines: lines) }
+    for index in pending.indices { pending[index].shift(lines: lines) }
   }
 }

@@ -2,21 +2,18 @@ import Findings
 package import LogStream
 import Matching
 package import Rules
+import YAML
 
 extension SignatureIndex {
   /// The signatures that match one record, whatever the service and earlier records are.
   ///
   /// A version that the record itself states counts; others are unknown.
   package func firing(on record: Record) -> [Rule] {
-    let texts = SearchedTexts(record)
-    var found: [TemplateIndex.Use] = []
-    var scanners = Scanners()
-    candidates(record, texts, &scanners, into: &found)
     let stated = record.fields[SignatureMatcher.versionField]?.string
-    let numbers = Set(found.filter { !$0.isSequence }.map(\.signature)).sorted()
+    let numbers = candidates(record).filter { !$0.isSequence }.map(\.signature).sorted()
     return numbers.map { self[$0] }.filter { entry in
       let version = entry.signature.product == SignatureMatcher.weaviate ? stated : nil
-      return entry.signature.versions?.admits(version) ?? true && entry.match(record, texts) != nil
+      return entry.signature.versions?.admits(version) ?? true && entry.captures(of: record) != nil
     }.map(\.signature)
   }
 }
@@ -40,7 +37,7 @@ extension Rule {
         return "where: \(condition.field) is \"\(value.string(limit: 200))\""
       }
     }
-    return CompiledSignature(self).match(record, SearchedTexts(record)) == nil
+    return CompiledSignature(self).captures(of: record) == nil
       ? "a template of unless is found in it" : "its version"
   }
 }
@@ -48,18 +45,19 @@ extension Rule {
 extension SignatureIndex {
   /// The signatures some literal of which stands in a record, whether they match it or not.
   package func near(_ record: Record) -> [Rule] {
-    var found: [TemplateIndex.Use] = []
-    var scanners = Scanners()
-    candidates(record, SearchedTexts(record), &scanners, into: &found)
-    return Set(found.map(\.signature)).sorted().map { self[$0].signature }
+    Set(candidates(record).map(\.signature)).sorted().map { self[$0].signature }
+  }
+
+  private func candidates(_ record: Record) -> [TemplateIndex.Candidate] {
+    var (found, phrases): ([TemplateIndex.Candidate], [LiteralScanner.Hit]) = ([], [])
+    templates.value.search(record, SearchedTexts(record), candidates: &found, phrases: &phrases)
+    return found
   }
 }
 
 extension Rule {
   /// What its placeholders take of a record; empty when it does not match.
   package func captured(from record: Record) -> [(name: String, value: String)] {
-    CompiledSignature(self).match(record, SearchedTexts(record))?.captures.map {
-      ($0.name, $0.text.string)
-    } ?? []
+    CompiledSignature(self).captures(of: record) ?? []
   }
 }

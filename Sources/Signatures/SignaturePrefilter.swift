@@ -4,10 +4,10 @@ import Matching
 package import Rules
 package import YAML
 
-/// Marks the places of a block at which the literal of some signature stands, a known wording or a word
-/// of failure, in small or capital letters.
+/// Finds the lines that hold the literal of some signature, a known wording or a word of failure, in
+/// small or capital letters.
 ///
-/// It has no literals of signatures that a record has to be loud for, since the words find such lines, nor
+/// It has no literals of signatures that a record has to be a warning or worse for, since the words find such lines, nor
 /// of those for lines of `debug` and below only, which would have most of a healthy log read.
 package struct SignaturePrefilter: Prefilter {
   /// Found out when the first block comes: a short log needs none of it.
@@ -17,12 +17,12 @@ package struct SignaturePrefilter: Prefilter {
   private var scanner: LiteralScanner?
 
   package init(
-    _ signatures: @autoclosure @escaping @Sendable () -> [Rule],
+    _ signatures: [Rule],
     phrases: Lazy<KnownPhrases> = Lazy { .none }
   ) {
     self.phrases = phrases
     all = Lazy {
-      let found = signatures().filter(Self.isLookedFor).flatMap { signature in
+      let found = signatures.filter(Self.isLookedFor).flatMap { signature in
         (signature.match + (signature.sequence?.templates ?? []))
           .flatMap { TemplateSpellings.of($0) ?? [] }
       }
@@ -33,19 +33,22 @@ package struct SignaturePrefilter: Prefilter {
   /// The literals of the signatures, each once, sorted by bytes.
   package var literals: [[UInt8]] { all.value }
 
-  package mutating func mark(_ block: ByteText, in places: inout MarkedPlaces) {
-    block.withBytes(KeywordFilter.fold).withUnsafeBytes { bytes in
-      // A literal is looked for by a part of it that is rare in this log.
-      let scanner = self.scanner ?? LiteralScanner(folded, frequency: GramFrequency(of: bytes))
-      self.scanner = scanner
-      scanner.scan(bytes) { places.insert($0.offset) }
-    }
+  package mutating func prepare(for block: ByteText) {
+    let words = Self.levels + KeywordFilter.failure + KeywordFilter.ready + KeywordFilter.start
+    // A literal is looked for by a part of it that is rare in this log.
+    scanner = LiteralScanner(
+      literals + words.map { Array($0.utf8) } + phrases.value.phrases, isFolding: true,
+      sample: block)
   }
 
-  private var folded: [[UInt8]] {
-    (literals + FailureWords.all).map { $0.withUnsafeBytes(KeywordFilter.fold) }
-      + phrases.value.literals
-  }
+  package func mayMatter(_ line: ByteText) -> Bool { scanner?.contains(in: line) ?? true }
+
+  /// A level that is missing here and in `KeywordFilter` hides a failure in a long log.
+  private static let levels = [
+    "warn", "severe", "critical", "[crit", "emerg", "alert",
+    // Levels that are a number, and the field in which Go's programs put an error.
+    "level\":40", "level\":50", "level\":60", "err=", "err\":", "err\\\":",
+  ]
 
   private static func isLookedFor(_ signature: Rule) -> Bool {
     guard signature.sequence == nil, let levels = signature.levels else { return true }

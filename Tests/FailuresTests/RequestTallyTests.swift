@@ -71,7 +71,7 @@ import Testing
     let stored =
       #"{"failed":[{"kind":1,"time":9}],"served":[{"kind":2,"time":5}],"failures":4,"hasGaps":false}"#
     var tally = try JSONDecoder().decode(RequestTally.self, from: Data(stored.utf8))
-    tally.placeUnnumbered(before: 20)
+    tally.numberOldRequests(before: 20)
     let symptom = RequestSymptoms(tally).symptoms.first?.symptom
     #expect(symptom?.count == 4 && symptom?.last.record == 20)
   }

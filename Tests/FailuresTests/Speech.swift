@@ -46,8 +46,8 @@ enum Speech {
   ) {
     Array(line.utf8).withUnsafeBytes { text in
       tally.take(
-        FailureTally.Spoken(
-          text: text, message: text, loudness: loudness, source: "a.log", line: number),
+        FailureTally.Input(
+          text: text, message: text, level: loudness, source: "a.log", line: number),
         known: phrases)
     }
   }

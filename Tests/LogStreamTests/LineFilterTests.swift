@@ -3,11 +3,9 @@ import Testing
 
 /// Marks each `!`.
 struct MarkedByExclamation: Prefilter {
-  func mark(_ block: ByteText, in places: inout MarkedPlaces) {
-    for place in 0..<block.count where block.byte(place) == UInt8(ascii: "!") {
-      places.insert(place)
-    }
-  }
+  func prepare(for block: ByteText) {}
+
+  func mayMatter(_ line: ByteText) -> Bool { line.contains("!") }
 }
 
 @Suite("Lines in which nothing may matter")

@@ -9,8 +9,7 @@ import Testing
 @Suite struct TemplateSearchTests {
   private static func steps(_ template: Template, _ text: String) -> Int {
     withText(text) { text in
-      text.withBytes { bytes in
-        var search = TemplateSearch(template, in: bytes)
+      TemplateSearch.with(template, in: text) { search in
         _ = search.firstMatch()
         return search.steps
       }

@@ -204,8 +204,8 @@ struct StackTimelines {
       for (number, line) in lines.enumerated() where !line.isEmpty {
         Array(line).withUnsafeBytes { text in
           tally.take(
-            FailureTally.Spoken(
-              text: text, message: text, loudness: .unknown, source: output.path, line: number + 1))
+            FailureTally.Input(
+              text: text, message: text, level: .unknown, source: output.path, line: number + 1))
         }
       }
     }

@@ -4,42 +4,47 @@ package import LogStream
 import Signatures
 
 extension LogPart {
+  /// Keeps what a record may tell of why its container is broken.
+  mutating func keepFailure(_ record: Record, path: String, container: String) {
+    let isOneOfMany = failureTallies.count >= Self.manyContainers
+    record.text.withBytes { text in
+      record.message.withBytes { message in
+        let input = FailureTally.Input(
+          text: text, message: message, level: Self.lineLevel(record.level),
+          reasons: Self.reasons(of: record), isHarmless: matcher.isKnownHarmless, source: path,
+          line: record.line, lineOffsets: record.lineOffsets,
+          time: record.time.map(Timestamp.init(nanoseconds:)))
+        failureTallies.update(container, default: FailureTally(isOneOfMany: isOneOfMany)) {
+          $0.take(
+            input, known: phrases,
+            search: KnownPhrases.Search(of: record.searchedText, hits: matcher.phraseHits),
+            signatures: matcher.matchedIDs())
+        }
+      }
+    }
+  }
+
   /// The fields in which structured records give their reason.
   private static let reasonFields: [StaticString] = [
     "error", "err", "exception", "reason", "cause", "errors", "attr", "details",
   ]
 
-  /// Keeps what a record may tell of why its container is broken.
-  mutating func keepFailure(_ record: Record, path: String, container: String) {
+  private static func reasons(of record: Record) -> [String] {
+    guard !record.fields.isEmpty else { return [] }
     let isError = record.level.map { $0 >= .warning } ?? false
-    let reasons =
-      record.fields.isEmpty
-      ? []
-      : Self.reasonFields.compactMap { field -> String? in
-        // Quiet records have many attributes that are no reasons.
-        guard let value = record.fields[field], value.count > 2,
-          isError || !value.hasPrefix("{") || value.contains("\"error\"")
-        else { return nil }
-        return value.string(limit: 600)
-      }
-    let isHarmless = matcher.isKnownHarmless
-    let isOneOfMany = failures.count >= Self.manyContainers
-    record.text.withBytes { text in
-      record.message.withBytes { message in
-        let spoken = FailureTally.Spoken(
-          text: text, message: message, loudness: Self.loudness(record.level),
-          isHarmless: isHarmless, source: path, line: record.line, lineOffsets: record.lineOffsets,
-          time: record.time.map(Timestamp.init(nanoseconds:)))
-        failures[container, default: FailureTally(isOneOfMany: isOneOfMany)]
-          .take(spoken, reasons: reasons, known: phrases, signatures: matcher.matchedIDs)
-      }
+    return reasonFields.compactMap { field in
+      // Records of a low level have many attributes that are no reasons.
+      guard let value = record.fields[field], value.count > 2,
+        isError || !value.hasPrefix("{") || value.contains("\"error\"")
+      else { return nil }
+      return value.string(limit: 600)
     }
   }
 
   /// From so many containers on, each keeps only little.
   private static let manyContainers = 64
 
-  private static func loudness(_ level: Level?) -> LineLevel {
+  private static func lineLevel(_ level: Level?) -> LineLevel {
     switch level {
     case nil: .unknown
     case .fatal?: .fatal
@@ -52,7 +57,7 @@ extension LogPart {
   /// Takes a line that compose itself wrote between those of the containers; false for any other.
   mutating func takeEnd(_ record: Record, path: String) -> Bool {
     guard let (container, end) = Self.end(in: record, path: path) else { return false }
-    failures[container, default: FailureTally()].end(end)
+    failureTallies.update(container, default: FailureTally()) { $0.end(end) }
     return true
   }
 

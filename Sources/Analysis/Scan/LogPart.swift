@@ -27,25 +27,25 @@ package struct LogPart {
     var lines = UnmatchedLines(keepsMessages: false)
   }
 
+  /// What one container's log covers, with a counter for each of `Level.allCases`.
+  private struct Coverage {
+    var log: ServiceLog
+    var levels = SIMD8<Int>()
+  }
+
   let name: LogName
   /// The 0-based offset of its first byte in its (only) file; 0 for a whole log.
   let offset: Int
   package var files: [File]
   var matcher: SignatureMatcher
   let phrases: KnownPhrases
-  /// What the containers' logs cover, the container's name for the service's.
-  package var spans: [ServiceLog] = []
-  private var placeOfSpan: [String: Int] = [:]
-  /// The place of the span of the record that was counted last.
-  var lastSpan = 0
-  /// Loud records that no signature matched, by container.
-  var unmatched: [String: UnmatchedLines] = [:]
+  private var coverage = ByContainer<Coverage>()
+  private var unmatchedLines = ByContainer<UnmatchedLines>()
   var restricted: [Restricted] = []
   /// Records that a selection chose and left out, by container; empty without one.
   var chosen: [String: Int] = [:]
   var leftOut: [String: Int] = [:]
-  /// What may tell why a container is broken, by container.
-  package var failures: [String: FailureTally] = [:]
+  var failureTallies = ByContainer<FailureTally>()
   /// All records, by container; nil unless it was asked for.
   private(set) var mined: [String: MinedLines]?
 
@@ -68,14 +68,36 @@ package struct LogPart {
   /// The container that lines without a name of their own belong to.
   static let unnamed = ""
 
+  /// What the containers' logs cover, the container's name for the service's.
+  package var spans: [ServiceLog] {
+    coverage.values.map { coverage in
+      var log = coverage.log
+      for level in Level.allCases where coverage.levels[level.rank] > 0 {
+        log.levels[level.rawValue, default: 0] += coverage.levels[level.rank]
+      }
+      return log
+    }
+  }
+
+  /// Warnings and errors that no signature matched, by container.
+  var unmatched: [String: UnmatchedLines] {
+    get { unmatchedLines.dictionary }
+    set { unmatchedLines.dictionary = newValue }
+  }
+
+  /// What may tell why a container is broken, by container.
+  package var failures: [String: FailureTally] {
+    get { failureTallies.dictionary }
+    set { failureTallies.dictionary = newValue }
+  }
+
   // MARK: Records
 
   /// Takes a record; whether a signature matches, or it is an error that none matches.
   @discardableResult
   package mutating func take(_ record: Record, path: String, container: String) -> Bool {
     let explanation = matcher.match(record, source: path, service: container)
-    count(record.level, record.time.map(Timestamp.init(nanoseconds:)), path, container)
-    countTrouble(record)
+    count(record, path, container)
     if mined != nil { mine(record, path, container) }
     keepFailure(record, path: path, container: container)
     let isError = record.level.map { $0 >= .warning } ?? false
@@ -83,7 +105,7 @@ package struct LogPart {
     return keep(record, explanation, path, container)
   }
 
-  /// Keeps a loud record that no signature explains, or only some that may speak of some services;
+  /// Keeps a warning or error that no signature explains, or only some that may speak of some services;
   /// false for a warning that none matches.
   private mutating func keep(
     _ record: Record, _ explanation: RecordExplanation, _ path: String, _ container: String
@@ -92,16 +114,18 @@ package struct LogPart {
     let severity = level >= .error ? Severity.error : .warning
     let time = record.time.map(Timestamp.init(nanoseconds:))
     if case .ifAdmitted(let signatures) = explanation,
-      let place = placeOfRestricted(container, signatures)
+      let index = indexOfRestricted(container, signatures)
     {
-      restricted[place].lines.add(
+      restricted[index].lines.add(
         record.message, text: record.text, severity: severity, source: path, line: record.line,
         time: time)
       return true
     }
-    unmatched[container, default: UnmatchedLines(keepsMessages: false)].add(
-      record.message, text: record.text, severity: severity, source: path, line: record.line,
-      time: time)
+    unmatchedLines.update(container, default: UnmatchedLines(keepsMessages: false)) {
+      $0.add(
+        record.message, text: record.text, severity: severity, source: path, line: record.line,
+        time: time)
+    }
     return level >= .error
   }
 
@@ -118,46 +142,43 @@ package struct LogPart {
       signatures: matcher.matched)
   }
 
-  private mutating func placeOfRestricted(_ container: String, _ signatures: [Int]) -> Int? {
-    if let place = restricted.firstIndex(where: {
+  private mutating func indexOfRestricted(_ container: String, _ signatures: [Int]) -> Int? {
+    if let index = restricted.firstIndex(where: {
       $0.container == container && $0.signatures == signatures
     }) {
-      return place
+      return index
     }
     guard restricted.count < Self.maxRestricted else { return nil }
     restricted.append(Restricted(container: container, signatures: signatures))
     return restricted.count - 1
   }
 
-  /// Counts a record of a container.
-  mutating func count(_ level: Level?, _ time: Timestamp?, _ path: String, _ container: String) {
-    withSpan(container, path) { span in
-      span.records += 1
-      if let level { span.levels[level.rawValue, default: 0] += 1 }
-      if let time { span.extend(from: time, to: time) }
+  private mutating func count(_ record: Record, _ path: String, _ container: String) {
+    let trouble = troubleSeverity(of: record)
+    withCoverage(container, path) { coverage in
+      coverage.log.records += 1
+      if let level = record.level { coverage.levels[level.rank] += 1 }
+      guard let time = record.time.map(Timestamp.init(nanoseconds:)) else { return }
+      coverage.log.extend(from: time, to: time)
+      guard let trouble else { return }
+      if coverage.log.troubles == nil { coverage.log.troubles = TroubleHistogram() }
+      coverage.log.troubles?.add(trouble, at: time)
     }
   }
 
   /// Counts lines in which nothing may matter, one record each.
   mutating func count(_ quietLines: Int, _ path: String, container: String) {
-    withSpan(container, path) { $0.records += quietLines }
-    failures[container, default: FailureTally()].pass(quietLines)
+    withCoverage(container, path) { $0.log.records += quietLines }
+    failureTallies.update(container, default: FailureTally()) { $0.pass(quietLines) }
   }
 
-  private mutating func withSpan(
-    _ container: String, _ path: String, _ body: (inout ServiceLog) -> Void
+  private mutating func withCoverage(
+    _ container: String, _ path: String, _ body: (inout Coverage) -> Void
   ) {
-    if !spans.indices.contains(lastSpan) || spans[lastSpan].service != container {
-      lastSpan = placeOfSpan[container] ?? spans.count
-      if lastSpan == spans.count {
-        placeOfSpan[container] = lastSpan
-        spans.append(ServiceLog(service: container))
-      }
+    coverage.update(container, default: Coverage(log: ServiceLog(service: container))) {
+      if $0.log.sources.last != path, !$0.log.sources.contains(path) { $0.log.sources.append(path) }
+      body(&$0)
     }
-    if spans[lastSpan].sources.last != path, !spans[lastSpan].sources.contains(path) {
-      spans[lastSpan].sources.append(path)
-    }
-    body(&spans[lastSpan])
   }
 
   // MARK: Merging
@@ -167,30 +188,28 @@ package struct LogPart {
     var next = next
     let lines = files.first?.statistics.lines ?? 0
     next.matcher.shift(lines: lines)
-    for key in next.unmatched.keys { next.unmatched[key]?.shift(lines: lines) }
     for (key, var mined) in next.mined ?? [:] {
       mined.shift(lines: lines)
       self.mined?[key, default: MinedLines()].merge(mined)
     }
     matcher.merge(next.matcher)
-    unmatched.merge(next.unmatched) { earlier, later in
-      var both = earlier
-      both.merge(later)
-      return both
+    for (key, var later) in next.unmatched {
+      later.shift(lines: lines)
+      unmatchedLines.update(key, default: UnmatchedLines(keepsMessages: false)) { $0.merge(later) }
     }
     for (key, later) in next.failures {
-      failures[key, default: FailureTally()].append(later, lines: lines)
+      failureTallies.update(key, default: FailureTally()) { $0.append(later, lines: lines) }
     }
     for one in next.restricted {
-      guard let place = placeOfRestricted(one.container, one.signatures) else { continue }
+      guard let index = indexOfRestricted(one.container, one.signatures) else { continue }
       var later = one
       later.lines.shift(lines: lines)
-      restricted[place].lines.merge(later.lines)
+      restricted[index].lines.merge(later.lines)
     }
     for span in next.spans { append(span) }
-    for (place, file) in next.files.enumerated() where files.indices.contains(place) {
-      files[place].statistics.append(file.statistics)
-      files[place].failure = files[place].failure ?? file.failure
+    for (index, file) in next.files.enumerated() where files.indices.contains(index) {
+      files[index].statistics.append(file.statistics)
+      files[index].failure = files[index].failure ?? file.failure
     }
   }
 
@@ -201,7 +220,7 @@ package struct LogPart {
 
   private mutating func append(_ span: ServiceLog) {
     guard let path = span.sources.first else { return }
-    withSpan(span.service, path) { $0.append(span) }
+    withCoverage(span.service, path) { $0.log.append(span) }
   }
 }
 

@@ -1,6 +1,6 @@
-import Platform
+import Findings
+import LogStream
 import Redaction
-import Matching
 
 extension CandidateLine {
   /// The line with the words of its record; `reasons` are what the error fields of that say.
@@ -35,17 +35,7 @@ extension CandidateLine {
 
 extension UnsafeRawBufferPointer {
   var firstLine: UnsafeRawBufferPointer {
-    guard let start = baseAddress, let end = findByte(0x0A, from: start, count: count) else {
-      return self
-    }
-    return UnsafeRawBufferPointer(start: start, count: UnsafeRawPointer(end) - start)
-  }
-
-  /// Whether folded bytes stand at a place, in any spelling.
-  @inline(__always)
-  func holds(_ folded: [UInt8], at place: Int) -> Bool {
-    place + folded.count <= count
-      && folded.indices.allSatisfy { self[place + $0].folded == folded[$0] }
+    UnsafeRawBufferPointer(start: baseAddress, count: ByteText(self).firstIndex(of: 0x0A) ?? count)
   }
 
   /// The front and the end of a long text: a trace names its cause in its last lines.

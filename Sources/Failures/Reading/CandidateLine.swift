@@ -73,6 +73,14 @@ package struct CandidateLine: Codable, Equatable, Sendable {
     return starts.min().map { "…" + line[$0...] } ?? line
   }
 
+  /// Stands for one record from now on; its words stay as they are.
+  mutating func reset(to record: FailureTally.Input, number: Int) {
+    if source != record.source { source = record.source }
+    (line, lastLine, time, lastTime) = (record.line, record.line, record.time, record.time)
+    (loudness, isHarmless) = (record.level, record.isHarmless)
+    (count, first, last, gaps) = (1, number, number, nil)
+  }
+
   /// Counts it again.
   mutating func repeats(at time: Timestamp?, record: Int, line: Int) {
     count += 1
@@ -110,5 +118,15 @@ package struct CandidateLine: Codable, Equatable, Sendable {
     lastLine += lines
     first += records
     last += records
+  }
+}
+
+extension CandidateLine {
+  /// One record without its words.
+  init(_ record: FailureTally.Input, number: Int) {
+    self.init(
+      source: record.source, line: record.line, lastLine: record.line, time: record.time,
+      loudness: record.level, isHarmless: record.isHarmless, written: "", said: "", first: number,
+      last: number, lastTime: record.time)
   }
 }

@@ -1,38 +1,37 @@
 import Basics
 package import Findings
 import Health
-import Matching
+import LogStream
 
 /// What of a container's log may tell why it is broken: kept while the log is read, in bounded
 /// memory, and judged when all of it is there.
 package struct FailureTally: Codable, Sendable {
   /// One record, lent for a call.
-  package struct Spoken {
-    package var text: UnsafeRawBufferPointer
+  package struct Input {
+    let text: UnsafeRawBufferPointer
     /// What follows time and level; of a structured record its message.
-    package var message: UnsafeRawBufferPointer
-    package var loudness: LineLevel
-    /// Whether the line is known to be no trouble, however loud it is.
-    package var isHarmless: Bool
-    package var source: String
-    package var line: Int
+    let message: UnsafeRawBufferPointer
+    let level: LineLevel
+    /// What the error fields of a structured record say.
+    let reasons: [String]
+    /// Whether the line is known to be no trouble, whatever its level.
+    let isHarmless: Bool
+    let source: String
+    let line: Int
     /// For each line of `text`, its distance from `line`; by default they follow each other.
-    package var lineOffsets: [Int]
-    package var time: Timestamp?
+    let lineOffsets: [Int]
+    let time: Timestamp?
 
     package init(
-      text: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer,
-      loudness: LineLevel, isHarmless: Bool = false, source: String, line: Int,
+      text: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer, level: LineLevel,
+      reasons: [String] = [], isHarmless: Bool = false, source: String, line: Int,
       lineOffsets: [Int]? = nil, time: Timestamp? = nil
     ) {
+      (self.text, self.message, self.reasons) = (text, message, reasons)
+      // Some servers write the reason of their end at the level of a note.
+      self.level = level == .quiet && !reasons.isEmpty ? .unknown : level
+      (self.isHarmless, self.source, self.line, self.time) = (isHarmless, source, line, time)
       self.lineOffsets = lineOffsets ?? Array(0...text.count { $0 == 0x0A })
-      self.isHarmless = isHarmless
-      self.text = text
-      self.message = message
-      self.loudness = loudness
-      self.source = source
-      self.line = line
-      self.time = time
     }
   }
 
@@ -82,13 +81,13 @@ package struct FailureTally: Codable, Sendable {
 
   package init(isOneOfMany: Bool = false) { self.isOneOfMany = isOneOfMany }
 
-  private var most: Int { isOneOfMany ? 4 : Self.maxLines }
+  private var maxKinds: Int { isOneOfMany ? 4 : Self.maxLines }
   private var maxLast: Int { isOneOfMany ? 1 : Self.maxLast }
 
   /// The kinds of lines that may say what went wrong, in the order of the log.
   package var suspects: [CandidateLine] {
     let recent = Dictionary(grouping: occurrences.items, by: \.shape)
-    let lines = failures.lines.merging(latest.lines(most: most)) { first, _ in first }.map {
+    let lines = failures.lines.merging(latest.lines(maxCount: maxKinds)) { first, _ in first }.map {
       shape, line in
       var line = line
       line.recent = (recent[shape] ?? []).map { Moment(record: $0.record, time: $0.time) }
@@ -98,7 +97,7 @@ package struct FailureTally: Codable, Sendable {
       }
       return line
     }
-    let others = tail.lines(most: maxLast).filter { line in
+    let others = tail.lines(maxCount: maxLast).filter { line in
       !lines.contains { $0.line == line.line && $0.source == line.source }
     }
     return (lines + others).sorted { ($0.first, $0.line) < ($1.first, $1.line) }
@@ -106,7 +105,7 @@ package struct FailureTally: Codable, Sendable {
 
   /// The kinds of lines that may say that the program serves.
   package var readyLines: [CandidateLine] {
-    (ready.lines(most: Self.maxReady) + activity.lines(most: Self.maxReady))
+    (ready.lines(maxCount: Self.maxReady) + activity.lines(maxCount: Self.maxReady))
       .sorted { $0.first < $1.first }
   }
 
@@ -126,72 +125,57 @@ package struct FailureTally: Codable, Sendable {
     if ends.count > Self.maxEnds { ends.removeFirst() }
   }
 
-  /// Takes a record; `reasons` are what the error fields of a structured one say.
+  /// Takes a record, with the search for the known phrases that its reader made, if any.
   package mutating func take(
-    _ record: Spoken, reasons: [String] = [], known: KnownPhrases = .none,
+    _ record: Input, known: KnownPhrases = .none,
+    search: @autoclosure () -> KnownPhrases.Search? = nil,
     signatures: @autoclosure () -> [String] = []
   ) {
     records += 1
     if !isOneOfMany { requests.take(record, number: records) }
-    // Some servers write the reason of their end at the level of a note.
-    let loudness = record.loudness == .quiet && !reasons.isEmpty ? .unknown : record.loudness
-    if Self.isAddition(record.message),
+    if Self.isAddition(ByteText(record.message)),
       failures.add(to: records - 1, { record.message.bounded(500) })
     {
       return
     }
-    let frame = frame(record, loudness)
     // Of a note only the message counts: names of fields and loggers hold words like `error` too.
-    let words = loudness == .quiet && !record.message.isEmpty ? record.message : record.text
-    let mark = loudness >= .warning ? .failure : known.mark(in: words)
-    guard mark != .failure else { return keepFailure(record, reasons, frame, signatures) }
-    func keep(in lines: inout LastLines) {
-      lines.hear(
-        record.text.firstLine, record.message, frame, kind: Self.shape(of: record.message),
-        most: Self.maxReady)
+    let words = record.level == .quiet && !record.message.isEmpty ? record.message : record.text
+    switch record.level >= .warning ? .failure : known.mark(in: words, search()) {
+    case .failure: return keepFailure(record, signatures())
+    case .ready:
+      ready.add(
+        record, number: records, kind: Self.shape(of: record.message), maxCount: Self.maxReady)
+    case .activity:
+      activity.add(
+        record, number: records, kind: Self.shape(of: record.message), maxCount: Self.maxReady)
+    case nil: break
     }
-    if mark == .ready { keep(in: &ready) }
-    if mark == .activity { keep(in: &activity) }
-    if !record.message.isEmpty {
-      tail.hear(record.text.firstLine, record.message, frame, most: maxLast)
-    }
+    if !record.message.isEmpty { tail.add(record, number: records, maxCount: maxLast) }
   }
 
-  private mutating func keepFailure(
-    _ record: Spoken, _ reasons: [String], _ frame: CandidateLine, _ signatures: () -> [String]
-  ) {
+  private mutating func keepFailure(_ record: Input, _ signatures: [String]) {
     let kind = Self.kind(ofFailure: record.message)
     if isOneOfMany {
-      tail.hear(record.text.firstLine, record.message, frame, most: maxLast)
+      tail.add(record, number: records, maxCount: maxLast)
     } else {
-      latest.hear(kind, record, reasons: reasons, frame, signatures: signatures, most: most)
+      latest.add(record, number: records, kind: kind, signatures: signatures, maxCount: maxKinds)
       occurrences.append(Occurrence(shape: kind, record: records, time: record.time))
     }
     guard !failures.repeats(kind, at: record.time, record: records, line: record.line),
-      failures.takes(frame.loudness)
+      failures.takes(record.level)
     else { return }
-    var line = frame.worded(
-      record.text, message: record.message, reasons: reasons, lineOffsets: record.lineOffsets,
-      longest: isOneOfMany ? LastLines.longest : CandidateLine.maxMessageLength)
-    line.signatures = signatures()
-    failures.keep(kind, line, most: most)
-  }
-
-  /// The line without its words.
-  private func frame(_ record: Spoken, _ loudness: LineLevel) -> CandidateLine {
-    CandidateLine(
-      source: record.source, line: record.line, lastLine: record.line, time: record.time,
-      loudness: loudness,
-      isHarmless: record.isHarmless, written: "", said: "", first: records, last: records,
-      lastTime: record.time)
+    var line = CandidateLine(record, number: records).worded(
+      record.text, message: record.message, reasons: record.reasons,
+      lineOffsets: record.lineOffsets,
+      longest: isOneOfMany ? LastLines.maxLength : CandidateLine.maxMessageLength)
+    line.signatures = signatures
+    failures.keep(kind, line, maxCount: maxKinds)
   }
 
   /// PostgreSQL and others write the details of an error as records of their own.
-  private static func isAddition(_ message: UnsafeRawBufferPointer) -> Bool {
-    ["DETAIL:", "HINT:"].contains { (mark: StaticString) in
-      message.count > mark.utf8CodeUnitCount
-        && (0..<mark.utf8CodeUnitCount).allSatisfy { message[$0] == mark.utf8Start[$0] }
-    }
+  private static func isAddition(_ message: ByteText) -> Bool {
+    message.hasPrefix("DETAIL:") && message.count > 7
+      || message.hasPrefix("HINT:") && message.count > 5
   }
 
   /// All of Python's traces begin alike; the last line without an indent tells them apart.
@@ -209,10 +193,11 @@ package struct FailureTally: Codable, Sendable {
     var hash = FNV.offsetBasis
     var word: UInt64 = 0
     var hasDigit = false
-    for byte in message.prefix(240) {
-      if byte.isLetter || byte.isDigit {
-        hasDigit = hasDigit || byte.isDigit
+    for byte in UnsafeRawBufferPointer(rebasing: message.prefix(240)) {
+      if byte.isLetter {
         word = FNV.combine(word, UInt64(byte))
+      } else if byte.isDigit {
+        hasDigit = true
       } else {
         if byte == 0x0A { break }
         if !hasDigit { hash = FNV.combine(hash, word) }
@@ -231,17 +216,20 @@ package struct FailureTally: Codable, Sendable {
       line.shift(lines: lines, records: records)
       return line
     }
-    for (kind, line) in next.failures.lines { failures.merge(kind, moved(line), most: most) }
-    latest.append(next.latest.lines(most: most).mapValues(moved), most: most)
+    for (kind, line) in next.failures.lines {
+      failures.merge(kind, moved(line), maxCount: maxKinds)
+    }
+    latest.append(next.latest.lines(maxCount: maxKinds).mapValues(moved), maxCount: maxKinds)
     func joined(_ earlier: LastLines, _ later: LastLines) -> LastLines {
       LastLines.joined(
-        earlier.lines(most: Self.maxReady), later.lines(most: Self.maxReady).map(moved),
-        kind: { Array($0.said.utf8).withUnsafeBytes(Self.shape) }, most: Self.maxReady)
+        earlier.lines(maxCount: Self.maxReady), later.lines(maxCount: Self.maxReady).map(moved),
+        kind: { Array($0.said.utf8).withUnsafeBytes(Self.shape) }, maxCount: Self.maxReady)
     }
     ready = joined(ready, next.ready)
     activity = joined(activity, next.activity)
     tail = LastLines.joined(
-      tail.lines(most: maxLast), next.tail.lines(most: maxLast).map(moved), most: maxLast)
+      tail.lines(maxCount: maxLast), next.tail.lines(maxCount: maxLast).map(moved),
+      maxCount: maxLast)
     ends += next.ends.map { end in
       var end = end
       end.record += records
@@ -287,7 +275,7 @@ extension FailureTally {
     requests = try values.decodeIfPresent(RequestTally.self, forKey: .requests) ?? RequestTally()
     occurrences =
       try values.decodeIfPresent(RecentItems.self, forKey: .occurrences) ?? RecentItems()
-    requests.placeUnnumbered(before: records)
+    requests.numberOldRequests(before: records)
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -298,10 +286,10 @@ extension FailureTally {
     try values.encode(isOneOfMany, forKey: .isOneOfMany)
     try values.encode(records, forKey: .records)
     try values.encode(kinds(failures.lines), forKey: .failures)
-    try values.encode(kinds(latest.lines(most: most)), forKey: .latest)
-    try values.encode(ready.lines(most: Self.maxReady), forKey: .ready)
-    try values.encode(activity.lines(most: Self.maxReady), forKey: .activity)
-    try values.encode(tail.lines(most: maxLast), forKey: .tail)
+    try values.encode(kinds(latest.lines(maxCount: maxKinds)), forKey: .latest)
+    try values.encode(ready.lines(maxCount: Self.maxReady), forKey: .ready)
+    try values.encode(activity.lines(maxCount: Self.maxReady), forKey: .activity)
+    try values.encode(tail.lines(maxCount: maxLast), forKey: .tail)
     try values.encode(ends, forKey: .ends)
     if requests != RequestTally() { try values.encode(requests, forKey: .requests) }
     if !occurrences.items.isEmpty { try values.encode(occurrences, forKey: .occurrences) }

@@ -1,55 +1,60 @@
 import Findings
 
-/// Kinds of lines of a log, each with how often it came: the first of the loudest, so many at most.
-struct KeptLines: Equatable, Sendable {
-  private(set) var lines: [UInt64: CandidateLine] = [:]
-  /// How loud the quietest is, once no more are taken.
-  private var floor: LineLevel?
+/// Kinds of lines of a log, each with how often it came: the first ones of the highest levels.
+struct KeptLines: Sendable {
+  /// Side by side; so few are searched faster than hashed.
+  private var kinds: [UInt64]
+  private var kept: [CandidateLine]
+  /// The lowest level among them, once no more are taken.
+  private var minLevel: LineLevel?
 
-  init(_ lines: [UInt64: CandidateLine] = [:]) { self.lines = lines }
+  init(_ lines: [UInt64: CandidateLine] = [:]) {
+    let sorted = lines.sorted { $0.key < $1.key }
+    (kinds, kept) = (sorted.map(\.key), sorted.map(\.value))
+  }
+
+  var lines: [UInt64: CandidateLine] { Dictionary(zip(kinds, kept)) { first, _ in first } }
 
   /// Counts a kind that is kept; false for any other.
   mutating func repeats(_ kind: UInt64, at time: Timestamp?, record: Int, line: Int) -> Bool {
-    guard let place = lines.index(forKey: kind) else { return false }
-    lines.values[place].repeats(at: time, record: record, line: line)
+    guard let index = kinds.firstIndex(of: kind) else { return false }
+    kept[index].repeats(at: time, record: record, line: line)
     return true
   }
 
   /// Whether a new kind would be kept: what comes later mostly follows from what came first.
-  func takes(_ loudness: LineLevel) -> Bool { floor.map { $0 < loudness } ?? true }
+  func takes(_ level: LineLevel) -> Bool { minLevel.map { $0 < level } ?? true }
 
-  /// Keeps a new kind, in place of the quietest where there are many.
-  mutating func keep(_ kind: UInt64, _ line: CandidateLine, most: Int) {
-    lines[kind] = line
-    if lines.count > most, let least = quietest { lines[least] = nil }
-    floor = lines.count < most ? nil : quietest.flatMap { lines[$0]?.loudness }
+  /// Keeps a new kind, in place of the latest of the lowest level where there are many.
+  mutating func keep(_ kind: UInt64, _ line: CandidateLine, maxCount: Int) {
+    kinds.append(kind)
+    kept.append(line)
+    let least = kept.indices.min {
+      (kept[$0].loudness, kept[$1].first) < (kept[$1].loudness, kept[$0].first)
+    }
+    if kept.count > maxCount, let least {
+      kinds.remove(at: least)
+      kept.remove(at: least)
+    }
+    minLevel = kept.count < maxCount ? nil : kept.map(\.loudness).min()
   }
 
   /// Adds a kind from a later part of the log.
-  mutating func merge(_ kind: UInt64, _ line: CandidateLine, most: Int) {
-    if let place = lines.index(forKey: kind) {
-      lines.values[place].merge(line)
+  mutating func merge(_ kind: UInt64, _ line: CandidateLine, maxCount: Int) {
+    if let index = kinds.firstIndex(of: kind) {
+      kept[index].merge(line)
     } else if takes(line.loudness) {
-      keep(kind, line, most: most)
+      keep(kind, line, maxCount: maxCount)
     }
   }
 
   /// Adds the details that the next record gives to the one before; false when that was not kept.
   mutating func add(to record: Int, _ details: () -> String) -> Bool {
-    guard let place = lines.values.firstIndex(where: { $0.last == record }) else { return false }
-    lines.values[place].last += 1
-    if lines.values[place].count == 1,
-      lines.values[place].said.utf8.count < CandidateLine.maxMessageLength
-    {
-      lines.values[place].said += "\n" + details()
+    guard let index = kept.indices.first(where: { kept[$0].last == record }) else { return false }
+    kept[index].last += 1
+    if kept[index].count == 1, kept[index].said.utf8.count < CandidateLine.maxMessageLength {
+      kept[index].said += "\n" + details()
     }
     return true
-  }
-
-  private var quietest: UInt64? {
-    lines.min { left, right in
-      (left.value.loudness.rawValue, right.value.first)
-        < (right.value.loudness.rawValue, left.value.first)
-    }?.key
   }
 }

@@ -1,3 +1,4 @@
+import LogStream
 import Matching
 
 /// Short pieces of words by which a line is kept while a log is read.
@@ -32,76 +33,30 @@ package enum KeywordFilter {
   /// In lines that say where a program serves, but also in too many others to search a long log for.
   static let activity = ["start", "running", "available", "port", "http:", "https:"]
 
-  /// Copies a text in the spelling in which marks are compared: small letters, blanks for `-` and `_`.
-  package static func fold(_ text: UnsafeRawBufferPointer) -> [UInt8] {
-    Array(unsafeUninitializedCapacity: text.count) { folded, count in
-      for place in 0..<text.count { folded.initializeElement(at: place, to: text[place].folded) }
-      count = text.count
-    }
-  }
-
-  /// What a text may tell.
-  enum Mark {
-    case failure, ready, activity
+  /// What a text may tell, the weightiest last.
+  enum Mark: Comparable {
+    case activity, ready, failure
   }
 
   /// So many bytes of a text are looked at.
   static let maxBytes = 2048
 
-  /// The mark in a text; failure counts first, activity last.
+  /// All words with their marks.
+  static let marked: [(literal: [UInt8], mark: Mark)] =
+    [(failure, Mark.failure), (ready, .ready), (start + activity, .activity)].flatMap {
+      words, mark in
+      words.map { (Array($0.utf8), mark) }
+    }
+
+  private static let scanner = LiteralScanner(marked.map(\.literal), isFolding: true)
+
+  /// The weightiest mark in a text.
   static func found(in text: UnsafeRawBufferPointer) -> Mark? {
-    let end = min(text.count, maxBytes)
-    guard end >= 4, let start = text.baseAddress else { return nil }
-    let table = table
-    return table.starts.withUnsafeBufferPointer { starts in
-      var found: Mark?
-      for at in 0...(end - 4) {
-        let group = starts[slot(start.loadUnaligned(fromByteOffset: at, as: UInt32.self))]
-        guard group != 0 else { continue }
-        for (word, mark) in table.groups[Int(group) - 1]
-        where text.holds(word, at: at) {
-          if mark == .failure { return mark }
-          if found != .ready { found = mark }
-        }
-      }
-      return found
+    var found: Mark?
+    _ = scanner.contains(in: ByteText(text)[0..<maxBytes]) { hit in
+      found = max(found ?? .activity, marked[hit.literal].mark)
+      return found == .failure
     }
+    return found
   }
-
-  private static let slotBits: UInt32 = 14
-
-  /// A hash of four bytes in which capital and small letters are the same.
-  private static func slot(_ bytes: UInt32) -> Int {
-    Int(((bytes | 0x2020_2020) &* 0x9E37_79B1) &>> (32 - slotBits))
-  }
-
-  /// The marks by their first four bytes; none is shorter.
-  private struct Table {
-    /// 0, or one more than the place in `groups`.
-    var starts = [UInt8](repeating: 0, count: 1 << Int(slotBits))
-    var groups: [[(word: [UInt8], mark: Mark)]] = []
-
-    init() {
-      for word in failure { add(word, .failure) }
-      for word in ready { add(word, .ready) }
-      for word in start + activity { add(word, .activity) }
-    }
-
-    private mutating func add(_ word: String, _ mark: Mark) {
-      // `not found` is written `not-found` and `NOT_FOUND` too.
-      let slots = " -_".utf8.map { joint in
-        word.utf8.map { $0 == 0x20 ? joint : $0 }
-          .withUnsafeBytes { slot($0.loadUnaligned(as: UInt32.self)) }
-      }
-      for slot in Set(slots) {
-        if starts[slot] == 0 {
-          groups.append([])
-          starts[slot] = UInt8(groups.count)
-        }
-        groups[Int(starts[slot]) - 1].append((word.utf8.map(\.folded), mark))
-      }
-    }
-  }
-
-  private static let table = Table()
 }

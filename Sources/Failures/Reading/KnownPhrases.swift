@@ -1,35 +1,38 @@
 import Findings
-import Matching
+package import LogStream
+package import Matching
 package import Rules
+import YAML
 
-/// Finds the known wordings that `KeywordFilter` would miss, such as `database is locked`.
+/// Tells by the hits of a scanner whether a line is worth keeping.
 ///
-/// Each wording is represented by one literal part. The whole of it is compared later, for kept lines.
+/// Its literals are the words of `KeywordFilter`, and a part of each known wording that these would miss,
+/// such as `database is locked`. The whole of a wording is compared later, for kept lines.
 package final class KnownPhrases: Sendable {
-  private struct Phrase {
-    var folded: [UInt8]
-    var isFailure: Bool
-    /// The next phrase of the same slot, or -1.
-    var next: Int32
+  /// The hits of `literals` in a text that was searched already.
+  package struct Search {
+    let text: ByteText
+    let hits: [LiteralScanner.Hit]
+
+    package init(of text: ByteText, hits: [LiteralScanner.Hit]) {
+      (self.text, self.hits) = (text, hits)
+    }
   }
 
-  private let phrases: [Phrase]
-  /// For each hash of a phrase's first bytes, the first such phrase, or -1.
-  private let heads: [Int32]
-  /// A bit for each longer hash: it rules out nearly all places, and fits the nearest cache.
-  private let filter: [UInt8]
+  /// What a folding scanner has to look for: the keywords, then the phrases.
+  package let literals: [[UInt8]]
+  private let meanings: [(mark: KeywordFilter.Mark, length: Int, isKeyword: Bool)]
+  /// For a text that nobody has searched.
+  private let scanner: Lazy<LiteralScanner>
 
   /// Shorter parts stand in too many lines.
   static let shortest = 8
-  private static let slotBits: UInt64 = 14
 
   /// For text that is judged without pattern files.
   package static let none = KnownPhrases(.empty)
 
   package init(_ library: RuleLibrary) {
-    var phrases: [Phrase] = []
-    var heads = [Int32](repeating: -1, count: 1 << Self.slotBits)
-    var filter = [UInt8](repeating: 0, count: heads.count)
+    var all = KeywordFilter.marked
     for (var wording, wanted) in library.markedTemplates {
       wording.withUTF8 { wording in
         var part = UnsafeRawBufferPointer(start: nil, count: 0)
@@ -38,65 +41,60 @@ package final class KnownPhrases: Sendable {
           return KeywordFilter.found(in: next) == wanted
         }
         guard !isMarked, part.count >= Self.shortest else { return }
-        let (slot, bit) = Self.slot(part, at: 0)
-        filter[slot] |= bit
-        phrases.append(
-          Phrase(folded: part.map(\.folded), isFailure: wanted == .failure, next: heads[slot]))
-        heads[slot] = Int32(phrases.count - 1)
+        all.append((Array(part), wanted))
       }
     }
-    (self.phrases, self.heads, self.filter) = (phrases, heads, filter)
+    literals = all.map(\.literal)
+    meanings = all.enumerated().map { ($1.mark, $1.literal.count, $0 < KeywordFilter.marked.count) }
+    scanner = Lazy { [literals] in LiteralScanner(literals, isFolding: true) }
   }
 
-  /// The parts, folded.
-  package var literals: [[UInt8]] { phrases.map(\.folded) }
+  /// The literals without the keywords.
+  package var phrases: ArraySlice<[UInt8]> { literals.dropFirst(KeywordFilter.marked.count) }
 
-  /// What a text may tell, by the known wordings and the general marks together.
-  func mark(in text: UnsafeRawBufferPointer) -> KeywordFilter.Mark? {
-    // Only the start of a text is searched, but a long stack trace names its failure at the end.
+  /// What a text may tell; it is searched unless it is a part of what `search` covers.
+  func mark(in text: UnsafeRawBufferPointer, _ search: Search?) -> KeywordFilter.Mark? {
+    guard let search, let range = search.text.range(of: ByteText(text)) else {
+      var hits: [LiteralScanner.Hit] = []
+      scanner.value.scan(text) { hits.append($0) }
+      return mark(in: text, Search(of: ByteText(text), hits: hits))
+    }
+    guard !search.hits.isEmpty else { return nil }
+    // Only the start of a text counts, but a long stack trace names its failure at the end.
     if text.count > KeywordFilter.maxBytes, text.firstLine.count < text.count,
-      mark(in: UnsafeRawBufferPointer(rebasing: text.suffix(KeywordFilter.maxBytes))) == .failure
+      mark(in: range.suffix(KeywordFilter.maxBytes), search.hits) == .failure
     {
       return .failure
     }
-    let general = KeywordFilter.found(in: text)
-    guard let (isFailure, range) = phrase(in: text) else { return general }
-    if isFailure { return .failure }
+    return mark(in: range.prefix(KeywordFilter.maxBytes), search.hits)
+  }
+
+  private func mark(in range: Range<Int>, _ hits: [LiteralScanner.Hit]) -> KeywordFilter.Mark? {
+    var general: KeywordFilter.Mark?
+    var longestPhrase = 0..<0
+    for hit in hits where contains(hit, in: range) {
+      let (mark, length, isKeyword) = meanings[hit.literal]
+      if isKeyword {
+        general = max(general ?? mark, mark)
+      } else if mark == .failure {
+        return .failure
+      } else if (length, longestPhrase.lowerBound) > (longestPhrase.count, hit.offset) {
+        longestPhrase = hit.offset..<(hit.offset + length)
+      }
+    }
+    guard !longestPhrase.isEmpty else { return general }
     guard general == .failure else { return general ?? .activity }
     // `Waiting for connections` is a ready line, unless the rest of it speaks of a failure.
-    let failsElsewhere = [text[..<range.lowerBound], text[range.upperBound...]].contains {
-      KeywordFilter.found(in: UnsafeRawBufferPointer(rebasing: $0)) == .failure
+    let failsElsewhere = hits.contains { hit in
+      let (mark, length, _) = meanings[hit.literal]
+      return mark == .failure && contains(hit, in: range)
+        && !longestPhrase.overlaps(hit.offset..<(hit.offset + length))
     }
     return failsElsewhere ? .failure : .activity
   }
 
-  /// The first phrase of a failure, else the longest other one.
-  private func phrase(in text: UnsafeRawBufferPointer) -> (isFailure: Bool, range: Range<Int>)? {
-    let end = min(text.count, KeywordFilter.maxBytes)
-    guard end >= Self.shortest else { return nil }
-    var longest = 0..<0
-    for at in 0...(end - Self.shortest) {
-      let (slot, bit) = Self.slot(text, at: at)
-      guard filter[slot] & bit != 0 else { continue }
-      var place = Int(heads[slot])
-      while place >= 0 {
-        if text.holds(phrases[place].folded, at: at) {
-          let range = at..<(at + phrases[place].folded.count)
-          if phrases[place].isFailure { return (true, range) }
-          if range.count > longest.count { longest = range }
-        }
-        place = Int(phrases[place].next)
-      }
-    }
-    return longest.isEmpty ? nil : (false, longest)
-  }
-
-  /// A hash of eight bytes in which capital and small letters are the same.
-  private static func slot(_ text: UnsafeRawBufferPointer, at place: Int) -> (slot: Int, bit: UInt8)
-  {
-    let bytes = text.loadUnaligned(fromByteOffset: place, as: UInt64.self) | 0x2020_2020_2020_2020
-    let hash = Int((bytes &* 0x9E37_79B9_7F4A_7C15) &>> (64 - slotBits - 3))
-    return (hash >> 3, 1 &<< (hash & 7))
+  private func contains(_ hit: LiteralScanner.Hit, in range: Range<Int>) -> Bool {
+    hit.offset >= range.lowerBound && hit.offset + meanings[hit.literal].length <= range.upperBound
   }
 
   /// Looks at the stretches outside the placeholders that JSON does not escape.

@@ -4,88 +4,76 @@ import Findings
 ///
 /// Nearly all are forgotten again, so they stay bytes until somebody asks for them.
 struct LastLines: Sendable {
-  private struct Words {
+  private struct Slot {
     /// The front of the record's first line, and of its message.
-    var written: [UInt8] = []
-    var said: [UInt8] = []
+    var firstLine = ByteCopy()
+    var message = ByteCopy()
     /// All else of the line.
-    var frame: CandidateLine
-    var kind: UInt64?
+    var line: CandidateLine
   }
 
   /// Those of earlier parts of the log.
-  private var told: [CandidateLine] = []
-  private var heard: [Words] = []
+  private var earlier: [CandidateLine] = []
+  private var slots: [Slot] = []
+  /// The kind of each slot, and the number of its last record.
+  private var keys: [(kind: UInt64?, record: Int)] = []
 
   /// So many bytes of each are kept.
-  static let longest = 300
+  static let maxLength = 300
 
-  init(_ told: [CandidateLine] = []) { self.told = told }
+  init(_ earlier: [CandidateLine] = []) { self.earlier = earlier }
 
-  /// Notes a record, of which `frame` has everything but the words.
-  ///
-  /// One of a kind that is there is counted.
-  mutating func hear(
-    _ written: UnsafeRawBufferPointer, _ said: UnsafeRawBufferPointer, _ frame: CandidateLine,
-    kind: UInt64? = nil, most: Int
-  ) {
-    if let kind, let place = heard.firstIndex(where: { $0.kind == kind }) {
-      heard[place].frame.repeats(at: frame.time, record: frame.first, line: frame.line)
+  /// Keeps a record in place of the oldest; one of a kind that is there is counted.
+  mutating func add(_ record: FailureTally.Input, number: Int, kind: UInt64? = nil, maxCount: Int) {
+    if let kind, let index = keys.firstIndex(where: { $0.kind == kind }) {
+      slots[index].line.repeats(at: record.time, record: number, line: record.line)
+      keys[index].record = number
       return
     }
-    var place = heard.count
-    if place < most {
-      heard.append(Words(frame: frame, kind: kind))
-    } else {
-      place = 0
-      for other in heard.indices where heard[other].frame.last < heard[place].frame.last {
-        place = other
-      }
-      (heard[place].frame, heard[place].kind) = (frame, kind)
+    if slots.count < maxCount {
+      slots.append(Slot(line: CandidateLine(record, number: number)))
+      keys.append((kind, 0))
     }
-    heard[place].written.overwrite(with: written, limit: Self.longest)
-    heard[place].said.overwrite(with: said, limit: Self.longest)
+    guard let index = keys.indices.min(by: { keys[$0].record < keys[$1].record }) else { return }
+    keys[index] = (kind, number)
+    Self.overwrite(&slots[index], with: record, number: number)
+  }
+
+  private static func overwrite(_ slot: inout Slot, with record: FailureTally.Input, number: Int) {
+    slot.line.reset(to: record, number: number)
+    slot.firstLine.overwrite(with: record.text.firstLine, front: maxLength)
+    slot.message.overwrite(with: record.message, front: maxLength)
   }
 
   /// The last ones, in the order of the log.
-  func lines(most: Int) -> [CandidateLine] {
-    let heard = heard.map { words in
-      var line = words.frame
-      line.written = CandidateLine.telling(String(decoding: words.written, as: UTF8.self))
-      line.said = String(decoding: words.said, as: UTF8.self)
+  func lines(maxCount: Int) -> [CandidateLine] {
+    let later = slots.map { slot in
+      var line = slot.line
+      (line.written, line.said) = (
+        CandidateLine.telling(slot.firstLine.string), slot.message.string
+      )
       return line
     }
-    return Self.last(told + heard, most)
+    return Self.last(earlier + later, maxCount)
   }
 
   /// Those of two parts of a log, with equal kinds as one where there are kinds.
   static func joined(
     _ earlier: [CandidateLine], _ later: [CandidateLine], kind: ((CandidateLine) -> UInt64)? = nil,
-    most: Int
+    maxCount: Int
   ) -> LastLines {
     var all = earlier
     for line in later {
-      if let kind, let place = all.firstIndex(where: { kind($0) == kind(line) }) {
-        all[place].merge(line)
+      if let kind, let index = all.firstIndex(where: { kind($0) == kind(line) }) {
+        all[index].merge(line)
       } else {
         all.append(line)
       }
     }
-    return LastLines(last(all, most))
+    return LastLines(last(all, maxCount))
   }
 
-  private static func last(_ lines: [CandidateLine], _ most: Int) -> [CandidateLine] {
-    lines.sorted { $0.last < $1.last }.suffix(most).sorted { $0.first < $1.first }
-  }
-}
-
-extension [UInt8] {
-  /// Becomes the front of a text, in the memory that it has.
-  fileprivate mutating func overwrite(with text: UnsafeRawBufferPointer, limit: Int) {
-    removeAll(keepingCapacity: true)
-    // Not a slice, which would be copied byte by byte.
-    append(
-      contentsOf: UnsafeRawBufferPointer(
-        start: text.baseAddress, count: Swift.min(limit, text.count)))
+  private static func last(_ lines: [CandidateLine], _ count: Int) -> [CandidateLine] {
+    lines.sorted { $0.last < $1.last }.suffix(count).sorted { $0.first < $1.first }
   }
 }

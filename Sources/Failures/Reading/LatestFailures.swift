@@ -5,73 +5,69 @@ import Redaction
 /// `KeptLines` is full after a few days of a program's everyday errors. Why it ended is said later.
 struct LatestFailures: Sendable {
   /// Nearly all are forgotten again, so they stay bytes until somebody asks for them.
-  private struct Heard {
-    var text: [UInt8] = []
-    var message: [UInt8] = []
+  private struct Slot {
+    var text = ByteCopy()
+    var message = ByteCopy()
     var reasons: [String] = []
     var lineOffsets: [Int] = []
-    var frame: CandidateLine
+    var line: CandidateLine
+
+    mutating func overwrite(with record: FailureTally.Input, number: Int, signatures: [String]) {
+      line.reset(to: record, number: number)
+      line.signatures = signatures
+      (reasons, lineOffsets) = (record.reasons, record.lineOffsets)
+      // A little more of the front and the end than a line keeps.
+      let half = CandidateLine.maxMessageLength / 2 + SecretCut.reach
+      text.overwrite(with: record.text, front: half, end: half)
+      message.overwrite(with: record.message, front: half, end: half)
+    }
   }
 
   /// Those of earlier parts of the log.
-  private var told: [UInt64: CandidateLine]
-  private var heard: [Heard] = []
-  /// The kind of each in `heard`, and the number of its record.
-  private var slots: [(kind: UInt64, record: Int)] = []
+  private var earlier: [UInt64: CandidateLine]
+  private var slots: [Slot] = []
+  /// The kind of each slot, and the number of its record.
+  private var keys: [(kind: UInt64, record: Int)] = []
 
-  init(_ told: [UInt64: CandidateLine] = [:]) { self.told = told }
+  init(_ earlier: [UInt64: CandidateLine] = [:]) { self.earlier = earlier }
 
-  /// Notes a record in place of the last one of its kind, else of the oldest.
-  mutating func hear(
-    _ kind: UInt64, _ record: FailureTally.Spoken, reasons: [String], _ frame: CandidateLine,
-    signatures: () -> [String], most: Int
+  /// Keeps a record in place of the last one of its kind, else of the oldest.
+  mutating func add(
+    _ record: FailureTally.Input, number: Int, kind: UInt64, signatures: [String], maxCount: Int
   ) {
-    var place = slots.firstIndex { $0.kind == kind } ?? slots.count
-    if place >= most {
-      place = slots.indices.min { slots[$0].record < slots[$1].record } ?? 0
-    } else if place == slots.count {
-      slots.append((kind, frame.last))
-      heard.append(Heard(frame: frame))
+    var index = keys.firstIndex { $0.kind == kind } ?? keys.count
+    if index >= maxCount {
+      index = keys.indices.min { keys[$0].record < keys[$1].record } ?? 0
+    } else if index == keys.count {
+      keys.append((kind, number))
+      slots.append(Slot(line: CandidateLine(record, number: number)))
     }
-    slots[place] = (kind, frame.last)
-    heard[place].frame = frame
-    heard[place].frame.signatures = signatures()
-    heard[place].reasons = reasons
-    heard[place].lineOffsets = record.lineOffsets
-    Self.copyEnds(of: record.text, to: &heard[place].text)
-    Self.copyEnds(of: record.message, to: &heard[place].message)
-  }
-
-  /// Copies a little more of the front and the end than a line keeps.
-  private static func copyEnds(of text: UnsafeRawBufferPointer, to bytes: inout [UInt8]) {
-    let half = CandidateLine.maxMessageLength / 2 + SecretCut.reach
-    bytes.removeAll(keepingCapacity: true)
-    guard text.count > 2 * half else { return bytes.append(contentsOf: text) }
-    bytes.append(contentsOf: text.prefix(half))
-    bytes.append(contentsOf: text.suffix(half))
+    keys[index] = (kind, number)
+    slots[index].overwrite(with: record, number: number, signatures: signatures)
   }
 
   /// The last ones by their kinds.
-  func lines(most: Int) -> [UInt64: CandidateLine] {
-    var lines = told
-    for (slot, one) in zip(slots, heard) {
-      lines[slot.kind] = one.text.withUnsafeBytes { text in
-        one.message.withUnsafeBytes {
-          one.frame.worded(text, message: $0, reasons: one.reasons, lineOffsets: one.lineOffsets)
+  func lines(maxCount: Int) -> [UInt64: CandidateLine] {
+    var lines = earlier
+    for (key, slot) in zip(keys, slots) {
+      lines[key.kind] = slot.text.withBytes { text in
+        slot.message.withBytes {
+          slot.line.worded(text, message: $0, reasons: slot.reasons, lineOffsets: slot.lineOffsets)
         }
       }
     }
-    return Self.last(lines, most)
+    return Self.last(lines, maxCount)
   }
 
   /// Adds those of a later part of the log.
-  mutating func append(_ later: [UInt64: CandidateLine], most: Int) {
-    self = LatestFailures(Self.last(lines(most: most).merging(later) { $1 }, most))
+  mutating func append(_ later: [UInt64: CandidateLine], maxCount: Int) {
+    self = LatestFailures(Self.last(lines(maxCount: maxCount).merging(later) { $1 }, maxCount))
   }
 
-  private static func last(_ lines: [UInt64: CandidateLine], _ most: Int) -> [UInt64: CandidateLine]
+  private static func last(_ lines: [UInt64: CandidateLine], _ maxCount: Int) -> [UInt64:
+    CandidateLine]
   {
-    guard let first = lines.values.map(\.last).sorted().suffix(most).first else { return [:] }
+    guard let first = lines.values.map(\.last).sorted().suffix(maxCount).first else { return [:] }
     return lines.filter { $0.value.last >= first }
   }
 }

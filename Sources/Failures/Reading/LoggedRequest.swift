@@ -1,5 +1,4 @@
-import Matching
-import Platform
+import LogStream
 
 /// The request that a line of an access log or of a client reports.
 ///
@@ -29,7 +28,9 @@ struct LoggedRequest: Equatable {
     let path = method.flatMap { Self.path(in: line, after: $0.upperBound) }
     let status =
       path.flatMap { Self.status(in: line, after: $0.upperBound) }
-      ?? Self.status(in: line, after: method == nil ? Self.sentences : Self.keys + Self.sentences)
+      ?? method.flatMap { _ in Self.keys.lazy.compactMap { Self.status(in: line, behind: $0) }.first
+      }
+      ?? Self.status(in: line, behind: "URL returned error:")
       ?? method.flatMap { Self.statusAfterTimers(in: line, before: $0.lowerBound) }
     guard let status else { return nil }
     func shape(_ range: Range<Int>?) -> UInt64 {
@@ -41,7 +42,6 @@ struct LoggedRequest: Equatable {
     kind = shape(method) &* 31 &+ shape(path)
   }
 
-  private static let methods: [StaticString] = ["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD"]
   private static let pathKeys: [StaticString] = [
     "\"path\":", "\"uri\":", "\"url\":", "\"request_uri\":", "\"RequestPath\":", " path=", " uri=",
     " url=",
@@ -51,22 +51,25 @@ struct LoggedRequest: Equatable {
     "\"status\":", " status=", "\"status_code\":", " status_code=", "\"statusCode\":",
     "\"DownstreamStatus\":", "\"response_code\":", " | ",
   ]
-  /// The same in a line that has none.
-  private static let sentences: [StaticString] = ["URL returned error:"]
 
   private static func method(in line: UnsafeRawBufferPointer) -> Range<Int>? {
-    var index = 0
-    while index < line.count {
-      // One comparison rejects all but the capitals from D to P.
-      if line[index] &- UInt8(ascii: "D") <= 12, index == 0 || !line[index - 1].isLetter {
-        for method in methods where line.holds(method, at: index) {
-          let end = index + method.utf8CodeUnitCount
-          if end < line.count, line[end] == 0x20 || line[end] == 0x22 { return index..<end }
-        }
-      }
-      index += 1
+    let line = ByteText(line)
+    var end = 0
+    let start = line.firstIndex(reach: 1) {
+      $0.matches(UInt8(ascii: "E"), at: 1) .| $0.matches(UInt8(ascii: "P"))
+    } passes: { index in
+      guard line.byte(index).isUpper, !line.byte(index - 1).isLetter else { return false }
+      end = index
+      while line.byte(end).isUpper { end += 1 }
+      return isGap(line.byte(end)) && isMethod(line[index..<end])
     }
-    return nil
+    return start.map { $0..<end }
+  }
+
+  /// Each begins with `P`, or has `E` for its second letter.
+  private static func isMethod(_ word: ByteText) -> Bool {
+    word.equals("GET") || word.equals("POST") || word.equals("PUT") || word.equals("PATCH")
+      || word.equals("DELETE") || word.equals("HEAD")
   }
 
   /// The word after the method if it is a path or a URL, else the value of a path's key.
@@ -87,18 +90,24 @@ struct LoggedRequest: Equatable {
     return status(in: line, at: rest.startIndex)
   }
 
-  private static func status(in line: UnsafeRawBufferPointer, after keys: [StaticString]) -> Int? {
-    keys.lazy.compactMap { key in
-      line.end(of: key).flatMap { status(in: line, at: line[$0...].drop(while: isGap).startIndex) }
-    }.first
+  private static func status(in line: UnsafeRawBufferPointer, behind key: StaticString) -> Int? {
+    line.end(of: key).flatMap { status(in: line, at: line[$0...].drop(while: isGap).startIndex) }
   }
 
   /// The status that follows HAProxy's five timers.
   private static func statusAfterTimers(in line: UnsafeRawBufferPointer, before end: Int) -> Int? {
-    let timers = line[..<end].split(separator: 0x20).first { word in
-      word.count { $0 == UInt8(ascii: "/") } == 4 && !word.contains(where: \.isLetter)
+    var (slashes, hasLetter) = (0, false)
+    for index in 0...end {
+      if index < end, line[index] != 0x20 {
+        if line[index] == UInt8(ascii: "/") { slashes += 1 }
+        hasLetter = hasLetter || line[index].isLetter
+      } else if slashes == 4, !hasLetter {
+        return status(in: line, at: min(end, index + 1))
+      } else {
+        (slashes, hasLetter) = (0, false)
+      }
     }
-    return timers.flatMap { status(in: line, at: min(end, $0.endIndex + 1)) }
+    return nil
   }
 
   private static func status(in line: UnsafeRawBufferPointer, at index: Int) -> Int? {
@@ -112,23 +121,8 @@ struct LoggedRequest: Equatable {
 }
 
 extension UnsafeRawBufferPointer {
-  fileprivate func holds(_ word: StaticString, at index: Int) -> Bool {
-    guard let start = baseAddress, index + word.utf8CodeUnitCount <= count else { return false }
-    return bytesEqual(start + index, word.utf8Start, count: word.utf8CodeUnitCount)
-  }
-
   /// The index after the first occurrence of a word.
   fileprivate func end(of word: StaticString) -> Int? {
-    guard let start = baseAddress else { return nil }
-    // The first byte of a key is a blank or a quote, so the search goes by the second.
-    var index = 1
-    while index < count,
-      let hit = findByte(word.utf8Start[1], from: start + index, count: count - index)
-    {
-      index = UnsafeRawPointer(hit) - start
-      if holds(word, at: index - 1) { return index - 1 + word.utf8CodeUnitCount }
-      index += 1
-    }
-    return nil
+    ByteText(self).firstIndex(of: word).map { $0 + word.utf8CodeUnitCount }
   }
 }

@@ -25,7 +25,7 @@ struct RequestTally: Equatable, Sendable {
   private(set) var lastRefusal: Evidence?
 
   /// Takes a record; one that reports no request is ignored.
-  mutating func take(_ record: FailureTally.Spoken, number: Int) {
+  mutating func take(_ record: FailureTally.Input, number: Int) {
     guard let logged = LoggedRequest(record.text) else { return }
     let request = Request(
       kind: logged.kind, status: logged.status, record: number, time: record.time)
@@ -59,7 +59,7 @@ struct RequestTally: Equatable, Sendable {
   }
 
   /// Gives the requests of an earlier release's part the last records of their log.
-  mutating func placeUnnumbered(before end: Int) {
+  mutating func numberOldRequests(before end: Int) {
     let all = requests.items
     guard all.contains(where: { $0.record == 0 }) else { return }
     requests.removeAll()

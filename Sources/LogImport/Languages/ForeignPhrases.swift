@@ -82,9 +82,9 @@ struct ForeignPhrases: Sendable {
     var at = start
     for (number, literal) in phrase.foreign.enumerated() {
       let found = literal.withUnsafeBytes { bytes -> Int? in
-        if number == 0 { return line.holds(bytes, at: at) ? at : nil }
+        if number == 0 { return line.holds(ByteText(bytes), at: at) ? at : nil }
         let last = min(line.count, at + Self.maxGapLength)
-        return (at..<max(at, last)).first { line.holds(bytes, at: $0) }
+        return (at..<max(at, last)).first { line.holds(ByteText(bytes), at: $0) }
       }
       guard let found else { return nil }
       if number > 0 { free.append(at..<found) }

@@ -1,23 +1,21 @@
 /// Decides which lines of a source are read; the others are counted.
 ///
-/// Read are lines in which the prefilter marked something, the first ones of each container, since they
+/// Read are lines in which the prefilter finds something, the first ones of each container, since they
 /// tell who writes and how, and its last ones in each block: they tell the time, may go on in the next
 /// block, and may be a program's last words. Lines that belong to a record that is read are read with it.
 final class LineFilter {
-  private var prefilter: any Prefilter
+  @exclusivity(unchecked) private var prefilter: any Prefilter
   private let intake: LineIntake
   private let wholeBytes: Int
-  private var places = MarkedPlaces()
-  /// The block, lent, until a line asks for its marks; none does where all are read anyway.
-  private var unsearched: ByteText?
-  /// Where the block of the marked places begins in the input.
-  private var start = 0
+  /// The lines at hand, lent.
+  @exclusivity(unchecked) private var block: ByteText?
+  @exclusivity(unchecked) private var isPrepared = false
   /// Whether all lines up to the end of the block are read.
-  private var isShort = true
-  /// Containers that have something to tell at the end of the block.
+  @exclusivity(unchecked) private var isShort = true
+  /// Containers that have something to report at the end of the block.
   private var touched: [ContainerLines] = []
 
-  /// Lines without a header or an indent behind one that was marked, which may go on there.
+  /// Lines without a header or an indent behind one that may matter, which may go on there.
   private static let maxFollowing = 16
   /// Lines of a container that are kept until it is known whether they matter.
   private static let maxKept = 96
@@ -36,9 +34,8 @@ final class LineFilter {
 
   /// Takes the next whole lines, which begin at an offset of the input.
   func begin(_ block: ByteText, at offset: Int) {
-    start = offset
     isShort = offset + block.count <= wholeBytes
-    unsearched = block
+    self.block = block
   }
 
   /// Takes the next line; `read` gets those that have to be read, earlier ones of the same record first.
@@ -49,9 +46,9 @@ final class LineFilter {
     let container = source.container
     container.filtering.linesSeen += 1
     let isIndented = source.isIndented(line.text)
-    if isReadWhole(container) || isMarked(line) || source.isTorn(line) {
+    if isReadWhole(container) || mayMatter(line, source) || source.isTorn(line) {
       if isIndented { readKept(container, from: container.filtering.recordStart, quiet, read) }
-      tell(container, quiet)
+      reportQuiet(container, quiet)
       container.filtering.following = Self.maxFollowing
       read(line)
       return
@@ -92,15 +89,13 @@ final class LineFilter {
       || container.filtering.linesSeen <= FilteredContainer.firstLines
   }
 
-  private func isMarked(_ line: FramedLine) -> Bool {
-    // What is no whole line was not searched, or only in part.
+  private func mayMatter(_ line: FramedLine, _ source: LineSource) -> Bool {
     guard line.isTerminated, line.cut == 0 else { return true }
-    if let block = unsearched.take() {
-      places.begin(count: block.count)
-      prefilter.mark(block, in: &places)
+    if !isPrepared, let block {
+      prefilter.prepare(for: block)
+      isPrepared = true
     }
-    let first = line.offset - start
-    return places.contains(anyOf: first..<(first + line.text.count))
+    return prefilter.mayMatter(line.text.dropping(source.start))
   }
 
   private func readKept(
@@ -109,7 +104,7 @@ final class LineFilter {
   ) {
     let lines = container.filtering.kept.dropFirst(max(0, start))
     container.filtering.kept.removeLast(lines.count)
-    tell(container, quiet)
+    reportQuiet(container, quiet)
     for line in lines { read(line) }
   }
 
@@ -122,7 +117,7 @@ final class LineFilter {
     container.filtering.recordStart = max(0, container.filtering.recordStart - lines)
   }
 
-  private func tell(_ container: ContainerLines, _ quiet: (QuietLines) -> Void) {
+  private func reportQuiet(_ container: ContainerLines, _ quiet: (QuietLines) -> Void) {
     count(container.filtering.kept.count, container)
     guard container.filtering.quiet > 0 else { return }
     quiet(

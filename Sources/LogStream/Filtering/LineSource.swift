@@ -1,7 +1,7 @@
 /// Whose a line is, and where its program's own text begins, as far as this is seen without reading it.
 struct LineSource {
   let container: ContainerLines
-  private let start: Int
+  let start: Int
   private let isJSONFile: Bool
 
   /// A line as long as what engines cut into pieces, of which the next ones may hold the rest.

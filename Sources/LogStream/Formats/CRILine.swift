@@ -6,8 +6,9 @@ struct CRILine {
   var payload: Int
 
   static func parse(_ line: ByteText) -> CRILine? {
-    // A stamp of nine digits, which most lines have, shows at once where the stream would stand.
+    // Most lines begin with a time, and show without reading it that no stream follows.
     if line.byte(29) == UInt8(ascii: "Z"), line.byte(31) != UInt8(ascii: "s") { return nil }
+    guard line[0..<64].contains(" std") else { return nil }
     guard let instant = InstantParser.dateTime(line, at: 0),
       line.byte(instant.end) == UInt8(ascii: " ")
     else { return nil }

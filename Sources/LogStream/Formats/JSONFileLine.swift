@@ -18,12 +18,25 @@ package struct JSONFileLine {
   /// Reads a line in the engine's own spelling, or any order of its keys; nil when it is damaged.
   static func parse(_ line: ByteText) -> JSONFileLine? {
     guard looksLikeOne(line) else { return nil }
-    var isEscaped = false
-    let start = opening
-    guard let end = JSONObjectScanner.stringEnd(line, start, &isEscaped) else { return nil }
-    var entry = JSONFileLine(log: line[start..<end], isEscaped: isEscaped)
+    guard let end = closingQuote(line) else { return nil }
+    let log = line[opening..<end]
+    var entry = JSONFileLine(log: log, isEscaped: log.firstIndex(of: UInt8(ascii: "\\")) != nil)
     if entry.readTail(line, at: end + 1) { return entry }
     return parseAnyOrder(line)
+  }
+
+  /// The end of `log`, which has dozens of escaped quotes if the application writes JSON.
+  private static func closingQuote(_ line: ByteText) -> Int? {
+    let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+    let found = line.firstIndex(from: opening - 2, reach: 2) {
+      $0.matches(quote, at: 2) .& (.!$0.matches(backslash, at: 1) .| $0.matches(backslash))
+    } passes: {
+      guard line.byte($0 + 2) == quote else { return false }
+      var backslashes = 0
+      while line.byte($0 + 1 - backslashes) == backslash { backslashes += 1 }
+      return backslashes.isMultiple(of: 2)
+    }
+    return found.map { $0 + 2 }
   }
 
   /// Reads `,"stream":"stdout","attrs":{…},"time":"…"}`; false when it is spelt differently.

@@ -20,7 +20,8 @@ final class LineIntake {
   private let joined = ByteStore(capacity: 4096)
   /// The decoded text of a line that an engine wrapped in JSON.
   let unescaped = ByteStore(capacity: 4096)
-  let fields = FieldTable()
+  let fieldTable = FieldTable()
+  var fields: RecordFields { fieldTable.fields }
 
   init(container: String?, readsBothClocks: Bool = false) {
     assembler = RecordAssembler(readsBothClocks: readsBothClocks)
@@ -204,8 +205,9 @@ final class LineIntake {
   ) {
     var text = text
     if text.byte(text.count - 1) == UInt8(ascii: "\r") { text = text[0..<(text.count - 1)] }
-    if !text.isUTF8 { tally.invalidLines += 1 }
-    if text.firstIndex(of: 0x1B) != nil {
+    let isPlain = text.isPlainASCII
+    if !isPlain, !text.isUTF8 { tally.invalidLines += 1 }
+    if !isPlain, text.firstIndex(of: 0x1B) != nil {
       plainText.removeAll()
       TerminalCodes.append(text, without: plainText)
       text = plainText.text
@@ -214,7 +216,7 @@ final class LineIntake {
       body(
         Record(
           line: origin.line, offset: origin.offset, text: text, message: text, time: origin.time,
-          container: container.name))
+          of: container))
     } else {
       assembler.accept(text, origin, of: container, body)
     }

@@ -34,8 +34,7 @@ extension LineIntake {
     }
     guard let open = line.text.firstIndex(of: UInt8(ascii: "{")), open < 256 else { return false }
     let object = line.text.dropping(open)
-    fields.begin(object)
-    guard JSONObjectScanner.scan(object, into: &fields.ranges) else { return false }
+    guard fieldTable.read(json: object) else { return false }
     var frame = BinaryFrame(text: object[0..<0])
     if open > 0 { frame.time = InstantParser.dateTime(line.text, at: 0)?.nanoseconds }
     let hasText =
@@ -55,12 +54,12 @@ extension LineIntake {
   private func readJournal(_ line: FramedLine, _ frame: inout BinaryFrame) -> Bool {
     guard fields.index(of: "__REALTIME_TIMESTAMP") != nil else { return false }
     for index in 0..<fields.count {
-      JournalField.apply(fields.name(index), fields.value(index), to: &frame)
+      JournalField.apply(fields.name(at: index), fields.value(at: index), to: &frame)
     }
     JournalField.settle(&frame)
     guard let index = fields.index(of: "MESSAGE") else { return false }
-    let value = fields.value(index)
-    switch fields.ranges[index].kind {
+    let value = fields.value(at: index)
+    switch fields[range: index].kind {
     case .nested:
       unescaped.removeAll()
       JournalBytes.append(value, to: unescaped)
@@ -80,7 +79,7 @@ extension LineIntake {
     guard let message = fields.index(of: "full_message") ?? fields.index(of: "short_message") else {
       return false
     }
-    frame.text = fields.value(message)
+    frame.text = fields.value(at: message)
     frame.time = value("timestamp").flatMap { InstantParser.epoch($0) }
     let name = value("_container_name") ?? value("container_name")
     frame.container = name ?? value("host")
@@ -127,7 +126,7 @@ extension LineIntake {
   }
 
   private func value(_ name: StaticString) -> ByteText? {
-    fields.index(of: name).map { fields.value($0) }
+    fields.index(of: name).map { fields.value(at: $0) }
   }
 
   private func setStream(

@@ -1,13 +1,13 @@
 /// A line that would be JSON, were it sound: mostly a quote or a newline was not escaped.
 enum BrokenJSON {
   /// What the fields before the fault say of the line; nil where they say neither level nor time.
-  static func header(_ text: ByteText, _ fields: FieldTable) -> TextHeader? {
-    fields.begin(text)
-    guard !JSONObjectScanner.scan(text, into: &fields.ranges) else { return nil }
+  static func header(_ text: ByteText, _ table: FieldTable) -> TextHeader? {
+    guard !table.read(json: text) else { return nil }
+    let fields = table.fields
     var header = TextHeader(isPresent: true)
     for index in 0..<fields.count {
-      let value = fields.value(index)
-      switch FieldRole(fields.name(index)) {
+      let value = fields.value(at: index)
+      switch FieldRole(fields.name(at: index)) {
       case .level: header.level = header.level ?? LevelWord.level(ofField: value)
       case .time: header.time = header.time ?? FieldRole.instant(value)
       default: break

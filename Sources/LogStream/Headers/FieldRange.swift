@@ -25,105 +25,84 @@ package struct FieldRange {
 /// bounded, and so is the number of fields that are remembered.
 package enum JSONObjectScanner {
   private static let depthLimit = 256
-  private static let fieldLimit = 512
+  static let maxFields = 512
 
   /// Appends the fields to `fields`; false when the text is not one whole JSON object.
   package static func scan(_ text: ByteText, into fields: inout [FieldRange]) -> Bool {
+    scan(text) { if fields.count < maxFields { fields.append($0) } }
+  }
+
+  /// Hands out the fields up to the end or a fault; false when the text is not one whole JSON object.
+  @inline(__always)
+  static func scan(_ text: ByteText, _ found: (FieldRange) -> Void) -> Bool {
+    // Offsets stay within the text, so they neither overflow nor lose bits.
     var at = skipSpace(text, 0)
     guard text.byte(at) == UInt8(ascii: "{"), text.count < Int32.max else { return false }
-    at = skipSpace(text, at + 1)
-    if text.byte(at) == UInt8(ascii: "}") { return skipSpace(text, at + 1) == text.count }
+    at = skipSpace(text, at &+ 1)
+    if text.byte(at) == UInt8(ascii: "}") { return skipSpace(text, at &+ 1) == text.count }
     while true {
-      guard text.byte(at) == UInt8(ascii: "\"") else { return false }
-      var nameEscaped = false
-      guard let nameEnd = stringEnd(text, at + 1, &nameEscaped) else { return false }
-      let nameStart = at + 1
-      at = skipSpace(text, nameEnd + 1)
-      guard text.byte(at) == UInt8(ascii: ":") else { return false }
-      at = skipSpace(text, at + 1)
-      guard
-        var field = value(
-          text, at,
-          FieldRange(
-            nameStart: Int32(nameStart), nameEnd: Int32(nameEnd), valueStart: 0, valueEnd: 0,
-            kind: .literal, nameIsEscaped: nameEscaped, valueIsEscaped: false))
+      var (isNameEscaped, isValueEscaped) = (false, false)
+      let name = at &+ 1
+      guard text.byte(at) == UInt8(ascii: "\""), let nameEnd = stringEnd(text, name, &isNameEscaped)
       else { return false }
-      at = Int(field.valueEnd)
-      if field.kind == .string {
-        field.valueEnd -= 1
+      at = skipSpace(text, nameEnd &+ 1)
+      guard text.byte(at) == UInt8(ascii: ":") else { return false }
+      at = skipSpace(text, at &+ 1)
+      let (kind, value, valueEnd): (FieldRange.Kind, Int, Int)
+      if text.byte(at) == UInt8(ascii: "\"") {
+        guard let end = stringEnd(text, at &+ 1, &isValueEscaped) else { return false }
+        (kind, value, valueEnd, at) = (.string, at &+ 1, end, end &+ 1)
+      } else {
+        guard let other = unquotedValue(text, at) else { return false }
+        (kind, value, valueEnd, at) = (other.kind, at, other.end, other.end)
       }
-      if fields.count < fieldLimit { fields.append(field) }
+      found(
+        FieldRange(
+          nameStart: Int32(truncatingIfNeeded: name), nameEnd: Int32(truncatingIfNeeded: nameEnd),
+          valueStart: Int32(truncatingIfNeeded: value),
+          valueEnd: Int32(truncatingIfNeeded: valueEnd),
+          kind: kind, nameIsEscaped: isNameEscaped, valueIsEscaped: isValueEscaped))
       at = skipSpace(text, at)
-      switch text.byte(at) {
-      case UInt8(ascii: ","): at = skipSpace(text, at + 1)
-      case UInt8(ascii: "}"): return skipSpace(text, at + 1) == text.count
-      default: return false
+      guard text.byte(at) == UInt8(ascii: ",") else {
+        return text.byte(at) == UInt8(ascii: "}") && skipSpace(text, at &+ 1) == text.count
       }
+      at = skipSpace(text, at &+ 1)
     }
   }
 
-  /// Finds the end of the value at `at`; `valueEnd` is left after a string's closing quote.
-  private static func value(_ text: ByteText, _ at: Int, _ named: FieldRange) -> FieldRange? {
-    var field = named
+  private static func unquotedValue(_ text: ByteText, _ at: Int) -> (
+    kind: FieldRange.Kind, end: Int
+  )? {
     var end = at
     switch text.byte(at) {
-    case UInt8(ascii: "\""):
-      guard let close = stringEnd(text, at + 1, &field.valueIsEscaped) else { return nil }
-      field.kind = .string
-      field.valueStart = Int32(at + 1)
-      field.valueEnd = Int32(close + 1)
-      return field
-    case UInt8(ascii: "{"), UInt8(ascii: "["):
-      guard let close = nestedEnd(text, at) else { return nil }
-      field.kind = .nested
-      end = close
+    case UInt8(ascii: "{"), UInt8(ascii: "["): return nestedEnd(text, at).map { (.nested, $0) }
     case UInt8(ascii: "t"), UInt8(ascii: "f"), UInt8(ascii: "n"):
       while text.byte(end).isLetter { end += 1 }
-      field.kind = .literal
+      return (.literal, end)
     default:
       while isNumberByte(text.byte(end)) { end += 1 }
-      guard end > at else { return nil }
-      field.kind = .number
+      return end > at ? (.number, end) : nil
     }
-    field.valueStart = Int32(at)
-    field.valueEnd = Int32(end)
-    return field
   }
 
   /// The offset of the quote that closes the string whose content starts at `start`.
-  package static func stringEnd(_ text: ByteText, _ start: Int, _ escaped: inout Bool) -> Int? {
-    text.withBytes { bytes -> Int? in
-      var at = start
-      let count = bytes.count
-      while at < count {
-        // Eight bytes at a time until one of them is a quote or a backslash.
-        while at + 8 <= count {
-          let word = bytes.loadUnaligned(fromByteOffset: at, as: UInt64.self).littleEndian
-          let hits =
-            zeroBytes(word ^ 0x2222_2222_2222_2222) | zeroBytes(word ^ 0x5C5C_5C5C_5C5C_5C5C)
-          if hits != 0 {
-            at += hits.trailingZeroBitCount >> 3
-            break
-          }
-          at += 8
-        }
-        guard at < count else { return nil }
-        let byte = bytes[at]
-        if byte == UInt8(ascii: "\"") { return at }
-        if byte == UInt8(ascii: "\\") {
-          escaped = true
-          at += 1
-        }
-        at += 1
-      }
-      return nil
-    }
-  }
-
-  /// The high bit of each byte that is zero; bytes above the first of them may be wrong.
   @inline(__always)
-  private static func zeroBytes(_ word: UInt64) -> UInt64 {
-    (word &- 0x0101_0101_0101_0101) & ~word & 0x8080_8080_8080_8080
+  package static func stringEnd(_ text: ByteText, _ start: Int, _ escaped: inout Bool) -> Int? {
+    let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+    var at = start
+    while UInt(bitPattern: at) < UInt(bitPattern: text.count) {
+      if at &+ 16 <= text.count {
+        let length = (text.start.matches(quote, at: at) .| text.start.matches(backslash, at: at))
+          .firstSet
+        at &+= length
+        if length == 16 { continue }
+      }
+      let byte = text.byte(at)
+      if byte == quote { return at }
+      if byte == backslash { (escaped, at) = (true, at &+ 1) }
+      at &+= 1
+    }
+    return nil
   }
 
   /// The offset after the object or array that starts at `start`.
@@ -154,8 +133,10 @@ package enum JSONObjectScanner {
       || byte == UInt8(ascii: "e") || byte == UInt8(ascii: "E") || byte == UInt8(ascii: "+")
   }
 
+  @inline(__always)
   private static func skipSpace(_ text: ByteText, _ start: Int) -> Int {
     var at = start
+    guard text.byte(at) <= 0x20 else { return at }
     while true {
       switch text.byte(at) {
       case 0x20, 0x09, 0x0A, 0x0D: at += 1

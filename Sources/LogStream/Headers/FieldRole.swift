@@ -3,35 +3,28 @@ package enum FieldRole {
   case time, level, message
 
   /// The role of a field by its name; nil for all others.
+  ///
+  /// The names are those of logrus, zap, slog, pino, winston, bunyan, Python, Serilog and ECS.
+  @inline(__always)
   package init?(_ name: ByteText) {
-    // Most fields are sorted out by their length and first letter.
-    guard name.count <= 13, Self.firstLetters & (1 << UInt32(name.byte(0) & 0x1F)) != 0 else {
-      return nil
+    @inline(__always) func has(_ known: StaticString) -> Bool { name.hasPrefix(known) }
+    switch name.count {
+    case 1 where has("s"), 2 where has("@l"), 3 where has("lvl"),
+      5 where has("level") || has("Level"),
+      8 where has("severity") || has("LogLevel") || has("loglevel"),
+      9 where has("levelname") || has("log.level"):
+      self = .level
+    case 2 where has("@m"), 3 where has("msg") || has("@mt"),
+      7 where has("message") || has("Message"), 13 where has("short_message"):
+      self = .message
+    case 1 where has("t"), 2 where has("ts") || has("@t"), 4 where has("time"),
+      7 where has("asctime"), 8 where has("datetime"),
+      9 where has("timestamp") || has("Timestamp") || has("eventTime"),
+      10 where has("@timestamp"):
+      self = .time
+    default: return nil
     }
-    for (known, role) in Self.names
-    where known.utf8CodeUnitCount == name.count && known.utf8Start.pointee == name.byte(0)
-      && name.hasPrefix(known)
-    {
-      self = role
-      return
-    }
-    return nil
   }
-
-  /// The low five bits of the first bytes of all names, as a set.
-  private static let firstLetters: UInt32 = names.reduce(0) {
-    $0 | 1 << UInt32($1.0.utf8Start.pointee & 0x1F)
-  }
-
-  /// Names as logrus, zap, slog, pino, winston, bunyan, Python, Serilog and ECS write them.
-  private static let names: [(StaticString, FieldRole)] = [
-    ("level", .level), ("msg", .message), ("time", .time), ("message", .message), ("ts", .time),
-    ("timestamp", .time), ("@timestamp", .time), ("lvl", .level), ("severity", .level),
-    ("levelname", .level), ("log.level", .level), ("@t", .time), ("@l", .level), ("@m", .message),
-    ("t", .time), ("asctime", .time), ("datetime", .time), ("eventTime", .time),
-    ("Timestamp", .time), ("LogLevel", .level), ("Level", .level), ("Message", .message),
-    ("loglevel", .level), ("short_message", .message), ("@mt", .message), ("s", .level),
-  ]
 
   /// A field's value as an instant, in nanoseconds since 1970.
   package static func instant(_ value: ByteText) -> Int64? {

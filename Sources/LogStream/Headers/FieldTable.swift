@@ -2,69 +2,46 @@
 ///
 /// One table serves all records of a reader: nothing is allocated per record.
 final class FieldTable {
-  @exclusivity(unchecked) var ranges: [FieldRange] = []
-  @exclusivity(unchecked) private var text = ByteText(UnsafeRawBufferPointer(start: nil, count: 0))
+  private let storage = UnsafeMutableBufferPointer<FieldRange>.allocate(
+    capacity: JSONObjectScanner.maxFields)
+  /// The fields, lent until the next text is read.
+  @exclusivity(unchecked) private(set) var fields = RecordFields()
   private let decoded = ByteStore(capacity: 4096)
   /// For each field that was decoded: its number and where its text stands in `decoded`.
   @exclusivity(unchecked) private var decodedFields: [(field: Int, start: Int, end: Int)] = []
-  /// A bit for the first letter and length of each name, from the first lookup on: most lookups
-  /// are for fields that the record does not have.
-  @exclusivity(unchecked) private var initials: UInt64 = 0
 
-  /// Forgets the fields and starts on a new text.
-  func begin(_ text: ByteText) {
-    self.text = text
-    ranges.removeAll(keepingCapacity: true)
-    initials = 0
-    guard !decodedFields.isEmpty else { return }
-    decodedFields.removeAll(keepingCapacity: true)
-    decoded.removeAll()
+  deinit { storage.deallocate() }
+
+  /// Finds the fields of a JSON object, or those before its fault; false if it has one.
+  func read(json text: ByteText) -> Bool {
+    var found = begin(text)
+    let isWhole = JSONObjectScanner.scan(text) { found.append($0) }
+    fields = found
+    return isWhole
   }
 
-  /// Whether the table still has the fields of these very bytes.
-  func isOf(_ other: ByteText) -> Bool { text.range(of: other) == 0..<text.count }
-
-  var count: Int { ranges.count }
-
-  /// The number of the field with a name; its first one, where a name is repeated.
-  func index(of name: StaticString) -> Int? {
-    index(of: UnsafeRawBufferPointer(start: name.utf8Start, count: name.utf8CodeUnitCount))
+  /// Finds the `key=value` pairs from an offset on.
+  func read(pairs text: ByteText, from start: Int) {
+    var found = begin(text)
+    _ = LogfmtHeader.scan(text, from: start, limit: .max) { found.append($0) }
+    fields = found
   }
 
-  @inline(__always)
-  func index(of name: UnsafeRawBufferPointer) -> Int? {
-    if initials == 0 { collectInitials() }
-    guard let first = name.first, initials & Self.bit(first, name.count) != 0 else { return nil }
-    return ranges.firstIndex {
-      Int($0.nameEnd &- $0.nameStart) == name.count && text.byte(Int($0.nameStart)) == first
-        && text.holds(name, at: Int($0.nameStart))
+  private func begin(_ text: ByteText) -> RecordFields {
+    if !decodedFields.isEmpty {
+      decodedFields.removeAll(keepingCapacity: true)
+      decoded.removeAll()
     }
+    return RecordFields(of: text, in: storage, self)
   }
 
-  private func collectInitials() {
-    initials = ranges.reduce(0) {
-      $0 | Self.bit(text.byte(Int($1.nameStart)), Int($1.nameEnd &- $1.nameStart))
-    }
-  }
-
-  private static func bit(_ first: UInt8, _ length: Int) -> UInt64 {
-    1 &<< (Int(first) &* 7 &+ length)
-  }
-
-  func name(_ index: Int) -> ByteText {
-    ranges[index].name(in: text)
-  }
-
-  /// The decoded value; lent until the next `begin`.
-  func value(_ index: Int) -> ByteText {
-    let range = ranges[index]
-    let raw = range.value(in: text)
-    guard range.valueIsEscaped else { return raw }
+  /// The decoded value of a field; lent until the next text is read.
+  func decode(_ raw: ByteText, of index: Int) -> ByteText {
     for entry in decodedFields where entry.field == index {
       return decoded.text[entry.start..<entry.end]
     }
     // Room for all that can ever be decoded, so that texts lent before do not move.
-    if decodedFields.isEmpty { decoded.reserve(text.count + 16) }
+    if decodedFields.isEmpty { decoded.reserve(fields.text.count + 2 * ByteVector.scalarCount) }
     let start = decoded.count
     Unescaping.append(raw, to: decoded)
     decodedFields.append((index, start, decoded.count))

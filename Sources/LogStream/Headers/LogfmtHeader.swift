@@ -4,7 +4,7 @@ enum LogfmtHeader {
   static func parse(_ line: ByteText) -> TextHeader? {
     guard startsWithKnownName(line) else { return nil }
     var fields: [FieldRange] = []
-    guard scan(line, from: 0, into: &fields, limit: 8) else { return nil }
+    guard scan(line, from: 0, limit: 8, { fields.append($0) }) else { return nil }
     var header = TextHeader(isPresent: true, pairs: 0)
     var isKnown = false
     for field in fields {
@@ -42,20 +42,19 @@ enum LogfmtHeader {
       while isNameByte(line.byte(end)) { end += 1 }
       guard line.byte(end) == UInt8(ascii: "=") else { continue }
       tries += 1
-      var fields: [FieldRange] = []
-      if scan(line, from: from, into: &fields, limit: .max) { return from }
+      if scan(line, from: from, limit: .max, { _ in }) { return from }
     }
     return nil
   }
 
-  /// Finds the pairs from `start` on; false when something else stands between them.
-  static func scan(
-    _ line: ByteText, from start: Int, into fields: inout [FieldRange], limit: Int
+  /// Hands out the pairs from `start` on; false when something else stands between them.
+  package static func scan(
+    _ line: ByteText, from start: Int, limit: Int, _ found: (FieldRange) -> Void
   ) -> Bool {
     var at = line.skippingBlanks(from: start)
-    let first = fields.count
+    var count = 0
     while at < line.count, line.byte(at) != UInt8(ascii: "\n"),
-      fields.count - first < min(limit, 512)
+      count < min(limit, JSONObjectScanner.maxFields)
     {
       let name = at
       while isNameByte(line.byte(at)) { at += 1 }
@@ -76,12 +75,13 @@ enum LogfmtHeader {
         while at < line.count, !isSpace(line.byte(at)) { at += 1 }
         field.valueEnd = Int32(at)
       }
-      fields.append(field)
+      found(field)
+      count += 1
       guard at >= line.count || isSpace(line.byte(at)) else { return false }
       at = line.skippingBlanks(from: at)
       if line.byte(at) == UInt8(ascii: "\r") { at += 1 }
     }
-    return fields.count > first
+    return count > 0
   }
 
   private static func isSpace(_ byte: UInt8) -> Bool {

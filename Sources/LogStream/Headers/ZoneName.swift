@@ -17,6 +17,8 @@ enum ZoneName {
       return .none
     }
     let name = text[start..<end]
+    // Mostly it is a level: `10:00:00,123 WARN`.
+    guard name.hasSuffix("T") || name.equals("MSK") else { return .none }
     for (known, hours) in hours where name.equals(known) { return .some(hours * 3600) }
     return ambiguous.contains { name.equals($0) } ? .some(nil) : .none
   }

@@ -6,103 +6,95 @@ import Platform
 /// a `ByteText` after the call that lent it. Copy with `string` what has to stay.
 @usableFromInline
 package struct ByteText {
-  @usableFromInline let base: UnsafeRawBufferPointer
+  /// No buffer pointer, which would check for nil and subtract at each access.
+  @usableFromInline let start: UnsafeRawPointer
+  @usableFromInline package let count: Int
 
   /// Lends a buffer; the caller keeps it alive for as long as the text is used.
-  package init(_ base: UnsafeRawBufferPointer) {
-    self.base = base
+  @inlinable
+  package init(_ bytes: UnsafeRawBufferPointer) {
+    self.init(bytes.baseAddress ?? UnsafeRawPointer(("" as StaticString).utf8Start), bytes.count)
   }
 
-  package var count: Int { base.count }
-  package var isEmpty: Bool { base.isEmpty }
+  @inlinable
+  init(_ start: UnsafeRawPointer, _ count: Int) { (self.start, self.count) = (start, count) }
+
+  @inlinable package var isEmpty: Bool { count == 0 }
 
   /// The byte at a 0-based offset; traps outside the bounds, in release builds too.
+  @inlinable
   package subscript(offset: Int) -> UInt8 {
-    precondition(offset >= 0 && offset < base.count)
-    return base[offset]
+    precondition(UInt(bitPattern: offset) < UInt(bitPattern: count))
+    return start.load(fromByteOffset: offset, as: UInt8.self)
   }
 
   /// A part of the text; the range is clamped to the bounds.
+  @inlinable @inline(__always)
   package subscript(range: Range<Int>) -> ByteText {
-    let clamped = range.clamped(to: 0..<base.count)
-    return ByteText(UnsafeRawBufferPointer(rebasing: base[clamped]))
+    let end = min(max(0, range.upperBound), count)
+    let first = min(max(0, range.lowerBound), end)
+    return ByteText(start + first, end &- first)
   }
 
   /// Where a part of the text that was made of it stands in it; nil for any other text.
   package func range(of part: ByteText) -> Range<Int>? {
-    guard let whole = base.baseAddress, let start = part.base.baseAddress else { return nil }
-    let offset = start - whole
-    guard offset >= 0, offset <= base.count - part.count else { return nil }
+    let offset = part.start - start
+    guard offset >= 0, offset <= count - part.count else { return nil }
     return offset..<(offset + part.count)
   }
 
   /// Calls `body` with the bytes, for code that needs whole words at a time.
   @inlinable
   package func withBytes<Result>(_ body: (UnsafeRawBufferPointer) -> Result) -> Result {
-    body(base)
+    body(UnsafeRawBufferPointer(start: start, count: count))
   }
 
   /// A copy as text; bytes that are not UTF-8 become U+FFFD.
-  package var string: String { String(decoding: base, as: UTF8.self) }
+  package var string: String { withBytes { String(decoding: $0, as: UTF8.self) } }
 
   /// A copy of at most `limit` bytes as text.
-  package func string(limit: Int) -> String {
-    // Rebased: a slice would be walked along byte by byte.
-    String(decoding: UnsafeRawBufferPointer(rebasing: base.prefix(limit)), as: UTF8.self)
-  }
+  package func string(limit: Int) -> String { self[0..<limit].string }
 }
 
 extension ByteText {
   /// The byte at a 0-based offset, or 0 outside the bounds, so that parsers can look ahead freely.
-  @inline(__always)
+  @inlinable @inline(__always)
   package func byte(_ offset: Int) -> UInt8 {
-    UInt(bitPattern: offset) < UInt(bitPattern: base.count) ? base[offset] : 0
+    UInt(bitPattern: offset) < UInt(bitPattern: count)
+      ? start.load(fromByteOffset: offset, as: UInt8.self) : 0
   }
 
   /// Eight bytes from an offset, the first lowest; nil where there are fewer.
-  @inline(__always)
-  func word(_ offset: Int) -> UInt64? {
-    guard offset >= 0, base.count &- offset >= 8, let address = base.baseAddress else { return nil }
-    return UInt64(littleEndian: address.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
+  @inlinable @inline(__always)
+  package func word(_ offset: Int) -> UInt64? {
+    guard offset >= 0, count &- offset >= 8 else { return nil }
+    return UInt64(littleEndian: start.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
   }
 
-  /// The first offset at or after `start` that holds `byte`.
-  package func firstIndex(of byte: UInt8, from start: Int = 0) -> Int? {
-    guard start >= 0, start < base.count, let address = base.baseAddress else { return nil }
-    return findByte(byte, from: address + start, count: base.count - start).map { $0 - address }
+  /// The first offset at or after `first` that holds `byte`.
+  package func firstIndex(of byte: UInt8, from first: Int = 0) -> Int? {
+    guard first >= 0, first < count else { return nil }
+    return findByte(byte, from: start + first, count: count &- first).map { $0 - start }
   }
 
   /// The last offset that holds `byte`.
   package func lastIndex(of byte: UInt8) -> Int? {
-    guard let address = base.baseAddress else { return nil }
-    var at = base.count - 1
-    while at >= 0 {
-      if address.load(fromByteOffset: at, as: UInt8.self) == byte { return at }
-      at -= 1
-    }
-    return nil
+    (0..<count).last { self[$0] == byte }
   }
 
   /// Whether the text holds `prefix` (ASCII) at an offset.
+  @inline(__always)
   package func hasPrefix(_ prefix: StaticString, at offset: Int = 0) -> Bool {
     let length = prefix.utf8CodeUnitCount
-    guard offset >= 0, base.count - offset >= length, let address = base.baseAddress else {
-      return false
-    }
+    guard offset >= 0, count &- offset >= length else { return false }
     // Most differ at once, which is seen without a call.
-    if length > 0, base[offset] != prefix.utf8Start.pointee { return false }
-    return bytesEqual(address + offset, prefix.utf8Start, count: length)
+    if length > 0, byte(offset) != prefix.utf8Start.pointee { return false }
+    return bytesEqual(start + offset, prefix.utf8Start, count: length)
   }
 
   /// The first offset at or after `start` where `needle` (ASCII, not empty) stands.
   package func firstIndex(of needle: StaticString, from start: Int = 0) -> Int? {
-    let first = needle.utf8Start.pointee
-    var from = start
-    while let hit = firstIndex(of: first, from: from) {
-      if hasPrefix(needle, at: hit) { return hit }
-      from = hit + 1
-    }
-    return nil
+    firstIndex(of: ByteText(needle.utf8Start, needle.utf8CodeUnitCount), from: start)
   }
 
   package func contains(_ needle: StaticString) -> Bool {
@@ -113,23 +105,26 @@ extension ByteText {
     hasPrefix(suffix, at: count - suffix.utf8CodeUnitCount)
   }
 
-  /// Whether `bytes` stand at an offset.
-  @inline(__always)
-  package func holds(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Bool {
-    guard offset >= 0, base.count - offset >= bytes.count, let address = base.baseAddress,
-      let wanted = bytes.baseAddress
-    else { return false }
-    return bytesEqual(address + offset, wanted, count: bytes.count)
+  /// Whether another text stands at an offset.
+  @usableFromInline
+  package func holds(_ other: ByteText, at offset: Int) -> Bool {
+    offset >= 0 && count &- offset >= other.count
+      && bytesEqual(start + offset, other.start, count: other.count)
+  }
+
+  /// Below zero if the text comes before another one in byte order, zero if they are equal.
+  package func compare(to other: ByteText) -> Int {
+    let order = compareBytes(start, other.start, count: min(count, other.count))
+    return order == 0 ? count - other.count : order
   }
 
   /// Whether both texts hold the same bytes.
   package func equals(_ other: ByteText) -> Bool {
-    guard count == other.count else { return false }
-    guard let left = base.baseAddress, let right = other.base.baseAddress else { return true }
-    return bytesEqual(left, right, count: count)
+    count == other.count && holds(other, at: 0)
   }
 
   /// Whether the text is `other` (ASCII) and nothing more.
+  @inline(__always)
   package func equals(_ other: StaticString) -> Bool {
     count == other.utf8CodeUnitCount && hasPrefix(other)
   }

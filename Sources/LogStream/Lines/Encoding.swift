@@ -1,6 +1,16 @@
 extension ByteText {
   /// Whether no byte belongs to another character than those of ASCII.
-  package var isASCII: Bool { withBytes { bytes in bytes.allSatisfy { $0 < 0x80 } } }
+  package var isASCII: Bool { withBytes { $0.reduce(0, |) < 0x80 } }
+
+  /// Whether it is ASCII without a terminal's escape character, as nearly all lines are.
+  var isPlainASCII: Bool {
+    let other = firstIndex {
+      ($0.vector() .>= ByteVector(repeating: 0x80)) .| $0.matches(0x1B)
+    } passes: {
+      byte($0) >= 0x80 || byte($0) == 0x1B
+    }
+    return other == nil
+  }
 
   /// Whether the bytes are well-formed UTF-8; plain ASCII is looked at eight bytes at a time.
   var isUTF8: Bool {

@@ -4,25 +4,29 @@ package enum Unescaping {
   ///
   /// A broken escape stays as it is written; a lone surrogate becomes U+FFFD.
   package static func append(_ text: ByteText, to store: ByteStore) {
-    store.fill(minimum: text.count) { free in
-      text.withBytes { bytes in
-        var output = Output(free: free)
-        var at = 0
-        while at < bytes.count {
-          // What stands between two backslashes is copied as a whole.
-          let slash = text.firstIndex(of: UInt8(ascii: "\\"), from: at) ?? bytes.count
-          output.put(UnsafeRawBufferPointer(rebasing: bytes[at..<slash]))
-          at = slash
-          guard at < bytes.count else { break }
-          if at + 1 < bytes.count, bytes[at + 1] == UInt8(ascii: "\"") {
-            output.put(UInt8(ascii: "\""))
-            at += 2
-          } else {
-            at += 1 + escape(text, at: at + 1, to: &output)
-          }
+    store.fill(minimum: text.count + ByteVector.scalarCount) { free in
+      var (at, count) = (0, 0)
+      while at < text.count {
+        // Sixteen bytes are copied, of which those up to a backslash count.
+        if at &+ 16 <= text.count, count &+ 16 <= free.count {
+          free.storeBytes(of: text.start.vector(at: at), toByteOffset: count, as: ByteVector.self)
+          let length = text.start.matches(UInt8(ascii: "\\"), at: at).firstSet
+          (at, count) = (at &+ length, count &+ length)
+          if length == 16 { continue }
         }
-        return output.count
+        let isEscape = text.byte(at) == UInt8(ascii: "\\")
+        if isEscape, text.byte(at &+ 1) != UInt8(ascii: "\"") {
+          var output = Output(free: free, count: count)
+          at += 1 + escape(text, at: at + 1, to: &output)
+          count = output.count
+        } else if count < free.count {
+          free[count] = isEscape ? UInt8(ascii: "\"") : text.byte(at)
+          (at, count) = (at &+ (isEscape ? 2 : 1), count &+ 1)
+        } else {
+          break
+        }
       }
+      return count
     }
   }
 
@@ -36,15 +40,6 @@ package enum Unescaping {
       guard count < free.count else { return }
       free[count] = byte
       count += 1
-    }
-
-    @inline(__always)
-    mutating func put(_ bytes: UnsafeRawBufferPointer) {
-      let length = min(bytes.count, free.count - count)
-      guard length > 0 else { return }
-      UnsafeMutableRawBufferPointer(rebasing: free[count..<(count + length)])
-        .copyMemory(from: UnsafeRawBufferPointer(rebasing: bytes[..<length]))
-      count += length
     }
   }
 

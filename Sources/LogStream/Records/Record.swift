@@ -1,4 +1,4 @@
-/// How loud a record is; unknown levels are nil where a record is described.
+/// How severe a record is; unknown levels are nil where a record is described.
 package enum Level: String, CaseIterable, Comparable, Sendable {
   case trace, debug, info, warning, error, fatal
 
@@ -6,7 +6,8 @@ package enum Level: String, CaseIterable, Comparable, Sendable {
     left.rank < right.rank
   }
 
-  private var rank: Int {
+  /// Its index in `allCases`.
+  package var rank: Int {
     switch self {
     case .trace: 0
     case .debug: 1
@@ -40,13 +41,16 @@ package struct Record {
   package var level: Level?
   package var stream: Stream?
   /// The container or service as the input names it (compose prefix, file name); nil if unknown.
-  package var container: String?
+  package var container: String? { lines.takeUnretainedValue().name }
+  /// Unmanaged, so that a record is copied without counting references.
+  private let lines: Unmanaged<ContainerLines>
   /// The 1-based number of the record's first line in its input.
   package var line: Int
   /// For each line of `text`, its distance from `line` in the input; empty for one input line.
   ///
   /// The lines of other containers may stand between them, and a long record loses its middle.
-  package var lineOffsets: [Int] = []
+  package var lineOffsets: [Int] { lentLineOffsets.isEmpty ? [] : Array(lentLineOffsets) }
+  var lentLineOffsets = UnsafeBufferPointer<Int>(start: nil, count: 0)
   /// The 0-based byte offset of the record's first line in its input.
   package var offset: Int
   /// Which file of a rotated set the record starts in, 0-based in reading order.
@@ -58,10 +62,10 @@ package struct Record {
   /// The fields of a structured record (JSON or logfmt); empty for plain text.
   package var fields: RecordFields
 
-  package init(
+  init(
     line: Int, offset: Int, text: ByteText, message: ByteText,
     fields: RecordFields = RecordFields(), time: Int64? = nil, clock: Clock? = nil,
-    level: Level? = nil, stream: Stream? = nil, container: String? = nil
+    level: Level? = nil, stream: Stream? = nil, of container: ContainerLines
   ) {
     self.line = line
     self.offset = offset
@@ -72,6 +76,6 @@ package struct Record {
     self.clock = clock
     self.level = level
     self.stream = stream
-    self.container = container
+    lines = .passUnretained(container)
   }
 }

@@ -18,7 +18,7 @@ final class RecordAssembler {
   @exclusivity(unchecked) private(set) var unsureStarts: [PartEdges.Start] = []
   @exclusivity(unchecked) var keepsUnsureStarts = false
 
-  private let fields = FieldTable()
+  private let table = FieldTable()
   private let longRecord = ByteStore()
   private let readsBothClocks: Bool
 
@@ -49,7 +49,7 @@ final class RecordAssembler {
     let header =
       switch first {
       case UInt8(ascii: " "), UInt8(ascii: "\t"): TextHeader()
-      case UInt8(ascii: "{"): BrokenJSON.header(text, fields) ?? TextHeader()
+      case UInt8(ascii: "{"): BrokenJSON.header(text, table) ?? TextHeader()
       default: TextHeader.parse(text)
       }
     if !container.hasBegun {
@@ -142,66 +142,63 @@ final class RecordAssembler {
       container.filtering.codesLevels = !LevelWord.isLong(level, in: text[0..<header.message])
     }
     var message = text.dropping(header.message)
-    var recordFields = RecordFields()
+    var fields = RecordFields()
     if let pairs = header.pairs {
-      fields.begin(text)
-      _ = LogfmtHeader.scan(text, from: pairs, into: &fields.ranges, limit: .max)
-      recordFields = RecordFields(fields)
-      message = self.message(of: text) ?? (pairs > 0 ? trimmed(text[header.message..<pairs]) : text)
+      table.read(pairs: text, from: pairs)
+      fields = table.fields
+      message =
+        Self.message(among: fields) ?? (pairs > 0 ? trimmed(text[header.message..<pairs]) : text)
     }
     var record = Record(
-      line: origin.line, offset: origin.offset, text: text, message: message, fields: recordFields,
-      level: header.level, stream: origin.stream, container: container.name)
-    record.lineOffsets = lineOffsets
-    emit(record, origin, application: header.time, body)
+      line: origin.line, offset: origin.offset, text: text, message: message, fields: fields,
+      level: header.level, stream: origin.stream, of: container)
+    lineOffsets.withUnsafeBufferPointer {
+      record.lentLineOffsets = $0
+      emit(&record, origin, application: header.time, body)
+    }
   }
 
   /// Hands out a JSON line as a record; false when it is not one whole object.
   private func emitJSON(
     _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
   ) -> Bool {
-    fields.begin(text)
-    guard JSONObjectScanner.scan(text, into: &fields.ranges) else { return false }
+    guard table.read(json: text) else { return false }
     if container.origin != nil {
       flush(container, body)
-      if !fields.isOf(text) {
-        fields.begin(text)
-        _ = JSONObjectScanner.scan(text, into: &fields.ranges)
+      // The record that waited may have used the table.
+      if table.fields.text.range(of: text) != 0..<table.fields.text.count {
+        _ = table.read(json: text)
       }
     }
+    let fields = table.fields
     var level: Level?
     var time: Int64?
     var message: Int?
     for index in 0..<fields.count {
-      switch FieldRole(fields.name(index)) {
+      switch FieldRole(fields.name(at: index)) {
       case .level where level == nil:
-        level = self.level(index)
+        level = LevelWord.level(ofField: fields.value(at: index))
         if container.filtering.isNew, level != nil {
-          container.filtering.codesLevels = !LevelWord.isLong(fields.value(index))
+          container.filtering.codesLevels = !LevelWord.isLong(fields.value(at: index))
         }
       // The engine's clock wins; the application's need not be read then.
       case .time where time == nil && (origin.time == nil || readsBothClocks):
-        time = FieldRole.instant(fields.value(index))
+        time = FieldRole.instant(fields.value(at: index))
       case .message where message == nil: message = index
       default: break
       }
     }
-    emit(
-      Record(
-        line: origin.line, offset: origin.offset, text: text,
-        message: message.map { fields.value($0) } ?? text, fields: RecordFields(fields),
-        level: level, stream: origin.stream, container: container.name),
-      origin, application: time, body)
+    var record = Record(
+      line: origin.line, offset: origin.offset, text: text,
+      message: message.map { fields.value(at: $0) } ?? text, fields: fields,
+      level: level, stream: origin.stream, of: container)
+    emit(&record, origin, application: time, body)
     return true
   }
 
-  private func level(_ index: Int) -> Level? {
-    LevelWord.level(ofField: fields.value(index))
-  }
-
-  private func message(of text: ByteText) -> ByteText? {
-    for index in 0..<fields.count where FieldRole(fields.name(index)) == .message {
-      return fields.value(index)
+  private static func message(among fields: RecordFields) -> ByteText? {
+    for index in 0..<fields.count where FieldRole(fields.name(at: index)) == .message {
+      return fields.value(at: index)
     }
     return nil
   }
@@ -213,7 +210,7 @@ final class RecordAssembler {
   }
 
   private func emit(
-    _ record: consuming Record, _ origin: LineOrigin, application: Int64?, _ body: (Record) -> Void
+    _ record: inout Record, _ origin: LineOrigin, application: Int64?, _ body: (Record) -> Void
   ) {
     record.file = origin.file
     record.level = record.level ?? origin.level

@@ -1,9 +1,6 @@
 /// A set of byte values.
 struct ByteSet: Hashable, Sendable {
-  private var low: UInt64 = 0
-  private var middle: UInt64 = 0
-  private var high: UInt64 = 0
-  private var top: UInt64 = 0
+  private var words = SIMD4<UInt64>()
 
   init(_ characters: String = "") {
     for byte in characters.utf8 { insert(byte) }
@@ -13,30 +10,15 @@ struct ByteSet: Hashable, Sendable {
     for byte in UInt8.min...UInt8.max where isMember(byte) { insert(byte) }
   }
 
-  func contains(_ byte: UInt8) -> Bool {
-    let bit = UInt64(1) << UInt64(byte & 63)
-    switch byte >> 6 {
-    case 0: return low & bit != 0
-    case 1: return middle & bit != 0
-    case 2: return high & bit != 0
-    default: return top & bit != 0
-    }
-  }
+  @inline(__always)
+  func contains(_ byte: UInt8) -> Bool { words[Int(byte &>> 6)] &>> UInt64(byte & 63) & 1 != 0 }
 
   func union(_ characters: String) -> ByteSet {
     let other = ByteSet(characters)
     return ByteSet { contains($0) || other.contains($0) }
   }
 
-  private mutating func insert(_ byte: UInt8) {
-    let bit = UInt64(1) << UInt64(byte & 63)
-    switch byte >> 6 {
-    case 0: low |= bit
-    case 1: middle |= bit
-    case 2: high |= bit
-    default: top |= bit
-    }
-  }
+  private mutating func insert(_ byte: UInt8) { words[Int(byte >> 6)] |= 1 << UInt64(byte & 63) }
 
   static let digits = ByteSet("0123456789")
   static let hexDigits = ByteSet("0123456789abcdefABCDEF")

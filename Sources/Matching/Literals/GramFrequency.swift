@@ -1,56 +1,33 @@
-/// How often runs of a few bytes (grams) occur in text, by a hash of each.
-package struct GramFrequency: Sendable {
-  private var counts: [UInt16]
-  private let mask: UInt64
+/// How often runs of four bytes (grams) occur in text, by a hash of each.
+struct GramFrequency: Sendable {
+  private var counts = [UInt16](repeating: 0, count: 1 << 16)
 
   /// How much one occurrence counts beside a gram that occurs nowhere.
   static let weight = 16
 
-  private static let bits: UInt64 = 16
-
-  /// Nothing counted yet; `mask` covers the bytes of a gram within a word, the first lowest.
-  init(mask: UInt64) {
-    self.mask = mask
-    counts = [UInt16](repeating: 0, count: 1 << Int(Self.bits))
-  }
-
-  /// Counts those of a text.
-  package init(of text: UnsafeRawBufferPointer) {
-    self.init(mask: 0xFFFF_FFFF)
-    add(text)
-  }
-
-  /// Adds the grams at all places of a text but the last few.
-  ///
-  /// - Complexity: Linear.
-  mutating func add(_ text: UnsafeRawBufferPointer) {
-    guard text.count >= 8, let base = text.baseAddress else { return }
-    let mask = mask
+  /// Counts those of a text but the last few.
+  init(of text: UnsafeRawBufferPointer) {
     counts.withUnsafeMutableBufferPointer { counts in
-      for place in 0...(text.count - 8) {
-        let word = base.loadUnaligned(fromByteOffset: place, as: UInt64.self)
-        let slot = Self.slot(UInt64(littleEndian: word) & mask)
+      for offset in 0..<max(0, text.count - 7) {
+        let word = text.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+        let slot = Self.slot(UInt64(littleEndian: word))
         if counts[slot] < .max { counts[slot] &+= 1 }
       }
     }
   }
 
-  /// How often a gram was counted, others with the same hash included.
-  func count(of gram: UInt64) -> Int { Int(counts[Self.slot(gram & mask)]) }
+  /// How often the gram at the front of a word was counted, others with the same hash included.
+  func count(of word: UInt64) -> Int { Int(counts[Self.slot(word)]) }
 
   @inline(__always)
-  private static func slot(_ gram: UInt64) -> Int {
-    LiteralGroup.gramHash(gram, 64 - bits)
+  private static func slot(_ word: UInt64) -> Int {
+    LiteralGroup.gramHash(word, LiteralGroup.hashFactor << 32, 48)
   }
 }
 
 extension GramFrequency {
   /// What logs are full of whatever happens: the guess before any of a log was read.
-  static let ordinary: GramFrequency = {
-    var frequency = GramFrequency(mask: 0xFFFF_FFFF)
-    Array(text.utf8).withUnsafeBytes { frequency.add($0) }
-    return frequency
-  }()
+  static let ordinary = Array((text + text.lowercased()).utf8).withUnsafeBytes(GramFrequency.init)
 
   private static let text = """
     {"action":"startup","build_git_commit":"","build_go_version":"go1.26.8","build_image_tag":"",\

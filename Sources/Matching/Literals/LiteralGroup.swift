@@ -1,13 +1,16 @@
-import Platform
+import LogStream
 
 /// Literals that share the width of their windows.
-final class LiteralGroup: Sendable {
+///
+/// Its tables never change. They are no arrays, which would be retained and checked at each use; its
+/// scanner frees them.
+struct LiteralGroup: @unchecked Sendable {
   struct Literal {
     var index: Int
     var bytes: [UInt8]
   }
 
-  private struct Entry {
+  private struct Entry: BitwiseCopyable {
     var window: UInt64
     /// The index of the literal for those who asked for it.
     var index: Int32
@@ -21,19 +24,22 @@ final class LiteralGroup: Sendable {
   /// The width of a window and of a gram in bytes, and the distance of the places looked up.
   private let width: Int
   private let stride: Int
-  /// The bytes of a gram within a word.
-  let gramMask: UInt64
+  /// Multiplies a word so that only the bytes of its first gram count.
+  private let gramFactor: UInt64
   private let windowMask: UInt64
   private let gramShift: UInt64
   /// For each hash of a gram, a bit for each place of a window where it stands.
-  private let filter: [UInt8]
+  private let filter: UnsafeMutablePointer<UInt8>
   /// One bit for each hash of a window.
-  private let windows: [UInt64]
+  private let windows: UnsafeMutablePointer<UInt64>
   /// Where the entries of each bucket begin; one more than there are buckets.
-  private let buckets: [Int32]
-  private let entries: [Entry]
+  private let buckets: UnsafeMutablePointer<Int32>
+  private let entries: UnsafeMutablePointer<Entry>
   /// The bytes of all literals.
-  private let pool: [UInt8]
+  private let pool: UnsafeMutablePointer<UInt8>
+
+  /// So many bytes behind a text must be readable: eight lookups of a word, six bytes apart at most.
+  static let padding = 64
 
   private static let windowBits: UInt64 = 16
   private static let bucketBits: UInt64 = 12
@@ -49,10 +55,10 @@ final class LiteralGroup: Sendable {
   init?(_ literals: [Literal], frequency: GramFrequency) {
     guard let shortest = literals.map(\.bytes.count).min(), shortest > 0 else { return nil }
     width = min(8, shortest)
-    let wanted = width < 8 ? 3 : literals.count > Self.manyLiterals ? 5 : 4
+    let wanted = width < 7 ? 3 : literals.count > Self.manyLiterals ? 5 : 4
     let gram = min(wanted, width)
     stride = width - gram + 1
-    gramMask = ~0 >> UInt64(64 - 8 * gram)
+    gramFactor = Self.hashFactor << UInt64(64 - 8 * gram)
     windowMask = ~0 >> UInt64(64 - 8 * width)
     // As small as leaves most slots empty: records are searched between other work, and a large
     // filter is out of the cache each time.
@@ -60,7 +66,7 @@ final class LiteralGroup: Sendable {
     let filterBits = UInt64(min(18, max(11, Int.bitWidth - slots.leadingZeroBitCount)))
     gramShift = 64 - filterBits
     var compiler = WindowChoice(
-      width: width, stride: stride, gramMask: gramMask, gramShift: gramShift,
+      width: width, stride: stride, gramFactor: gramFactor, gramShift: gramShift,
       frequency: frequency)
     var entries: [Entry] = []
     var pool: [UInt8] = []
@@ -73,8 +79,8 @@ final class LiteralGroup: Sendable {
           count: Int32(literal.bytes.count), offset: Int32(offset)))
       pool += literal.bytes
     }
-    self.pool = pool
-    filter = compiler.filter
+    self.pool = Self.table(pool)
+    filter = Self.table(compiler.filter)
     var windows = [UInt64](repeating: 0, count: 1 << (Self.windowBits - 6))
     var buckets = [Int32](repeating: 0, count: 1 << Self.bucketBits + 1)
     for entry in entries {
@@ -83,9 +89,25 @@ final class LiteralGroup: Sendable {
       buckets[Self.bucket(entry.window) + 1] += 1
     }
     for bucket in 1..<buckets.count { buckets[bucket] += buckets[bucket - 1] }
-    self.windows = windows
-    self.buckets = buckets
-    self.entries = Self.sorted(entries, into: buckets)
+    self.windows = Self.table(windows)
+    self.buckets = Self.table(buckets)
+    self.entries = Self.table(Self.sorted(entries, into: buckets))
+  }
+
+  func deallocate() {
+    filter.deallocate()
+    windows.deallocate()
+    buckets.deallocate()
+    entries.deallocate()
+    pool.deallocate()
+  }
+
+  private static func table<Element: BitwiseCopyable>(
+    _ elements: [Element]
+  ) -> UnsafeMutablePointer<Element> {
+    let table = UnsafeMutablePointer<Element>.allocate(capacity: elements.count)
+    table.initialize(from: elements, count: elements.count)
+    return table
   }
 
   /// The entries in the order of their buckets, those of one as they stand.
@@ -100,83 +122,69 @@ final class LiteralGroup: Sendable {
     return sorted
   }
 
-  /// Finds the literals.
-  @inline(__always)
-  func scan(_ text: UnsafeRawBufferPointer, found: (LiteralScanner.Hit) -> Void) {
-    guard text.count >= width, let base = text.baseAddress else { return }
-    filter.withUnsafeBufferPointer { filter in
-      guard let filter = filter.baseAddress else { return }
-      var place = 0
-      // Whole words can be read up to here; below it eight places are looked up at once.
-      let fast = text.count - 8 - 7 * stride
-      while place <= fast {
-        var any: UInt64 = 0
-        for step in 0..<8 {
-          let word = base.loadUnaligned(fromByteOffset: place &+ step &* stride, as: UInt64.self)
-          any |= UInt64(filter[hash(word)]) &<< UInt64(8 &* step)
-        }
-        while any != 0 {
-          let shift = any.trailingZeroBitCount & ~7
-          let places = UInt8(truncatingIfNeeded: any &>> UInt64(shift))
-          verify(text, place &+ (shift &>> 3) &* stride, places, found: found)
-          any &= ~(0xFF &<< UInt64(shift))
-        }
-        place &+= 8 &* stride
+  /// Whether a text has a hit that is wanted; `padding` bytes follow it.
+  func contains(
+    in text: UnsafeRawBufferPointer, where isWanted: (LiteralScanner.Hit) -> Bool
+  ) -> Bool {
+    guard let base = text.baseAddress else { return false }
+    let (filter, stride, factor, shift) = (filter, stride, gramFactor, gramShift)
+    let lastGram = text.count &- (width &- stride &+ 1)
+    var offset = 0
+    while offset <= lastGram {
+      // Eight lookups share one branch.
+      var passed: UInt64 = 0
+      for step in 0..<8 {
+        let slot = Self.gramHash(Self.word(base, offset &+ step &* stride), factor, shift)
+        passed |= UInt64(filter[slot]) &<< UInt64(8 &* step)
       }
-      let last = text.count - (width - stride + 1)
-      while place <= last {
-        let places = filter[hash(ByteSearch.word(text, place).littleEndian)]
-        if places != 0 { verify(text, place, places, found: found) }
-        place += stride
+      while passed != 0 {
+        // The byte of the bit tells the lookup, and the bit where in a window its gram stands.
+        let bit = passed.trailingZeroBitCount
+        passed &= passed &- 1
+        let start = offset &+ (bit &>> 3) &* stride &- (bit & 7)
+        guard start >= 0 else { continue }
+        let window = Self.word(base, start) & windowMask
+        let hash = Self.windowHash(window)
+        guard windows[hash &>> 6] &>> UInt64(hash & 63) & 1 != 0 else { continue }
+        if contains(window, at: start, in: ByteText(text), where: isWanted) { return true }
       }
+      offset &+= 8 &* stride
     }
+    return false
   }
 
-  /// Compares the windows that a gram at `place` may be part of, and then their literals.
+  /// Compares the literals that have a window with the text around it.
   @inline(never)
-  private func verify(
-    _ text: UnsafeRawBufferPointer, _ place: Int, _ places: UInt8,
-    found: (LiteralScanner.Hit) -> Void
-  ) {
-    var places = places
-    while places != 0 {
-      let start = place - places.trailingZeroBitCount
-      places &= places - 1
-      guard start >= 0, start + width <= text.count else { continue }
-      let window = ByteSearch.word(text, start) & windowMask
-      let hash = Self.windowHash(window)
-      guard windows[hash >> 6] & (1 << UInt64(hash & 63)) != 0 else { continue }
-      let bucket = Self.bucket(window)
-      for number in Int(buckets[bucket])..<Int(buckets[bucket + 1]) {
-        let entry = entries[number]
-        guard entry.window == window else { continue }
-        let offset = start - Int(entry.offset)
-        guard offset >= 0, offset + Int(entry.count) <= text.count, isSame(entry, text, at: offset)
-        else { continue }
-        found(LiteralScanner.Hit(literal: Int(entry.index), offset: offset))
-      }
+  private func contains(
+    _ window: UInt64, at start: Int, in text: ByteText, where isWanted: (LiteralScanner.Hit) -> Bool
+  ) -> Bool {
+    let bucket = Self.bucket(window)
+    for index in Int(buckets[bucket])..<Int(buckets[bucket + 1])
+    where entries[index].window == window {
+      let entry = entries[index]
+      let offset = start &- Int(entry.offset)
+      let literal = ByteText(.init(start: pool + Int(entry.start), count: Int(entry.count)))
+      // Dozens of literals share `failed t`; few of them end alike.
+      guard text.byte(offset &+ literal.count &- 1) == literal.byte(literal.count &- 1),
+        text.holds(literal, at: offset)
+      else { continue }
+      if isWanted(LiteralScanner.Hit(literal: Int(entry.index), offset: offset)) { return true }
     }
+    return false
   }
 
   @inline(__always)
-  private func isSame(_ entry: Entry, _ text: UnsafeRawBufferPointer, at offset: Int) -> Bool {
-    pool.withUnsafeBytes { pool in
-      guard let base = text.baseAddress, let literal = pool.baseAddress else { return false }
-      return bytesEqual(base + offset, literal + Int(entry.start), count: Int(entry.count))
-    }
-  }
-
-  /// The filter's slot for the gram at the front of eight bytes as they stand in memory.
-  @inline(__always)
-  private func hash(_ word: UInt64) -> Int {
-    Self.gramHash(UInt64(littleEndian: word) & gramMask, gramShift)
+  private static func word(_ base: UnsafeRawPointer, _ offset: Int) -> UInt64 {
+    UInt64(littleEndian: base.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
   }
 }
 
 extension LiteralGroup {
+  static let hashFactor: UInt64 = 0x9E37_79B9_7F4A_7C15
+
   @inline(__always)
-  static func gramHash(_ gram: UInt64, _ shift: UInt64) -> Int {
-    Int(truncatingIfNeeded: (gram &* 0x9E37_79B9_7F4A_7C15) &>> shift)
+  static func gramHash(_ word: UInt64, _ factor: UInt64, _ shift: UInt64) -> Int {
+    Int(truncatingIfNeeded: (word &* factor) &>> shift)
   }
 
   @inline(__always)

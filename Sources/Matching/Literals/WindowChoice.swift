@@ -3,25 +3,25 @@ struct WindowChoice {
   private(set) var filter: [UInt8]
   private let width: Int
   private let stride: Int
-  private let gramMask: UInt64
+  private let gramFactor: UInt64
   private let gramShift: UInt64
   private let frequency: GramFrequency
 
   /// A run of bytes of the literal that is looked at.
   private struct Gram {
-    /// Its slot in the filter, and the places that this held.
+    /// Its slot in the filter, and the positions that this held.
     var slot: Int
-    var places: UInt8
-    /// What a new place for it costs.
+    var positions: UInt8
+    /// What a new position for it costs.
     var cost: Int
   }
 
   private var grams: [Gram] = []
 
-  init(width: Int, stride: Int, gramMask: UInt64, gramShift: UInt64, frequency: GramFrequency) {
+  init(width: Int, stride: Int, gramFactor: UInt64, gramShift: UInt64, frequency: GramFrequency) {
     self.width = width
     self.stride = stride
-    self.gramMask = gramMask
+    self.gramFactor = gramFactor
     self.gramShift = gramShift
     filter = Array(repeating: 0, count: 1 << Int(64 - gramShift))
     self.frequency = frequency
@@ -36,15 +36,17 @@ struct WindowChoice {
       var best = (cost: Int.max, offset: 0)
       for offset in 0...(literal.count - width) {
         var cost = 0
-        for place in 0..<stride {
-          let gram = grams[offset &+ place]
-          if gram.places & (1 &<< UInt8(truncatingIfNeeded: place)) == 0 { cost &+= gram.cost }
+        for position in 0..<stride {
+          let gram = grams[offset &+ position]
+          if gram.positions & (1 &<< UInt8(truncatingIfNeeded: position)) == 0 {
+            cost &+= gram.cost
+          }
         }
         if cost < best.cost { best = (cost, offset) }
       }
       return best.offset
     }
-    for place in 0..<stride { filter[grams[best + place].slot] |= 1 << place }
+    for position in 0..<stride { filter[grams[best + position].slot] |= 1 << position }
     return best
   }
 
@@ -55,11 +57,11 @@ struct WindowChoice {
       filter.withUnsafeBufferPointer { filter in
         Array(unsafeUninitializedCapacity: count) { grams, filled in
           for offset in 0..<count {
-            let gram = ByteSearch.word(bytes, offset) & gramMask
-            let slot = LiteralGroup.gramHash(gram, gramShift)
+            let gram = ByteSearch.word(bytes, offset)
+            let slot = LiteralGroup.gramHash(gram, gramFactor, gramShift)
             let cost = 1 &+ GramFrequency.weight &* frequency.count(of: gram)
             grams.initializeElement(
-              at: offset, to: Gram(slot: slot, places: filter[slot], cost: cost))
+              at: offset, to: Gram(slot: slot, positions: filter[slot], cost: cost))
           }
           filled = count
         }

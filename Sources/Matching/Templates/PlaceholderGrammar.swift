@@ -105,15 +105,20 @@ enum PlaceholderGrammar {
   }
 
   private static func isIPv4(_ bytes: Bytes) -> Bool {
-    let parts = bytes.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-    return parts.count == 4
-      && parts.allSatisfy { part in
-        (1...3).contains(part.count) && part.allSatisfy(ByteSet.digits.contains)
-          && part.reduce(0) { $0 * 10 + Int($1) - 0x30 } <= 255
+    var (points, digits, value) = (0, 0, 0)
+    for byte in bytes {
+      if byte == UInt8(ascii: "."), digits > 0 {
+        (points, digits, value) = (points + 1, 0, 0)
+        continue
       }
+      (digits, value) = (digits + 1, value * 10 + Int(byte) - 0x30)
+      guard (0x30...0x39).contains(byte), digits <= 3, value <= 255 else { return false }
+    }
+    return points == 3 && digits > 0
   }
 
   private static func isIPv6(_ bytes: Bytes) -> Bool {
+    guard bytes.count(where: { $0 == UInt8(ascii: ":") }) >= 2 else { return false }
     let address = bytes.prefix { $0 != UInt8(ascii: "%") }
     let parts = address.split(separator: UInt8(ascii: ":"), omittingEmptySubsequences: false)
     guard (3...9).contains(parts.count) else { return false }

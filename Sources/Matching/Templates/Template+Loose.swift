@@ -1,3 +1,5 @@
+import LogStream
+
 /// Where a loose template matches a line.
 package struct LooseMatch {
   /// From its first literal to its last.
@@ -24,8 +26,9 @@ extension Template {
   package func looseMatch(in text: FoldedText) -> LooseMatch? {
     let found = text.original.withUnsafeBytes { original in
       text.folded.withUnsafeBytes { folded in
-        var search = TemplateSearch(self, in: original, folded: folded)
-        return search.firstMatch()
+        TemplateSearch.with(self, in: ByteText(original), folded: ByteText(folded)) { search in
+          search.firstMatch().map { TemplateMatch(range: $0, captures: Array(search.captures)) }
+        }
       }
     }
     guard let found else { return nil }

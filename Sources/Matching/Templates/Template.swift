@@ -26,6 +26,7 @@ package final class Template: Hashable, Sendable {
   package let isAnchoredAtEnd: Bool
   /// Whether none of its placeholders has a name.
   package let keepsNothing: Bool
+  let steps: TemplateSteps
 
   /// The most placeholders of one template.
   package static let maxPlaceholders = 24
@@ -42,6 +43,7 @@ package final class Template: Hashable, Sendable {
     isAnchoredAtStart = reader.isAnchoredAtStart
     isAnchoredAtEnd = reader.isAnchoredAtEnd
     keepsNothing = placeholders.allSatisfy(\.name.isEmpty)
+    steps = TemplateSteps(literals, placeholders.map(\.kind))
   }
 
   package static func == (left: Template, right: Template) -> Bool { left.text == right.text }
@@ -62,23 +64,24 @@ package final class Template: Hashable, Sendable {
   ///
   /// - Complexity: Linear in the length of the text for a given template.
   package func firstMatch(in text: ByteText) -> TemplateMatch? {
-    text.withBytes { bytes in
-      var search = TemplateSearch(self, in: bytes)
-      return search.firstMatch()
+    var captures: [Range<Int>] = []
+    return firstMatch(in: text) { captures.append($1) }.map {
+      TemplateMatch(range: $0, captures: captures)
+    }
+  }
+
+  /// The range of the first match; `capture` gets the index and the range of each placeholder.
+  package func firstMatch(in text: ByteText, capture: (Int, Range<Int>) -> Void) -> Range<Int>? {
+    TemplateSearch.with(self, in: text) { search in
+      guard let range = search.firstMatch() else { return nil }
+      for index in search.captures.indices { capture(index, search.captures[index]) }
+      return range
     }
   }
 
   /// Whether it is found in a text.
   package func isFound(in text: ByteText) -> Bool {
-    guard isPlain else { return firstMatch(in: text) != nil }
-    return text.withBytes {
-      ByteSearch.first(literals[0], in: $0, from: 0, to: $0.count) != nil
-    }
-  }
-
-  /// Whether it is one literal that may stand anywhere.
-  private var isPlain: Bool {
-    placeholders.isEmpty && !isAnchoredAtStart && !isAnchoredAtEnd
+    TemplateSearch.with(self, in: text) { $0.firstMatch() != nil }
   }
 }
 

@@ -1,3 +1,5 @@
+import LogStream
+
 /// The tokens of a shape's text, and which of them stand after a blank.
 struct TokenRow {
   let tokens: [[UInt8]]
@@ -8,7 +10,7 @@ struct TokenRow {
   /// Reads the tokens as the lexer of messages finds them; linear.
   init(_ text: [UInt8]) {
     var collector = TokenCollector()
-    MessageLexer.read(text, into: &collector)
+    text.withUnsafeBytes { MessageLexer.read(ByteText($0), into: &collector) }
     tokens = collector.tokens
     isSpaced = collector.isSpaced
   }
@@ -18,11 +20,11 @@ private struct TokenCollector: MessageTokenReceiver {
   var tokens: [[UInt8]] = []
   var isSpaced: [Bool] = []
 
-  mutating func take(_ token: MessageToken, of text: [UInt8]) -> Bool {
+  mutating func take(_ token: MessageToken, of text: ByteText) -> Bool {
     if token.kind == .variable {
       tokens.append(TokenRow.variable)
     } else {
-      tokens.append(Array(text[token.range]))
+      tokens.append(text[token.range].withBytes { Array($0) })
     }
     isSpaced.append(token.isSpaced)
     return true

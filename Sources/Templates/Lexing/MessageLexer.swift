@@ -1,4 +1,6 @@
-/// A token of a message: a place in the text and what stands there.
+import LogStream
+
+/// A token of a message: an offset in the text and what stands there.
 struct MessageToken {
   enum Kind {
     case word
@@ -19,7 +21,7 @@ struct MessageToken {
 /// What takes the tokens of a message, one after another.
 protocol MessageTokenReceiver {
   /// Takes a token of `text`; false ends the reading.
-  mutating func take(_ token: MessageToken, of text: [UInt8]) -> Bool
+  mutating func take(_ token: MessageToken, of text: ByteText) -> Bool
 }
 
 /// Splits a message into words, marks and variables in one pass, without a copy.
@@ -33,25 +35,27 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     let classes: TokenBytes
     /// Whether it is a path or a URL, which may hold dividers.
     let isAddress: Bool
+    /// The classes that two bytes in a row have.
+    let repeated: TokenBytes
   }
 
-  private let text: [UInt8]
+  private let text: ByteText
   private let table = TokenBytes.table
   private var isSpaced = true
   private var goesOn = true
 
-  private init(_ text: [UInt8]) {
+  private init(_ text: ByteText) {
     self.text = text
   }
 
   @inline(__always)
-  private func byteClasses(_ place: Int) -> TokenBytes { table[Int(text[place])] }
+  private func byteClasses(_ offset: Int) -> TokenBytes { table[Int(text[offset])] }
 
-  /// The byte at a place, or 0 behind the end.
-  private func byte(_ place: Int) -> UInt8 { place < text.count ? text[place] : 0 }
+  /// The byte at an offset, or 0 behind the end.
+  private func byte(_ offset: Int) -> UInt8 { text.byte(offset) }
 
   /// Gives the tokens of `text` to a receiver until it has enough.
-  static func read(_ text: [UInt8], into receiver: inout Receiver) {
+  static func read(_ text: ByteText, into receiver: inout Receiver) {
     var lexer = MessageLexer(text)
     var at = 0
     while at < text.count, lexer.goesOn {
@@ -69,6 +73,7 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     }
   }
 
+  @inline(__always)
   private mutating func give(
     _ kind: MessageToken.Kind, _ range: Range<Int>, _ receiver: inout Receiver
   ) {
@@ -93,19 +98,23 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
   private func chunk(from start: Int) -> Chunk {
     var isAddress = text[start] == UInt8(ascii: "/")
     var classes: TokenBytes = []
+    var (previous, repeated): (TokenBytes, TokenBytes) = ([], [])
     var at = start
     while at < text.count {
       let byte = byteClasses(at)
-      if byte.contains(.blank) { break }
-      if byte.contains(.divider), !(isAddress && byte.contains(.softDivider)) { break }
-      if byte == .colon, startsAddress(at) { isAddress = true }
+      if !byte.isDisjoint(with: [.blank, .divider, .colon]) {
+        guard byte == .colon || isAddress && byte.contains(.softDivider) else { break }
+        if byte == .colon, startsAddress(at) { isAddress = true }
+      }
       classes.formUnion(byte)
+      repeated.formUnion(byte.intersection(previous))
+      previous = byte
       at += 1
     }
-    return Chunk(range: start..<at, classes: classes, isAddress: isAddress)
+    return Chunk(range: start..<at, classes: classes, isAddress: isAddress, repeated: repeated)
   }
 
-  /// Whether `//` follows the colon at a place.
+  /// Whether `//` follows the colon at an offset.
   private func startsAddress(_ colon: Int) -> Bool {
     byte(colon + 1) == UInt8(ascii: "/") && byte(colon + 2) == UInt8(ascii: "/")
   }
@@ -119,14 +128,14 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
       return
     }
     var start = chunk.range.lowerBound
-    if chunk.classes.contains(.dot), !chunk.isAddress {
+    if chunk.repeated.contains(.dot), !chunk.isAddress {
       while let leader = leader(in: start..<chunk.range.upperBound), goesOn {
-        emitBody(start..<leader.lowerBound, &receiver)
+        emitBody(start..<leader.lowerBound, of: chunk, &receiver)
         give(.leader, leader, &receiver)
         start = leader.upperBound
       }
     }
-    emitBody(start..<chunk.range.upperBound, &receiver)
+    emitBody(start..<chunk.range.upperBound, of: chunk, &receiver)
   }
 
   /// The first two or more dots between other bytes of a chunk.
@@ -141,13 +150,13 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     return nil
   }
 
-  private mutating func emitBody(_ range: Range<Int>, _ receiver: inout Receiver) {
+  private mutating func emitBody(_ range: Range<Int>, of chunk: Chunk, _ receiver: inout Receiver) {
     var start = range.lowerBound
     var end = range.upperBound
     while start < end, Self.opens(text[start]) { start += 1 }
     while end > start, Self.closes(text[end - 1]) { end -= 1 }
     let body = start..<end
-    let classes = TokenBytes(text, body)
+    let classes = body == chunk.range ? chunk.classes : TokenBytes(text, body)
     let head = range.lowerBound..<start
     let isVariable = !body.isEmpty && VariableWord.isVariable(text, body, classes)
     if isVariable, head.count == 1, Self.isSign(text[head.lowerBound]) {
@@ -165,17 +174,21 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
   private mutating func emitParts(
     _ range: Range<Int>, _ classes: TokenBytes, isVariable: Bool, _ receiver: inout Receiver
   ) {
-    guard classes.contains(.colon), !VariableWord.isOneDespiteColons(text, range) else {
+    guard classes.contains(.colon), !VariableWord.isOneDespiteColons(text, range, classes) else {
       give(isVariable ? .variable : .word, range, &receiver)
       return
     }
     var start = range.lowerBound
     while start <= range.upperBound, goesOn {
       var end = start
-      while end < range.upperBound, text[end] != UInt8(ascii: ":") { end += 1 }
+      var classes: TokenBytes = []
+      while end < range.upperBound, byteClasses(end) != .colon {
+        classes.formUnion(byteClasses(end))
+        end += 1
+      }
       let part = start..<end
       if !part.isEmpty {
-        let isVariable = VariableWord.isVariable(text, part, TokenBytes(text, part))
+        let isVariable = VariableWord.isVariable(text, part, classes)
         give(isVariable ? .variable : .word, part, &receiver)
       }
       guard end < range.upperBound else { return }

@@ -1,3 +1,5 @@
+import LogStream
+
 /// What a byte can be in a message, as bits so that a whole word is judged by one union.
 struct TokenBytes: OptionSet {
   let rawValue: UInt16
@@ -28,17 +30,21 @@ struct TokenBytes: OptionSet {
   /// A divider that may stand inside a path or an address.
   static let softDivider = TokenBytes(rawValue: 1 << 13)
 
-  /// The classes of every byte.
-  static let table: [TokenBytes] = (0...255).map { classes(of: UInt8($0)) }
+  /// The classes of every byte; no array, since it is read for each byte of a message.
+  nonisolated(unsafe) static let table: UnsafePointer<TokenBytes> = {
+    let table = UnsafeMutablePointer<TokenBytes>.allocate(capacity: 256)
+    for byte in UInt8.min...UInt8.max { (table + Int(byte)).initialize(to: classes(of: byte)) }
+    return UnsafePointer(table)
+  }()
 
   /// The classes of a byte.
   static func of(_ byte: UInt8) -> TokenBytes { table[Int(byte)] }
 
   /// The union of the classes of some bytes; linear.
-  init(_ text: [UInt8], _ range: Range<Int>) {
+  init(_ text: ByteText, _ range: Range<Int>) {
     let table = Self.table
     var union: TokenBytes = []
-    for place in range { union.formUnion(table[Int(text[place])]) }
+    for offset in range { union.formUnion(table[Int(text[offset])]) }
     self = union
   }
 

@@ -1,3 +1,5 @@
+import LogStream
+
 /// Tells by its bytes alone whether a word differs between lines of one template.
 ///
 /// Variable are: whatever holds a digit (numbers, ids, times, addresses, durations with their unit),
@@ -8,10 +10,11 @@ enum VariableWord {
   static let minHexDigits = 8
 
   /// Whether the word at a range varies, given the union of its classes.
-  static func isVariable(_ text: [UInt8], _ word: Range<Int>, _ classes: TokenBytes) -> Bool {
+  static func isVariable(_ text: ByteText, _ word: Range<Int>, _ classes: TokenBytes) -> Bool {
     if classes.contains(.digit) || isLongHex(word.count, classes) { return true }
-    if classes.isDisjoint(with: [.slash, .backslash, .dot, .at]) { return false }
-    return isPath(text, word) || isQualified(text, word, classes) || hasHost(text, word)
+    return !classes.isDisjoint(with: [.slash, .backslash]) && isPath(text, word)
+      || !classes.isDisjoint(with: [.slash, .dot]) && isQualified(text, word, classes)
+      || classes.contains(.at) && hasHost(text, word)
   }
 
   /// Whether a word of some length has no other bytes than hexadecimal digits, and many.
@@ -20,24 +23,19 @@ enum VariableWord {
   }
 
   /// Whether a word with colons is one thing: a URL, or an address of hexadecimal groups.
-  static func isOneDespiteColons(_ text: [UInt8], _ word: Range<Int>) -> Bool {
-    isURL(text, word) || isHexGroups(text, word)
-  }
-
-  private static func isURL(_ text: [UInt8], _ word: Range<Int>) -> Bool {
-    word.dropLast(2).contains { place in
-      text[place] == UInt8(ascii: ":") && text[place + 1] == UInt8(ascii: "/")
-        && text[place + 2] == UInt8(ascii: "/")
-    }
+  static func isOneDespiteColons(_ text: ByteText, _ word: Range<Int>, _ classes: TokenBytes)
+    -> Bool
+  {
+    classes.contains(.slash) && text[word].contains("://") || isHexGroups(text, word)
   }
 
   /// Three or more groups of one to four hexadecimal digits with a decimal digit among them.
-  private static func isHexGroups(_ text: [UInt8], _ word: Range<Int>) -> Bool {
+  private static func isHexGroups(_ text: ByteText, _ word: Range<Int>) -> Bool {
     var groups = 1
     var length = 0
     var hasDigit = false
-    for place in word {
-      let byte = TokenBytes.of(text[place])
+    for offset in word {
+      let byte = TokenBytes.of(text[offset])
       if byte == .colon {
         if length == 0 { return false }
         groups += 1
@@ -51,31 +49,34 @@ enum VariableWord {
     return groups >= 3 && length > 0 && hasDigit
   }
 
-  private static func isPath(_ text: [UInt8], _ word: Range<Int>) -> Bool {
-    func isSlash(_ place: Int) -> Bool { text[place] == UInt8(ascii: "/") }
-    func isBackslash(_ place: Int) -> Bool { text[place] == UInt8(ascii: "\\") }
+  private static func isPath(_ text: ByteText, _ word: Range<Int>) -> Bool {
+    func isSlash(_ offset: Int) -> Bool { text[offset] == UInt8(ascii: "/") }
+    func isBackslash(_ offset: Int) -> Bool { text[offset] == UInt8(ascii: "\\") }
     if word.count > 1, isSlash(word.lowerBound) || isBackslash(word.lowerBound) { return true }
     return word.count(where: isSlash) >= 2 || word.count(where: isBackslash) >= 2
   }
 
   /// Names joined by dots or slashes, three or more: `org.example.Server`, `a/b.c`.
   private static func isQualified(
-    _ text: [UInt8], _ word: Range<Int>, _ classes: TokenBytes
+    _ text: ByteText, _ word: Range<Int>, _ classes: TokenBytes
   ) -> Bool {
     let allowed: TokenBytes = [.digit, .letter, .upper, .beyondHex, .nameMark, .dot, .slash]
     guard classes.isSubset(of: allowed) else { return false }
     var names = 0
     var isInside = false
-    for place in word {
-      let isJoint = !TokenBytes.of(text[place]).isDisjoint(with: [.dot, .slash])
+    for offset in word {
+      let isJoint = text[offset] == UInt8(ascii: ".") || text[offset] == UInt8(ascii: "/")
       if !isJoint, !isInside { names += 1 }
+      if names == 3 { return true }
       isInside = !isJoint
     }
-    return names >= 3
+    return false
   }
 
   /// A name, `@` and a host.
-  private static func hasHost(_ text: [UInt8], _ word: Range<Int>) -> Bool {
-    word.dropFirst().dropLast().contains { text[$0] == UInt8(ascii: "@") }
+  private static func hasHost(_ text: ByteText, _ word: Range<Int>) -> Bool {
+    word.count > 2
+      && text[(word.lowerBound + 1)..<(word.upperBound - 1)].firstIndex(of: UInt8(ascii: "@"))
+        != nil
   }
 }

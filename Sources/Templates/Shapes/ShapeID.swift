@@ -11,13 +11,14 @@ package struct ShapeID: Hashable, Comparable, Sendable {
   /// The id of a shape's text; linear, eight bytes at a time.
   init(of text: [UInt8]) {
     var mixed: UInt64 = 0x9E37_79B9_7F4A_7C15 ^ UInt64(text.count)
-    var at = 0
-    while at < text.count {
-      var word: UInt64 = 0
-      let end = min(at + 8, text.count)
-      for place in at..<end { word = (word << 8) | UInt64(text[place]) }
-      mixed = Self.mix(mixed ^ word)
-      at = end
+    text.withUnsafeBytes { text in
+      var at = 0
+      while at + 8 <= text.count {
+        mixed = Self.mix(mixed ^ text.loadUnaligned(fromByteOffset: at, as: UInt64.self).bigEndian)
+        at += 8
+      }
+      guard at < text.count else { return }
+      mixed = Self.mix(mixed ^ text[at...].reduce(0) { $0 << 8 | UInt64($1) })
     }
     hash = Self.mix(mixed)
   }

@@ -5,7 +5,7 @@ import LogStream
 /// Variables that stand side by side, or joined by `,`, `:` or `-`, are one; a day or month name before
 /// a variable belongs to it; blanks are one blank. At most `maxBytes` of text and `maxTokens` tokens;
 /// what comes after is one variable.
-struct ShapeWriter: MessageTokenReceiver {
+struct ShapeWriter {
   /// The most bytes of a shape, a last `<*>` aside.
   static let maxBytes = 640
   /// The most tokens of a shape, a last `<*>` aside.
@@ -13,6 +13,24 @@ struct ShapeWriter: MessageTokenReceiver {
   /// The bytes of a message that are read.
   static let maxMessageBytes = 4096
 
+  /// The shape that was written last.
+  private(set) var bytes: [UInt8] = []
+
+  /// Writes the shape of a message over the last one.
+  mutating func write(_ message: ByteText) {
+    withUnsafeTemporaryAllocation(byteCount: Self.maxBytes + 16, alignment: 16) { buffer in
+      var shape = ShapeBuffer(buffer: buffer)
+      MessageLexer.read(message[0..<Self.maxMessageBytes], into: &shape)
+      if message.count > Self.maxMessageBytes { shape.writeVariable(isSpaced: false) }
+      bytes.removeAll(keepingCapacity: true)
+      bytes.append(
+        contentsOf: UnsafeRawBufferPointer(start: buffer.baseAddress, count: shape.count))
+    }
+  }
+}
+
+/// One shape while it is written.
+private struct ShapeBuffer: MessageTokenReceiver {
   /// Where the text written last could be joined with a variable that follows.
   private enum Ending {
     case none
@@ -21,37 +39,20 @@ struct ShapeWriter: MessageTokenReceiver {
     case variableAndMark(UInt8, end: Int, isSpaced: Bool)
   }
 
-  /// The text so far.
-  private(set) var bytes: [UInt8] = []
-  /// The first `maxMessageBytes` of the message, copied so that every access is checked and inlined.
-  private(set) var source: [UInt8] = []
+  private let buffer: UnsafeMutableRawBufferPointer
+  private(set) var count = 0
   private var tokens = 0
   private var ending = Ending.none
   /// Where calendar words that nothing else follows begin, and what came before them.
   private var date: (start: Int, ending: Ending)?
 
-  init() {
-    bytes.reserveCapacity(Self.maxBytes + 8)
-    source.reserveCapacity(Self.maxMessageBytes)
-  }
+  init(buffer: UnsafeMutableRawBufferPointer) { self.buffer = buffer }
 
-  /// Writes the shape of a message over the last one; no allocation.
-  mutating func write(_ message: ByteText) {
-    bytes.removeAll(keepingCapacity: true)
-    tokens = 0
-    ending = .none
-    date = nil
-    source.removeAll(keepingCapacity: true)
-    message[0..<Self.maxMessageBytes].withBytes { source.append(contentsOf: $0) }
-    let text = source
-    MessageLexer.read(text, into: &self)
-    if message.count > text.count { writeVariable(isSpaced: false) }
-  }
-
-  mutating func take(_ token: MessageToken, of text: [UInt8]) -> Bool {
+  @inline(__always)
+  mutating func take(_ token: MessageToken, of text: ByteText) -> Bool {
     tokens += 1
-    let isTooLong = bytes.count + token.range.count + 1 > Self.maxBytes
-    guard tokens <= Self.maxTokens, !isTooLong || token.kind == .variable else {
+    let isTooLong = count + token.range.count + 1 > ShapeWriter.maxBytes
+    guard tokens <= ShapeWriter.maxTokens, !isTooLong || token.kind == .variable else {
       writeVariable(isSpaced: token.isSpaced)
       return false
     }
@@ -61,18 +62,18 @@ struct ShapeWriter: MessageTokenReceiver {
     case .leader:
       date = nil
       ending = .none
-      bytes.append(UInt8(ascii: "."))
-      bytes.append(UInt8(ascii: "."))
+      append(UInt8(ascii: "."))
+      append(UInt8(ascii: "."))
     case .variable: writeVariable(isSpaced: token.isSpaced)
     }
     return true
   }
 
-  private mutating func writeWord(_ token: MessageToken, of text: [UInt8]) {
+  private mutating func writeWord(_ token: MessageToken, of text: ByteText) {
     if !token.isSpaced {
       date = nil
     } else if CalendarWord.isOne(text, token.range) {
-      if date == nil { date = (bytes.count, ending) }
+      if date == nil { date = (count, ending) }
     } else {
       date = nil
     }
@@ -80,11 +81,11 @@ struct ShapeWriter: MessageTokenReceiver {
     ending = .none
   }
 
-  private mutating func writeMark(_ token: MessageToken, of text: [UInt8]) {
+  private mutating func writeMark(_ token: MessageToken, of text: ByteText) {
     let mark = text[token.range.lowerBound]
     let staysInDate = mark == UInt8(ascii: ",") || mark == UInt8(ascii: ".")
     if token.isSpaced || !staysInDate { date = nil }
-    let end = bytes.count
+    let end = count
     copy(token, of: text)
     if case .variable = ending, token.range.count == 1 {
       ending = .variableAndMark(mark, end: end, isSpaced: token.isSpaced)
@@ -93,9 +94,9 @@ struct ShapeWriter: MessageTokenReceiver {
     }
   }
 
-  private mutating func writeVariable(isSpaced: Bool) {
+  mutating func writeVariable(isSpaced: Bool) {
     if isSpaced, let date {
-      bytes.removeLast(bytes.count - date.start)
+      count = date.start
       ending = date.ending
     }
     date = nil
@@ -103,16 +104,16 @@ struct ShapeWriter: MessageTokenReceiver {
     case .variable: return
     case .variableAndMark(let mark, let end, let markIsSpaced):
       if Self.joins(mark, isGlued: !markIsSpaced && !isSpaced) {
-        bytes.removeLast(bytes.count - end)
+        count = end
         ending = .variable
         return
       }
     case .none: break
     }
-    if isSpaced, !bytes.isEmpty { bytes.append(UInt8(ascii: " ")) }
-    bytes.append(UInt8(ascii: "<"))
-    bytes.append(UInt8(ascii: "*"))
-    bytes.append(UInt8(ascii: ">"))
+    if isSpaced, count > 0 { append(UInt8(ascii: " ")) }
+    append(UInt8(ascii: "<"))
+    append(UInt8(ascii: "*"))
+    append(UInt8(ascii: ">"))
     ending = .variable
   }
 
@@ -124,8 +125,24 @@ struct ShapeWriter: MessageTokenReceiver {
     }
   }
 
-  private mutating func copy(_ token: MessageToken, of text: [UInt8]) {
-    if token.isSpaced, !bytes.isEmpty { bytes.append(UInt8(ascii: " ")) }
-    for at in token.range { bytes.append(text[at]) }
+  private mutating func copy(_ token: MessageToken, of text: ByteText) {
+    if token.isSpaced, count > 0 { append(UInt8(ascii: " ")) }
+    // Eight bytes at a time, of which the last may be too many.
+    let end = min(count + token.range.count, buffer.count)
+    var offset = token.range.lowerBound
+    while count < end, count + 8 <= buffer.count, let word = text.word(offset) {
+      buffer.storeBytes(of: word.littleEndian, toByteOffset: count, as: UInt64.self)
+      (count, offset) = (min(count + 8, end), offset + 8)
+    }
+    while count < end {
+      append(text[offset])
+      offset += 1
+    }
+  }
+
+  private mutating func append(_ byte: UInt8) {
+    guard count < buffer.count else { return }
+    buffer[count] = byte
+    count += 1
   }
 }

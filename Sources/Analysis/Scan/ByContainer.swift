@@ -1,0 +1,38 @@
+/// A value for each container, in order of first sight.
+///
+/// Unlike a dictionary it hashes no name while the records are of the same container.
+struct ByContainer<Value> {
+  private var names: [String] = []
+  private(set) var values: [Value] = []
+  private var indices: [String: Int] = [:]
+  private var current = 0
+
+  var count: Int { values.count }
+
+  /// All values by their containers.
+  var dictionary: [String: Value] {
+    get { Dictionary(zip(names, values)) { first, _ in first } }
+    set {
+      self = ByContainer()
+      for (name, value) in newValue { update(name, default: value) { _ in } }
+    }
+  }
+
+  /// Changes the value of a container.
+  @inline(__always)
+  mutating func update(
+    _ name: String, default make: @autoclosure () -> Value, _ body: (inout Value) -> Void
+  ) {
+    if current >= names.count || names[current] != name {
+      current = indices[name] ?? names.count
+      if current == names.count {
+        indices[name] = current
+        names.append(name)
+        values.append(make())
+      }
+    }
+    body(&values[current])
+  }
+}
+
+extension ByContainer: Sendable where Value: Sendable {}
