@@ -70,7 +70,10 @@ let package = Package(
     module("Rules", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Platform", "YAML"]),
     module(
       "Failures",
-      ["Basics", "Findings", "Health", "LogStream", "Matching", "Redaction", "Rules", "YAML"]),
+      [
+        "Basics", "Findings", "Health", "LogStream", "Matching", "Platform", "Redaction", "Rules",
+        "YAML",
+      ]),
     module(
       "Signatures",
       ["Basics", "Failures", "Findings", "LogStream", "Matching", "Redaction", "Rules", "YAML"]),
@@ -145,7 +148,7 @@ let package = Package(
       ["ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "WeaviateTriage"]),
     tests("WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin"]),
     tests("DockerTests", ["Docker", "Findings"]),
-    tests("LiveTests", ["Docker", "Findings", "Live"]),
+    tests("LiveTests", ["Docker", "Findings", "Live", "LogStream"]),
     tests("HealthTests", ["Findings", "Health"]),
     tests("FailuresTests", ["Failures", "Findings", "Health", "Rules", "YAML"]),
     tests("DiagnosisTests", ["Diagnosis", "Findings", "Health"]),

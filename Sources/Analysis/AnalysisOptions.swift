@@ -12,6 +12,8 @@ package struct AnalysisOptions {
   package var selection: LineSelection?
   /// How many lines are shown around those that the report quotes.
   package var linesAround: Int = 0
+  /// Logs of the input that were read while they arrived; they are not read again.
+  package var streamedLogs: [LogPart] = []
   package var temporaryFolder: String?
   /// Is called from the reading threads after each block of a log.
   package var progress: (@Sendable (ReadingProgress.Step) -> Void)?

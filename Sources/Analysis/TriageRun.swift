@@ -98,6 +98,7 @@ package struct TriageRun {
     var reading = LogReading(
       index: index, progress: progress, isMining: options.baseline != nil, threads: options.threads)
     if let selected { reading.choice = { selected.records(of: $0) } }
+    if selected == nil, options.baseline == nil { reading.streamed = options.streamedLogs }
     let read = reading.parts(of: sets.filter { wanted.contains($0.name) })
     let unread = sets.filter { !wanted.contains($0.name) }.map { LogPart.unread($0, index) }
     let pass = LogPass(

@@ -32,21 +32,4 @@ struct LogLineFilter {
     }
     return false
   }
-
-  /// The container's lines of a whole output.
-  mutating func lines(of output: [UInt8]) -> [UInt8] {
-    var result: [UInt8] = []
-    result.reserveCapacity(output.count)
-    output.withUnsafeBytes { bytes in
-      var start = 0
-      while start < bytes.count {
-        let end = bytes[start...].firstIndex(of: 0x0a) ?? bytes.count
-        if admits(UnsafeRawBufferPointer(rebasing: bytes[start..<end])) {
-          result += UnsafeRawBufferPointer(rebasing: bytes[start..<min(end + 1, bytes.count)])
-        }
-        start = end + 1
-      }
-    }
-    return result
-  }
 }

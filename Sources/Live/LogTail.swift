@@ -1,4 +1,4 @@
-import Platform
+package import LogStream
 
 /// The newest part of a container's log, bounded in size and time.
 package enum LogTail {
@@ -9,6 +9,8 @@ package enum LogTail {
     package var total = 0
     /// Why it is not complete; nil where it is.
     package var problem: String?
+    /// Whether `stream` was given exactly these bytes.
+    package var isStreamed = false
   }
 
   /// Reads the last whole lines of a log.
@@ -23,27 +25,44 @@ package enum LogTail {
   ///   - since: The earliest time that is wanted, as docker takes it.
   ///   - limit: Bytes that are kept at most; memory is a few times as much.
   ///   - seconds: After so many reading ends.
+  ///   - progress: Is called with the bytes so far, once for each MiB.
+  ///   - stream: May read the log while it arrives; see `Part.isStreamed`.
   /// - Returns: What was read, also when something went wrong on the way.
   package static func read(
     _ id: String, _ program: DockerProgram, driver: String, since: String?, limit: Int,
-    seconds: Double
+    seconds: Double, progress: @escaping (Int) -> Void = { _ in },
+    stream: (any ByteSource) -> Void = { _ in }
   ) -> Part {
     let start = ContinuousClock.now
-    func run(tail: Int?, within seconds: Double) -> Run {
-      Run(
+    func run(tail: Int) -> (part: Part, end: LogRun.End) {
+      LogRun(
         .logs(id, since: since, tail: tail, isFollowed: false), program, limit: limit,
-        until: start + .seconds(seconds))
+        progress: progress
+      ) {
+        _, _ in .now - start >= .seconds(seconds)
+      }.finish()
     }
-    guard TailSearch.isTailSafe(driver: driver) else { return run(tail: nil, within: seconds).part }
-    let forward = run(tail: nil, within: seconds / 10)
+    let isTailSafe = TailSearch.isTailSafe(driver: driver)
+    let first = LogRun(
+      .logs(id, since: since, tail: nil, isFollowed: false), program, limit: limit,
+      progress: progress
+    ) {
+      total, silence in
+      // A tail would have to deliver as much again, so a log that flows and still fits gets more time.
+      let isPromising = total <= limit && silence < .seconds(1)
+      return .now - start >= .seconds(isTailSafe ? seconds / (isPromising ? 2 : 10) : seconds)
+    }
+    stream(first)
+    let forward = first.finish()
+    guard isTailSafe else { return forward.part }
     if forward.end == .timeout {
-      return newest(limit: limit, seen: forward.part) { run(tail: $0, within: seconds) }
+      return newest(limit: limit, seen: forward.part) { run(tail: $0) }
     }
     var part = forward.part
     guard forward.end == .damage, driver == "json-file" else { return part }
     // The longest tail that does not reach back to the damage.
     for tail in [10_000, 1000, 100, 10, 1] {
-      let rest = run(tail: tail, within: seconds)
+      let rest = run(tail: tail)
       guard rest.end == .complete else { continue }
       part.bytes += rest.part.bytes
       part.total += rest.part.total
@@ -54,7 +73,9 @@ package enum LogTail {
   }
 
   /// Reads longer and longer tails, until one fills the limit or is the whole log.
-  private static func newest(limit: Int, seen: Part, _ run: (Int) -> Run) -> Part {
+  private static func newest(limit: Int, seen: Part, _ run: (Int) -> (part: Part, end: LogRun.End))
+    -> Part
+  {
     var best: Part?
     var tail = 1000
     while true {
@@ -74,49 +95,6 @@ package enum LogTail {
       if isWhole || isFull { return part }
       best = part
       tail = min(max(needed, tail * 2), tail * 16)
-    }
-  }
-
-  /// One run of `docker logs`.
-  private struct Run {
-    enum End { case complete, timeout, damage, failure }
-
-    var part = Part()
-    var end = End.timeout
-
-    init(
-      _ question: DockerInvocation, _ program: DockerProgram, limit: Int,
-      until deadline: ContinuousClock.Instant
-    ) {
-      guard let child = program.start(question) else {
-        (end, part.problem) = (.failure, "the program `\(program.name)` cannot be run")
-        return
-      }
-      var output: [UInt8] = []
-      var chunk = [UInt8](repeating: 0, count: 1 << 17)
-      while child.status == nil, ContinuousClock.now < deadline {
-        switch chunk.withUnsafeMutableBytes({ child.read(into: $0) }) {
-        case .bytes(let count):
-          part.total += count
-          output += chunk[..<count]
-          if output.count > 2 * limit { keepNewest(&output, limit) }
-        case .nothing: ChildProcess.awaitOutput(of: [child])
-        case .end: child.wait()
-        }
-      }
-      var filter = LogLineFilter()
-      part.bytes = filter.lines(of: output)
-      part.total -= output.count - part.bytes.count
-      keepNewest(&part.bytes, limit)
-      if filter.isDamaged {
-        (end, part.problem) = (.damage, "damaged, so lines are missing: \(filter.message ?? "")")
-      } else if child.status == nil {
-        part.problem = "not read to its end within the time limit; --since skips older lines"
-      } else if child.status != 0 {
-        (end, part.problem) = (.failure, DockerProgram.words(output, program.name))
-      } else {
-        end = .complete
-      }
     }
   }
 

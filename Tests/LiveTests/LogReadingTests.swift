@@ -1,5 +1,6 @@
 import Foundation
 import Live
+import LogStream
 import Testing
 
 /// Logs that are large, damaged, or mixed with the messages of the docker program.
@@ -24,6 +25,20 @@ struct LogReadingTests {
     let log = read(engine)
     #expect(log.lines == ["WARNING: own"] && log.problem == nil)
     #expect(engine.asked == ["logs --timestamps a1"])
+  }
+
+  @Test(arguments: [(1 << 20, true), (1000, false)])
+  func `A log is streamed as it is kept, unless it outgrows the limit`(limit: Int, isStreamed: Bool)
+    throws
+  {
+    let engine = try ScriptedEngine("echo 'WARNING: config' >&2; seq -f '\(Self.stamp) %g' 9000")
+    defer { withExtendedLifetime(engine) {} }
+    var streamed: [UInt8]?
+    let part = LogTail.read(
+      "a1", engine.program(), driver: "local", since: nil, limit: limit, seconds: 600,
+      stream: { streamed = try? $0.bytes(limit: 1 << 20) })
+    #expect(part.isStreamed == isStreamed && (streamed == part.bytes) == isStreamed)
+    #expect(String(decoding: part.bytes, as: UTF8.self).hasSuffix(" 9000\n"))
   }
 
   @Test(arguments: [(100_000, false), (1 << 20, true)])

@@ -1,5 +1,5 @@
 import EvidenceFiles
-import LogStream
+package import LogStream
 package import Signatures
 
 extension LogPart {
@@ -21,21 +21,44 @@ extension LogPart {
       prefilter: isMining || choice != nil ? nil : index.prefilter)
     var before = SourceStatistics()
     let earlierRuns = RotatedSet.earlierRuns(in: set.name.paths)
-    for (place, file) in set.files.enumerated() {
-      if file.entry.plainFile != nil { part.files[place].size = file.entry.size }
+    for (number, file) in set.files.enumerated() {
+      if file.entry.plainFile != nil { part.files[number].size = file.entry.size }
       do throws(LogStreamError) {
         let opened = try file.tree.open(file.entry)
         let source = progress?.watching(opened, path: file.path) ?? opened
         try part.read(
-          source, reader, isLast: place == set.files.count - 1, endsRun: place < earlierRuns,
+          source, reader, isLast: number == set.files.count - 1, endsRun: number < earlierRuns,
           choice: &choice)
       } catch {
-        part.files[place].failure = EvidenceIntake.words(error)
+        part.files[number].failure = EvidenceIntake.words(error)
       }
       let after = reader.statistics
-      part.files[place].statistics = after.since(before)
+      part.files[number].statistics = after.since(before)
       before = after
     }
+    return part
+  }
+
+  /// Reads the log of one container while it arrives, before it is a file at `path`.
+  package init(streaming source: any ByteSource, path: String, _ index: SignatureIndex)
+    throws(LogStreamError)
+  {
+    self.init(LogName(paths: [path], isCombined: false), index)
+    let reader = LogReader(
+      options: LogReader.Options(container: Self.unnamed), prefilter: index.prefilter)
+    var all: RecordChoice?
+    try read(source, reader, isLast: true, choice: &all)
+    files[0].statistics = reader.statistics
+  }
+
+  /// A streamed log as the part of a set; nil where reading that would give something else.
+  func adopted(by set: LogSet, _ index: SignatureIndex) -> LogPart? {
+    guard set.name.paths == name.paths, !set.isCombined, matcher.index === index,
+      let entry = set.files.first?.entry, !entry.isRewritten,
+      entry.size == files.first?.statistics.bytes
+    else { return nil }
+    var part = self
+    part.name = set.name
     return part
   }
 
@@ -81,8 +104,8 @@ extension LogPart {
   /// its files.
   static func unread(_ set: LogSet, _ index: SignatureIndex) -> LogPart {
     var part = LogPart(set.name, index)
-    for (place, file) in set.files.enumerated() {
-      part.files[place].statistics.bytes = file.entry.size
+    for (number, file) in set.files.enumerated() {
+      part.files[number].statistics.bytes = file.entry.size
     }
     return part
   }

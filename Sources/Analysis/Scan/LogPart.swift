@@ -33,7 +33,7 @@ package struct LogPart {
     var levels = SIMD8<Int>()
   }
 
-  let name: LogName
+  var name: LogName
   /// The 0-based offset of its first byte in its (only) file; 0 for a whole log.
   let offset: Int
   package var files: [File]

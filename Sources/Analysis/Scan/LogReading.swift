@@ -15,6 +15,9 @@ package struct LogReading: Sendable {
   /// Which records of a log are wanted; nil for all.
   var choice: @Sendable (LogName) -> RecordChoice? = { _ in nil }
 
+  /// Logs that were read while they arrived.
+  var streamed: [LogPart] = []
+
   private typealias Found = (part: LogPart, edges: PartEdges)
   private typealias Queue = ReadingQueue<Found>
   private typealias Result = (piece: Queue.Piece, found: Found)
@@ -120,6 +123,9 @@ package struct LogReading: Sendable {
   }
 
   private func read(_ set: LogSet, _ range: SharedRange?) -> Found {
+    if range == nil, let part = streamed.lazy.compactMap({ $0.adopted(by: set, index) }).first {
+      return (part, PartEdges())
+    }
     guard let range else {
       let part = LogPart.read(
         set, index, progress: progress, isMining: isMining, choice: choice(set.name))

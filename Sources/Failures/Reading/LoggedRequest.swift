@@ -25,6 +25,10 @@ struct LoggedRequest: Equatable {
   init?(_ record: UnsafeRawBufferPointer) {
     let line = UnsafeRawBufferPointer(rebasing: record.prefix(Self.maxBytes)).firstLine
     let method = Self.method(in: line)
+    // Most lines have neither a method nor the capital of curl's sentence.
+    guard method != nil || ByteText(line).firstIndex(of: UInt8(ascii: "U")) != nil else {
+      return nil
+    }
     let path = method.flatMap { Self.path(in: line, after: $0.upperBound) }
     let status =
       path.flatMap { Self.status(in: line, after: $0.upperBound) }

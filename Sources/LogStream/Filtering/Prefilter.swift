@@ -6,7 +6,7 @@ package protocol Prefilter: Sendable {
   mutating func prepare(for block: ByteText)
 
   /// Whether something that may matter stands in a line as the input has it, escapes and all.
-  func mayMatter(_ line: ByteText) -> Bool
+  mutating func mayMatter(_ line: ByteText) -> Bool
 }
 
 /// Finds nothing: for whoever asks only how many lines there are.

@@ -7,8 +7,9 @@ struct CRILine {
 
   static func parse(_ line: ByteText) -> CRILine? {
     // Most lines begin with a time, and show without reading it that no stream follows.
-    if line.byte(29) == UInt8(ascii: "Z"), line.byte(31) != UInt8(ascii: "s") { return nil }
-    guard line[0..<64].contains(" std") else { return nil }
+    guard let blank = line.firstIndex(of: UInt8(ascii: " "), from: 19),
+      line.hasPrefix(" std", at: blank)
+    else { return nil }
     guard let instant = InstantParser.dateTime(line, at: 0),
       line.byte(instant.end) == UInt8(ascii: " ")
     else { return nil }

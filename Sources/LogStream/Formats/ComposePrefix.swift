@@ -22,6 +22,12 @@ package struct ComposePrefix {
   ///
   /// At least `blanks` blanks stand before the bar.
   package static func parse(_ line: ByteText, blanks: Int) -> ComposePrefix? {
+    // `2026-01-01T10:` is no name, and is the start of most lines without one.
+    if line.byte(13) == UInt8(ascii: ":"), let word = line.word(0),
+      DigitWord.match(word, DigitWord.date) != nil
+    {
+      return nil
+    }
     let start = skipEscapes(line, from: 0)
     var at = start
     while isNameByte(line.byte(at)) { at += 1 }

@@ -14,6 +14,7 @@ package struct FieldRange {
   package var valueIsEscaped: Bool
 
   /// The raw name within `text`.
+  @inline(__always)
   package func name(in text: ByteText) -> ByteText { text[Int(nameStart)..<Int(nameEnd)] }
   /// The raw value within `text`; a string without its quotes.
   package func value(in text: ByteText) -> ByteText { text[Int(valueStart)..<Int(valueEnd)] }

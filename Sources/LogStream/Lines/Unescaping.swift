@@ -7,27 +7,50 @@ package enum Unescaping {
     store.fill(minimum: text.count + ByteVector.scalarCount) { free in
       var (at, count) = (0, 0)
       while at < text.count {
-        // Sixteen bytes are copied, of which those up to a backslash count.
-        if at &+ 16 <= text.count, count &+ 16 <= free.count {
-          free.storeBytes(of: text.start.vector(at: at), toByteOffset: count, as: ByteVector.self)
-          let length = text.start.matches(UInt8(ascii: "\\"), at: at).firstSet
-          (at, count) = (at &+ length, count &+ length)
-          if length == 16 { continue }
+        let block = text.start + at
+        // Sixteen bytes at once where no more than quotes are escaped, as in JSON within JSON.
+        if at &+ 16 < text.count, count &+ 16 <= free.count,
+          !(block.matches(backslash) .& .!block.matches(UInt8(ascii: "\""), at: 1)).isAnySet
+        {
+          count = copyWithoutBackslashes(block, to: free, at: count)
+          at &+= 16
+          continue
         }
-        let isEscape = text.byte(at) == UInt8(ascii: "\\")
-        if isEscape, text.byte(at &+ 1) != UInt8(ascii: "\"") {
-          var output = Output(free: free, count: count)
-          at += 1 + escape(text, at: at + 1, to: &output)
-          count = output.count
-        } else if count < free.count {
-          free[count] = isEscape ? UInt8(ascii: "\"") : text.byte(at)
-          (at, count) = (at &+ (isEscape ? 2 : 1), count &+ 1)
-        } else {
-          break
+        var output = Output(free: free, count: count)
+        let end = min(at + 16, text.count)
+        while at < end {
+          if text[at] == backslash {
+            at += 1 + escape(text, at: at + 1, to: &output)
+          } else {
+            output.put(text[at])
+            at += 1
+          }
         }
+        count = output.count
       }
       return count
     }
+  }
+
+  private static let backslash = UInt8(ascii: "\\")
+
+  /// Copies sixteen bytes but for the backslashes, and returns where the copy ends.
+  @inline(__always)
+  private static func copyWithoutBackslashes(
+    _ block: UnsafeRawPointer, to free: UnsafeMutableRawBufferPointer, at start: Int
+  ) -> Int {
+    guard block.matches(backslash).isAnySet else {
+      free.storeBytes(of: block.vector(), toByteOffset: start, as: ByteVector.self)
+      return start &+ 16
+    }
+    var end = start
+    for offset in 0..<16 {
+      // No branch: a backslash is written too, and then overwritten.
+      let byte = block.load(fromByteOffset: offset, as: UInt8.self)
+      free[end] = byte
+      end &+= byte == backslash ? 0 : 1
+    }
+    return end
   }
 
   /// Writes into free space; what does not fit is dropped, though an escape never grows.

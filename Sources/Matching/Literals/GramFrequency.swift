@@ -5,12 +5,12 @@ struct GramFrequency: Sendable {
   /// How much one occurrence counts beside a gram that occurs nowhere.
   static let weight = 16
 
-  /// Counts those of a text but the last few.
-  init(of text: UnsafeRawBufferPointer) {
+  /// Counts those of a text.
+  mutating func add(_ text: UnsafeRawBufferPointer) {
     counts.withUnsafeMutableBufferPointer { counts in
-      for offset in 0..<max(0, text.count - 7) {
-        let word = text.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
-        let slot = Self.slot(UInt64(littleEndian: word))
+      for offset in 0..<max(0, text.count - 3) {
+        let word = text.loadUnaligned(fromByteOffset: offset, as: UInt32.self)
+        let slot = Self.slot(UInt64(UInt32(littleEndian: word)))
         if counts[slot] < .max { counts[slot] &+= 1 }
       }
     }
@@ -27,7 +27,13 @@ struct GramFrequency: Sendable {
 
 extension GramFrequency {
   /// What logs are full of whatever happens: the guess before any of a log was read.
-  static let ordinary = Array((text + text.lowercased()).utf8).withUnsafeBytes(GramFrequency.init)
+  static let ordinary: GramFrequency = {
+    var frequency = GramFrequency()
+    let bytes = Array((text + text.lowercased()).utf8)
+    // A field's name stands in every line, and outweighs a word that some literals share.
+    for _ in 0..<16 { bytes.withUnsafeBytes { frequency.add($0) } }
+    return frequency
+  }()
 
   private static let text = """
     {"action":"startup","build_git_commit":"","build_go_version":"go1.26.8","build_image_tag":"",\

@@ -37,8 +37,12 @@ package final class LiteralScanner: Sendable {
     let indexed = literals.enumerated().filter { !$0.element.isEmpty }.map { index, bytes in
       LiteralGroup.Literal(index: index, bytes: isFolding ? bytes.map(Self.fold) : bytes)
     }
-    let frequency =
-      sample.map { Self.withCopy(of: $0, isFolding: isFolding, GramFrequency.init) } ?? .ordinary
+    // Literals are pieces of logs too: what many of them share is common.
+    var frequency = GramFrequency.ordinary
+    for literal in indexed where sample == nil {
+      literal.bytes.withUnsafeBytes { frequency.add($0) }
+    }
+    if let sample { Self.withCopy(of: sample, isFolding: isFolding) { frequency.add($0) } }
     let split = indexed.contains { $0.bytes.count < 7 } ? 8 : 0
     long = LiteralGroup(indexed.filter { $0.bytes.count >= split }, frequency: frequency)
     short = LiteralGroup(indexed.filter { $0.bytes.count < split }, frequency: frequency)

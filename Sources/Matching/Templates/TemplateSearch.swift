@@ -43,7 +43,7 @@ struct TemplateSearch {
     _ body: (inout TemplateSearch) -> Result
   ) -> Result {
     withUnsafeTemporaryAllocation(of: Range<Int>.self, capacity: Template.maxPlaceholders) { room in
-      let captures = room.extracting(0..<template.placeholders.count)
+      let captures = room.extracting(0..<(template.steps.steps.count - 1))
       captures.initialize(repeating: 0..<0)
       var search = TemplateSearch(template, text, folded ?? text, captures)
       return withExtendedLifetime(template) { body(&search) }

@@ -1,7 +1,9 @@
+package import Analysis
 import Docker
 import EvidenceFiles
 package import Live
 import Platform
+package import Signatures
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -73,13 +75,23 @@ package struct RunningStack {
   /// - Returns: What `body` gives.
   /// - Throws: Why nothing can be collected.
   package func withBundle<Value>(
-    progress: (String) -> Void, _ body: (String, [String]) -> Value
+    progress: @escaping (String) -> Void, _ body: (String, [String]) -> Value
+  ) throws(DockerProgram.Failure) -> Value {
+    try withBundle(analysingBy: nil, progress: progress) { path, problems, _ in body(path, problems)
+    }
+  }
+
+  /// The same; with an index, `body` also takes the logs that were analysed while they arrived.
+  package func withBundle<Value>(
+    analysingBy index: SignatureIndex?, progress: @escaping (String) -> Void,
+    _ body: (String, [String], [LogPart]) -> Value
   ) throws(DockerProgram.Failure) -> Value {
     // The report hides secrets; the bundle is for this process alone.
     var collection = SupportBundle(
       source, choice: ContainerChoice(), folder: folder, names: names, since: nil,
       logLimit: Self.logLimit, isRedacted: false)
     collection.allowsExec = allowsExec
+    collection.index = index
     try collection.read(progress: progress)
     let place = source.environment["TMPDIR"] ?? "/tmp"
     let path = "\(place)/logtriage-\(UUID().uuidString).tar"
@@ -100,6 +112,7 @@ package struct RunningStack {
     }
     return body(
       path,
-      collection.members.compactMap { member in member.problem.map { "\(member.name): \($0)" } })
+      collection.members.compactMap { member in member.problem.map { "\(member.name): \($0)" } },
+      collection.streamedLogs)
   }
 }

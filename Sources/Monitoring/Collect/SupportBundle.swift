@@ -2,7 +2,9 @@ import Analysis
 import Docker
 import Findings
 package import Live
+import LogStream
 import Redaction
+import Signatures
 import Weaviate
 
 #if canImport(FoundationEssentials)
@@ -42,6 +44,11 @@ package struct SupportBundle {
   /// Whether checks may run read-only programs inside containers.
   package var allowsExec = false
 
+  /// With it, logs are analysed while the engine delivers them.
+  var index: SignatureIndex?
+  /// What these logs say, of those that are members as they were delivered.
+  private(set) var streamedLogs: [LogPart] = []
+
   package private(set) var members: [Member] = []
   private(set) var inspections: [ContainerInspection] = []
   private var redactor = Redactor()
@@ -67,7 +74,7 @@ package struct SupportBundle {
   /// Reads all parts.
   ///
   /// - Throws: Why the engine does not answer: without containers there is nothing to collect.
-  package mutating func read(progress: (String) -> Void) throws(DockerProgram.Failure) {
+  package mutating func read(progress: @escaping (String) -> Void) throws(DockerProgram.Failure) {
     var list = try source.program.ask(.list(choice))
     if let folder {
       let all = ListedContainer.list(list)
@@ -103,7 +110,10 @@ package struct SupportBundle {
     let limit = min(logLimit, Self.allLogsLimit / max(1, chosen.count))
     for container in chosen {
       progress("reading the log of \(container.name)")
-      parts.append(readLog(container, limit))
+      parts.append(
+        readLog(container, limit) {
+          progress("reading the log of \(container.name): \($0 >> 20) MB")
+        })
     }
     parts.append(readHost(info: parts.first { $0.name == "engine-info.json" }?.bytes ?? []))
     members = redacted(parts)
@@ -146,16 +156,22 @@ package struct SupportBundle {
     }
   }
 
-  private func readLog(_ container: ListedContainer, _ limit: Int) -> Member {
+  private mutating func readLog(
+    _ container: ListedContainer, _ limit: Int, progress: @escaping (Int) -> Void
+  ) -> Member {
     let driver = inspections.first { $0.id == container.id }?.logDriver ?? ""
-    let part = LogTail.read(
-      container.id, source.program, driver: driver, since: since, limit: limit,
-      seconds: Self.logSeconds)
     let service = inspections.first { $0.id == container.id }?.service ?? container.service
     let isAlone = inspections.count { $0.service == service } <= 1
     let name = service.isEmpty || !isAlone ? container.name : service
+    let path = "logs/\(Self.fileName(name)).log"
+    var streamed: LogPart?
+    let part = LogTail.read(
+      container.id, source.program, driver: driver, since: since, limit: limit,
+      seconds: Self.logSeconds, progress: progress
+    ) { source in streamed = index.flatMap { try? LogPart(streaming: source, path: path, $0) } }
+    if part.isStreamed, let streamed { streamedLogs.append(streamed) }
     return Member(
-      name: "logs/\(Self.fileName(name)).log", bytes: part.bytes, problem: part.problem,
+      name: path, bytes: part.bytes, problem: part.problem,
       total: part.total > part.bytes.count ? part.total : nil)
   }
 

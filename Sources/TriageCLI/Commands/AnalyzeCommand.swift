@@ -81,6 +81,9 @@ package struct AnalyzeCommand: Command {
   private let timeout: Double?
   /// The logs of running containers that could not be read, one message each.
   private var lostLogs: [String] = []
+  /// The logs of running containers that were read while they arrived, and by what.
+  private var streamedLogs: [LogPart] = []
+  private var loaded: TriageKnowledge?
 
   private init(_ words: CommandWords) throws(UsageError) {
     paths = words.operands
@@ -157,12 +160,17 @@ package struct AnalyzeCommand: Command {
   ) -> CommandLineProgram.Outcome {
     let isSeen = terminal.errorsAreTerminal
     let clear = "\r\u{1b}[2K"
+    let loaded =
+      selection == nil && baseline == nil
+      ? try? TriageKnowledge(terminal.environment, adding: patterns, inputs: self.paths) : nil
     do {
       return try stack.withBundle(
+        analysingBy: loaded?.index,
         progress: { if isSeen { CommandLineProgram.writeError("\(clear)\($0)") } },
-        { path, problems in
+        { path, problems, streamed in
           if isSeen { CommandLineProgram.writeError(clear) }
           var command = self
+          (command.loaded, command.streamedLogs) = (loaded, streamed)
           command.options.fix?.isRunningStack = true
           // What runs now has no last line.
           command.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
@@ -189,8 +197,11 @@ package struct AnalyzeCommand: Command {
       CommandLineProgram.writeError("reading from standard input; press Ctrl-D to finish\n")
     }
     var knowledge: TriageKnowledge
-    do {
-      knowledge = try TriageKnowledge(terminal.environment, adding: patterns, inputs: self.paths)
+    do throws(TriageKnowledge.Missing) {
+      knowledge =
+        if let loaded { loaded } else {
+          try TriageKnowledge(terminal.environment, adding: patterns, inputs: self.paths)
+        }
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
     }
@@ -206,6 +217,7 @@ package struct AnalyzeCommand: Command {
     var analysis = AnalysisOptions()
     (analysis.explained, analysis.baseline, analysis.threads) = (explained, good, threads)
     (analysis.selection, analysis.linesAround) = (selection, linesAround)
+    analysis.streamedLogs = streamedLogs
     let result = knowledge.analyze(paths, analysis, terminal: terminal)
     switch result {
     case .failure(let nothing): return nothing.outcome

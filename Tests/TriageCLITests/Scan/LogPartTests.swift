@@ -69,6 +69,20 @@ import Testing
     #expect(merged.problems == whole.problems)
   }
 
+  @Test(arguments: [("app.log", 0, true), ("other.log", 0, false), ("app.log", 1, false)])
+  func aStreamedLogStandsForTheSameFileOnly(path: String, missing: Int, isUsed: Bool) throws {
+    let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: folder) }
+    let log = Array("2026-01-01T00:00:00.000000000Z ERROR cannot start\n".utf8)
+    try Data(log).write(to: folder.appending(path: "app.log"))
+    let set = try #require(LogSet.all(of: EvidenceIntake(paths: [folder.path()]).files).sets.first)
+    let part = try LogPart(streaming: MemorySource(log.dropLast(missing)), path: path, Self.index)
+    #expect(
+      part.adopted(by: set, Self.index)?.spans
+        == (isUsed ? LogPart.read(set, Self.index).spans : nil))
+  }
+
   @Test(arguments: FilteringTests.samples, 0..<2)
   func whatWasMinedInPartsIsTheWhole(name: String, seed: Int) throws {
     var random = SeededGenerator(seed: seed)
