@@ -3,8 +3,7 @@ import Matching
 
 /// Counts for each literal of a prefilter the lines that hold it.
 ///
-/// It shows which literals cost time because they stand in many lines, and lets other programs that
-/// find literals be compared with this one.
+/// It shows which literals cost time because they stand in many lines.
 package struct LiteralCounter {
   private let scanner: LiteralScanner
   /// By literal, in the order of `SignaturePrefilter.literals`.

@@ -197,7 +197,7 @@ package struct AnalyzeCommand: Command {
       CommandLineProgram.writeError("reading from standard input; press Ctrl-D to finish\n")
     }
     var knowledge: TriageKnowledge
-    do throws(TriageKnowledge.Missing) {
+    do throws(PatternSources.Missing) {
       knowledge =
         if let loaded { loaded } else {
           try TriageKnowledge(terminal.environment, adding: patterns, inputs: self.paths)
