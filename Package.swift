@@ -46,7 +46,7 @@ let package = Package(
     module("Redaction"),
     module("Findings", ["Basics", "Redaction"]),
     module("LogStream", ["Basics", "Platform"]),
-    module("LogImport", ["Basics", "LogStream"]),
+    module("LogImport", ["Basics", "BuiltInPatterns", "LogStream", "Matching", "YAML"]),
     module("EvidenceFiles", ["LogImport", "LogStream", "Platform"]),
     module("YAML", ["JSON"]),
     module("JSON"),
@@ -80,10 +80,11 @@ let package = Package(
     module("Templates", ["Findings", "LogStream", "Redaction"]),
     module("ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
     module("ComposePatch", ["ComposeFile", "Findings", "YAML"]),
-    module("ComposeChecks", ["Basics", "ComposeFile", "Findings"]),
+    module("ComposeChecks", ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "YAML"]),
     module("Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
     module("WeaviateAdmin", ["Basics", "JSON", "Platform", "Weaviate"]),
-    module("Docker", ["Basics", "Findings", "Health", "JSON"]),
+    module(
+      "Docker", ["Basics", "BuiltInPatterns", "Findings", "Health", "JSON", "Matching", "YAML"]),
 
     module("Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),
 
@@ -137,7 +138,8 @@ let package = Package(
     tests("PlatformTests", ["Platform"]),
     tests("BasicsTests", ["Basics"]),
     tests("FindingsTests", ["Findings"]),
-    tests("LogStreamTests", ["EvidenceFiles", "LogImport", "LogStream"]),
+    tests(
+      "LogStreamTests", ["BuiltInPatterns", "EvidenceFiles", "LogImport", "LogStream", "YAML"]),
     tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
     tests("YAMLTests", ["YAML"]),
     tests("MatchingTests", ["LogStream", "Matching", "Signatures"]),

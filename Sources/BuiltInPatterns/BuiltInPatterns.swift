@@ -18,6 +18,11 @@ package enum BuiltInPatterns {
   /// Most runs need none of them, and then their pages are not even loaded.
   fileprivate static let sources = PackedYAML(packedSources).members.map(\.value)
 
+  /// The rows of a file in `Patterns/tables`, which no folder of a user replaces.
+  package static func table(_ name: String) -> [YAMLNode] {
+    files.last { $0.id == "tables/" + name }?.document.node.items ?? []
+  }
+
   /// All files, sorted by id.
   package static let files: [File] = PackedYAML(packedDocuments).members.enumerated().map {
     File(id: $1.key, index: $0, document: $1.value)

@@ -1,4 +1,7 @@
 import Basics
+import BuiltInPatterns
+import Matching
+import YAML
 
 /// Something that `docker compose up` (v1 or v2) or the engine said about a service.
 package struct EngineMessage: Equatable, Sendable {
@@ -29,62 +32,30 @@ package struct EngineMessage: Equatable, Sendable {
   }
 
   private static func read(_ text: String, line: Int) -> EngineMessage? {
-    if let variable = unsetVariable(text) {
+    // v1 writes `The X variable`, and v2 `The \"X\" variable`.
+    if let word = captures("unset-variable", in: text)?.first {
+      let variable = word.filter { $0 != "\"" && $0 != "\\" }
       return EngineMessage(meaning: .variableNotSet(variable), name: "", text: text, line: line)
     }
-    let isComplaint =
-      text.hasPrefix("ERROR") || text.contains("Error response from daemon")
-      || text.contains("dependency failed to start") || text.hasPrefix("failed to solve")
-      || text.hasPrefix("env file ") || text.hasPrefix("no matching manifest")
-      || text.contains("declared as external, but could not be found")
-      || isOwnError(text)
-    guard isComplaint else { return nil }
-    return EngineMessage(
-      meaning: .failure(StartFailure(text)), name: named(text), text: text, line: line)
-  }
-
-  /// Whether compose prints an error without any mark, alone or behind `Container NAME Error`.
-  private static func isOwnError(_ text: String) -> Bool {
     let words = text.split(separator: " ", maxSplits: 4)
     let start = words.prefix(3).firstIndex(of: "Error").map { $0 + 1 } ?? 0
-    let error = words.dropFirst(start).joined(separator: " ")
-    return error.hasPrefix("service \"") && error.contains("\" didn't complete successfully")
-      || error.hasPrefix("external volume \"") && error.hasSuffix(" not found")
-      || error.hasPrefix("failed to resolve reference \"")
-  }
-
-  /// The variable that v1 (`The X variable`) or v2 (`The \"X\" variable`) names.
-  private static func unsetVariable(_ text: String) -> String? {
-    let parts = text.split(separator: " ")
-    guard text.contains("variable is not set. Defaulting to a blank string"),
-      let place = parts.firstIndex(of: "variable"), place > 0
-    else { return nil }
-    return parts[place - 1].filter { $0 != "\"" && $0 != "\\" }
-  }
-
-  private static func named(_ text: String) -> String {
-    for mark in ["Cannot start service ", "Cannot create container for service ", "ERROR: for "] {
-      if let found = word(after: mark, in: text) { return found }
+    let unmarked = words.dropFirst(start).joined(separator: " ")
+    guard captures("error", in: text) ?? captures("unmarked-error", in: unmarked) != nil else {
+      return nil
     }
-    for mark in ["on endpoint ", "failed to start: container ", "service \"", "Container "] {
-      if let found = word(after: mark, in: text) { return found }
-    }
-    return ""
+    let name = captures("subject", in: text)?.first ?? ""
+    return EngineMessage(meaning: .failure(StartFailure(text)), name: name, text: text, line: line)
   }
 
-  private static func word(after mark: String, in text: String) -> String? {
-    guard let range = firstRange(of: mark, in: text) else { return nil }
-    let word = text[range...].prefix { !$0.isWhitespace && $0 != ":" }
-    return word.isEmpty ? nil : word.filter { $0 != "\"" }
-  }
+  private static let templates: [String: [Template]] = Dictionary(
+    BuiltInPatterns.table("compose-output").map { row in
+      (row["id"]?.text ?? "", (row["match"]?.texts ?? []).compactMap { try? Template($0) })
+    }, uniquingKeysWith: +)
 
-  /// The index behind the first occurrence of `mark`.
-  private static func firstRange(of mark: String, in text: String) -> String.Index? {
-    var start = text.startIndex
-    while start < text.endIndex {
-      let rest = text[start...]
-      if rest.hasPrefix(mark) { return text.index(start, offsetBy: mark.count) }
-      start = text.index(after: start)
+  /// What the first matching template of a row of the table takes.
+  private static func captures(_ row: String, in text: String) -> [String]? {
+    for template in templates[row] ?? [] {
+      if let captures = template.captures(in: text) { return captures }
     }
     return nil
   }

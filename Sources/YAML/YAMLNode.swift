@@ -61,6 +61,9 @@ extension YAMLNode {
     if case .sequence(let items) = content { items } else { [] }
   }
 
+  /// A scalar as a list of one, or the scalars of a sequence.
+  package var texts: [String] { text.map { [$0] } ?? items.compactMap(\.text) }
+
   /// The entries of a mapping in the order of the file; empty for anything else.
   package var entries: [Entry] {
     if case .mapping(let entries) = content { entries } else { [] }

@@ -1,15 +1,8 @@
+import ComposeChecks
 import Findings
 
 /// Which product each service is, by its own lines, where no image tells it.
 enum LoggedProducts {
-  /// What the lines of a server have that its words, repeated by a client, have not.
-  private static let marks: [String: [String]] = [
-    "postgres": ["] LOG:", "] FATAL:", "] ERROR:", "] PANIC:", "] HINT:", "] WARNING:"],
-    "redis": [":M ", ":C ", ":S ", ":X ", "# Fatal", "*** FATAL"],
-    "mariadb": ["[Note]", "[ERROR]", "[Warning]", "[System]", "[Entrypoint]"],
-    "rabbitmq": ["] <0.", "BOOT FAILED"],
-  ]
-
   /// The product of each service that writes the lines of exactly one.
   static func of(_ findings: FindingSet) -> [String: String] {
     var result: [String: Set<String>] = [:]
@@ -25,7 +18,8 @@ enum LoggedProducts {
   }
 
   private static func isOwn(_ finding: Finding, of product: String) -> Bool {
-    guard let marks = marks[product] else { return true }
+    let marks = ImageProduct.logMarks(of: product)
+    guard !marks.isEmpty else { return true }
     return finding.samples.contains { sample in marks.contains { sample.text.contains($0) } }
   }
 }

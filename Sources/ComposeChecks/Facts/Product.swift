@@ -1,6 +1,9 @@
+import BuiltInPatterns
 import ComposeFile
+import YAML
 
-/// A server program that checks know something about, told by its image's name.
+/// A server program that checks know something about, told by its image's name: a row of
+/// `Patterns/tables/servers.yaml`.
 struct Product: Sendable {
   /// One word: `postgres`; families with one protocol share it (`mariadb` is a `mysql`).
   let kind: String
@@ -11,22 +14,42 @@ struct Product: Sendable {
   /// The ports that the image listens on unless it is told otherwise, the main one first.
   let ports: [Int]
   /// URL schemes of its clients.
-  var schemes: Set<String> = []
+  let schemes: Set<String>
   /// Words at the front of clients' variables: `PG` of `PGHOST`.
-  var hints: Set<String> = []
+  let hints: Set<String>
   /// Where the official image keeps its data, and whether it declares a volume there.
-  var dataPath: String?
-  var declaresVolume = true
+  let dataPath: String?
+  let declaresVolume: Bool
   /// The variable or option that moves the data.
-  var dataVariable: String?
+  let dataVariable: String?
   /// The capabilities that the official image's start needs when it starts as root.
-  var capabilities: Set<String> = []
+  let capabilities: Set<String>
   /// Programs that the official image does not have, which health checks like to call.
-  var lacks: Set<String> = []
-  /// Whether the official image has a health check of its own.
-  var hasHealthcheck = false
+  let lacks: Set<String>
   /// The user that the image runs as; nil when it starts as root.
-  var user: String?
+  let user: String?
+  /// The programs by which an overridden command still is the server; empty where any command is.
+  let programs: [String]
+  /// The prefix of the signatures and causes that apply to it.
+  let family: String?
+  /// Parts of image names by which any packaging of it is known.
+  let nameParts: [String]
+  /// What the server's own lines have, and its messages lack when a client repeats them: `] FATAL:`.
+  let logMarks: [String]
+
+  static let all: [Product] = BuiltInPatterns.table("servers").map(Product.init)
+
+  private init(_ row: YAMLNode) {
+    func list(_ key: String) -> [String] { row[key]?.texts ?? [] }
+    (kind, title) = (row["kind"]?.text ?? "", row["title"]?.text ?? "")
+    (images, ports) = (Set(list("images")), list("ports").compactMap { Int($0) })
+    (schemes, hints) = (Set(list("schemes")), Set(list("hints")))
+    (dataPath, dataVariable) = (row["data-path"]?.text, row["data-variable"]?.text)
+    declaresVolume = row["declares-volume"]?.text != "false"
+    (capabilities, lacks) = (Set(list("capabilities")), Set(list("lacks")))
+    (user, programs, family) = (row["user"]?.text, list("programs"), row["family"]?.text)
+    (nameParts, logMarks) = (list("name-parts"), list("log-marks"))
+  }
 }
 
 extension ComposeService {
@@ -38,7 +61,8 @@ extension ComposeService {
 
   /// Whether the command still starts the server, and not a client or a job of the same image.
   private func runs(_ product: Product) -> Bool {
-    guard let programs = Product.serverPrograms[product.kind] else { return true }
+    let programs = product.programs
+    guard !programs.isEmpty else { return true }
     let words = commandWords
     guard let first = words.first, !first.hasPrefix("-") else { return true }
     let names = words.flatMap { $0.split { " \t\n;&|/'\"".contains($0) } }
@@ -62,14 +86,6 @@ extension Product {
     "clickhouse", "coreos", "docker.elastic.co/elasticsearch", "gcr.io/etcd-development", "grafana",
     "minio", "prom", "quay.io/coreos", "quay.io/minio", "quay.io/prometheus", "qdrant",
     "semitechnologies", "cr.weaviate.io/semitechnologies", "valkey", "opensearchproject",
-  ]
-
-  /// The programs by which an overridden command still is the server.
-  static let serverPrograms: [String: [String]] = [
-    "postgres": ["postgres"], "mysql": ["mysqld", "mariadbd"], "mongodb": ["mongod"],
-    "redis": ["redis-server", "redis-stack-server", "valkey-server"],
-    "rabbitmq": ["rabbitmq-server"],
-    "etcd": ["etcd"], "memcached": ["memcached"], "nginx": ["nginx", "nginx-debug"],
   ]
 
   /// The product whose clients use such URLs or variable names; nil when none is known.

@@ -98,7 +98,7 @@ struct Healthchecks: ComposeCheck {
       guard let target = stack.service(named: dependency.service) else { return nil }
       let isOff = target.healthcheck?.test == .disabled
       let hasNone = target.healthcheck == nil || target.healthcheck?.test == .image
-      let imageHasNone = target.officialProduct.map { !$0.hasHealthcheck } ?? false
+      let imageHasNone = target.officialProduct != nil
       guard isOff || (hasNone && imageHasNone) else { return nil }
       return Self.awaited.finding(
         .error, service,

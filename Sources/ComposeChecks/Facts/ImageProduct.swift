@@ -1,15 +1,5 @@
 /// Which product an image is, by its name.
 package enum ImageProduct {
-  /// Parts of image names, with the product whose signatures and causes apply.
-  private static let names: [(part: String, product: String)] = [
-    ("weaviate", "weaviate"), ("postgres", "postgres"), ("postgis", "postgres"),
-    ("timescale", "postgres"), ("pgvector", "postgres"), ("redis", "redis"), ("valkey", "redis"),
-    ("nginx", "nginx"), ("openresty", "nginx"), ("mariadb", "mariadb"), ("mysql", "mariadb"),
-    ("percona", "mariadb"), ("rabbitmq", "rabbitmq"), ("etcd", "etcd"), ("mongo", "mongodb"),
-    ("kafka", "kafka"), ("elasticsearch", "elasticsearch"), ("opensearch", "elasticsearch"),
-    ("haproxy", "haproxy"), ("prometheus", "prometheus"), ("mosquitto", "mosquitto"),
-  ]
-
   /// The product of an image name; nil for anything that is not known.
   package static func of(image: String) -> String? {
     let path = image.split(separator: "@").first.map(String.init) ?? image
@@ -18,7 +8,12 @@ package enum ImageProduct {
     // An exporter, console or module of a product is not the product.
     let companions = ["exporter", "console", "admin", "t2v-", "-ui", "commander", "backup"]
     guard !companions.contains(where: { name.contains($0) }) else { return nil }
-    return names.first { name.contains($0.part) }?.product
+    return Product.all.first { $0.nameParts.contains { name.contains($0) } }?.family
+  }
+
+  /// What only the server's own lines have, for a product whose clients repeat its messages.
+  package static func logMarks(of product: String) -> [String] {
+    Product.all.filter { $0.family == product }.flatMap(\.logMarks)
   }
 
   /// The version in an image's tag; nil for `latest` and digests.

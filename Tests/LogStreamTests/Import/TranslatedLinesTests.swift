@@ -1,9 +1,11 @@
+import BuiltInPatterns
 @testable import LogImport
 @testable import LogStream
 import Testing
+import YAML
 
 /// Systems that speak German, French or Japanese say the same as those that speak English.
-@Suite struct ForeignPhrasesTests {
+@Suite struct TranslatedLinesTests {
   private static func translated(_ line: String) throws -> String? {
     try SavedFormTests.read(line).lines.first
   }
@@ -46,15 +48,14 @@ import Testing
     #expect(SavedFormTests.isPlain("server process (PID 78) was terminated by signal 9: Killed\n"))
   }
 
-  @Test func noMessageIsMissedInAShortText() {
-    for phrase in [ForeignPhrases.german, ForeignPhrases.french, ForeignPhrases.japanese] {
-      let lines = phrase.split(separator: "\n")
-      // Of each pair the second is the foreign one; the first 35 are the system's own.
-      for at in stride(from: 1, to: 70, by: 2) {
-        let text = Array(lines[at].dropLast().utf8)
-        #expect(
-          text.withUnsafeBytes { TranslatedLines.isNeeded(for: ByteText($0)) }, "\(lines[at])")
+  @Test func everyMessageOfTheTableIsFound() {
+    let rows = BuiltInPatterns.table("translations")
+    #expect(rows.count > 100)
+    for message in rows.flatMap({ $0.entries.dropFirst().flatMap(\.value.texts) }) {
+      let isFound = Array(message.utf8).withUnsafeBytes {
+        TranslatedLines.isNeeded(for: ByteText($0))
       }
+      #expect(isFound, "\(message)")
     }
   }
 }

@@ -1,0 +1,29 @@
+# Lines that `docker compose up` (v1 and v2) and the engine print. The first template that matches wins.
+- id: error
+  match:
+    - '^ERROR'
+    - 'Error response from daemon'
+    - 'dependency failed to start'
+    - '^failed to solve'
+    - '^env file '
+    - '^no matching manifest'
+    - 'declared as external, but could not be found'
+# Errors without any mark, which stand alone or behind `Container NAME Error`.
+- id: unmarked-error
+  match:
+    - '^service "{}" didn''t complete successfully'
+    - '^external volume "{} not found$'
+    - '^failed to resolve reference "'
+- id: unset-variable
+  match:
+    - '{name:word} variable is not set. Defaulting to a blank string'
+# Where an error names its service or container.
+- id: subject
+  match:
+    - 'Cannot start service {name:host}'
+    - 'Cannot create container for service {name:host}'
+    - 'ERROR: for {name:host}'
+    - 'on endpoint {name:host}'
+    - 'failed to start: container {name:host}'
+    - 'service "{name:host}'
+    - 'Container {name:host}'

@@ -1,0 +1,269 @@
+# Servers that the checks of compose files and the causes know, by their images' Dockerfiles and documentation.
+# `Product.swift` in the module ComposeChecks describes the keys. Where several rows fit, the first one wins.
+- kind: postgres
+  title: PostgreSQL
+  images: [postgres, postgresql, postgis, pgvector, timescaledb]
+  ports: [5432]
+  schemes: [postgres, postgresql, postgis, 'jdbc:postgresql']
+  hints: [PG, PGHOST, POSTGRES, POSTGRESQL, PSQL]
+  data-path: /var/lib/postgresql/data
+  data-variable: PGDATA
+  capabilities: [CHOWN, SETGID, SETUID, DAC_OVERRIDE, FOWNER]
+  lacks: [curl, wget]
+  programs: [postgres]
+  family: postgres
+  name-parts: [postgres, postgis, timescale, pgvector]
+  log-marks: ['] LOG:', '] FATAL:', '] ERROR:', '] PANIC:', '] HINT:', '] WARNING:']
+- kind: mysql
+  title: MySQL
+  images: [mysql, mysql-server, percona]
+  ports: [3306]
+  schemes: [mysql, mysql2]
+  hints: [MYSQL]
+  data-path: /var/lib/mysql
+  capabilities: [CHOWN, SETGID, SETUID]
+  programs: [mysqld, mariadbd]
+  family: mariadb
+  name-parts: [mysql, percona]
+- kind: mysql
+  title: MariaDB
+  images: [mariadb]
+  ports: [3306]
+  schemes: [mariadb]
+  hints: [MARIADB]
+  data-path: /var/lib/mysql
+  capabilities: [CHOWN, SETGID, SETUID]
+  lacks: [curl, wget]
+  programs: [mysqld, mariadbd]
+  family: mariadb
+  name-parts: [mariadb]
+  log-marks: ['[Note]', '[ERROR]', '[Warning]', '[System]', '[Entrypoint]']
+- kind: mongodb
+  title: MongoDB
+  images: [mongo, mongodb]
+  ports: [27017]
+  schemes: [mongodb]
+  hints: [MONGO, MONGODB]
+  data-path: /data/db
+  capabilities: [CHOWN, SETGID, SETUID]
+  lacks: [curl, wget]
+  programs: [mongod]
+  family: mongodb
+  name-parts: [mongo]
+- kind: mssql
+  title: SQL Server
+  images: [azure-sql-edge]
+  ports: [1433]
+  schemes: [sqlserver, mssql]
+  hints: [MSSQL]
+- kind: clickhouse
+  title: ClickHouse
+  images: [clickhouse-server, clickhouse]
+  ports: [8123, 9000, 9009]
+  schemes: [clickhouse]
+  hints: [CLICKHOUSE]
+  data-path: /var/lib/clickhouse
+- kind: cassandra
+  title: Cassandra
+  images: [cassandra]
+  ports: [9042, 7000, 7001, 7199]
+  hints: [CASSANDRA]
+  data-path: /var/lib/cassandra
+  capabilities: [CHOWN, SETGID, SETUID]
+- kind: neo4j
+  title: Neo4j
+  images: [neo4j]
+  ports: [7687, 7474, 7473]
+  schemes: [neo4j, bolt]
+  hints: [NEO4J]
+  data-path: /data
+- kind: influxdb
+  title: InfluxDB
+  images: [influxdb]
+  ports: [8086, 8088]
+  hints: [INFLUX, INFLUXDB]
+- kind: couchdb
+  title: CouchDB
+  images: [couchdb]
+  ports: [5984, 4369, 9100]
+  hints: [COUCHDB]
+  data-path: /opt/couchdb/data
+- kind: redis
+  title: Redis
+  images: [redis, valkey, redis-stack-server]
+  ports: [6379]
+  schemes: [redis, rediss, valkey]
+  hints: [REDIS, VALKEY]
+  data-path: /data
+  capabilities: [SETGID, SETUID]
+  lacks: [curl, wget]
+  programs: [redis-server, redis-stack-server, valkey-server]
+  family: redis
+  name-parts: [redis, valkey]
+  log-marks: [':M ', ':C ', ':S ', ':X ', '# Fatal', '*** FATAL']
+- kind: memcached
+  title: Memcached
+  images: [memcached]
+  ports: [11211]
+  hints: [MEMCACHED, MEMCACHE]
+  lacks: [curl, wget]
+  user: memcache
+  programs: [memcached]
+- kind: elasticsearch
+  title: Elasticsearch
+  images: [elasticsearch]
+  ports: [9200, 9300]
+  hints: [ELASTICSEARCH, ELASTIC, ES]
+  data-path: /usr/share/elasticsearch/data
+  declares-volume: false
+  user: elasticsearch
+  family: elasticsearch
+  name-parts: [elasticsearch]
+- kind: opensearch
+  title: OpenSearch
+  images: [opensearch]
+  ports: [9200, 9300, 9600]
+  hints: [OPENSEARCH]
+  data-path: /usr/share/opensearch/data
+  declares-volume: false
+  user: opensearch
+  family: elasticsearch
+  name-parts: [opensearch]
+- kind: etcd
+  title: etcd
+  images: [etcd]
+  ports: [2379, 2380]
+  hints: [ETCD]
+  data-variable: ETCD_DATA_DIR
+  programs: [etcd]
+  family: etcd
+  name-parts: [etcd]
+- kind: minio
+  title: MinIO
+  images: [minio]
+  ports: [9000, 9001]
+  hints: [MINIO]
+- kind: qdrant
+  title: Qdrant
+  images: [qdrant]
+  ports: [6333, 6334]
+  hints: [QDRANT]
+  data-path: /qdrant/storage
+  declares-volume: false
+  lacks: [curl, wget]
+- kind: weaviate
+  title: Weaviate
+  images: [weaviate]
+  ports: [8080, 50051]
+  hints: [WEAVIATE]
+  declares-volume: false
+  lacks: [curl, bash]
+  family: weaviate
+  name-parts: [weaviate]
+- kind: rabbitmq
+  title: RabbitMQ
+  images: [rabbitmq]
+  ports: [5672, 5671, 15672, 15671, 15692, 25672, 4369, 1883, 61613]
+  schemes: [amqp, amqps, pyamqp]
+  hints: [RABBITMQ, RABBIT, AMQP]
+  data-path: /var/lib/rabbitmq
+  capabilities: [CHOWN, SETGID, SETUID]
+  lacks: [curl, wget]
+  programs: [rabbitmq-server]
+  family: rabbitmq
+  name-parts: [rabbitmq]
+  log-marks: ['] <0.', BOOT FAILED]
+- kind: kafka
+  title: Kafka
+  images: [kafka, cp-kafka, cp-server]
+  ports: [9092]
+  schemes: [kafka]
+  hints: [KAFKA]
+  user: appuser
+  family: kafka
+  name-parts: [kafka]
+- kind: zookeeper
+  title: ZooKeeper
+  images: [zookeeper, cp-zookeeper]
+  ports: [2181, 2888, 3888, 8080]
+  hints: [ZOOKEEPER, ZK]
+- kind: nats
+  title: NATS
+  images: [nats]
+  ports: [4222, 6222, 8222]
+  schemes: [nats]
+  hints: [NATS]
+  lacks: [curl, wget]
+- kind: mosquitto
+  title: Mosquitto
+  images: [eclipse-mosquitto]
+  ports: [1883]
+  schemes: [mqtt]
+  hints: [MQTT, MOSQUITTO]
+  data-path: /mosquitto/data
+  lacks: [curl]
+  family: mosquitto
+  name-parts: [mosquitto]
+- kind: nginx
+  title: nginx
+  images: [nginx]
+  ports: [80]
+  capabilities: [CHOWN, SETGID, SETUID]
+  programs: [nginx, nginx-debug]
+  family: nginx
+  name-parts: [nginx, openresty]
+- kind: httpd
+  title: Apache httpd
+  images: [httpd]
+  ports: [80]
+  capabilities: [SETGID, SETUID]
+  lacks: [curl, wget]
+- kind: haproxy
+  title: HAProxy
+  images: [haproxy]
+  lacks: [curl, wget]
+  user: haproxy
+  family: haproxy
+  name-parts: [haproxy]
+- kind: traefik
+  title: Traefik
+  images: [traefik]
+  lacks: [curl]
+- kind: prometheus
+  title: Prometheus
+  images: [prometheus]
+  ports: [9090]
+  hints: [PROMETHEUS]
+  data-path: /prometheus
+  lacks: [curl]
+  user: nobody
+  family: prometheus
+  name-parts: [prometheus]
+- kind: grafana
+  title: Grafana
+  images: [grafana, grafana-oss]
+  ports: [3000]
+  data-path: /var/lib/grafana
+  declares-volume: false
+  user: '472'
+- kind: loki
+  title: Loki
+  images: [loki]
+  ports: [3100, 9096]
+  data-path: /loki
+  declares-volume: false
+  lacks: [curl]
+  user: '10001'
+- kind: keycloak
+  title: Keycloak
+  images: [keycloak]
+  ports: [8080, 8443, 9000]
+  hints: [KEYCLOAK]
+  lacks: [curl, wget]
+  user: '1000'
+- kind: ollama
+  title: Ollama
+  images: [ollama]
+  ports: [11434]
+  hints: [OLLAMA]
+  lacks: [curl, wget]

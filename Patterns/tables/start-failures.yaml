@@ -1,0 +1,91 @@
+# Why the engine (20.10 to 28) or compose (v1 and v2) could not start a container: the findings `container/ID`.
+# The first row that matches wins, so what is more exact stands first.
+- id: start-port-taken
+  title: The host port that it publishes is already in use
+  match:
+    - 'port is already allocated'
+    - 'bind: address already in use'
+    - 'failed to bind host port{}address already in use'
+    - 'Ports are not available'
+    - 'ports are not available'
+- id: start-mount-not-directory
+  title: A mount's source is a folder and its target a file, or the reverse
+  match:
+    - 'trying to mount a directory onto a file'
+    - 'error mounting{}not a directory'
+- id: start-bind-source-missing
+  title: The folder or file that it mounts does not exist on the host
+  match:
+    - 'bind source path does not exist'
+- id: start-command-missing
+  title: Its command is not in the image
+  match:
+    - 'executable file not found in $PATH'
+- id: start-exec-format
+  title: Its program is built for another processor, or is no program
+  match:
+    - 'exec format error'
+- id: start-entrypoint-missing
+  title: Its entrypoint, or the entrypoint's interpreter, does not exist
+  match:
+    - 'unable to start{}exec{}no such file or directory'
+    - 'exec: {}stat {}no such file or directory'
+- id: start-not-executable
+  title: Its entrypoint is not executable
+  match:
+    - 'unable to start{}exec{}permission denied'
+- id: start-user-unknown
+  title: The user that it should run as is not in the image
+  match:
+    - 'unable to find user'
+    - 'no matching entries in passwd file'
+- id: start-platform-missing
+  title: Its image is not built for this host's processor
+  match:
+    - 'no matching manifest for'
+    - 'does not match the detected host platform'
+    - 'does not match the specified platform'
+- id: start-image-missing
+  title: Its image does not exist or may not be pulled
+  match:
+    - 'pull access denied'
+    - 'manifest unknown'
+    - 'manifest for {} not found'
+    - 'failed to resolve reference{}: not found'
+    - 'No such image'
+- id: start-volume-missing
+  title: A volume that it mounts does not exist
+  match:
+    - 'Volume{}declared as external, but could not be found'
+    - 'external volume{}not found'
+- id: start-network-missing
+  title: A network that it joins does not exist
+  match:
+    - 'network{}declared as external, but could not be found'
+    - 'Network{}declared as external, but could not be found'
+    - 'network {} not found'
+    - 'network not found'
+- id: start-no-space
+  title: The engine has no space left
+  match:
+    - 'no space left on device'
+- id: start-name-taken
+  title: Another container has its name
+  match:
+    - 'is already in use by container'
+- id: start-env-file-missing
+  title: Its env file does not exist
+  match:
+    - 'find env file'
+    - 'env file {} not found'
+- id: start-dependency-failed
+  title: It did not complete, so services that wait for it were not started
+  match:
+    - 'didn''t complete successfully'
+- id: start-dependency-unhealthy
+  title: It was not started because a dependency is not healthy
+  match:
+    - 'is unhealthy'
+    - 'dependency failed to start'
+- id: start-failed
+  title: The engine could not start it
