@@ -51,7 +51,7 @@ let package = Package(
     module("YAML", ["JSON"]),
     module("JSON"),
     module("Matching", ["LogStream"]),
-    module("Health", ["Findings"]),
+    module("Health", ["Findings", "Rules"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.
@@ -67,16 +67,18 @@ let package = Package(
       exclude: ["Patterns"], swiftSettings: strict,
       plugins: ["PatternPackPlugin"]),
 
-    module("Rules", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Platform", "YAML"]),
+    module(
+      "Rules",
+      [
+        "Basics", "BuiltInPatterns", "Findings", "LogStream", "Matching", "Platform", "Redaction",
+        "YAML",
+      ]),
     module(
       "Failures",
       [
         "Basics", "Findings", "Health", "LogStream", "Matching", "Platform", "Redaction", "Rules",
         "YAML",
       ]),
-    module(
-      "Signatures",
-      ["Basics", "Failures", "Findings", "LogStream", "Matching", "Redaction", "Rules", "YAML"]),
     module("Templates", ["Findings", "LogStream", "Redaction"]),
     module("ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
     module("ComposePatch", ["ComposeFile", "Findings", "YAML"]),
@@ -99,7 +101,7 @@ let package = Package(
       [
         "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
         "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
-        "Rendering", "ReportModel", "Rules", "Signatures", "Templates", "Weaviate", "YAML",
+        "Rendering", "ReportModel", "Rules", "Templates", "Weaviate", "YAML",
       ]),
     module(
       "WeaviateTriage",
@@ -112,7 +114,7 @@ let package = Package(
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures", "Findings", "Health", "Live", "LogImport", "LogStream",
-        "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Signatures", "Weaviate",
+        "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "Weaviate",
         "WeaviateTriage",
       ]),
     module(
@@ -127,7 +129,7 @@ let package = Package(
         "Analysis", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures", "Findings", "JSON", "Live", "LogStream", "Matching",
         "Monitoring", "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules",
-        "Signatures", "Templates", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",
+        "Templates", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
@@ -142,8 +144,8 @@ let package = Package(
       "LogStreamTests", ["BuiltInPatterns", "EvidenceFiles", "LogImport", "LogStream", "YAML"]),
     tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
     tests("YAMLTests", ["YAML"]),
-    tests("MatchingTests", ["LogStream", "Matching", "Signatures"]),
-    tests("SignaturesTests", ["Findings", "LogStream", "Matching", "Rules", "Signatures"]),
+    tests("MatchingTests", ["LogStream", "Matching"]),
+    tests("RulesTests", ["Findings", "LogStream", "Matching", "Rules"]),
     tests("TemplatesTests", ["Findings", "LogStream", "Templates"]),
     tests(
       "ComposeTests",
@@ -171,7 +173,7 @@ let package = Package(
       [
         "Analysis", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings",
         "Live", "LogStream", "Monitoring", "Platform", "Redaction", "Rendering", "ReportModel",
-        "Rules", "Signatures", "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
+        "Rules", "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

@@ -7,7 +7,6 @@ import Findings
 import LogStream
 import ReportModel
 import Rules
-import Signatures
 import Templates
 import YAML
 

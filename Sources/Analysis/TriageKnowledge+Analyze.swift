@@ -1,7 +1,7 @@
 import Diagnosis
 import EvidenceFiles
 import LogStream
-import Signatures
+import Rules
 import YAML
 
 extension TriageKnowledge {

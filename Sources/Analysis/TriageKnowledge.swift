@@ -1,7 +1,6 @@
 package import Diagnosis
 import Failures
 package import Rules
-package import Signatures
 import YAML
 
 /// What the program knows before it sees any input: rules and causes, with what is wrong with their

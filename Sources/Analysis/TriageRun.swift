@@ -7,7 +7,7 @@ package import Findings
 import LogStream
 package import Rendering
 package import ReportModel
-import Signatures
+import Rules
 import Templates
 import Weaviate
 import YAML

@@ -40,6 +40,9 @@ public struct Analyzer: Sendable {
 
   /// Loads the built-in patterns and those of some folders; later folders override earlier ones.
   public init(patterns folders: [String] = []) throws(TriageError) {
+    if let missing = folders.first(where: { PatternFolder.isFolder($0) == nil }) {
+      throw .patternsNotFound("no folder of patterns at \(missing)")
+    }
     do {
       knowledge = try TriageKnowledge([:], adding: folders)
     } catch {

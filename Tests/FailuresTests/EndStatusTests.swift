@@ -6,7 +6,7 @@ import Testing
 /// What the status of an end tells where the program itself said nothing.
 @Suite struct EndStatusTests {
   private static func log(_ lines: [String], status: Int) -> AnalysedLog {
-    var tally = Speech.tally(lines)
+    var tally = SampleLog.tally(lines)
     var end = FailureTally.End(status: status)
     (end.text, end.source, end.line) = ("web-1 exited with code \(status)", "a.log", 9)
     tally.end(end)

@@ -1,4 +1,5 @@
 import Foundation
+import Rules
 import Testing
 
 @testable import Failures
@@ -6,7 +7,7 @@ import Testing
 /// What is kept of a container's log while it is read.
 @Suite struct FailureTallyTests {
   @Test func linesThatDifferInNumbersAreOneKind() {
-    let tally = Speech.tally((1...50).map { "error 17\($0): no route" })
+    let tally = SampleLog.tally((1...50).map { "error 17\($0): no route" })
     #expect(tally.suspects.map(\.count) == [50])
   }
 
@@ -14,23 +15,25 @@ import Testing
     let words = (0..<500).map { number in
       String(String(number).map { Character(UnicodeScalar($0.asciiValue.map { $0 + 49 } ?? 97)) })
     }
-    #expect(Speech.tally(words.map { "error of \($0)" }).suspects.count == 64)
+    #expect(SampleLog.tally(words.map { "error of \($0)" }).suspects.count == 64)
   }
 
   @Test(arguments: 1...5)
   func twoPartsAreTheWhole(cut: Int) throws {
     let lines = ["start", "error one", "listening on 1", "error two", "error one", "end"]
-    var parts = Speech.tally(Array(lines[..<cut]))
-    parts.append(Speech.tally(Array(lines[cut...])), lines: cut)
+    var parts = SampleLog.tally(Array(lines[..<cut]))
+    parts.append(SampleLog.tally(Array(lines[cut...])), lines: cut)
     let encoder = JSONEncoder()
     encoder.outputFormatting = .sortedKeys
-    #expect(try encoder.encode(parts) == encoder.encode(Speech.tally(lines)))
+    #expect(try encoder.encode(parts) == encoder.encode(SampleLog.tally(lines)))
   }
 
   @Test func detailsBelongToTheLineBefore() {
-    let tally = Speech.tally(["FATAL: files are incompatible", "DETAIL: made by version 3"])
+    let tally = SampleLog.tally(["FATAL: files are incompatible", "DETAIL: made by version 3"])
     #expect(
-      tally.suspects.map(\.said) == ["FATAL: files are incompatible\nDETAIL: made by version 3"])
+      tally.suspects.map(\.messageText) == [
+        "FATAL: files are incompatible\nDETAIL: made by version 3"
+      ])
   }
 
   @Test func eachMarkIsFoundInAnyCaseAndWithAnyJoint() {
@@ -48,6 +51,6 @@ import Testing
   @Test(arguments: [("KeyError: till", 2), ("OSError: no route 7", 1)])
   func tracesAreToldApartByTheirExceptions(second: String, kinds: Int) {
     let traces = ["OSError: no route 1", second].map { "Traceback:\n  File a\n\($0)\n\tmore\n" }
-    #expect(Speech.tally(traces).suspects.count == kinds)
+    #expect(SampleLog.tally(traces).suspects.count == kinds)
   }
 }

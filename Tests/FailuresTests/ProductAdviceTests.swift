@@ -12,7 +12,7 @@ import Testing
   ])
   func onlyPlainValuesGoIntoAdvice(value: String, fix: String) {
     let file = "match: 'refused {host}'\nmeaning: M\nfix: 'Allow {host}: `allow {host}`'"
-    let rule = Speech.library(["a": file]).signature("a")
+    let rule = SampleLog.library(["a": file]).signature("a")
     #expect(rule?.filled(with: [("host", value)]).fix == fix)
   }
 
@@ -25,7 +25,7 @@ import Testing
       refuses:
         - {says: 'the till is jammed shut', class: data-damaged, means: Jammed., fix: Oil it., versions: '\(versions)'}
       """
-    let library = Speech.library(["products/shop": file])
+    let library = SampleLog.library(["products/shop": file])
     return library.rules.contains { library.isForVersion($0, of: [image]) }
   }
 

@@ -47,7 +47,7 @@ import Testing
   }
 
   private static func kinds(_ lines: [String]) -> [Symptom.Kind] {
-    RequestSymptoms(Speech.tally(lines).requests).symptoms.map(\.symptom.kind)
+    RequestSymptoms(SampleLog.tally(lines).requests).symptoms.map(\.symptom.kind)
   }
 
   @Test(arguments: [("GET /a 200", true), ("GET /health 200", false)])
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test func failuresBeforeSkippedLinesAreForgotten() {
-    var tally = Speech.tally(["GET /a 500", "GET /a 500"])
+    var tally = SampleLog.tally(["GET /a 500", "GET /a 500"])
     tally.pass(1000)
     #expect(RequestSymptoms(tally.requests).symptoms.isEmpty)
   }
@@ -84,8 +84,8 @@ import Testing
     }
     let cut = random.below(lines.count)
     var merged = try JSONDecoder().decode(
-      FailureTally.self, from: JSONEncoder().encode(Speech.tally(Array(lines[..<cut]))))
-    merged.append(Speech.tally(Array(lines[cut...])), lines: cut)
-    #expect(merged.requests == Speech.tally(lines).requests)
+      FailureTally.self, from: JSONEncoder().encode(SampleLog.tally(Array(lines[..<cut]))))
+    merged.append(SampleLog.tally(Array(lines[cut...])), lines: cut)
+    #expect(merged.requests == SampleLog.tally(lines).requests)
   }
 }

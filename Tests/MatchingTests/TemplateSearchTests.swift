@@ -1,5 +1,4 @@
 import LogStream
-@testable import Signatures
 import TestSupport
 import Testing
 

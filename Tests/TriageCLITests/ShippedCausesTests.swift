@@ -1,6 +1,5 @@
 import Diagnosis
 import Rules
-import Signatures
 @testable import WeaviateTriage
 import Foundation
 import TestSupport

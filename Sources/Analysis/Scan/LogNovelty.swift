@@ -1,7 +1,7 @@
 import Diagnosis
 import Findings
 import ReportModel
-import Signatures
+import Rules
 import Templates
 
 /// What the logs of a run say that a good run did not.

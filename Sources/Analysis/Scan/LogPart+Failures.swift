@@ -1,7 +1,7 @@
 package import Failures
 import Findings
 package import LogStream
-import Signatures
+import Rules
 
 extension LogPart {
   /// Keeps what a record may tell of why its container is broken.

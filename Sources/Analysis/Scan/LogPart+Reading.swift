@@ -1,6 +1,6 @@
 import EvidenceFiles
 package import LogStream
-package import Signatures
+package import Rules
 
 extension LogPart {
   /// Reads a log whole: a file, or the parts of a rotated set from the oldest to the newest.

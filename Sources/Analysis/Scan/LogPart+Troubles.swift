@@ -1,6 +1,6 @@
 import Findings
 import LogStream
-import Signatures
+import Rules
 
 extension LogPart {
   /// Warning or error by what the record says of itself and what is known of it; nil for all others.

@@ -1,7 +1,7 @@
 package import Failures
 package import Findings
 package import LogStream
-package import Signatures
+package import Rules
 import Templates
 import YAML
 

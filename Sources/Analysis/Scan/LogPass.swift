@@ -3,7 +3,7 @@ import Failures
 import Findings
 import LogStream
 import ReportModel
-package import Signatures
+package import Rules
 import Templates
 
 /// What all logs of a stack say, by service: the parts put together.

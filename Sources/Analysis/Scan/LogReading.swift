@@ -1,7 +1,7 @@
 import EvidenceFiles
 import LogStream
 import Platform
-import Signatures
+import Rules
 
 /// Reads the logs of a run, several at once; a long one is divided.
 ///

@@ -1,5 +1,5 @@
 import Redaction
-import Signatures
+import Rules
 package import Templates
 
 /// The templates of all records of the logs at some paths.

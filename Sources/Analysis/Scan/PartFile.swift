@@ -1,6 +1,6 @@
 import Failures
 import Findings
-package import Signatures
+package import Rules
 import Templates
 
 #if canImport(FoundationEssentials)

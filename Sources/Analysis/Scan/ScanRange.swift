@@ -1,6 +1,6 @@
 import EvidenceFiles
 import LogStream
-package import Signatures
+package import Rules
 
 /// A range of one log that is read apart from the rest of it.
 package struct ScanRange {

@@ -12,9 +12,9 @@ package struct ClassifiedLine: Sendable {
     /// Single words hint at it.
     case hint
     /// A known message.
-    case wording
+    case knownMessage
     /// What this very product says when it refuses to work.
-    case refusal
+    case knownError
 
     package static func < (left: MatchQuality, right: MatchQuality) -> Bool {
       left.rawValue < right.rawValue
@@ -24,20 +24,20 @@ package struct ClassifiedLine: Sendable {
   /// Where it stands and what it says, as written.
   package var evidence: Evidence
   /// What it says behind its header.
-  package var said: String
+  package var messageText: String
   /// The record that it stands in, and its place there.
-  var spoken: CandidateLine
+  var candidate: CandidateLine
   var offset: Int
   /// How much it looks like the reason; lines of one stack are compared by it.
   package var score: Double
   package var failureClass: FailureClass?
-  package var ground: MatchQuality
+  package var quality: MatchQuality
   /// What speaks for each class.
   var weights: [(failureClass: FailureClass, weight: Double)] = []
   /// Whether no other class comes near.
   package var isClear: Bool
-  /// The refusal of a product that it is.
-  var refusal: Rule?
+  /// The known error of a product that it is.
+  var knownError: Rule?
   /// What a line of unknown words is like.
   package var example: String?
   /// The hosts, ports, paths, settings and so on that it names, the most telling first.
@@ -47,7 +47,7 @@ package struct ClassifiedLine: Sendable {
   package var count: Int
   package var first: Int
   package var last: Int
-  package var loudness: LineLevel
+  package var recordLevel: LineLevel
   /// Whether anything in it speaks of a failure.
   var reportsFailure = true
   /// Whether nothing but single words may speak of one.

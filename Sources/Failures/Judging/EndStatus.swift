@@ -39,18 +39,19 @@ enum EndStatus {
       !end.text.isEmpty
     else { return nil }
     let meaning = meaning(of: end.status)
-    let spoken = CandidateLine(
-      source: end.source, line: end.line, lastLine: end.line, time: end.time, loudness: .unknown,
-      written: end.text, said: end.text, count: tally.ends.count, first: end.record,
+    let candidate = CandidateLine(
+      source: end.source, line: end.line, lastLine: end.line, time: end.time, recordLevel: .unknown,
+      written: end.text, messageText: end.text, count: tally.ends.count, first: end.record,
       last: end.record, lastTime: end.time)
     var line = ClassifiedLine(
       evidence: Evidence(source: end.source, line: end.line, time: end.time, text: end.text),
-      said: end.text, spoken: spoken, offset: 0,
+      messageText: end.text, candidate: candidate, offset: 0,
       score: meaning == nil ? Score.other : end.status > 128 ? Score.killed : Score.notBegun,
-      failureClass: meaning?.failureClass, ground: .none, isClear: true, refusal: nil, example: nil,
+      failureClass: meaning?.failureClass, quality: .none, isClear: true, knownError: nil,
+      example: nil,
       objects: [], isHarmless: false, count: tally.ends.count, first: end.record, last: end.record,
-      loudness: .unknown, lastTime: end.time, lastLine: end.line)
-    if let meaning { (line.ground, line.isClear) = (.wording, meaning.isSure) }
+      recordLevel: .unknown, lastTime: end.time, lastLine: end.line)
+    if let meaning { (line.quality, line.isClear) = (.knownMessage, meaning.isSure) }
     line.reportsFailure = meaning != nil
     return line
   }

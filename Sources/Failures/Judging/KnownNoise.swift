@@ -7,7 +7,7 @@ extension LogAnalysis {
     // Where a log says nothing else, its noise may be the very reason why somebody asks.
     saysMoreThanNoise && finding.kind == .log && finding.severity >= .warning
       && !finding.samples.isEmpty
-      && finding.samples.allSatisfy { judge.isNoise($0.text) }
+      && finding.samples.allSatisfy { classifier.isNoise($0.text) }
   }
 }
 

@@ -44,14 +44,16 @@ struct LineChoice {
   /// The failure just before a line that names what both are about, such as a host or a path.
   static func naming(before line: ClassifiedLine, in ranked: [ClassifiedLine]) -> ClassifiedLine? {
     ranked.first { other in
-      (1...row).contains(line.first - other.first) && !other.isPlain && other.loudness != .quiet
+      (1...row).contains(line.first - other.first) && !other.isPlain && other.recordLevel != .quiet
         && !other.objects.isEmpty
     }
   }
 
   /// Whether two lines begin with the same words, whatever numbers stand between them.
   private static func says(_ one: ClassifiedLine, theSameAs other: ClassifiedLine) -> Bool {
-    func words(_ line: ClassifiedLine) -> String { String(line.said.filter(\.isLetter).prefix(30)) }
+    func words(_ line: ClassifiedLine) -> String {
+      String(line.messageText.filter(\.isLetter).prefix(30))
+    }
     return words(one) == words(other)
   }
 
@@ -99,7 +101,7 @@ struct LineChoice {
   }
 
   /// Lines that score less say nothing that is worth showing.
-  static let least = 2.0
+  static let minScore = 2.0
 }
 
 /// What the words of one line show, each with its weight.
@@ -124,13 +126,13 @@ struct LineFeatures {
   var form: LineForm
 
   /// So many letters make a message known for sure.
-  static let longWording = 18
+  static let longMessage = 18
 
   var score: Double {
     var score = level >= 5 ? 0.32 : level >= 3 ? 0.13 : 0
     if hasMark { score += 0.86 }
     score += 1.12 * min(3, classWeight / 10) + 0.32 * min(4, Double(known) / 10)
-    if known >= Self.longWording { score -= 0.77 }
+    if known >= Self.longMessage { score -= 0.77 }
     if hasNames { score += 0.6 }
     if form.leadsOn { score -= 0.55 }
     if isPointer { score -= 0.33 }

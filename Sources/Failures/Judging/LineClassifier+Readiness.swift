@@ -5,15 +5,16 @@ extension LineClassifier {
   /// The lines by which a program serves its own container only, where none says more.
   func onLoopback(_ tally: FailureTally) -> [ClassifiedLine] {
     let open = ["0.0.0.0", "[::]", "*:", ":::"]
-    guard !tally.readyLines.contains(where: { line in open.contains(where: line.said.contains) })
+    guard
+      !tally.readyLines.contains(where: { line in open.contains(where: line.messageText.contains) })
     else { return [] }
     return tally.readyLines.flatMap(lines).filter {
-      $0.failureClass == .listensElsewhere && $0.ground >= .wording
+      $0.failureClass == .listensElsewhere && $0.quality >= .knownMessage
     }.map { line in
       var line = line
       // It is a fault without any word of one.
       line.score = max(line.score, 3)
-      line.loudness = .unknown
+      line.recordLevel = .unknown
       return line
     }
   }
@@ -21,7 +22,7 @@ extension LineClassifier {
   /// The last record that shows the program to serve.
   func lastReady(of tally: FailureTally) -> CandidateLine? {
     tally.readyLines.filter { line in
-      let rules = library.messages.rules(matching: line.said)
+      let rules = library.messages.rules(matching: line.messageText)
       let isSidePort = rules.contains { $0.role == .sidePort }
       return rules.contains {
         $0.role == .ready && (products.contains($0.product) || $0.isGeneral && !isSidePort)

@@ -16,24 +16,27 @@ struct LineClassifier {
 
   /// How much the parts of a judgement count; what each means stands in the module's page.
   private enum Weight {
-    static let wording = 1.2
+    static let knownMessage = 1.2
     static let hint = 0.8
     static let leadsUp = 0.4
-    static let ownRefusal = 2.0
+    static let ownKnownError = 2.0
   }
 
-  /// Shorter refusals of other products say nothing here.
-  private static let longRefusal = 18
+  /// Shorter known errors of other products say nothing here.
+  private static let minForeignLetters = 18
   /// A class is clear where it has this many times the weight of the next.
   private static let clear = 1.3
 
   /// What each line of a record says.
-  func lines(of spoken: CandidateLine) -> [ClassifiedLine] {
-    let lines = spoken.said.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
+  func lines(of candidate: CandidateLine) -> [ClassifiedLine] {
+    let lines = candidate.messageText.split(separator: "\n", omittingEmptySubsequences: false)
+      .enumerated()
       .filter { $0.offset < 200 && $0.element.contains { !$0.isWhitespace } }
-    guard !lines.isEmpty else { return [judge(Substring(spoken.written), offset: 0, of: spoken)] }
-    let judged = lines.map { judge($0.element, offset: $0.offset, of: spoken) }
-    return judged[0].isHarmless ? judged.filter { !Self.isDetail($0.said[...]) } : judged
+    guard !lines.isEmpty else {
+      return [classify(Substring(candidate.written), offset: 0, of: candidate)]
+    }
+    let result = lines.map { classify($0.element, offset: $0.offset, of: candidate) }
+    return result[0].isHarmless ? result.filter { !Self.isDetail($0.messageText[...]) } : result
   }
 
   private static func isDetail(_ line: Substring) -> Bool {
@@ -42,82 +45,87 @@ struct LineClassifier {
 
   /// Adds to the chosen line what the rest of its record tells.
   private func completed(_ line: ClassifiedLine) -> ClassifiedLine {
-    var (judged, spoken) = (line, line.spoken)
-    let details = spoken.said.split(separator: "\n").filter(Self.isDetail)
+    var (result, candidate) = (line, line.candidate)
+    let details = candidate.messageText.split(separator: "\n").filter(Self.isDetail)
     if !details.isEmpty {
-      if judged.ground < .wording,
-        let known = details.lazy.map({ judge($0, offset: 0, of: spoken) })
-          .first(where: { $0.ground >= .wording })
+      if result.quality < .knownMessage,
+        let known = details.lazy.map({ classify($0, offset: 0, of: candidate) })
+          .first(where: { $0.quality >= .knownMessage })
       {
-        (judged.failureClass, judged.ground) = (known.failureClass, known.ground)
-        judged.isClear = known.isClear
+        (result.failureClass, result.quality) = (known.failureClass, known.quality)
+        result.isClear = known.isClear
       }
-      judged.evidence = Evidence(
-        source: judged.evidence.source, line: judged.evidence.line, time: judged.evidence.time,
-        text: ([judged.evidence.text] + details.map(String.init)).joined(separator: " "))
+      result.evidence = Evidence(
+        source: result.evidence.source, line: result.evidence.line, time: result.evidence.time,
+        text: ([result.evidence.text] + details.map(String.init)).joined(separator: " "))
     }
-    if spoken.isHarmless || judged.failureClass?.isAboutClient == true && spoken.isSteady {
-      judged.isClear = false
+    if candidate.isHarmless || result.failureClass?.isAboutClient == true && candidate.isSteady {
+      result.isClear = false
     }
-    if judged.objects.isEmpty {
-      judged.objects =
-        spoken.said.split(separator: "\n").lazy.map { NamedObjects.all(in: String($0)) }
+    if result.objects.isEmpty {
+      result.objects =
+        candidate.messageText.split(separator: "\n").lazy.map { NamedObjects.all(in: String($0)) }
         .first { !$0.isEmpty } ?? []
     }
-    return judged
+    return result
   }
 
-  private func judge(_ text: Substring, offset: Int, of spoken: CandidateLine) -> ClassifiedLine {
+  private func classify(_ text: Substring, offset: Int, of candidate: CandidateLine)
+    -> ClassifiedLine
+  {
     let form = LineForm(text)
     let line = String(text)
     let findings = Findings(in: line, library: library, products: products, images: images)
     let names = NamedObjects.all(in: line)
-    let level = Self.level(of: spoken.loudness, text)
+    let level = Self.level(of: candidate.recordLevel, text)
     let isPlain = findings.mark != .failure && findings.known == 0 && level == 0
     let signs = LineFeatures(
       level: level, hasMark: findings.mark == .failure,
       classWeight: findings.classes.first?.weight ?? 0,
       known: findings.known, hasNames: !names.isEmpty, isPointer: findings.isPointer,
-      isQuiet: spoken.loudness == .quiet, isKnownNoTrouble: spoken.isHarmless, isPlain: isPlain,
+      isQuiet: candidate.recordLevel == .quiet, isKnownNoTrouble: candidate.isHarmless,
+      isPlain: isPlain,
       givesReason: line.dropFirst(10).contains(": "), form: form)
 
-    var judged = ClassifiedLine(
+    var result = ClassifiedLine(
       evidence: Evidence(
-        source: spoken.source, line: spoken.lineNumber(at: offset), time: spoken.time,
-        text: Self.shortened(offset == 0 ? spoken.written : line, around: findings.focus)),
-      said: line, spoken: spoken, offset: offset, score: signs.score, failureClass: nil,
-      ground: .none, isClear: false,
-      refusal: findings.refusal,
+        source: candidate.source, line: candidate.lineNumber(at: offset), time: candidate.time,
+        text: Self.shortened(offset == 0 ? candidate.written : line, around: findings.focus)),
+      messageText: line, candidate: candidate, offset: offset, score: signs.score,
+      failureClass: nil,
+      quality: .none, isClear: false,
+      knownError: findings.knownError,
       example: nil, objects: Self.distinct(findings.objects + names),
-      isHarmless: findings.isHarmless, count: spoken.count, first: spoken.first, last: spoken.last,
-      loudness: spoken.loudness, reportsFailure: !isPlain || findings.mark == nil,
+      isHarmless: findings.isHarmless, count: candidate.count, first: candidate.first,
+      last: candidate.last,
+      recordLevel: candidate.recordLevel, reportsFailure: !isPlain || findings.mark == nil,
       isPlain: isPlain,
       level: level,
       isAside: findings.isAside, isFrame: form.isFrame, leadsOn: form.leadsOn,
-      lastTime: spoken.lastTime,
-      lastLine: spoken.lastLine)
-    judged.isGivenUp = findings.isGivenUp
+      lastTime: candidate.lastTime,
+      lastLine: candidate.lastLine)
+    result.isGivenUp = findings.isGivenUp
     if let top = findings.classes.first {
-      judged.failureClass = top.failureClass
-      judged.ground = top.ground
-      judged.isClear =
+      result.failureClass = top.failureClass
+      result.quality = top.quality
+      result.isClear =
         findings.classes.dropFirst().first.map {
           top.weight >= Self.clear * $0.weight
         } ?? true
-      judged.weights = findings.classes.map { ($0.failureClass, $0.weight) }
+      result.weights = findings.classes.map { ($0.failureClass, $0.weight) }
     }
-    return judged
+    return result
   }
 
   /// Of a long line the part around what is known of it; else its front and its end, where the
   /// reason of a chain stands.
   private static func shortened(_ text: String, around focus: String) -> String {
     guard text.count > Evidence.maxTextLength else { return text }
-    if !focus.isEmpty, let place = text.firstRange(of: focus)?.lowerBound {
+    if !focus.isEmpty, let index = text.firstRange(of: focus)?.lowerBound {
       // The front gives way where the end, with the reason, then fits.
-      let room = Evidence.maxTextLength - 4 - text[place...].count
-      let before = text[..<place].suffix(room >= 0 ? room : Evidence.maxTextLength / 4)
-      let rest = text[place...].prefix(Evidence.maxTextLength - before.count - 4)
+      let room = Evidence.maxTextLength - 4 - text[index...].count
+      let before = text[..<index].suffix(room >= 0 ? room : Evidence.maxTextLength / 4)
+      let rest = text[index...].prefix(Evidence.maxTextLength - before.count - 4)
       return (before.startIndex == text.startIndex ? "" : "…")
         + SecretCut.text(text[before.startIndex..<rest.endIndex])
         + (rest.endIndex == text.endIndex ? "" : "…")
@@ -130,9 +138,9 @@ struct LineClassifier {
   /// The class of a line by all that is known: its words, what it is like, and what it names.
   func classified(_ chosen: ClassifiedLine) -> ClassifiedLine {
     var line = completed(chosen)
-    guard line.reportsFailure, !line.isPlain || line.ground == .hint else {
+    guard line.reportsFailure, !line.isPlain || line.quality == .hint else {
       // Last words such as "starting version 3" are shown, and mean nothing.
-      (line.failureClass, line.ground) = (nil, .none)
+      (line.failureClass, line.quality) = (nil, .none)
       return line
     }
     line = guess(line)
@@ -144,13 +152,13 @@ struct LineClassifier {
 
   /// Where the words only hint at a class, or at none, the known lines that are most like it help.
   private func guess(_ line: ClassifiedLine) -> ClassifiedLine {
-    guard line.ground <= .hint,
-      let guess = likeness.value.guess(line.said, adding: line.weights),
+    guard line.quality <= .hint,
+      let guess = likeness.value.guess(line.messageText, adding: line.weights),
       guess.failureClass != line.failureClass
     else { return line }
     var line = line
     line.failureClass = guess.failureClass
-    line.ground = .likeness
+    line.quality = .likeness
     line.example = guess.example
     return line
   }
@@ -166,12 +174,12 @@ struct LineClassifier {
     for name in names where NamedObjects.isObject(name) && !result.contains(name) {
       result.append(name)
     }
-    return Array(result.prefix(NamedObjects.most))
+    return Array(result.prefix(NamedObjects.maxCount))
   }
 
   /// By the record's own level, else by a word for one near the front.
-  private static func level(of loudness: LineLevel, _ text: Substring) -> Double {
-    switch loudness {
+  private static func level(of recordLevel: LineLevel, _ text: Substring) -> Double {
+    switch recordLevel {
     case .fatal: return 5
     case .error: return 3
     case .warning: return 1
@@ -204,18 +212,18 @@ struct LineClassifier {
 }
 
 extension LineClassifier {
-  /// The known wordings in a line, put together.
+  /// The known messages in a line, put together.
   private struct Findings {
     struct ClassWeight {
       var failureClass: FailureClass
       var weight: Double
-      var ground: ClassifiedLine.MatchQuality
+      var quality: ClassifiedLine.MatchQuality
     }
 
     var classes: [ClassWeight] = []
     /// The letters of the longest known message.
     var known = 0
-    var refusal: Rule?
+    var knownError: Rule?
     var objects: [String] = []
     var isPointer = false
     var isAside = false
@@ -227,8 +235,8 @@ extension LineClassifier {
 
     private typealias Hit = (
       weight: Double, match: LooseMatch, failureClass: FailureClass,
-      ground: ClassifiedLine.MatchQuality,
-      letters: Int, refusal: Rule?, leavesReason: Bool
+      quality: ClassifiedLine.MatchQuality,
+      letters: Int, knownError: Rule?, leavesReason: Bool
     )
 
     init(in line: String, library: RuleLibrary, products: Set<String>, images: [String]) {
@@ -247,18 +255,20 @@ extension LineClassifier {
         if text.endsCamelWord(at: match.range.lowerBound) { continue }
         let letters = template.letterCount
         let isOwn = products.contains(rule.product)
-        let isSpecific = isOwn || letters >= LineClassifier.longRefusal
+        let isSpecific = isOwn || letters >= LineClassifier.minForeignLetters
         var leavesReason = template.leavesReason || match.range.upperBound <= reason
-        func add(_ factor: Double, _ ground: ClassifiedLine.MatchQuality) {
+        func add(_ factor: Double, _ quality: ClassifiedLine.MatchQuality) {
           guard let failureClass = rule.failureClass else { return }
           let weight = Double(letters) * (leavesReason ? Weight.leadsUp : factor)
-          let advice = ground == .refusal ? rule : nil
-          hits.append((weight, match, failureClass, ground, letters, advice, leavesReason))
+          let advice = quality == .knownError ? rule : nil
+          hits.append((weight, match, failureClass, quality, letters, advice, leavesReason))
         }
         switch rule.role {
         case .hint: if rule.isGeneral || isOwn { add(Weight.hint, .hint) }
         case .failure:
-          if rule.isGeneral { add(Weight.wording, template.leavesReason ? .hint : .wording) }
+          if rule.isGeneral {
+            add(Weight.knownMessage, template.leavesReason ? .hint : .knownMessage)
+          }
           guard !rule.product.isEmpty, isSpecific else { continue }
           leavesReason = leavesReason || text.hasReason(behind: match.range.upperBound)
           // `Failed to start server: …` is what any program says before its own reason.
@@ -269,7 +279,7 @@ extension LineClassifier {
           // The advice of another product does harm.
           let applies =
             (isOwn || products.isEmpty && !isShared) && library.isForVersion(rule, of: images)
-          add(isOwn ? Weight.ownRefusal : 1, applies ? .refusal : .wording)
+          add(isOwn ? Weight.ownKnownError : 1, applies ? .knownError : .knownMessage)
         case .noise:
           if rule.isGeneral || isSpecific, text.beginsWord(at: match.range.lowerBound) {
             harmless = max(harmless, letters)
@@ -286,7 +296,7 @@ extension LineClassifier {
       hits.sort { ($1.weight, $0.match.range.lowerBound) < ($0.weight, $1.match.range.lowerBound) }
       take(hits)
       // Advice for another kind of fault does harm.
-      if refusal?.failureClass != classes.first?.failureClass { refusal = nil }
+      if knownError?.failureClass != classes.first?.failureClass { knownError = nil }
       focus =
         hits.first.map { String(text.text($0.match.range).prefix(40).prefix { $0 != "\"" }) } ?? ""
       isHarmless = harmless > 0 && harmless >= known
@@ -325,21 +335,21 @@ extension LineClassifier {
             continue
           }
           taken.append(range)
-          if hit.ground > .hint { known = max(known, hit.letters) }
+          if hit.quality > .hint { known = max(known, hit.letters) }
         }
-        if refusal == nil, let found = hit.refusal {
-          refusal = found.filled(with: hit.match.values)
+        if knownError == nil, let found = hit.knownError {
+          knownError = found.filled(with: hit.match.values)
           objects += Self.object(of: found, hit.match)
         }
         objects += hit.match.values.filter { $0.name != "cause" }.map {
           NamedObjects.name(in: $0.text)
         }
-        if let place = classes.firstIndex(where: { $0.failureClass == hit.failureClass }) {
-          classes[place].weight += hit.weight
-          classes[place].ground = max(classes[place].ground, hit.ground)
+        if let index = classes.firstIndex(where: { $0.failureClass == hit.failureClass }) {
+          classes[index].weight += hit.weight
+          classes[index].quality = max(classes[index].quality, hit.quality)
         } else {
           classes.append(
-            ClassWeight(failureClass: hit.failureClass, weight: hit.weight, ground: hit.ground))
+            ClassWeight(failureClass: hit.failureClass, weight: hit.weight, quality: hit.quality))
         }
       }
       classes.sort {
@@ -347,11 +357,11 @@ extension LineClassifier {
       }
     }
 
-    /// The object that a refusal names: a literal, or what stands in a placeholder.
+    /// The object that a known error names: a literal, or what stands in a placeholder.
     private static func object(
-      of refusal: Rule, _ match: LooseMatch
+      of knownError: Rule, _ match: LooseMatch
     ) -> [String] {
-      guard var object = refusal.object else { return [] }
+      guard var object = knownError.object else { return [] }
       for value in match.values { object = object.replacing("{\(value.name)}", with: value.text) }
       guard !object.contains("{") else { return [] }
       // The product's usual folder is not meant where the line names another one.

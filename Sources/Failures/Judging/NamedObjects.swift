@@ -3,7 +3,7 @@ import Basics
 /// The things that a line names: quoted words, paths, addresses with a port, variables, versions.
 enum NamedObjects {
   /// So many of a line are kept.
-  static let most = 6
+  static let maxCount = 6
 
   /// In the order of the line, without repetition.
   static func all(in text: String) -> [String] {
@@ -21,7 +21,7 @@ enum NamedObjects {
     {
       add(word)
     }
-    return Array(objects.prefix(most))
+    return Array(objects.prefix(maxCount))
   }
 
   /// The name in what a placeholder took: `directory '/a'` is `/a`, and `line 1: ls` is `ls`.
@@ -43,7 +43,7 @@ enum NamedObjects {
   private static func quoted(in text: String) -> [Substring] {
     var found: [Substring] = []
     var rest = Substring(text)
-    while found.count < most, let open = rest.firstIndex(where: { "\"'`".contains($0) }) {
+    while found.count < maxCount, let open = rest.firstIndex(where: { "\"'`".contains($0) }) {
       let mark = rest[open]
       let inner = rest[rest.index(after: open)...]
       // An apostrophe stands behind a letter.

@@ -16,7 +16,7 @@ enum RestartLoop {
       }
       guard !isEngineKnown, line.first <= HealthPolicy.firstRecords,
         line.count >= HealthPolicy.minLoopStarts, !line.isSteady,
-        isOfAStart(line.said),
+        isOfAStart(line.messageText),
         Double(line.gaps?.upperBound ?? 0) / 1e9 <= HealthPolicy.maxLoopRun
       else { return false }
       // The loop goes on if the present run is not much longer than the others.
@@ -27,8 +27,8 @@ enum RestartLoop {
 
   /// What supervisord says of a program that it starts again and again.
   private static func isOfSupervisor(_ line: CandidateLine) -> Bool {
-    line.count >= HealthPolicy.minLoopStarts && line.said.contains("exited: ")
-      && line.said.contains("not expected")
+    line.count >= HealthPolicy.minLoopStarts && line.messageText.contains("exited: ")
+      && line.messageText.contains("not expected")
   }
 
   private static func isOfAStart(_ text: String) -> Bool {

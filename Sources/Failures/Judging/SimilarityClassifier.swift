@@ -47,7 +47,7 @@ struct SimilarityClassifier: Sendable {
   }
 
   /// Below it, a line has little more than a common word with any known one.
-  private static let least = 0.25
+  private static let minSimilarity = 0.25
 
   /// What the likeness of a line counts beside the letters of known words in it.
   private static let besideWords = 6.0
@@ -63,7 +63,8 @@ struct SimilarityClassifier: Sendable {
     where example.terms.contains(where: { own[$0] != nil }) {
       likeness[number] = weights(of: example.terms).reduce(0) { $0 + $1.1 * (own[$1.0] ?? 0) }
     }
-    guard let most = likeness.values.max(), most >= Self.least || !known.isEmpty else { return nil }
+    guard let highest = likeness.values.max(), highest >= Self.minSimilarity || !known.isEmpty
+    else { return nil }
     let nearest = likeness.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
       .prefix(Self.neighbours)
     var sums: [FailureClass: Double] = [:]
@@ -93,7 +94,7 @@ struct SimilarityClassifier: Sendable {
   private static func terms(of text: String) -> [Term] {
     var words: [UInt64] = []
     var word: [UInt8] = []
-    var isPlace = false
+    var isPlaceholder = false
     func end() {
       if word.count > 2, !levels.contains(word) { words.append(hash(ofStemOf: word)) }
       word.removeAll(keepingCapacity: true)
@@ -102,8 +103,8 @@ struct SimilarityClassifier: Sendable {
     for byte in text.utf8.prefix(1000) {
       if byte == UInt8(ascii: "{") || byte == UInt8(ascii: "}") {
         end()
-        isPlace = byte == UInt8(ascii: "{")
-      } else if isPlace || !byte.isLetter {
+        isPlaceholder = byte == UInt8(ascii: "{")
+      } else if isPlaceholder || !byte.isLetter {
         end()
       } else {
         // A capital behind a small letter begins a word.

@@ -1,6 +1,7 @@
 import Findings
 import LogStream
 import Redaction
+import Rules
 
 extension CandidateLine {
   /// The line with the words of its record; `reasons` are what the error fields of that say.
@@ -13,18 +14,18 @@ extension CandidateLine {
       text.firstLine.bounded(min(longest, Self.maxWrittenLength), joint: " … "))
     // Some write the reason into a field of its own.
     let isTold =
-      !reasons.isEmpty || loudness == .quiet && !message.isEmpty
+      !reasons.isEmpty || recordLevel == .quiet && !message.isEmpty
       || KeywordFilter.found(in: message) == .failure
     let (front, end) = (isTold ? message : text).ends(longest)
-    line.said = end.map { front + "\n" + $0 } ?? front
+    line.messageText = end.map { front + "\n" + $0 } ?? front
     // The lines of the front count from the record's start, and those of the end from its end.
     var offsets = (0...front.lineBreaks).map { lineOffsets.prefix($0 + 1).last ?? 0 }
     if let end {
       offsets += (0...end.lineBreaks).reversed().map { lineOffsets.suffix($0 + 1).first ?? 0 }
     }
-    for reason in reasons where !line.said.contains(reason) {
+    for reason in reasons where !line.messageText.contains(reason) {
       let added = SecretCut.text(reason.prefix(longest))
-      line.said += ": " + added
+      line.messageText += ": " + added
       // A field stands in the record's first line, whatever line breaks it encodes.
       offsets += repeatElement(0, count: added.lineBreaks)
     }

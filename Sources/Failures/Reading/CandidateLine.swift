@@ -18,14 +18,14 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   /// Where it stands for the last time.
   package var lastLine: Int
   package var time: Timestamp?
-  package var loudness: LineLevel
+  package var recordLevel: LineLevel
   /// Whether a signature knows it, and not as trouble.
   package var isHarmless = false
   /// The first line as it stands in the log.
   package var written: String
   /// What the record says behind its header, with the lines that follow.
-  package var said: String
-  /// For each line of `said`, its distance from `line` in the log; nil where they follow each other.
+  package var messageText: String
+  /// For each line of `messageText`, its distance from `line` in the log; nil where they follow each other.
   var lineOffsets: [Int]?
   /// How many records said so, and the numbers of the first and last among those of the container.
   package var count = 1
@@ -43,7 +43,9 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   var firstTime: Timestamp?
 
   private enum CodingKeys: String, CodingKey {
-    case source, line, lastLine, time, loudness, isHarmless, written, said, count, first, last
+    case source, line, lastLine, time, isHarmless, written, count, first, last
+    case recordLevel = "loudness"
+    case messageText = "said"
     case lastTime, gaps, signatures, lineOffsets
   }
 
@@ -59,7 +61,7 @@ package struct CandidateLine: Codable, Equatable, Sendable {
     return off < second / 4 && gaps.upperBound - gaps.lowerBound < second / 2
   }
 
-  /// The number in the log of a 0-based line of `said`; details that were added follow the record.
+  /// The number in the log of a 0-based line of `messageText`; details that were added follow the record.
   func lineNumber(at index: Int) -> Int {
     guard let lineOffsets, let last = lineOffsets.indices.last else { return line &+ index }
     return line &+ lineOffsets[min(index, last)] &+ max(0, index - last)
@@ -77,7 +79,7 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   mutating func reset(to record: FailureTally.Input, number: Int) {
     if source != record.source { source = record.source }
     (line, lastLine, time, lastTime) = (record.line, record.line, record.time, record.time)
-    (loudness, isHarmless) = (record.level, record.isHarmless)
+    (recordLevel, isHarmless) = (record.level, record.isHarmless)
     (count, first, last, gaps) = (1, number, number, nil)
   }
 
@@ -126,7 +128,8 @@ extension CandidateLine {
   init(_ record: FailureTally.Input, number: Int) {
     self.init(
       source: record.source, line: record.line, lastLine: record.line, time: record.time,
-      loudness: record.level, isHarmless: record.isHarmless, written: "", said: "", first: number,
+      recordLevel: record.level, isHarmless: record.isHarmless, written: "", messageText: "",
+      first: number,
       last: number, lastTime: record.time)
   }
 }

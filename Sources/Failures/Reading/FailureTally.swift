@@ -2,6 +2,7 @@ import Basics
 package import Findings
 import Health
 import LogStream
+package import Rules
 
 /// What of a container's log may tell why it is broken: kept while the log is read, in bounded
 /// memory, and judged when all of it is there.
@@ -223,7 +224,7 @@ package struct FailureTally: Codable, Sendable {
     func joined(_ earlier: LastLines, _ later: LastLines) -> LastLines {
       LastLines.joined(
         earlier.lines(maxCount: Self.maxReady), later.lines(maxCount: Self.maxReady).map(moved),
-        kind: { Array($0.said.utf8).withUnsafeBytes(Self.shape) }, maxCount: Self.maxReady)
+        kind: { Array($0.messageText.utf8).withUnsafeBytes(Self.shape) }, maxCount: Self.maxReady)
     }
     ready = joined(ready, next.ready)
     activity = joined(activity, next.activity)

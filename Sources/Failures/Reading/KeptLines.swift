@@ -30,20 +30,20 @@ struct KeptLines: Sendable {
     kinds.append(kind)
     kept.append(line)
     let least = kept.indices.min {
-      (kept[$0].loudness, kept[$1].first) < (kept[$1].loudness, kept[$0].first)
+      (kept[$0].recordLevel, kept[$1].first) < (kept[$1].recordLevel, kept[$0].first)
     }
     if kept.count > maxCount, let least {
       kinds.remove(at: least)
       kept.remove(at: least)
     }
-    minLevel = kept.count < maxCount ? nil : kept.map(\.loudness).min()
+    minLevel = kept.count < maxCount ? nil : kept.map(\.recordLevel).min()
   }
 
   /// Adds a kind from a later part of the log.
   mutating func merge(_ kind: UInt64, _ line: CandidateLine, maxCount: Int) {
     if let index = kinds.firstIndex(of: kind) {
       kept[index].merge(line)
-    } else if takes(line.loudness) {
+    } else if takes(line.recordLevel) {
       keep(kind, line, maxCount: maxCount)
     }
   }
@@ -52,8 +52,8 @@ struct KeptLines: Sendable {
   mutating func add(to record: Int, _ details: () -> String) -> Bool {
     guard let index = kept.indices.first(where: { kept[$0].last == record }) else { return false }
     kept[index].last += 1
-    if kept[index].count == 1, kept[index].said.utf8.count < CandidateLine.maxMessageLength {
-      kept[index].said += "\n" + details()
+    if kept[index].count == 1, kept[index].messageText.utf8.count < CandidateLine.maxMessageLength {
+      kept[index].messageText += "\n" + details()
     }
     return true
   }

@@ -49,7 +49,7 @@ struct LastLines: Sendable {
   func lines(maxCount: Int) -> [CandidateLine] {
     let later = slots.map { slot in
       var line = slot.line
-      (line.written, line.said) = (
+      (line.written, line.messageText) = (
         CandidateLine.telling(slot.firstLine.string), slot.message.string
       )
       return line

@@ -31,11 +31,11 @@ package struct LogAnalysis: Sendable {
     /// The last line of a symptom of requests.
     var request: Evidence?
     /// The signatures that match it.
-    var signatures: [String] { lines.first?.spoken.signatures ?? [] }
+    var signatures: [String] { lines.first?.candidate.signatures ?? [] }
   }
 
   let service: Service
-  let judge: LineClassifier
+  let classifier: LineClassifier
   /// The most telling first.
   private(set) var entries: [Entry] = []
   /// The first line of each start, if the log shows that the program starts again and again.
@@ -45,9 +45,9 @@ package struct LogAnalysis: Sendable {
   /// Whether the log has a ready line, or any line that is no known noise of its product.
   let saysMoreThanNoise: Bool
 
-  init(_ service: Service, _ tally: FailureTally, _ judge: LineClassifier) {
-    (self.service, self.judge) = (service, judge)
-    let (suspects, ready) = (tally.suspects, judge.lastReady(of: tally))
+  init(_ service: Service, _ tally: FailureTally, _ classifier: LineClassifier) {
+    (self.service, self.classifier) = (service, classifier)
+    let (suspects, ready) = (tally.suspects, classifier.lastReady(of: tally))
     let requests = RequestSymptoms(tally.requests)
     loop =
       service.hasFailed ? nil : RestartLoop.line(of: tally, isEngineKnown: service.isRunning != nil)
@@ -59,15 +59,15 @@ package struct LogAnalysis: Sendable {
     log.loopStarts = loop?.count
     saysMoreThanNoise =
       !tally.readyLines.isEmpty
-      || suspects.contains { !judge.isNoise($0.said) }
+      || suspects.contains { !classifier.isNoise($0.messageText) }
 
     let choice = LineChoice(records: tally.records, ready: ready?.last ?? 0, hasEnded: hasEnded)
     let ranked = choice.ranked(
-      suspects.flatMap(judge.lines) + judge.onLoopback(tally)
+      suspects.flatMap(classifier.lines) + classifier.onLoopback(tally)
         + [EndStatus.line(of: tally)].compactMap { $0 })
     var indexOfRecord: [String: Int] = [:]
     for line in ranked {
-      let record = "\(line.spoken.source):\(line.spoken.line)"
+      let record = "\(line.candidate.source):\(line.candidate.line)"
       if let index = indexOfRecord[record] {
         entries[index].lines.append(line)
         entries[index].symptom.level = max(entries[index].symptom.level, level(of: line))
@@ -81,9 +81,9 @@ package struct LogAnalysis: Sendable {
     let accessLines = Set(tally.requests.requests.items.map(\.record))
     entries.removeAll { entry in
       accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
-        && entry.lines.first?.loudness ?? .error < .error
+        && entry.lines.first?.recordLevel ?? .error < .error
     }
-    let worthy = entries.prefix { $0.lines.first?.score ?? 0 >= LineChoice.least }.count
+    let worthy = entries.prefix { $0.lines.first?.score ?? 0 >= LineChoice.minScore }.count
     entries.insert(
       contentsOf: requests.symptoms.map { Entry(symptom: $0.symptom, request: $0.line) }, at: worthy
     )
@@ -105,36 +105,39 @@ package struct LogAnalysis: Sendable {
   private func symptom(of line: ClassifiedLine) -> Symptom {
     var symptom = Symptom(
       level(of: line),
-      SecretCut.text(line.said.drop(while: \.isWhitespace).prefix(Evidence.maxTextLength)),
+      SecretCut.text(line.messageText.drop(while: \.isWhitespace).prefix(Evidence.maxTextLength)),
       count: line.count,
-      first: Moment(record: line.first, time: line.spoken.firstTime ?? line.spoken.time),
-      last: Moment(record: line.last, time: line.lastTime), recent: line.spoken.recent)
+      first: Moment(record: line.first, time: line.candidate.firstTime ?? line.candidate.time),
+      last: Moment(record: line.last, time: line.lastTime), recent: line.candidate.recent)
     if line.isGivenUp { symptom.kind = .gaveUp }
-    symptom.failureClass = line.ground >= .wording ? line.failureClass : nil
+    symptom.failureClass = line.quality >= .knownMessage ? line.failureClass : nil
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
-    symptom.isRoutine = line.spoken.isHarmless && !LineForm(line.said[...]).isReason
-    symptom.isPeriodic = line.spoken.isSteady
+    symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
+    symptom.isPeriodic = line.candidate.isSteady
     return symptom
   }
 
   private func level(of line: ClassifiedLine) -> Symptom.Level {
     // A start script that cannot go on without such a command exits.
     if line.isPlain || service.isRunning == true && Self.isOfStartScript(line) { return .note }
-    let isKnown = line.ground >= .wording || LineForm(line.said[...]).isReason
+    let isKnown = line.quality >= .knownMessage || LineForm(line.messageText[...]).isReason
     // PostgreSQL calls each refused login fatal.
-    let isOfOneClient = line.spoken.isHarmless || line.failureClass?.isAboutClient == true
+    let isOfOneClient = line.candidate.isHarmless || line.failureClass?.isAboutClient == true
     if line.isFatal { return isOfOneClient && log.ready != nil ? .error : .fatal }
     if line.isError { return .error }
     // A line without a level is an error by its words, or as the last of a program that never served.
-    let isLast = log.ready == nil && line.last == log.end.record && line.score >= LineChoice.least
-    if line.loudness == .unknown, line.level == 0, isKnown || isLast { return .error }
-    let isAlarming = line.score >= LineChoice.least && (isKnown || line.loudness != .quiet)
+    let isLast =
+      log.ready == nil && line.last == log.end.record && line.score >= LineChoice.minScore
+    if line.recordLevel == .unknown, line.level == 0, isKnown || isLast { return .error }
+    let isAlarming = line.score >= LineChoice.minScore && (isKnown || line.recordLevel != .quiet)
     return isAlarming ? .warning : .note
   }
 
   /// `chown: changing ownership of '/data': Operation not permitted`.
   private static func isOfStartScript(_ line: ClassifiedLine) -> Bool {
-    line.said.firstRange(of: ": ").map { commands.contains(line.said[..<$0.lowerBound]) } ?? false
+    line.messageText.firstRange(of: ": ").map {
+      commands.contains(line.messageText[..<$0.lowerBound])
+    } ?? false
   }
 
   private static let commands: Set<Substring> = [

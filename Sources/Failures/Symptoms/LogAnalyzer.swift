@@ -22,8 +22,8 @@ package struct LogAnalyzer: Sendable {
 
   package func analysis(of service: LogAnalysis.Service, _ tally: FailureTally) -> LogAnalysis {
     let products = library.productNames(ofService: service.name, images: service.images)
-    let judge = LineClassifier(
+    let classifier = LineClassifier(
       library: library, likeness: likeness, products: products, images: service.images)
-    return LogAnalysis(service, tally, judge)
+    return LogAnalysis(service, tally, classifier)
   }
 }

@@ -30,7 +30,7 @@ package struct ServiceFailure: Sendable {
     }
     let isWorthy = { (line: ClassifiedLine) in
       analysis.hasEnded
-        || !line.isPlain && (analysis.log.ready == nil || line.score >= LineChoice.least)
+        || !line.isPlain && (analysis.log.ready == nil || line.score >= LineChoice.minScore)
     }
     let all = lines(\.isEvidence)
     // A service that is known to run has written many lines that do not matter.
@@ -39,7 +39,7 @@ package struct ServiceFailure: Sendable {
     guard let best = current ?? all.first(where: { isWorthy($0.line) }) ?? unresolved else {
       return nil
     }
-    var line = analysis.judge.classified(best.line)
+    var line = analysis.classifier.classified(best.line)
     let ranked = all.map(\.line)
     let naming = line.objects.isEmpty ? LineChoice.naming(before: best.line, in: ranked) : nil
     line.objects += naming?.objects ?? []
@@ -53,7 +53,7 @@ package struct ServiceFailure: Sendable {
 
   /// Whether a rule knows the line, and it says more than that a peer does not answer.
   package var namesOwnFault: Bool {
-    line.ground >= .wording && line.failureClass?.isAboutPeer == false
+    line.quality >= .knownMessage && line.failureClass?.isAboutPeer == false
   }
 
   package var decisive: DecisiveLine {
@@ -80,7 +80,8 @@ package struct ServiceFailure: Sendable {
     return Finding(
       id: (isCertain ? Self.findingPrefix : Self.hintPrefix) + known.rawValue, kind: .log,
       severity: .error, title: title(known),
-      proves: line.refusal?.meaning ?? line.example.map { "The line resembles \"\($0)\"." } ?? "",
+      proves: line.knownError?.meaning ?? line.example.map { "The line resembles \"\($0)\"." }
+        ?? "",
       subject: subject, count: line.count, last: line.lastTime, samples: [line.evidence],
       values: values)
   }
@@ -90,17 +91,19 @@ package struct ServiceFailure: Sendable {
     // A routine line that dominates a log is no longer routine.
     let isClear =
       line.isClear
-      || line.spoken.isHarmless && line.weights.count == 1 && line.count >= HealthPolicy.minRepeats
-    return line.ground >= .wording && isClear && line.loudness != .quiet && status == .current
+      || line.candidate.isHarmless && line.weights.count == 1
+        && line.count >= HealthPolicy.minRepeats
+    return line.quality >= .knownMessage && isClear && line.recordLevel != .quiet
+      && status == .current
   }
 
   /// What the steps of a remedy can name.
   private var values: [String: [String]] {
     let objects = line.objects
     var values = ["object": objects]
-    values["fix"] = line.refusal?.fix.map { [$0] }
+    values["fix"] = line.knownError?.fix.map { [$0] }
     if analysis.hasEnded { values["ended"] = ["yes"] }
-    if line.ground < .wording { values["guess"] = ["yes"] }
+    if line.quality < .knownMessage { values["guess"] = ["yes"] }
     values["example"] = line.example.map { [$0] }
     values["path"] = objects.filter { $0.hasPrefix("/") }
     values["setting"] = objects.filter { name in
@@ -117,8 +120,9 @@ package struct ServiceFailure: Sendable {
       + objects.filter { Int($0).map { (1...65_535).contains($0) } ?? false }
     values["host"] = addresses.compactMap { $0.split(separator: ":").first.map(String.init) }
     // Only of the product's own data is it known whom it must belong to.
-    let judge = analysis.judge
-    let folder = judge.library.products.filter { judge.products.contains($0.name) }.flatMap(\.data)
+    let classifier = analysis.classifier
+    let folder = classifier.library.products.filter { classifier.products.contains($0.name) }
+      .flatMap(\.data)
       .first {
         folder in
         (values["path"] ?? []).contains { $0 == folder.path || $0.hasPrefix(folder.path + "/") }
@@ -129,7 +133,7 @@ package struct ServiceFailure: Sendable {
   }
 
   private func title(_ known: FailureClass) -> String {
-    let kind = analysis.judge.library.classTitles[known] ?? known.rawValue
+    let kind = analysis.classifier.library.classTitles[known] ?? known.rawValue
     guard let object = line.objects.first(where: Self.isName) else { return kind }
     // A version or an address in the line is not the name of a setting.
     if known == .settingInvalid || known == .settingMissing, !object.contains(where: \.isLetter) {

@@ -1,4 +1,5 @@
 import Findings
+import Rules
 
 /// Groups the troubled services into incidents, by following each to the one that it depends on.
 ///

@@ -3,7 +3,7 @@ import Docker
 import EvidenceFiles
 package import Live
 import Platform
-package import Signatures
+package import Rules
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials

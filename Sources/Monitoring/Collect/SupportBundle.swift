@@ -4,7 +4,7 @@ import Findings
 package import Live
 import LogStream
 import Redaction
-import Signatures
+import Rules
 import Weaviate
 
 #if canImport(FoundationEssentials)

@@ -4,7 +4,7 @@ import Findings
 import LogImport
 import LogStream
 import ReportModel
-import Signatures
+import Rules
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials

@@ -7,7 +7,7 @@ import Platform
 package import Redaction
 package import Rendering
 import ReportModel
-import Signatures
+import Rules
 import WeaviateTriage
 
 #if canImport(FoundationEssentials)

@@ -7,7 +7,6 @@ import EvidenceFiles
 import Findings
 import Live
 import Rules
-import Signatures
 import Weaviate
 import WeaviateTriage
 import YAML

@@ -3,7 +3,6 @@ import Analysis
 import LogStream
 import ReportModel
 import Rules
-import Signatures
 
 /// `logtriage merge`: the report of logs that were scanned in parts.
 package struct MergeCommand: Command {

@@ -1,7 +1,6 @@
 import Analysis
 import ReportModel
 import Rules
-import Signatures
 
 /// `logtriage scan`: what the logs of one part of a stack say, for a later `merge`.
 package struct ScanCommand: Command {

@@ -3,7 +3,6 @@ import Findings
 import LogStream
 import ReportModel
 import Rules
-import Signatures
 import Templates
 import Foundation
 import TestSupport

@@ -2,7 +2,7 @@
 import EvidenceFiles
 import Findings
 import LogStream
-import Signatures
+import Rules
 import Templates
 import Foundation
 import TestSupport

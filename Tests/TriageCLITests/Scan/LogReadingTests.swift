@@ -1,6 +1,6 @@
 @testable import Analysis
 import LogStream
-import Signatures
+import Rules
 import Foundation
 import TestSupport
 import Testing

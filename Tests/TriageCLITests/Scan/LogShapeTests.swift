@@ -4,7 +4,6 @@ import Diagnosis
 import Findings
 import ReportModel
 import Rules
-import Signatures
 import Foundation
 import TestSupport
 import Testing

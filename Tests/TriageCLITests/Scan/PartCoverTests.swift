@@ -1,6 +1,6 @@
 @testable import Analysis
 import LogStream
-import Signatures
+import Rules
 import Testing
 
 @Suite("What the parts of a log cover")

@@ -1,9 +1,8 @@
 import ComposeChecks
 import Diagnosis
 import Findings
-import Signatures
-import WeaviateTriage
 import Rules
+import WeaviateTriage
 
 /// The findings, causes and `{names}` that a cause file may refer to.
 ///

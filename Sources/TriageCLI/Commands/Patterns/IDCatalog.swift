@@ -5,9 +5,8 @@ import Diagnosis
 import Findings
 import Matching
 import Rendering
-import Signatures
-import YAML
 import Rules
+import YAML
 
 /// Everything that has an ID: causes, signatures, compose checks and the checks that are code.
 struct IDCatalog {

@@ -2,7 +2,6 @@ import Analysis
 import Findings
 import Matching
 import Rules
-import Signatures
 
 /// The folders of patterns that a `patterns` command works on: the program's and the user's.
 struct PatternFolders {

@@ -1,7 +1,6 @@
 import Analysis
 import Failures
 import Rules
-import Signatures
 
 /// `logtriage patterns check`.
 enum PatternsCheck {

@@ -1,7 +1,6 @@
 import Analysis
 import LogStream
 import Rules
-import Signatures
 
 /// `logtriage patterns count`: how many lines hold each literal by which signatures are found.
 package enum PatternsCountCommand: Command {

@@ -1,7 +1,6 @@
 import LogStream
 import Matching
 import Rules
-import Signatures
 
 /// `logtriage patterns explain`: which rules match a line.
 package enum PatternsExplainCommand: Command {

@@ -6,7 +6,6 @@ import FoundationEssentials
 #else
 import Foundation
 #endif
-import Rules
 
 /// `logtriage patterns new`: the file of a rule, made of a line of a log.
 enum RuleDraft {

@@ -1,7 +1,6 @@
 import Findings
 import LogStream
 import Matching
-import Rules
 
 /// All that the matcher knows about one service.
 ///

@@ -1,6 +1,5 @@
 import LogStream
 import Rules
-import Signatures
 import TestSupport
 import Testing
 

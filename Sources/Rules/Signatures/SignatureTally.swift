@@ -1,6 +1,5 @@
 import Findings
 import LogStream
-import Rules
 
 /// All matches of one signature in one service, counted or still undecided.
 struct SignatureTally: Sendable {

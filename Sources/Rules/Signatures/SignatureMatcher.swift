@@ -1,7 +1,6 @@
 package import Findings
 package import LogStream
 package import Matching
-package import Rules
 import YAML
 
 /// Compares records with all signatures and adds up what they find.

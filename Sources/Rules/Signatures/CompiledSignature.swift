@@ -1,7 +1,6 @@
 import Findings
 import LogStream
 import Matching
-import Rules
 
 /// What one placeholder took of a record, lent with it and never read afterwards.
 struct Capture: @unchecked Sendable {

@@ -1,7 +1,6 @@
 import Findings
 package import LogStream
 import Matching
-package import Rules
 import YAML
 
 extension SignatureIndex {

@@ -34,7 +34,7 @@ package enum KeywordFilter {
   static let activity = ["start", "running", "available", "port", "http:", "https:"]
 
   /// What a text may tell, the weightiest last.
-  enum Mark: Comparable {
+  package enum Mark: Comparable {
     case activity, ready, failure
   }
 
@@ -51,7 +51,7 @@ package enum KeywordFilter {
   private static let scanner = LiteralScanner(marked.map(\.literal), isFolding: true)
 
   /// The weightiest mark in a text.
-  static func found(in text: UnsafeRawBufferPointer) -> Mark? {
+  package static func found(in text: UnsafeRawBufferPointer) -> Mark? {
     var found: Mark?
     _ = scanner.contains(in: ByteText(text)[0..<maxBytes]) { hit in
       found = max(found ?? .activity, marked[hit.literal].mark)

@@ -1,5 +1,4 @@
 import Rules
-import Signatures
 import Testing
 
 @Suite struct RuleCheckTests {

@@ -1,7 +1,5 @@
-import Failures
 import LogStream
 import Matching
-import Rules
 
 /// Searches a record once for the literals of all templates and known phrases.
 final class TemplateIndex: Sendable {

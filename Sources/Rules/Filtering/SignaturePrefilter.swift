@@ -1,7 +1,5 @@
-package import Failures
 package import LogStream
 import Matching
-package import Rules
 package import YAML
 
 /// Finds the lines that hold the literal of some signature, a known wording or a word of failure, in

@@ -1,7 +1,6 @@
 import Findings
 import Foundation
 import Rules
-import Signatures
 import TestSupport
 import Testing
 

@@ -1,7 +1,6 @@
 import LogStream
 import Matching
 import Rules
-import Signatures
 import TestSupport
 import Testing
 

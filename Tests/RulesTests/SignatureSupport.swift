@@ -1,6 +1,5 @@
 import LogStream
 import Rules
-import Signatures
 
 /// Reads signatures from YAML, given as id and text; examples and source are filled in.
 func library(_ files: [(id: String, yaml: String)]) -> RuleLibrary {

@@ -1,6 +1,5 @@
 import Findings
 import Rules
-import Signatures
 import Testing
 
 @Suite struct SignatureMatcherTests {

@@ -1,5 +1,5 @@
 import Findings
-import Signatures
+import Rules
 import TestSupport
 import Testing
 

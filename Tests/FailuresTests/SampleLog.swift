@@ -5,7 +5,7 @@ import Rules
 @testable import Failures
 
 /// Made-up knowledge and logs.
-enum Speech {
+enum SampleLog {
   static let knowledge = library([
     "products/shop": """
     product: shop
@@ -35,19 +35,19 @@ enum Speech {
   }
 
   /// What a container kept of these lines.
-  static func tally(_ lines: [String], _ loudness: LineLevel = .unknown) -> FailureTally {
+  static func tally(_ lines: [String], _ recordLevel: LineLevel = .unknown) -> FailureTally {
     var tally = FailureTally()
-    for (number, line) in lines.enumerated() { add(line, number + 1, loudness, to: &tally) }
+    for (number, line) in lines.enumerated() { add(line, number + 1, recordLevel, to: &tally) }
     return tally
   }
 
   static func add(
-    _ line: String, _ number: Int, _ loudness: LineLevel = .unknown, to tally: inout FailureTally
+    _ line: String, _ number: Int, _ recordLevel: LineLevel = .unknown, to tally: inout FailureTally
   ) {
     Array(line.utf8).withUnsafeBytes { text in
       tally.take(
         FailureTally.Input(
-          text: text, message: text, level: loudness, source: "a.log", line: number),
+          text: text, message: text, level: recordLevel, source: "a.log", line: number),
         known: phrases)
     }
   }
@@ -59,14 +59,14 @@ struct AnalysedLog {
   private let statuses: [SymptomStatus]
 
   init(_ tally: FailureTally, service: String = "web", images: [String] = []) {
-    analysis = LogAnalyzer(Speech.knowledge)
+    analysis = LogAnalyzer(SampleLog.knowledge)
       .analysis(of: LogAnalysis.Service(service, images: images), tally)
     var timeline = ServiceTimeline(service)
     (timeline.log, timeline.symptoms) = (analysis.log, analysis.symptoms)
     statuses = StackHealth([timeline], now: nil).services[service]?.symptoms.map(\.status) ?? []
   }
 
-  init(_ lines: [String]) { self.init(Speech.tally(lines)) }
+  init(_ lines: [String]) { self.init(SampleLog.tally(lines)) }
 
   private var failure: ServiceFailure? { ServiceFailure(analysis, statuses: statuses) }
 

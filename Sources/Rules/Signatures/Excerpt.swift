@@ -2,7 +2,6 @@ import Findings
 import LogStream
 import Matching
 import Redaction
-import Rules
 
 /// What a sample shows of a record: one line, whatever the record's length.
 enum Excerpt {

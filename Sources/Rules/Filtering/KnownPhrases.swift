@@ -1,13 +1,12 @@
 import Findings
 package import LogStream
 package import Matching
-package import Rules
 import YAML
 
 /// Tells by the hits of a scanner whether a line is worth keeping.
 ///
-/// Its literals are the words of `KeywordFilter`, and a part of each known wording that these would miss,
-/// such as `database is locked`. The whole of a wording is compared later, for kept lines.
+/// Its literals are the words of `KeywordFilter`, and a part of each known message that these would miss,
+/// such as `database is locked`. The whole of a template is compared later, for kept lines.
 package final class KnownPhrases: Sendable {
   /// The hits of `literals` in a text that was searched already.
   package struct Search {
@@ -28,15 +27,15 @@ package final class KnownPhrases: Sendable {
   /// Shorter parts stand in too many lines.
   static let shortest = 8
 
-  /// For text that is judged without pattern files.
+  /// For text that is classified without pattern files.
   package static let none = KnownPhrases(.empty)
 
   package init(_ library: RuleLibrary) {
     var all = KeywordFilter.marked
-    for (var wording, wanted) in library.markedTemplates {
-      wording.withUTF8 { wording in
+    for (var template, wanted) in library.markedTemplates {
+      template.withUTF8 { template in
         var part = UnsafeRawBufferPointer(start: nil, count: 0)
-        let isMarked = Self.hasPart(UnsafeRawBufferPointer(wording)) { next in
+        let isMarked = Self.hasPart(UnsafeRawBufferPointer(template)) { next in
           if next.count > part.count { part = next }
           return KeywordFilter.found(in: next) == wanted
         }
@@ -53,7 +52,7 @@ package final class KnownPhrases: Sendable {
   package var phrases: ArraySlice<[UInt8]> { literals.dropFirst(KeywordFilter.marked.count) }
 
   /// What a text may tell; it is searched unless it is a part of what `search` covers.
-  func mark(in text: UnsafeRawBufferPointer, _ search: Search?) -> KeywordFilter.Mark? {
+  package func mark(in text: UnsafeRawBufferPointer, _ search: Search?) -> KeywordFilter.Mark? {
     guard let search, let range = search.text.range(of: ByteText(text)) else {
       var hits: [LiteralScanner.Hit] = []
       scanner.value.scan(text) { hits.append($0) }
@@ -61,7 +60,7 @@ package final class KnownPhrases: Sendable {
     }
     guard !search.hits.isEmpty else { return nil }
     // Only the start of a text counts, but a long stack trace names its failure at the end.
-    if text.count > KeywordFilter.maxBytes, text.firstLine.count < text.count,
+    if text.count > KeywordFilter.maxBytes, ByteText(text).firstIndex(of: 0x0A) != nil,
       mark(in: range.suffix(KeywordFilter.maxBytes), search.hits) == .failure
     {
       return .failure
@@ -99,21 +98,21 @@ package final class KnownPhrases: Sendable {
 
   /// Looks at the stretches outside the placeholders that JSON does not escape.
   private static func hasPart(
-    _ wording: UnsafeRawBufferPointer, where isWanted: (UnsafeRawBufferPointer) -> Bool
+    _ template: UnsafeRawBufferPointer, where isWanted: (UnsafeRawBufferPointer) -> Bool
   ) -> Bool {
     var start = 0
     var isPlaceholder = false
-    for at in wording.indices {
-      let sign = Unicode.Scalar(wording[at])
+    for at in template.indices {
+      let sign = Unicode.Scalar(template[at])
       switch sign {
       case "{", "}", "\"", "\\", "<", ">", "&":
-        if !isPlaceholder, isWanted(.init(rebasing: wording[start..<at])) { return true }
+        if !isPlaceholder, isWanted(.init(rebasing: template[start..<at])) { return true }
         // The second brace of `{{` takes the first back.
         (isPlaceholder, start) = (sign == "{" && !isPlaceholder, at + 1)
       default: break
       }
     }
-    return isWanted(.init(rebasing: wording[start...]))
+    return isWanted(.init(rebasing: template[start...]))
   }
 }
 
@@ -121,7 +120,7 @@ extension RuleLibrary {
   /// The templates whose lines are to be kept, each with the mark that such a line needs.
   fileprivate var markedTemplates: [(text: String, mark: KeywordFilter.Mark)] {
     messages.rules.flatMap { rule -> [(String, KeywordFilter.Mark)] in
-      // `Listening on 127.0.0.1` is judged among the ready lines.
+      // `Listening on 127.0.0.1` is classified among the ready lines.
       let isFailure =
         rule.role == .givenUp || rule.role == .failure && rule.failureClass != .listensElsewhere
       guard isFailure || rule.role == .ready else { return [] }

@@ -1,5 +1,4 @@
 import Findings
-import Rules
 
 /// What a signature with a sequence remembers of one source of one service.
 ///

@@ -1,6 +1,5 @@
 import Basics
 import Matching
-package import Rules
 
 /// Holds the files of a library against each other and against their own examples.
 package struct RuleCheck: Sendable {

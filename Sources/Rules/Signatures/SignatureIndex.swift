@@ -1,6 +1,4 @@
-package import Failures
 import LogStream
-package import Rules
 package import YAML
 
 /// Signatures compiled for matching.

@@ -1,6 +1,5 @@
 import Findings
 import LogStream
-import Rules
 
 /// What one signature has found in one service so far; adding two gives both together.
 struct Tally: Sendable {
