@@ -143,7 +143,7 @@ let package = Package(
     tests(
       "LogStreamTests", ["BuiltInPatterns", "EvidenceFiles", "LogImport", "LogStream", "YAML"]),
     tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
-    tests("YAMLTests", ["YAML"]),
+    tests("YAMLTests", ["Platform", "YAML"]),
     tests("MatchingTests", ["LogStream", "Matching"]),
     tests("RulesTests", ["Findings", "LogStream", "Matching", "Rules"]),
     tests("TemplatesTests", ["Findings", "LogStream", "Templates"]),

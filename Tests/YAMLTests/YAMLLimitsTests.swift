@@ -1,3 +1,4 @@
+import Platform
 import Testing
 
 @testable import YAML
@@ -41,8 +42,13 @@ struct YAMLLimitsTests {
   }
 
   @Test(arguments: ["[", "{a: ", "- ", "? ", "{? ", "[? "])
-  func deepNestingIsRefused(opening: String) {
-    let error = Self.failure(of: String(repeating: opening, count: 100_000))
+  func deepNestingIsRefused(opening: String) async {
+    // A test's own thread has 512 KB of stack on macOS; a debug build needs 12 KB for each level.
+    let error = await withCheckedContinuation { continuation in
+      Threads.detach {
+        continuation.resume(returning: Self.failure(of: String(repeating: opening, count: 100_000)))
+      }
+    }
     #expect(error?.line == 1)
     #expect(error?.message.contains("nested deeper than 128") == true)
   }
