@@ -1,4 +1,4 @@
-/// What was looked at, so that the absence of a finding can count.
+/// Whether an input was examined, so that the absence of a finding can count as evidence.
 package struct Coverage: Hashable, Sendable {
   /// Whether something could be observed.
   package enum State: Hashable, Sendable {
@@ -6,11 +6,11 @@ package struct Coverage: Hashable, Sendable {
     case present
     /// It would have been there, and is not.
     case absent
-    /// It could not be looked at, and why.
+    /// It could not be examined, for this reason.
     case notObservable(why: String)
   }
 
-  /// What was looked at: `logs/weaviate-node1`, `api/weaviate-node2/statistics`, `compose`.
+  /// The input: `logs/weaviate-node1`, `api/weaviate-node2/statistics`, `compose`.
   package var what: String
   package var state: State
 

@@ -1,15 +1,15 @@
-/// The line of a service's log that says best what went wrong.
+/// The log line that best explains the failure of a service.
 package struct DecisiveLine: Equatable, Sendable {
   package var service: String
   package var evidence: Evidence
   package var failureClass: FailureClass?
   /// The hosts, ports, paths, settings and so on that it names.
   package var objects: [String]
-  /// Lines of the same log that may be the reason as well, the likelier first.
+  /// Other candidate lines of the same log, the most likely first.
   package var also: [Evidence] = []
-  /// The service whose own fault brought this one about.
+  /// The service whose fault caused this one.
   package var follows: String?
-  /// What the compose file says of the things that it names, a sentence each.
+  /// The compose settings of those objects, one sentence each.
   package var context: [String] = []
 
   package init(

@@ -1,21 +1,20 @@
 import Redaction
 
-/// One place in the input that shows a finding.
+/// A location in the input that supports a finding.
 package struct Evidence: Hashable, Sendable, Codable {
   /// The path of the input, relative to what the user named (`logs/weaviate-node1.log`).
   package var source: String
-  /// The 1-based number of the line in that source; nil where lines mean nothing (JSON answers).
+  /// The 1-based line number; nil for a source without lines, such as a JSON response.
   package var line: Int?
   /// The 1-based column in bytes, where one word of the line is meant.
   package var column: Int?
-  /// When it was written, as far as the source says.
+  /// The timestamp of the line, if it has one.
   package var time: Timestamp?
-  /// What stands there: one line, cut to `maxTextLength` characters, not yet redacted.
+  /// The line, cut to `maxTextLength` characters and not yet redacted.
   package var text: String
-  /// What stands above and below it, where that was asked for.
+  /// The context lines, if they were requested.
   package var around: LinesAround?
 
-  /// The most characters of text that a sample keeps.
   package static let maxTextLength = 400
 
   package init(
@@ -26,7 +25,7 @@ package struct Evidence: Hashable, Sendable, Codable {
     self.line = line
     self.column = column
     self.time = time
-    // A character has one byte or more, which is known without reading the text.
+    // The byte count is O(1) and bounds the character count.
     let isLong = text.utf8.count > Self.maxTextLength && text.count > Self.maxTextLength
     self.text = isLong ? SecretCut.text(text.prefix(Self.maxTextLength - 1)) + "…" : text
   }

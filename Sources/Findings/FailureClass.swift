@@ -1,4 +1,4 @@
-/// What kind of thing went wrong, whatever the program is; raw values stand in the JSON report.
+/// The product-independent class of a failure; the raw values appear in the JSON report.
 package enum FailureClass: String, CaseIterable, Codable, Sendable {
   case nameNotResolved = "name-not-resolved"
   case connectionRefused = "connection-refused"

@@ -1,10 +1,10 @@
-/// Something observed in the input, of one kind and about one subject.
+/// One observation about one subject.
 ///
-/// A finding is what a producer (a signature, an API check, a compose check, the engine's own
-/// words) hands upwards. Findings with the same `id` and `subject` merge; merging is commutative
-/// and associative, so the parts of a large log can be analysed apart.
+/// Signatures, API checks, compose checks and engine records produce findings. Those with the same
+/// `id` and `subject` merge; merging is commutative and associative, so the parts of a large log
+/// can be analysed separately.
 package struct Finding: Equatable, Sendable {
-  /// Where a finding was seen; two different kinds are needed to confirm a cause.
+  /// The kind of source; confirming a cause takes two different kinds.
   package enum Kind: String, CaseIterable, Sendable {
     case log, api, compose, container
   }
@@ -13,9 +13,9 @@ package struct Finding: Equatable, Sendable {
   package var id: String
   package var kind: Kind
   package var severity: Severity
-  /// What it is, in one line.
+  /// A one-line summary.
   package var title: String
-  /// What it proves, and what it does not; empty when the title says all.
+  /// What it proves and what it does not; empty if the title is enough.
   package var proves: String
   /// What it is about; nil when it concerns the whole stack.
   package var subject: Subject?
@@ -23,24 +23,22 @@ package struct Finding: Equatable, Sendable {
   package var count: Int
   package var first: Timestamp?
   package var last: Timestamp?
-  /// The earliest places that show it, at most `maxSamples`.
+  /// The earliest evidence, at most `maxSamples`.
   package var samples: [Evidence]
   /// Captured values by placeholder name, each list sorted, distinct and bounded.
   package var values: [String: [String]]
   /// Settings that would remove it; empty when no setting would.
   package var fixes: [SettingChange]
-  /// What its lines are about; nil where its signature has no `about`.
+  /// The objects that its lines name; nil if its signature has no `about`.
   package var mentions: Mentions?
 
-  /// The samples that are kept: of a compose file the place that is at fault comes first, of
-  /// everything else the earliest.
+  /// The samples to keep: the earliest, except that a compose finding keeps its order.
   private static func kept(_ samples: [Evidence], _ kind: Kind) -> [Evidence] {
     Array((kind == .compose ? samples : samples.sorted()).prefix(maxSamples))
   }
 
-  /// The most samples that a finding keeps.
   package static let maxSamples = 3
-  /// The most distinct values that a finding keeps per placeholder.
+  /// The maximum number of distinct values per placeholder.
   package static let maxValues = 16
 
   package init(
@@ -62,7 +60,7 @@ package struct Finding: Equatable, Sendable {
     self.fixes = fixes
   }
 
-  /// Adds what another finding of the same id and subject saw.
+  /// Merges another finding with the same id and subject into this one.
   package mutating func merge(_ other: Finding) {
     count += other.count
     first = [first, other.first].compactMap { $0 }.min()

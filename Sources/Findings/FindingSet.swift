@@ -7,7 +7,7 @@ package struct FindingSet: Equatable, Sendable {
 
   private var findings: [Finding] = []
   private var indexByKey: [Key: Int] = [:]
-  /// The first indices of `findings` in the order of `all`, which is asked for many times a run.
+  /// A cache of the sort order of `all`, for the first `order.count` findings.
   private var order: [Int] = []
 
   package init(_ findings: some Sequence<Finding> = []) {
@@ -51,7 +51,7 @@ package struct FindingSet: Equatable, Sendable {
     indexByKey[Key(id: id, subject: subject)].map { findings[$0] }
   }
 
-  /// The sort passes over what is in order already in linear time.
+  /// All indices in the order of `all`; the sorted prefix costs only linear time.
   private var sortedIndices: [Int] {
     guard order.count < findings.count else { return order }
     return (order + Array(order.count..<findings.count)).sorted {

@@ -1,4 +1,4 @@
-/// The lines that stand around one of evidence in its file.
+/// The context lines before and after a line of evidence.
 package struct LinesAround: Hashable, Sendable, Codable {
   /// One line, cut like the text of evidence.
   package struct Line: Hashable, Sendable, Codable {

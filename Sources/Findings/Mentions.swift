@@ -1,13 +1,13 @@
-/// When the lines of a finding last named each thing that they are about, such as a shard.
+/// The last time at which the lines of a finding named each object, such as a shard.
 package struct Mentions: Codable, Equatable, Sendable {
-  /// How many lines named a thing and had a time.
+  /// The number of timestamped lines that named an object.
   package private(set) var count = 0
-  /// In nanoseconds since 1970.
+  /// The last time by name, in nanoseconds since 1970.
   ///
-  /// Nil once there are too many, so that the order of merging does not decide which are kept.
+  /// Nil above `maxNames`, so that the result does not depend on the merge order.
   package private(set) var last: [String: Int64]? = [:]
 
-  package static let most = 4096
+  package static let maxNames = 4096
 
   package init() {}
 
@@ -25,6 +25,6 @@ package struct Mentions: Codable, Equatable, Sendable {
   private mutating func note(_ name: String, at time: Int64) {
     let latest = max(last?[name] ?? time, time)
     last?[name] = latest
-    if last?.count ?? 0 > Self.most { last = nil }
+    if last?.count ?? 0 > Self.maxNames { last = nil }
   }
 }

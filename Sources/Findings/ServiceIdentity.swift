@@ -1,4 +1,4 @@
-/// Which compose service, container, Weaviate node and API endpoint are the same thing.
+/// The compose service, container, Weaviate node and API endpoint of one server.
 package struct ServiceIdentity: Equatable, Sendable {
   /// The name in the compose file, or the best name known.
   package var service: String
@@ -7,7 +7,7 @@ package struct ServiceIdentity: Equatable, Sendable {
   package var node: String?
   /// The base URL of its API.
   package var endpoint: String?
-  /// What told it: `compose`, `inspect`, `log`, `api`, sorted.
+  /// The sources of this mapping, sorted: `api`, `compose`, `inspect`, `log`.
   package var knownBy: [String]
 
   package init(

@@ -1,4 +1,4 @@
-/// What the logs of one service cover, whatever they say.
+/// The size, time span and level counts of one service's logs.
 package struct ServiceLog: Equatable, Sendable, Codable {
   package var service: String
   /// The inputs that held its log.
@@ -11,7 +11,7 @@ package struct ServiceLog: Equatable, Sendable, Codable {
   package var versions: [String]
   /// Records per level name (`debug`, `info`, `warning`, `error`, `fatal`); unknown ones left out.
   package var levels: [String: Int]
-  /// Its warnings and errors over time; nil without any, and in parts that earlier programs wrote.
+  /// Its warnings and errors over time; nil without any, and in parts of older releases.
   package var troubles: TroubleHistogram?
 
   package init(

@@ -1,6 +1,6 @@
 /// The state of one service at the end of the evidence, and why it has that state.
 package struct ServiceStatus: Equatable, Sendable {
-  /// The raw values stand in the JSON report.
+  /// The raw values appear in the JSON report.
   package enum State: String, CaseIterable, Sendable {
     /// The service has crashed, fails its health check, or fails at its work.
     case failing
@@ -21,12 +21,12 @@ package struct ServiceStatus: Equatable, Sendable {
     case unknown
   }
 
-  /// Begins a reason that is the title of a finding or a cause.
+  /// The prefix of a reason that is the title of a finding or a cause.
   package static let faultPrefix: String = "has a fault: "
 
   package var name: String
   package var state: State
-  /// Words that can follow the name: `keeps crashing: 3 restarts, exit status 1`.
+  /// A phrase that follows the name: `keeps crashing: 3 restarts, exit status 1`.
   package var reason: String
   /// When the service entered the state, where that is known.
   package var since: Timestamp?
@@ -34,7 +34,7 @@ package struct ServiceStatus: Equatable, Sendable {
   package var rule: String
   /// The services that it needs, by `depends_on` and by addresses in its settings and its log.
   package var dependsOn: [String]
-  /// Errors in the background, beside which the service does its work; each can follow the name.
+  /// Background errors that do not stop the service, each a phrase that follows the name.
   package var notes: [String]
 
   package init(

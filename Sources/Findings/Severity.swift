@@ -1,6 +1,6 @@
 /// How much a finding matters to somebody who runs the stack.
 package enum Severity: String, Codable, CaseIterable, Comparable, Sendable {
-  /// True, worth showing beside a diagnosis, and neither good nor bad by itself.
+  /// Context for a diagnosis, neither good nor bad by itself.
   case neutral
   /// Normal operation that helps to read the rest.
   case info

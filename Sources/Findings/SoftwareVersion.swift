@@ -1,4 +1,4 @@
-/// The version of a program, as far as its order matters: numbers, then an optional pre-release.
+/// A comparable program version: numbers, then an optional pre-release.
 package struct SoftwareVersion: Hashable, Sendable {
   /// The numbers between the dots, without trailing zeros: 1.25.0 and 1.25 are the same.
   package let numbers: [Int]
@@ -11,7 +11,7 @@ package struct SoftwareVersion: Hashable, Sendable {
   /// single one that goes on as a word (`2a0e8a3`).
   package init?(_ text: String) {
     var rest = Substring(text)
-    // By bytes: telling characters apart is slow.
+    // Compares bytes, since grapheme breaking is slow.
     if rest.utf8.first.map({ $0 | 0x20 }) == UInt8(ascii: "v") { rest = rest.dropFirst() }
     var numbers: [Int] = []
     while numbers.count < Self.maxNumbers {

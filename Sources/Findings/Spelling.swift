@@ -1,6 +1,6 @@
-/// How far apart two names are, to find the one that was meant.
+/// Edit distance between names, for spelling suggestions.
 package enum Spelling {
-  /// The longest name that is compared; longer ones are no host names.
+  /// Longer names are truncated; no host name is that long.
   private static let maxNameLength = 64
   private static let maxCandidates = 256
 

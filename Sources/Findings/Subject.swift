@@ -1,11 +1,10 @@
 /// What a finding is about: one service, container, node, collection and so on.
 package struct Subject: Hashable, Comparable, Sendable {
-  /// The kinds of things that findings are about; raw values stand in the JSON report.
+  /// The raw values appear in the JSON report.
   package enum Kind: String, CaseIterable, Sendable {
     case service, container, node, collection, shard, tenant, host
   }
 
-  /// What sort of thing it is.
   package var kind: Kind
   /// Its name, as the stack itself uses it.
   package var name: String

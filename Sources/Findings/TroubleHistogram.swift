@@ -1,12 +1,12 @@
-/// How many warnings and errors a log has over time, in bars of equal length.
+/// The warning and error counts of a log over time, in bars of equal length.
 ///
-/// The bars are as short as at most `maxBars` with something in them can be. This does not depend on the
-/// order of what is added, so the parts of a log give what the whole log does.
+/// The length is the shortest that gives at most `maxBars` non-empty bars. It does not depend on
+/// the insertion order, so merged parts equal the whole log.
 package struct TroubleHistogram: Equatable, Sendable {
-  /// What stands in one stretch of time.
+  /// The counts of one time interval.
   package struct Bar: Equatable, Sendable {
-    /// Its number, from 1970 on.
-    package var place: Int64
+    /// The number of bar lengths since 1970.
+    package var index: Int64
     package var warnings: Int
     package var errors: Int
 
@@ -21,7 +21,7 @@ package struct TroubleHistogram: Equatable, Sendable {
 
   /// The bars that are not empty, in the order of time.
   package private(set) var bars: [Bar] = []
-  /// The place of the bars' length in `lengths`.
+  /// The index of the current bar length in `lengths`.
   private var step = 0
 
   /// How long bars may be, in seconds; each is a multiple of the one before.
@@ -39,20 +39,20 @@ package struct TroubleHistogram: Equatable, Sendable {
 
   /// When a bar begins.
   package func start(of bar: Bar) -> Timestamp {
-    let (seconds, isTooMuch) = bar.place.multipliedReportingOverflow(by: length)
-    let (time, isTooLate) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
-    return Timestamp(nanoseconds: isTooMuch || isTooLate ? .min : time)
+    let (seconds, secondsOverflow) = bar.index.multipliedReportingOverflow(by: length)
+    let (time, timeOverflows) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
+    return Timestamp(nanoseconds: secondsOverflow || timeOverflows ? .min : time)
   }
 
   /// Counts one warning or error.
   package mutating func add(_ severity: Severity, at time: Timestamp) {
     let isError = severity == .error
-    let place = Self.floor(time.nanoseconds, length * 1_000_000_000)
-    insert(Bar(place: place, warnings: isError ? 0 : 1, errors: isError ? 1 : 0))
+    let index = Self.floor(time.nanoseconds, length * 1_000_000_000)
+    insert(Bar(index: index, warnings: isError ? 0 : 1, errors: isError ? 1 : 0))
     bound()
   }
 
-  /// Adds what another log, or another part of the same one, has.
+  /// Adds the counts of another log, or of another part of the same log.
   package mutating func merge(_ other: TroubleHistogram) {
     var other = other
     lengthen(to: other.step)
@@ -61,14 +61,13 @@ package struct TroubleHistogram: Equatable, Sendable {
     bound()
   }
 
-  /// The sum of both.
   package func merged(with other: TroubleHistogram) -> TroubleHistogram {
     var sum = self
     sum.merge(other)
     return sum
   }
 
-  /// The same in bars of at least this length, which is one of `lengths`.
+  /// The histogram with bars of at least this length, taken from `lengths`.
   package func inBars(of seconds: Int64) -> TroubleHistogram {
     var result = self
     result.lengthen(to: Self.lengths.firstIndex { $0 >= seconds } ?? Self.lengths.count - 1)
@@ -76,10 +75,10 @@ package struct TroubleHistogram: Equatable, Sendable {
   }
 
   private mutating func insert(_ bar: Bar) {
-    // Logs go forward in time, so it is mostly the last one or a new one.
+    // Searches from the end, since logs are mostly in time order.
     var index = bars.count
-    while index > 0, bars[index - 1].place > bar.place { index -= 1 }
-    if index > 0, bars[index - 1].place == bar.place {
+    while index > 0, bars[index - 1].index > bar.index { index -= 1 }
+    if index > 0, bars[index - 1].index == bar.index {
       bars[index - 1].add(bar)
     } else {
       bars.insert(bar, at: index)
@@ -97,7 +96,7 @@ package struct TroubleHistogram: Equatable, Sendable {
     let shorter = bars
     bars.removeAll(keepingCapacity: true)
     for var bar in shorter {
-      bar.place = Self.floor(bar.place, factor)
+      bar.index = Self.floor(bar.index, factor)
       insert(bar)
     }
   }
@@ -114,12 +113,12 @@ extension TroubleHistogram: Codable {
     case length, bars
   }
 
-  /// Each bar as three numbers: its place, warnings, errors.
+  /// Decodes each bar from three numbers: index, warnings, errors.
   package init(from decoder: any Decoder) throws {
     let values = try decoder.container(keyedBy: CodingKeys.self)
     let length = try values.decode(Int64.self, forKey: .length)
     let numbers = try values.decode([Int64].self, forKey: .bars)
-    // A file may come from anywhere: what is added up later must not overflow.
+    // The file is untrusted, and later sums must not overflow.
     guard let step = Self.lengths.firstIndex(of: length), numbers.count % 3 == 0,
       numbers.count <= 3 * Self.maxBars, numbers.allSatisfy({ $0.magnitude < 1 << 40 })
     else {
@@ -130,7 +129,7 @@ extension TroubleHistogram: Codable {
     for start in stride(from: 0, to: numbers.count, by: 3) {
       insert(
         Bar(
-          place: numbers[start], warnings: max(0, Int(numbers[start + 1])),
+          index: numbers[start], warnings: max(0, Int(numbers[start + 1])),
           errors: max(0, Int(numbers[start + 2]))))
     }
   }
@@ -139,6 +138,6 @@ extension TroubleHistogram: Codable {
     var values = encoder.container(keyedBy: CodingKeys.self)
     try values.encode(length, forKey: .length)
     try values.encode(
-      bars.flatMap { [$0.place, Int64($0.warnings), Int64($0.errors)] }, forKey: .bars)
+      bars.flatMap { [$0.index, Int64($0.warnings), Int64($0.errors)] }, forKey: .bars)
   }
 }

@@ -1,7 +1,6 @@
-/// Which versions of a product something applies to: `>=1.25.0 <1.31.17`, `<1.24, >=1.30`.
+/// A set of product versions: `>=1.25.0 <1.31.17`, `<1.24, >=1.30`.
 ///
-/// Conditions between blanks must all hold; of the alternatives between commas one must.
-/// A bare version or `=1.27` means that version and everything below it (1.27.0, 1.27.3).
+/// A space means "and", a comma "or". A bare version or `=1.27` matches by prefix (1.27.0, 1.27.3).
 package struct VersionRange: Hashable, Sendable {
   private enum Relation: String, CaseIterable {
     case atLeast = ">="
@@ -22,7 +21,7 @@ package struct VersionRange: Hashable, Sendable {
   package let text: String
   private let alternatives: [[Condition]]
 
-  /// Reads a range; nil when any part of it is no relation and version.
+  /// Parses a range; nil if any part is invalid.
   package init?(_ text: String) {
     var alternatives: [[Condition]] = []
     for part in text.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false) {
@@ -60,7 +59,7 @@ package struct VersionRange: Hashable, Sendable {
       written: numbers.split(separator: UInt8(ascii: ".")).count)
   }
 
-  /// Letters, digits, points and hyphens; telling characters apart would be slow.
+  /// Whether a byte is an ASCII letter, digit, dot or hyphen.
   private static func isPlain(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "a")...UInt8(ascii: "z"),
@@ -83,9 +82,9 @@ package struct VersionRange: Hashable, Sendable {
   private static func isWithin(_ version: SoftwareVersion, _ condition: Condition) -> Bool {
     if !condition.version.prerelease.isEmpty { return version == condition.version }
     let wanted = condition.version.numbers
-    for place in 0..<max(condition.written, wanted.count) {
-      let number = place < version.numbers.count ? version.numbers[place] : 0
-      if number != (place < wanted.count ? wanted[place] : 0) { return false }
+    for index in 0..<max(condition.written, wanted.count) {
+      let number = index < version.numbers.count ? version.numbers[index] : 0
+      if number != (index < wanted.count ? wanted[index] : 0) { return false }
     }
     return true
   }

@@ -42,7 +42,7 @@ struct TroubleChart {
       let histogram = one.histogram.inBars(of: seconds)
       guard let peak = histogram.bars.max(by: { $0.count < $1.count }) else { continue }
       var bars = [TroubleHistogram.Bar?](repeating: nil, count: span.count)
-      for bar in histogram.bars { bars[Int(bar.place - span.lowerBound)] = bar }
+      for bar in histogram.bars { bars[Int(bar.index - span.lowerBound)] = bar }
       lanes.append(
         Lane(
           service: one.service, bars: bars, warnings: histogram.warnings, errors: histogram.errors,
@@ -59,7 +59,7 @@ struct TroubleChart {
 
   /// The places of all bars of a length.
   private static func span(_ troubles: [TriageReport.Troubles], _ length: Int64) -> Range<Int64>? {
-    let places = troubles.flatMap { $0.histogram.inBars(of: length).bars.map(\.place) }
+    let places = troubles.flatMap { $0.histogram.inBars(of: length).bars.map(\.index) }
     guard let first = places.min(), let last = places.max() else { return nil }
     return first..<(last + 1)
   }
