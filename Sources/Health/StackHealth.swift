@@ -8,7 +8,7 @@ package struct SymptomDecision: Equatable, Sendable {
 
 /// Crashes or a series of errors that are over.
 package struct PastTrouble: Equatable, Sendable {
-  /// Words that can follow the name of the service.
+  /// A phrase that follows the name of the service.
   package let text: String
   package let wasCrash: Bool
   package let first: Timestamp?
@@ -22,7 +22,7 @@ package struct ServiceHealth: Equatable, Sendable {
   package let symptoms: [SymptomDecision]
   /// Whether the program has crashed or does not run.
   package let isDown: Bool
-  /// Whether what it complains of first is that another service does not answer.
+  /// Whether its leading symptom is a failure to reach another service.
   package let blamesPeer: Bool
   package let pastTrouble: PastTrouble?
   /// The root of the incident that the service takes part in.
@@ -32,7 +32,7 @@ package struct ServiceHealth: Equatable, Sendable {
 /// What is failing now, and where each fault begins.
 package struct StackHealth: Equatable, Sendable {
   package private(set) var services: [String: ServiceHealth] = [:]
-  /// The most important first.
+  /// The incidents, the most important first.
   package private(set) var incidents: [Incident] = []
 
   /// The health of a stack of which nothing is known.
@@ -123,7 +123,7 @@ package struct StackHealth: Equatable, Sendable {
     var all = timeline.symptoms.map {
       SymptomFacts($0, of: timeline, in: activity, hasCrashed: hasCrashed)
     }
-    // The lines that give the reason of failed requests hold as long as the requests do.
+    // Error lines that end with failed requests share the status of those requests.
     for requests in all where requests.symptom.kind == .failedRequests {
       let status = SymptomTable.row(for: requests).result
       for index in all.indices where all[index].symptom.level > .note {
@@ -141,10 +141,10 @@ package struct StackHealth: Equatable, Sendable {
 
   private static func notes(_ facts: ServiceFacts) -> [String] {
     var seen: Set<Int> = []
-    let lastWords = facts.symptoms(.minor).filter { symptom in
+    let tail = facts.symptoms(.minor).filter { symptom in
       !symptom.isRoutine && facts.timeline.log.end.record - symptom.last.record < 2
     }
-    return (facts.symptoms(.background).filter { $0.count >= HealthPolicy.minRepeats } + lastWords)
+    return (facts.symptoms(.background).filter { $0.count >= HealthPolicy.minRepeats } + tail)
       .filter { $0.kind == .line && $0.level >= .error && seen.insert($0.last.record).inserted }
       .prefix(maxNotes).map(Reason.note)
   }

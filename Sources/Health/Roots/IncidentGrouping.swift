@@ -1,7 +1,7 @@
 import Findings
 import Rules
 
-/// Groups the troubled services into incidents, by following each to the one that it depends on.
+/// Groups the troubled services into incidents by linking each to at most one other.
 ///
 /// Every lookup goes through an index: a bundle may hold thousands of broken containers.
 struct IncidentGrouping {
@@ -26,7 +26,7 @@ struct IncidentGrouping {
   private(set) var incidents: [Incident] = []
 
   private let services: [String: TroubledService]
-  /// The likelier roots first.
+  /// The services, the most likely root first.
   private let ordered: [TroubledService]
 
   init(_ troubled: [TroubledService]) {
@@ -36,7 +36,7 @@ struct IncidentGrouping {
     linkSameMessages()
     linkDependencies()
     linkServersOfFailingClients()
-    linkUnaddressedComplaints()
+    linkUnmappedAddresses()
     linkRefusalsOfUnknownClients()
     for service in ordered { roots[service.name] = root(of: service.name) }
     incidents = ranked()
@@ -48,7 +48,7 @@ struct IncidentGrouping {
     return name
   }
 
-  /// The first link of a service stays, and no link closes a circle.
+  /// Adds a link unless the service has one already or it would close a cycle.
   private mutating func link(
     _ service: TroubledService, to other: TroubledService, _ role: Link.Role
   ) {
@@ -70,7 +70,7 @@ struct IncidentGrouping {
     }
   }
 
-  /// A client's complaint and the server's line about it share their words.
+  /// Links services whose messages share a phrase, as those of a client and its server do.
   private mutating func linkSameMessages() {
     var first: [String: TroubledService] = [:]
     for service in ordered {
@@ -86,14 +86,14 @@ struct IncidentGrouping {
       service.dependencies.contains(other.name), other.dependencies.contains(service.name)
     )
     let (own, theirs) = (service.symptom?.text ?? "", other.symptom?.text ?? "")
-    // Two programs may crash for a missing file each, and have nothing to do with each other.
+    // Two programs may each crash on a missing file for unrelated reasons.
     guard service.isUp || other.isUp || own == theirs else { return }
     // Servers behind one proxy refuse the same requests, each in a line of its own.
     let isSame = own == theirs || service.symptom?.kind == .refusedRequests
     if needs && isNeeded || isSame && needs == isNeeded {
       return link(service, to: other, .member)
     }
-    // Where nothing shows who calls whom, the client is the one that wraps the other's message.
+    // Without a known dependency, the client is the one that wraps the other's message.
     let isClient = needs || !isNeeded && other.isUp && own.count > theirs.count
     let (client, server) = isClient ? (service, other) : (other, service)
     // A refused login is repaired where the password is given, and anything else at the server.
@@ -130,14 +130,14 @@ struct IncidentGrouping {
     guard links[dependency.name]?.role != .witness else { return false }
     let isSure = dependency.severity >= min(service.severity, .failing)
     if service.mayBeBlocked { return isSure || !dependency.mayBeBlocked }
-    // A running client words the errors of its server in its own way, and they begin together.
+    // A running client rephrases its server's errors, so only the common onset links them.
     guard service.isUp, dependency.isUp, isSure, let own = service.since,
       let theirs = dependency.since
     else { return false }
     return abs(own.seconds(since: theirs)) <= HealthPolicy.minQuiet
   }
 
-  /// `Aborted connection` and `Access denied` at a server are about the client that is failing.
+  /// Links a server to its failing client when it logs `Aborted connection` or `Access denied`.
   private mutating func linkServersOfFailingClients() {
     for client in ordered {
       for server in client.dependencies.sorted().compactMap({ services[$0] }) where server.isUp {
@@ -149,21 +149,21 @@ struct IncidentGrouping {
     }
   }
 
-  /// In logs alone, a complaint often names an address that nothing maps to a service.
-  private mutating func linkUnaddressedComplaints() {
+  /// Links connection errors to the most likely root if their address maps to no service.
+  private mutating func linkUnmappedAddresses() {
     guard
       let root = ordered.first(where: { links[$0.name] == nil && !$0.mayBeBlocked })
         ?? ordered.first(where: { links[$0.name] == nil && $0.symptom?.isAboutPeer != true })
     else { return }
     let needed = Set(ordered.flatMap(\.dependencies))
     for service in ordered where service.symptom?.isAboutPeer == true {
-      // A server that is known to call nobody complains about its clients.
+      // A server without dependencies logs such errors about its clients.
       let isServer = service.isInspected && service.isUp && needed.contains(service.name)
       if service.dependencies.isEmpty, !isServer { link(service, to: root, .blocked) }
     }
   }
 
-  /// A server that begins to refuse requests when another service begins to fail is refusing that one.
+  /// Links a server to the client that began to fail when the server's 4xx responses began.
   private mutating func linkRefusalsOfUnknownClients() {
     let needed = Set(links.values.map(\.target))
     let roots = ordered.filter { links[$0.name] == nil && $0.isUp }
@@ -177,7 +177,7 @@ struct IncidentGrouping {
     }
   }
 
-  /// Faults before doubts; then one with consequences, the surer one, and the newer one.
+  /// The incidents in order: failing before suspect, then by impact, severity and recency.
   private func ranked() -> [Incident] {
     let groups = Dictionary(grouping: ordered) { roots[$0.name] ?? $0.name }
     return ordered.filter { links[$0.name] == nil }.map { root in

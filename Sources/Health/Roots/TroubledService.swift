@@ -1,8 +1,8 @@
 import Findings
 
-/// A service that is not well, with what the search for roots needs to know of it.
+/// An unhealthy service, with the facts that incident grouping needs.
 struct TroubledService {
-  /// How surely the service is broken, the weakest first.
+  /// The certainty that the service is broken, in ascending order.
   enum Severity: Int, Comparable {
     case recovering, suspect, failing, stopped, crashed
 
@@ -12,7 +12,7 @@ struct TroubledService {
   let name: String
   let severity: Severity
   let since: Timestamp?
-  /// What it complains of first; nil where only the engine tells of the trouble.
+  /// Its leading symptom; nil if only the engine reports the trouble.
   let symptom: Symptom?
   /// The services that its current symptoms name.
   let named: Set<String>
@@ -21,7 +21,7 @@ struct TroubledService {
   let cluster: String?
   /// Whether compose still waits for a dependency before it starts the container.
   let isWaiting: Bool
-  /// Whether the engine describes its container, so that its peers' addresses are known too.
+  /// Whether its container was inspected, so that its peers' addresses are known too.
   let isInspected: Bool
   let errors: Int
 
@@ -69,7 +69,7 @@ struct TroubledService {
     return (other.errors, name) < (errors, other.name)
   }
 
-  /// The shortest runs of words in its message that are too long to be the same by chance.
+  /// The shortest phrases of its message that are too long to match by chance.
   ///
   /// Words with digits are left out, since they vary.
   var phrases: Set<String> {
@@ -88,6 +88,6 @@ struct TroubledService {
       })
   }
 
-  /// `could not be` stands in unrelated messages, and `space left on device` does not.
+  /// Excludes `could not be`, which unrelated messages share, but not `space left on device`.
   private static let minPhraseLength = 19
 }

@@ -1,4 +1,4 @@
-/// How a symptom has repeated lately.
+/// The recent rate of a repeating symptom.
 struct Cadence {
   /// The first of the occurrences that were measured, and their number.
   let from: Moment
@@ -38,7 +38,7 @@ struct Cadence {
     recordGap = (symptom.last.record - from.record) / max(1, count - 1)
   }
 
-  /// The attempts after the last pause that is out of all proportion to the other gaps.
+  /// The attempts after the last pause that exceeds `pauseFactor` median gaps.
   private static func lastBurst(_ attempts: [Moment]) -> [Moment] {
     let gaps = zip(attempts, attempts.dropFirst()).compactMap { $1.seconds(since: $0) }
     guard !gaps.isEmpty, gaps.count == attempts.count - 1 else { return attempts }

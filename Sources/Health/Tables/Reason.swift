@@ -1,6 +1,6 @@
 import Findings
 
-/// Why a service has its state, in words that can follow its name.
+/// The reason for a service's state, as a phrase that follows its name.
 struct Reason {
   let text: String
   let since: Timestamp?
@@ -29,7 +29,7 @@ struct Reason {
     let crashes = facts.container?.crashes ?? []
     let restarts = max(facts.restarts, crashes.count - 1)
     let status = crashes.last?.exitCode ?? facts.container?.exitCode
-    // A container that runs again has the status 0 in its description.
+    // A restarted container reports exit status 0.
     let isKnown = !crashes.isEmpty || facts.container?.phase == .restarting
     let details =
       [restarts > 0 ? count(restarts, "restart") : nil, isKnown ? ending(status, facts) : nil]

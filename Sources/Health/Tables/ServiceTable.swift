@@ -4,7 +4,7 @@ import Findings
 enum ServiceTable {
   typealias ServiceRow = Row<ServiceFacts, Outcome>
 
-  /// A state, and how to word its reason.
+  /// A state, and the function that describes its reason.
   struct Outcome: Sendable {
     let state: ServiceStatus.State
     let reason: @Sendable (ServiceFacts) -> Reason
@@ -69,7 +69,9 @@ struct ServiceFacts {
     decisions.contains { statuses.contains($0.status) }
   }
 
-  /// Lines alone leave open whether a program works: many log the same error for years.
+  /// Whether requests fail, or a running service logs repeated or fatal errors.
+  ///
+  /// Lines alone prove nothing: many working programs log the same error for years.
   var failsAtWork: Bool {
     symptoms(.current).contains { symptom in
       let isGrave = symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
@@ -77,9 +79,7 @@ struct ServiceFacts {
     }
   }
 
-  /// The symptom that says best what is wrong.
-  ///
-  /// The timeline lists the most telling ones first.
+  /// The symptom that best explains the failure; the timeline lists the most specific first.
   var leadingSymptom: Symptom? {
     let current = symptoms(.current)
     return current.first { $0.level > .note } ?? symptoms(.unconfirmed).first

@@ -1,6 +1,6 @@
 import Findings
 
-/// What happened last in the whole stack.
+/// The latest starts and successful requests in the whole stack.
 struct StackActivity {
   let now: Timestamp?
   /// When a service that has not crashed since was last started or got ready.

@@ -1,26 +1,24 @@
 import Findings
 
-/// Where a symptom stands in its log and in the runs of its container.
+/// The position of a symptom in its log and in the runs of its container.
 extension SymptomFacts {
   var recordsSince: Int { log.end.record - symptom.last.record }
 
-  /// The engine's clock goes on while a running container is silent.
-  ///
-  /// Any other log ends where it ends.
+  /// The seconds since the last occurrence: until now if it runs, else until the log ends.
   var secondsSince: Double? {
     let now = service.isRunning ? [stack.now, log.end.time].compactMap { $0 }.max() : log.end.time
     return seconds(from: symptom.last.time, to: now)
   }
 
-  var isAmongLastWords: Bool { recordsSince < HealthPolicy.lastRecords }
+  var isInLogTail: Bool { recordsSince < HealthPolicy.lastRecords }
 
   var isFatalAtEnd: Bool {
-    symptom.level == .fatal && isAmongLastWords && service.container?.probe != .passing
+    symptom.level == .fatal && isInLogTail && service.container?.probe != .passing
   }
 
-  /// An error and its retry are the last that the service wrote, and nothing has worked since.
+  /// Whether the log ends with an error and its retry, and nothing has succeeded since.
   var endsLogTwice: Bool {
-    isError && symptom.count > 1 && recordsSince <= 1 && isEstablished && !isAnsweredElsewhere
+    isError && symptom.count > 1 && recordsSince <= 1 && isEstablished && !precedesAnySuccess
       && !isRare
       && (symptom.isAboutPeer || !symptom.isRoutine && !symptom.isAboutClient)
       && secondsSince ?? 0 < HealthPolicy.longTime
@@ -43,7 +41,7 @@ extension SymptomFacts {
     return age >= (isFar ? HealthPolicy.shutdownPeriod : HealthPolicy.longTime)
   }
 
-  /// A program that gets ready and dies in turns has not got over its error by the last ready line.
+  /// Whether a ready line follows, unless the program gets ready and crashes in each run.
   var isBeforeReady: Bool {
     guard let ready = log.ready, ready.record > symptom.last.record else { return false }
     let diesEachRun =
@@ -63,7 +61,7 @@ extension SymptomFacts {
       && seconds(from: start, to: last) ?? 0 < HealthPolicy.startPeriod
   }
 
-  /// The engine dates a start when the program may have written its first lines already.
+  /// Whether it predates the current run, allowing for the engine's late start time.
   var isOfEarlierRun: Bool {
     if symptom.last.record <= log.earlierRunEnd ?? -1 { return true }
     let beforeStart = seconds(from: symptom.last.time, to: service.container?.started) ?? 0
@@ -71,12 +69,12 @@ extension SymptomFacts {
       && (service.isRunning && !goesOnAcrossRuns || service.isFinishedJob)
   }
 
-  /// A restart by the policy repairs nothing, so the series must fall silent like any other.
+  /// Whether the series continues after a restart by policy, which repairs nothing.
   var goesOnAcrossRuns: Bool { service.container?.restarts != 0 && goesOn }
 
-  /// What stopped an earlier start would have stopped this one at once.
+  /// Whether the current run got past the point where the earlier one failed.
   var hasWorkedInThisRun: Bool {
-    // Any line of a run that nobody sees running may be its last one.
+    // Unless the container is known to run, any line may be its last.
     guard service.isRunning else { return service.isFinishedJob || service.hasServed }
     return isStuck || isBeforeReady || service.container?.probe == .passing || isFollowedByWork
       || hasStopped && isShownOver
@@ -84,30 +82,30 @@ extension SymptomFacts {
 
   /// Whether a program that never got ready ends its log with this error.
   var isStuck: Bool {
-    guard isError, isAmongLastWords, log.ready == nil, log.successes.isEmpty,
+    guard isError, isInLogTail, log.ready == nil, log.successes.isEmpty,
       service.container?.probe != .passing,
       symptom.first.record < HealthPolicy.manyRecords, !service.answers
     else { return false }
     return !isEstablished || recordsSince == 0 || isKnown && !symptom.isAboutPeer
   }
 
-  /// A client that was early: its peer got ready afterwards.
-  var isAnsweredByPeer: Bool {
+  /// Whether the peer that it names got ready afterwards.
+  var isBeforePeerReady: Bool {
     (symptom.isAboutPeer ? symptom.peers : isKnown ? [] : symptom.mentions).contains { peer in
       seconds(from: symptom.last.time, to: stack.readyTimes[peer]) ?? -1 >= 0
     }
   }
 
   var isErrorAtEndOfExcerpt: Bool {
-    !isEstablished && isError && isAmongLastWords
+    !isEstablished && isError && isInLogTail
   }
 
-  /// A server that complains once of a peer still serves.
-  var isComplaintOfServer: Bool {
+  /// Whether it is a warning or a peer error of a server that got ready.
+  var isToleratedByServer: Bool {
     log.ready != nil && (symptom.isAboutPeer || symptom.level < .error)
   }
 
-  /// In an excerpt that ends with an error, the errors before it may be its reason.
+  /// Whether it precedes, and so may explain, the error that ends an excerpt.
   var precedesEndOfExcerpt: Bool {
     !isEstablished && !isFarBack
       && service.symptoms.contains { other in

@@ -1,6 +1,6 @@
 import Findings
 
-/// How a symptom compares with the work that is done beside it.
+/// The frequency of a symptom relative to the service's normal activity.
 extension SymptomFacts {
   var successes: Int { service.successes(after: (cadence?.from ?? symptom.first).record) }
 
@@ -10,9 +10,7 @@ extension SymptomFacts {
 
   var occurrences: Int { cadence?.count ?? symptom.count }
 
-  /// Whether it comes now and then while the service does its work.
-  ///
-  /// The rarer, the less work it takes.
+  /// Whether it is infrequent while the service works; a rarer one needs less activity.
   var isOccasional: Bool {
     guard !isStored else { return false }
     return isRare && isBesideSomeWork
@@ -24,14 +22,14 @@ extension SymptomFacts {
   }
   var dominates: Bool { work < HealthPolicy.workPerError * (occurrences - 1) }
 
-  /// Whether it began with the log, as far as its own gaps can tell.
+  /// Whether it began with the log, within a few of its own gaps.
   var isAllAlong: Bool {
     guard let gap = cadence?.meanGap, let delay = seconds(from: log.start, to: symptom.first.time)
     else { return false }
     return delay <= max(HealthPolicy.minQuiet, HealthPolicy.quietGaps * gap)
   }
 
-  /// A service that cannot reach a part of its own stack, or cannot write, is not at work.
+  /// Whether it can be noise: a fatal or lasting error, or one that names a peer, cannot.
   var mayBeBackground: Bool {
     isEstablished && symptom.level < .fatal && symptom.persistence == .attempt
       && symptom.peers.isEmpty
@@ -47,17 +45,17 @@ extension SymptomFacts {
       && successes >= HealthPolicy.workPerError * (occurrences - 1)
   }
 
-  /// A server that turns away its own health check, or the same stranger for hours, works.
+  /// Whether a ready server rejects its own health check, or the same client for hours.
   var isRoutineRefusal: Bool {
     (symptom.isAboutClient || symptom.isRoutine && !symptom.isAboutPeer) && log.ready != nil
       && isAllAlong
       && (symptom.isPeriodic && isEstablished || hasRunForLong)
   }
 
-  /// A client that needs the server tries at least once a minute.
+  /// Whether a server rejects a client from outside the stack.
   ///
-  /// One that tries less often, or while the requests of the stack succeed, is a stranger.
-  var isAboutStranger: Bool {
+  /// Such a client retries less than once a minute, or while the stack's requests succeed.
+  var isAboutExternalClient: Bool {
     guard let cadence, isAboutUnknownClient, log.ready != nil, isEstablished else { return false }
     // A web application logs such errors as the client of its database.
     guard log.successes.isEmpty else { return false }

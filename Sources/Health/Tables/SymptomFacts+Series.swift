@@ -1,12 +1,10 @@
 import Findings
 
-/// Whether a symptom goes on, and what shows that it is over.
+/// Whether a symptom continues, and the evidence that it is over.
 extension SymptomFacts {
   var goesOn: Bool { cadence != nil && !hasStopped }
 
-  /// Whether a long series has not missed its next turn.
-  ///
-  /// No ready API ends that.
+  /// Whether a long series is still on schedule, which overrides a ready API.
   var isStillComing: Bool {
     guard isError, cadence?.attempts ?? 0 >= HealthPolicy.longSeries, service.isRunning,
       symptom.last.seconds(since: symptom.first) ?? 0 >= HealthPolicy.startPeriod,
@@ -41,7 +39,7 @@ extension SymptomFacts {
       && seconds(from: symptom.first.time, to: stack.lastStart) ?? 0 > 0
   }
 
-  /// Requests that succeed after a restart show at once that the peer is back.
+  /// Whether requests have succeeded since a restart, which shows that the peer is back.
   var isServedSinceRestart: Bool {
     symptom.isAboutPeer && !isOfStart
       && seconds(from: symptom.last.time, to: stack.lastStart) ?? 0 > 0
@@ -63,14 +61,14 @@ extension SymptomFacts {
     if isFollowedByWork || followsRestart && isOfStart { return true }
     guard service.isRunning, symptom.level < .fatal else { return false }
     // Many clients log nothing but their errors, and many servers log no success.
-    if isAnsweredElsewhere || secondsSince ?? 0 >= HealthPolicy.longTime { return true }
+    if precedesAnySuccess || secondsSince ?? 0 >= HealthPolicy.longTime { return true }
     let isLong = symptom.count >= HealthPolicy.longSeries
     if followsRestart { return isLong || symptom.isAboutClient || isProbed }
     // The errors of a test run stop with the run, so silence alone ends only a few first retries.
     return isOfStart && symptom.isAboutPeer && !isLong
   }
 
-  /// A program may report damaged data a few times and then keep silent about it.
+  /// Whether a persistent fault was repaired; silence alone does not show that.
   var isShownRepaired: Bool {
     seconds(from: symptom.first.time, to: stack.lastStartByHand) ?? 0 > HealthPolicy.startPeriod
       && followsRestart
@@ -79,11 +77,11 @@ extension SymptomFacts {
 
   var isProbed: Bool { service.answers || service.container?.probe == .passing }
 
-  var isAnsweredElsewhere: Bool {
+  var precedesAnySuccess: Bool {
     seconds(from: symptom.last.time, to: stack.lastSuccess) ?? 0 > 0
   }
 
-  /// Whether the service has written ordinary records or answered requests since.
+  /// Whether the service has written ordinary records or served requests since.
   var isFollowedByWork: Bool {
     guard secondsSince ?? .infinity >= HealthPolicy.minQuiet else { return false }
     return service.successes(after: symptom.last.record) > 0
@@ -91,13 +89,11 @@ extension SymptomFacts {
         >= (cadence == nil ? HealthPolicy.lastRecords : HealthPolicy.minRepeats)
   }
 
-  /// Other requests do not show that a failed one works, until much time has passed.
-  ///
-  /// Steady traffic that stops failing after a restart does.
+  /// Whether failed requests are obsolete: long past, or steady until a restart.
   var hasMovedOn: Bool {
     if isFarBack { return service.successes(after: symptom.last.record) > 0 }
     // A client such as `curl --fail` logs no success.
     return followsRestart
-      && (symptom.count >= HealthPolicy.longSeries || log.successes.isEmpty && isAnsweredElsewhere)
+      && (symptom.count >= HealthPolicy.longSeries || log.successes.isEmpty && precedesAnySuccess)
   }
 }

@@ -34,15 +34,15 @@ struct SymptomFacts {
   var isErrorWithoutSignOfWork: Bool { isError && !isEstablished && log.ready == nil }
   var isStoredAndSilent: Bool { isStored && !goesOn && !isFatalAtEnd }
 
-  /// A service that calls no other one is the server in a line about a refused client.
+  /// Whether it is about a rejected client, in a service that calls no other.
   var isAboutUnknownClient: Bool {
     symptom.isAboutClient && service.dependencies.isEmpty && symptom.mentions.isEmpty
   }
 
-  /// A single warning of the start describes the whole run: `overcommit_memory is set to 0`.
+  /// Whether it is a single warning about the whole run: `overcommit_memory is set to 0`.
   var isNotice: Bool { symptom.level == .warning && cadence == nil && !symptom.isAboutPeer }
 
-  /// Whether the log is that of a service at work, and no excerpt that may have been cut anywhere.
+  /// Whether the log is that of a running service, not an excerpt.
   var isEstablished: Bool { service.isRunning || hasRunForLong }
 
   var hasRunForLong: Bool {

@@ -1,14 +1,14 @@
 /// What a symptom means at the end of the evidence.
 package enum SymptomStatus: String, Sendable, CaseIterable {
-  /// It is going on. Only this status makes a service fail.
+  /// It continues; only this status makes a service fail.
   case current
   /// Nothing shows that it is over, and nothing shows that it goes on.
   case unconfirmed
   /// It has not come since something was restarted, and nobody has tried again.
   case awaitingRetry = "awaiting-retry"
-  /// It says nothing of the service's health by itself, and may be evidence for a cause.
+  /// It does not affect health by itself, but may be evidence for a cause.
   case minor
-  /// The service does its work beside it.
+  /// The service works despite it.
   case background
   /// It came while the service started.
   case startup
@@ -26,7 +26,7 @@ enum SymptomTable {
     Row("ignored", .ignored) { $0.symptom.isIgnored },
     Row("ended-by-rule", .past) { $0.symptom.isEnded && !$0.isStillComing },
     Row("now-and-then", .background) { $0.isOccasional },
-    Row("stranger", .background) { $0.isAboutStranger && !$0.hasCrashed },
+    Row("stranger", .background) { $0.isAboutExternalClient && !$0.hasCrashed },
 
     // The program has crashed, so its last run holds the reason.
     Row("long-before-crash", .past) { $0.hasCrashed && $0.isFarBack && !$0.isStored },
@@ -39,7 +39,7 @@ enum SymptomTable {
     Row("requests-not-retried", .awaitingRetry) { $0.isRequests && $0.isBeforeRestart },
     Row("requests-fail", .current) { $0.isRequests },
 
-    // Lines that something has ended.
+    // Lines that a later event may have ended.
     Row("stored-and-repaired", .past) { $0.isStored && $0.hasStopped && $0.isShownRepaired },
     Row("stored-fault", .unconfirmed) {
       $0.isStoredAndSilent && ($0.symptom.isKnownFault || $0.isErrorWithoutSignOfWork)
@@ -59,7 +59,7 @@ enum SymptomTable {
     Row("stopped", .past) { $0.hasStopped && $0.isShownOver },
     Row("stopped-at-restart", .awaitingRetry) { $0.hasStopped && $0.followsRestart && $0.isError },
     Row("silent-since", .unconfirmed) {
-      $0.hasStopped && $0.isError && $0.isAmongLastWords && !$0.symptom.isRoutine
+      $0.hasStopped && $0.isError && $0.isInLogTail && !$0.symptom.isRoutine
     },
 
     // Series that go on.
@@ -71,16 +71,16 @@ enum SymptomTable {
     Row("repeats", .current) { $0.goesOn && $0.isError && !$0.symptom.isRoutine },
 
     // Single lines.
-    Row("peer-came-up", .startup) { $0.isAnsweredByPeer && $0.hasGoneOn },
+    Row("peer-came-up", .startup) { $0.isBeforePeerReady && $0.hasGoneOn },
     Row("client-replaced", .past) { $0.isAboutUnknownClient && $0.isBeforeRestartByHand },
     Row("twice-at-the-end", .unconfirmed) { $0.endsLogTwice },
     Row("routine-ends-excerpt", .unconfirmed) { $0.symptom.isRoutine && $0.isErrorAtEndOfExcerpt },
     Row("routine", .minor) { $0.symptom.isRoutine },
-    Row("peer-may-be-up", .unconfirmed) { $0.isAnsweredByPeer && $0.isError },
+    Row("peer-may-be-up", .unconfirmed) { $0.isBeforePeerReady && $0.isError },
     Row("restarted-since", .awaitingRetry) { $0.isStuck && $0.isBeforeRestartByHand },
     Row("fatal-last-words", .current) { $0.isFatalAtEnd },
     Row("stuck-at-start", .current) { $0.isStuck },
-    Row("lasting", .unconfirmed) { $0.isError && $0.lastsForRun && $0.isAmongLastWords },
+    Row("lasting", .unconfirmed) { $0.isError && $0.lastsForRun && $0.isInLogTail },
     Row("worked-on", .background) {
       $0.isEstablished && ($0.isFollowedByWork || $0.isFarBack) && !$0.lastsForRun
     },
@@ -89,7 +89,7 @@ enum SymptomTable {
     // Single lines of an excerpt: somebody cut it out because something is wrong.
     Row("far-back", .past) { $0.isFarBack && $0.isFollowedByWork && !$0.isKnown },
     Row("note", .minor) { $0.symptom.level == .note || $0.isUnknownLineOfServer },
-    Row("ends-excerpt", .current) { $0.isNearEnd && !$0.isComplaintOfServer },
+    Row("ends-excerpt", .current) { $0.isNearEnd && !$0.isToleratedByServer },
   ]
 
   static let otherwise: Row<SymptomFacts, SymptomStatus> = Row("in-excerpt", .unconfirmed) { _ in

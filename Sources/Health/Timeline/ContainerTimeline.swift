@@ -1,6 +1,6 @@
 package import Findings
 
-/// What the engine knows of one container: its runs, how they ended, and its health check.
+/// The engine's record of one container: its runs, their exits and its health check.
 package struct ContainerTimeline: Equatable, Sendable {
   package enum Phase: Equatable, Sendable {
     case created
@@ -19,7 +19,7 @@ package struct ContainerTimeline: Equatable, Sendable {
     case starting, passing, failing
   }
 
-  /// One run, as the engine's events tell it.
+  /// One run, according to the engine's events.
   package struct Run: Equatable, Sendable {
     package var start: Timestamp?
     package var end: Timestamp?
@@ -61,7 +61,7 @@ package struct ContainerTimeline: Equatable, Sendable {
 
   package init(_ phase: Phase) { self.phase = phase }
 
-  /// The runs that ended although nobody asked for it.
+  /// The runs that ended without a stop request.
   package var crashes: [Run] { runs.filter { $0.end != nil && !$0.wasAskedToEnd } }
 
   /// The runs of this and of earlier containers that ended with an error.
@@ -70,14 +70,13 @@ package struct ContainerTimeline: Equatable, Sendable {
       .filter { $0.end != nil && !$0.wasAskedToEnd && $0.exitCode != 0 }
   }
 
-  /// A container that is started before its dependencies may crash once or twice while it waits.
+  /// Whether it crashed after the start period, in which it may wait for dependencies.
   var hasCrashedAfterStartup: Bool {
     guard restarts > 0 || !crashes.isEmpty else { return false }
     return created.flatMap { started?.seconds(since: $0) } ?? .infinity > HealthPolicy.startPeriod
   }
 
-  /// Whether somebody stopped it: the events say so, its policy would have started it again, or
-  /// its status is that of the stop signal.
+  /// Whether it was stopped on purpose, judged by events, restart policy or exit status.
   package var wasStopped: Bool {
     guard phase == .exited else { return false }
     if alwaysRestarts { return true }
@@ -94,11 +93,11 @@ package struct ContainerTimeline: Equatable, Sendable {
     if phase == .restarting { return true }
     guard phase == .running, max(restarts, crashes.count) > 1 else { return false }
     guard let started, let now else { return restarts >= HealthPolicy.minRepeats }
-    // A start by hand sets the count of restarts to 0, and the crashes before it are history.
+    // A manual start resets the restart count, and earlier crashes no longer count.
     if restarts == 0, created != nil, runs.last(where: { $0.end != nil })?.wasAskedToEnd == true {
       return false
     }
-    // Events may go on after the inspection, and tell how the run that it saw ended.
+    // Events may be newer than the inspection, and show how the inspected run ended.
     let latest = runs.last { $0.start != nil }
     let since = max(started, latest?.start ?? started)
     let until = latest?.end.flatMap { $0 > since ? $0 : nil } ?? now
@@ -108,7 +107,7 @@ package struct ContainerTimeline: Equatable, Sendable {
     return failed < HealthPolicy.longTime && until.seconds(since: since) <= needed
   }
 
-  /// Without events, the mean of the runs since the container was created.
+  /// The longest of the last crashed runs; without events, the mean run since creation.
   private var longestFailedRun: Double? {
     let lengths = crashes.suffix(HealthPolicy.minRepeats).compactMap { run in
       run.start.flatMap { run.end?.seconds(since: $0) }

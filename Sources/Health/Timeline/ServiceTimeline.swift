@@ -2,19 +2,19 @@ package import Findings
 
 /// Everything that decides the health of one service.
 package struct ServiceTimeline: Equatable, Sendable {
-  /// What the log of the service covers, and the signs of work in it.
+  /// The extent of the service's log, and its signs of activity.
   package struct Log: Equatable, Sendable {
     package var start: Timestamp?
     /// The last record.
     package var end: Moment
-    /// The last line that says that the program serves, and how often it came.
+    /// The last ready line; `starts` counts them.
     package var ready: Moment?
     package var starts = 0
     /// The last requests that succeeded, oldest first.
     package var successes: [Moment] = []
-    /// The error status with which the log says that the program ended.
+    /// The failing exit status that the log reports.
     package var exitCode: Int?
-    /// How often the program started, if the log shows that it starts again and again.
+    /// The number of starts, if the log shows a restart loop.
     package var loopStarts: Int?
     /// The last record of an earlier run whose log was saved apart, as `NAME.previous.log`.
     package var earlierRunEnd: Int?
@@ -40,14 +40,14 @@ package struct ServiceTimeline: Equatable, Sendable {
   package static let composeName: String = "docker compose"
 
   package var name: String
-  /// Nil where the engine was not asked.
+  /// Nil without engine data.
   package var container: ContainerTimeline?
   package var log = Log()
   package var symptoms: [Symptom] = []
   package var faults: [Fault] = []
-  /// Whether its API says that it is ready.
+  /// Whether its API reports that it is ready.
   package var answers = false
-  /// Whether it publishes a port or says where it listens; any other service may be a job.
+  /// Whether it publishes a port or logs a listening address; otherwise it may be a job.
   package var isServer = false
   /// Whether it should run.
   ///
@@ -75,7 +75,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   /// Whether the engine or its API shows that the program runs.
   var isRunning: Bool { answers || container?.phase == .running }
 
-  /// Without events, the orderly end of a server looks like that of a job that is done.
+  /// Whether it exited with status 0 and is not a server.
   var isFinishedJob: Bool { container?.hasFinished == true && !isServer }
 
   /// Whether a ready line or a successful request shows that the present run works.
@@ -83,7 +83,7 @@ package struct ServiceTimeline: Equatable, Sendable {
     [log.ready, log.successes.last].contains { $0?.record ?? 0 > log.earlierRunEnd ?? 0 }
   }
 
-  /// The records after one that are no errors.
+  /// The number of non-error records after a record.
   func ordinaryRecords(after record: Int) -> Int {
     let errors = symptoms.filter { $0.level >= .error && !$0.isSummary }
     return max(0, errors.reduce(log.end.record - record) { $0 - $1.count(after: record) })

@@ -3,7 +3,7 @@ package import Findings
 /// One kind of bad line or failing request of one service, known or not.
 package struct Symptom: Equatable, Sendable {
   package enum Level: Int, Comparable, Sendable {
-    /// The line has an alarming word and nothing more.
+    /// The line only contains an alarming keyword.
     case note
     case warning
     case error
@@ -18,7 +18,7 @@ package struct Symptom: Equatable, Sendable {
     case failedRequests
     /// Requests that got a 4xx status and have not succeeded since.
     case refusedRequests
-    /// A supervisor says that the program is dead: `gave up: app entered FATAL state`.
+    /// A supervisor reports that the program is dead: `gave up: app entered FATAL state`.
     case gaveUp
   }
 
@@ -38,7 +38,7 @@ package struct Symptom: Equatable, Sendable {
   package var level: Level
   /// The message, on one line.
   package var text: String
-  /// Set only where a rule knows the message; a guess is no class.
+  /// The class, if a rule matches the message; it is never guessed.
   package var failureClass: FailureClass?
   package var persistence = Persistence.attempt
   package var count: Int
@@ -48,17 +48,17 @@ package struct Symptom: Equatable, Sendable {
   package var recent: [Moment]
   /// The services of the stack that the message names as a host.
   package var peers: [String] = []
-  /// The services whose name stands anywhere in it; a name may also be an ordinary word.
+  /// The services whose name occurs in the message, possibly as an ordinary word.
   package var mentions: [String] = []
   /// It sums up lines that are symptoms of their own, as a finding does.
   package var isSummary = false
-  /// A rule says that one such line is no trouble: `relation "x" does not exist`.
+  /// A rule marks a single occurrence as harmless: `relation "x" does not exist`.
   package var isRoutine = false
-  /// A rule says that even one such line is a fault.
+  /// A rule marks even a single occurrence as a fault.
   package var isKnownFault = false
   /// The user accepts it.
   package var isIgnored = false
-  /// The occurrences follow the clock, as those of a health check do.
+  /// The occurrences are evenly spaced, like those of a health check.
   package var isPeriodic = false
   /// A later line or the state of an API ends it, by a rule.
   package var isEnded = false
@@ -78,7 +78,7 @@ package struct Symptom: Equatable, Sendable {
   /// Whether the reason lies in another service or on the way there.
   var isAboutPeer: Bool { kind == .failedRequests || failureClass?.isAboutPeer == true }
 
-  /// Whether a server may log it about a client that it turns away.
+  /// Whether a server may log it about a client that it rejects.
   var isAboutClient: Bool { failureClass?.isAboutClient == true && peers.isEmpty }
 
   /// How often it came after a record.
@@ -101,7 +101,7 @@ extension FailureClass {
     [.connectionRefused, .nameNotResolved, .peerUnreachable, .notReadyYet].contains(self)
   }
 
-  /// Whether a working server logs it when it turns a client away.
+  /// Whether a working server logs it when it rejects a client.
   package var isAboutClient: Bool {
     [.databaseNotPrepared, .wrongCredentials, .protocolMismatch, .refusedByPolicy].contains(self)
   }
