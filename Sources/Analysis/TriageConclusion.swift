@@ -115,7 +115,7 @@ package struct TriageConclusion {
       let related =
         engine.pathFindings(for: matched)
         + engine.connectionFindings(
-          for: matched, services: services, speakers: pass.logs.map(\.service))
+          for: matched, services: services, loggedServices: pass.logs.map(\.service))
       return related + (engine.checks.isEmpty ? [] : engine.checkFindings(for: findings + related))
     }
     return judged

@@ -17,9 +17,9 @@ package struct ContainerEvent: Equatable, Sendable {
   package var time: Timestamp?
   /// The container's id; of a network event, the container that it is about.
   package var container = ""
-  /// The compose service, or the container's name; empty where the event does not tell.
+  /// The compose service, or else the container's name; empty if unknown.
   package var service = ""
-  /// The compose project; nil where the event does not tell.
+  /// The compose project; nil if unknown.
   package var project: String?
   package var name = ""
   package var image = ""
@@ -32,9 +32,9 @@ package struct ContainerEvent: Equatable, Sendable {
 
   package init() {}
 
-  /// The most events that one input gives; the engine itself keeps only the last 256.
+  /// The limit per input; the engine itself keeps only the last 256 events.
   package static let maxEvents = 100_000
-  /// A longer line is no event.
+  /// The limit in bytes; longer lines are counted as unread.
   package static let maxLineLength = 256 << 10
 
   /// Reads all events, oldest first; lines that are no event are counted.
@@ -71,12 +71,12 @@ package struct ContainerEvent: Equatable, Sendable {
   private static func objects(_ text: ArraySlice<UInt8>) -> [JSONValue]? {
     guard let first = text.first(where: { $0 > 32 }), text.count <= 32 << 20 else { return nil }
     if first == UInt8(ascii: "[") { return JSONValue(text)?.elements }
-    // An object a line is the rule; only a first line that is none makes it worth a try.
+    // Tries multi-line JSON only if the first line is not a complete object.
     guard first == UInt8(ascii: "{"), let end = text.firstIndex(of: 10),
       JSONValue(text[..<end]) == nil
     else { return nil }
     if let whole = JSONValue(text) { return [whole] }
-    // `jq` gives one spread object after the other, each closed at the margin.
+    // `jq` prints indented objects in sequence, each closed in column 1.
     var objects: [JSONValue] = []
     var start = text.startIndex
     for brace in text.indices where text[brace] == UInt8(ascii: "}") && text[brace - 1] == 10 {
@@ -121,9 +121,9 @@ package struct ContainerEvent: Equatable, Sendable {
     return Timestamp(nanoseconds: seconds * 1_000_000_000)
   }
 
-  /// Podman's words for what Docker calls otherwise.
+  /// The Docker action for each Podman action that differs.
   ///
-  /// Its `restart` is the engine's own as well as somebody's, so it proves neither.
+  /// Podman's `restart` may be automatic or manual, so it proves neither.
   private static let podmanActions = ["died": "die", "remove": "destroy", "restart": "restarting"]
 
   private mutating func take(podman json: JSONValue, status: String) {
@@ -132,12 +132,12 @@ package struct ContainerEvent: Equatable, Sendable {
     action = Self.podmanActions[status] ?? status
     detail = json["HealthStatus", "health_status"].text ?? ""
     container = json["ID"].text ?? ""
-    let told = json["Name"].text ?? ""
+    let objectName = json["Name"].text ?? ""
     if type == "network" {
-      network = json["Network"].text ?? told
+      network = json["Network"].text ?? objectName
     } else {
-      name = told
-      if service.isEmpty { service = told }
+      name = objectName
+      if service.isEmpty { service = objectName }
     }
     image = json["Image"].text ?? ""
     exitCode = json["ContainerExitCode"].integer
@@ -189,7 +189,7 @@ package struct ContainerEvent: Equatable, Sendable {
       name = ""
       container = attributes["container"] ?? ""
     }
-    // A container of `docker compose run` is none of the service's own.
+    // A container of `docker compose run` does not belong to the service.
     let isOneOff = attributes["com.docker.compose.oneoff"]?.lowercased() == "true"
     service = isOneOff ? name : attributes["com.docker.compose.service"] ?? name
     project = attributes["com.docker.compose.project"]

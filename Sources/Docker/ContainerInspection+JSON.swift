@@ -2,12 +2,11 @@ import JSON
 import Findings
 
 extension ContainerInspection {
-  /// The most bytes of one `docker inspect` answer that are read.
+  /// The size limit of one `docker inspect` output.
   package static let maxBytes = 32 << 20
-  /// The most containers of one answer.
   package static let maxContainers = 2000
 
-  /// Reads the answer of `docker inspect` (a list, or one object; engine 1.13 to now).
+  /// Parses the output of `docker inspect` (a list, or one object; engine 1.13 and later).
   ///
   /// Images, networks and volumes in the list are left out.
   package static func list(json: [UInt8]) throws(EngineInputError) -> [ContainerInspection] {
@@ -33,11 +32,10 @@ extension ContainerInspection {
     guard !(id.isEmpty && name.isEmpty) else { return nil }
     labels = config["Labels"].members.compactMapValues(\.text)
     isOneOff = labels["com.docker.compose.oneoff"]?.lowercased() == "true"
-    // What one does or fails to do says nothing about the service that it is named after.
+    // A one-off container must not affect the health of its service.
     service = isOneOff ? name : labels["com.docker.compose.service"] ?? name
     project = labels["com.docker.compose.project"]
     image = config["Image"].text ?? ""
-    imageID = json["Image"].text ?? ""
     created = Self.time(json["Created"])
     environment = config["Env"].texts
     entrypoint = config["Entrypoint"].texts
@@ -48,13 +46,12 @@ extension ContainerInspection {
     hostname = config["Hostname"].text ?? ""
     user = config["User"].text ?? ""
     workingDirectory = config["WorkingDir"].text ?? ""
-    hasTerminal = config["Tty"].flag
     exposedPorts = config["ExposedPorts"].members.keys.sorted()
     healthcheck = config["Healthcheck"]["Test"].texts
     state = ContainerState(json: json["State"])
     restartCount = json["RestartCount"].integer ?? 0
     restartPolicy = host["RestartPolicy"]["Name"].text ?? ""
-    if restartCount > 0, !["", "no"].contains(restartPolicy) { state.goOnBetweenLives() }
+    if restartCount > 0, !["", "no"].contains(restartPolicy) { state.normalizePodmanStatus() }
     if state.status == "stopped" { state.status = "exited" }
     limits = ContainerLimits(json: host)
     mounts = json["Mounts"].elements.map(ContainerMount.init(json:))
@@ -67,23 +64,21 @@ extension ContainerInspection {
     publishedPorts = PublishedPort.list(json: host["PortBindings"])
     boundPorts = PublishedPort.list(json: json["NetworkSettings"]["Ports"])
     droppedCapabilities = host["CapDrop"].texts
-    addedCapabilities = host["CapAdd"].texts
     hasReadOnlyRoot = host["ReadonlyRootfs"].flag
     extraHosts = host["ExtraHosts"].texts
     logDriver = host["LogConfig"]["Type"].text ?? ""
     logOptions = host["LogConfig"]["Config"].members.compactMapValues(\.text)
   }
 
-  /// The engine's times; `0001-01-01T00:00:00Z` stands for never and is out of a `Timestamp`'s range.
+  /// Parses an engine time; nil for `0001-01-01T00:00:00Z`, which means never.
   static func time(_ value: JSONValue) -> Timestamp? {
     value.text.flatMap { $0.hasPrefix("0001-") ? nil : Timestamp(rfc3339: $0) }
   }
 }
 
 extension ContainerState {
-  /// What Podman calls a container for the moment between an end and the next start; its exit code
-  /// may be that of neither then, which 0 is taken for.
-  fileprivate mutating func goOnBetweenLives() {
+  /// Maps Podman's statuses between two runs to `restarting`, or to `running` for exit code 0.
+  fileprivate mutating func normalizePodmanStatus() {
     guard ["stopped", "created", "configured", "initialized"].contains(status) else { return }
     isRestarting = exitCode != 0
     isRunning = !isRestarting
@@ -104,15 +99,15 @@ extension ContainerState {
     finished = ContainerInspection.time(json["FinishedAt"])
     if status.isEmpty { status = isRunning ? "running" : started == nil ? "created" : "exited" }
     // Podman writes the same object under `Healthcheck`.
-    let told = json["Health", "Healthcheck"]
-    if let status = told["Status"].text, status != "none", !status.isEmpty {
-      let probes = told["Log"].elements.map { probe in
+    let healthJSON = json["Health", "Healthcheck"]
+    if let status = healthJSON["Status"].text, status != "none", !status.isEmpty {
+      let probes = healthJSON["Log"].elements.map { probe in
         ContainerHealth.Probe(
           exitCode: probe["ExitCode"].integer ?? 0, output: probe["Output"].text ?? "",
           end: ContainerInspection.time(probe["End"]))
       }
       health = ContainerHealth(
-        status: status, failingStreak: told["FailingStreak"].integer ?? 0, probes: probes)
+        status: status, failingStreak: healthJSON["FailingStreak"].integer ?? 0, probes: probes)
     }
   }
 }
@@ -123,7 +118,6 @@ extension ContainerLimits {
       host[name].integer.flatMap { $0 > 0 ? $0 : nil }
     }
     memory = positive("Memory")
-    memorySwap = positive("MemorySwap")
     processes = positive("PidsLimit")
     sharedMemory = positive("ShmSize")
     if let nano = positive("NanoCpus") {
@@ -133,15 +127,14 @@ extension ContainerLimits {
     }
     ulimits = host["Ulimits"].elements.compactMap { limit in
       guard let name = limit["Name"].text else { return nil }
-      return Ulimit(
-        name: name, soft: limit["Soft"].integer ?? 0, hard: limit["Hard"].integer ?? 0)
+      return Ulimit(name: name, soft: limit["Soft"].integer ?? 0)
     }
   }
 }
 
 extension ContainerMount {
   init(json: JSONValue) {
-    // Engines before 1.13 told no type; a driver then meant a volume.
+    // Engines before 1.13 report no type; a driver then means a volume.
     let type = json["Type"].text ?? (json["Driver"].text == nil ? "bind" : "volume")
     self.init(
       type: type, name: json["Name"].text.flatMap { $0.isEmpty ? nil : $0 },
@@ -154,8 +147,7 @@ extension ContainerNetwork {
   init(name: String, json: JSONValue) {
     let addresses = ["IPAddress", "GlobalIPv6Address"].compactMap { json[$0].text }
     self.init(
-      name: name, id: json["NetworkID"].text ?? "",
-      aliases: Array(Set(json["Aliases"].texts + json["DNSNames"].texts)).sorted(),
+      name: name, aliases: Array(Set(json["Aliases"].texts + json["DNSNames"].texts)).sorted(),
       addresses: addresses.filter { !$0.isEmpty })
   }
 }

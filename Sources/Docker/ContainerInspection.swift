@@ -1,22 +1,20 @@
 package import Findings
 
-/// One container as `docker inspect` describes it: how it was made and how it is now.
+/// The configuration and state of one container, from `docker inspect`.
 ///
-/// Fields that an engine does not tell are empty or nil; no field is required but the id or name.
+/// Missing fields are empty or nil; only the id or the name is required.
 package struct ContainerInspection: Equatable, Sendable {
   package var id = ""
   /// The container's name without the leading slash.
   package var name = ""
-  /// The compose service, or the container's name when no label tells.
+  /// The compose service, or the container's name without that label.
   package var service = ""
   /// Whether `docker compose run` made it, beside the service's own containers.
   package var isOneOff = false
   /// The compose project; nil without labels.
   package var project: String?
-  /// The image as the container was asked for (`postgres:15`).
+  /// The configured image (`postgres:15`).
   package var image = ""
-  /// The id of the image (`sha256:…`).
-  package var imageID = ""
   package var created: Timestamp?
   /// `NAME=value`, in the order of the engine.
   package var environment: [String] = []
@@ -28,7 +26,6 @@ package struct ContainerInspection: Equatable, Sendable {
   package var user = ""
   /// The folder that the process starts in; empty for the root.
   package var workingDirectory = ""
-  package var hasTerminal = false
   package var exposedPorts: [String] = []
   package var healthcheck: [String] = []
   package var labels: [String: String] = [:]
@@ -45,12 +42,11 @@ package struct ContainerInspection: Equatable, Sendable {
   package var imageLayers: [String] = []
   package var networks: [ContainerNetwork] = []
   package var networkMode = ""
-  /// The ports as they were asked for; the host port may be empty or a range.
+  /// The configured port bindings; the host port may be empty or a range.
   package var publishedPorts: [PublishedPort] = []
   /// The ports as the engine bound them; empty unless the container runs.
   package var boundPorts: [PublishedPort] = []
   package var droppedCapabilities: [String] = []
-  package var addedCapabilities: [String] = []
   package var hasReadOnlyRoot = false
   package var extraHosts: [String] = []
   package var logDriver = ""
@@ -80,8 +76,8 @@ package struct ContainerInspection: Equatable, Sendable {
     return nil
   }
 
-  /// The log driver when the engine keeps nothing of its log: `none`, or another place without the
-  /// copy that the engine makes since 20.10.
+  /// The log driver, if `docker logs` can show nothing: `none`, or a remote one without the local
+  /// cache of engine 20.10.
   package var unreadableLogDriver: String? {
     if logDriver == "none" { return logDriver }
     let isKept = ["", "json-file", "local", "journald", "k8s-file"].contains(logDriver)

@@ -1,22 +1,18 @@
-/// What a container may use; nil where nothing limits it.
+/// The resource limits of a container; nil means unlimited.
 package struct ContainerLimits: Equatable, Sendable {
   /// One `ulimit`.
   package struct Ulimit: Equatable, Sendable {
     package var name: String
     package var soft: Int
-    package var hard: Int
 
-    package init(name: String, soft: Int, hard: Int) {
+    package init(name: String, soft: Int) {
       self.name = name
       self.soft = soft
-      self.hard = hard
     }
   }
 
   /// Bytes.
   package var memory: Int?
-  /// Bytes of memory and swap together.
-  package var memorySwap: Int?
   /// Processor cores, from NanoCpus or quota and period.
   package var processors: Double?
   package var processes: Int?

@@ -1,11 +1,11 @@
 import JSON
 
-/// What a running container uses, as `docker stats` says it.
+/// The CPU and memory usage of a running container, from `docker stats`.
 package struct ContainerLoad: Equatable, Sendable {
   package var id: String
   /// Of one processor, as `12.34%`.
   package var processor: String
-  /// What it has and what it may have: `1.1MiB / 64MiB`.
+  /// Usage and limit: `1.1MiB / 64MiB`.
   package var memory: String
 
   /// Reads one JSON object a line, or Podman's list; containers that do not run are left out.

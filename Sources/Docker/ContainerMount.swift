@@ -19,21 +19,19 @@ package struct ContainerMount: Hashable, Sendable {
     self.isWritable = isWritable
   }
 
-  /// What two containers share when it is equal: the volume's name, else the folder on the host.
+  /// The key that detects a shared mount: the volume's name, or else the host path.
   package var identity: String { name ?? source }
 }
 
 /// A network that a container is attached to.
 package struct ContainerNetwork: Hashable, Sendable {
   package var name: String
-  package var id: String
   package var aliases: [String]
   /// IPv4 and IPv6 addresses; empty while the container does not run.
   package var addresses: [String]
 
-  package init(name: String, id: String = "", aliases: [String] = [], addresses: [String] = []) {
+  package init(name: String, aliases: [String] = [], addresses: [String] = []) {
     self.name = name
-    self.id = id
     self.aliases = aliases
     self.addresses = addresses
   }

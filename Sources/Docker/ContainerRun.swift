@@ -1,6 +1,6 @@
 import Findings
 
-/// One life of a container, from its start to its end, as events tell it.
+/// One run of a container from start to exit, built from events.
 struct ContainerRun: Equatable {
   var container: String
   var service: String
@@ -21,12 +21,7 @@ struct ContainerRun: Equatable {
   /// The line of the event that ended it.
   var endLine: Int?
 
-  var seconds: Double? {
-    guard let start, let end else { return nil }
-    return end.seconds(since: start)
-  }
-
-  /// INT, QUIT, KILL, TERM; other signals (HUP, USR1) ask for something else.
+  /// INT, QUIT, KILL and TERM; HUP and USR1 are not stop requests.
   private static let ending: Set<Int> = [2, 3, 9, 15]
 }
 
@@ -40,7 +35,7 @@ struct ContainerHistory {
   private(set) var last: Timestamp?
 
   init(_ events: [ContainerEvent]) {
-    var open: [String: Place] = [:]
+    var open: [String: Position] = [:]
     for event in events {
       last = max(last ?? Timestamp(nanoseconds: .min), event.time ?? Timestamp(nanoseconds: .min))
       guard event.type == "container", !event.service.isEmpty else { continue }
@@ -49,18 +44,18 @@ struct ContainerHistory {
     if last == Timestamp(nanoseconds: .min) { last = nil }
   }
 
-  /// Where the run of a container is that goes on; `docker rename` gives its events another name.
-  private typealias Place = (service: String, index: Int)
+  /// The position of an open run in `runs`; `docker rename` can change an event's service.
+  private typealias Position = (service: String, index: Int)
 
-  private mutating func begin(_ run: ContainerRun) -> Place {
+  private mutating func begin(_ run: ContainerRun) -> Position {
     runs[run.service, default: []].append(run)
     return (run.service, (runs[run.service]?.count ?? 1) - 1)
   }
 
-  private mutating func take(_ event: ContainerEvent, _ open: inout [String: Place]) {
+  private mutating func take(_ event: ContainerEvent, _ open: inout [String: Position]) {
     func change(_ body: (inout ContainerRun) -> Void) {
-      guard let place = open[event.container] else { return }
-      body(&runs[place.service, default: []][place.index])
+      guard let position = open[event.container] else { return }
+      body(&runs[position.service, default: []][position.index])
     }
     switch event.action {
     case "create": created[event.service, default: []].append(event)
@@ -73,12 +68,12 @@ struct ContainerHistory {
           start: event.time))
     case "kill", "oom", "die":
       if open[event.container] == nil {
-        // The stream starts in the middle of a life.
+        // The stream starts in the middle of a run.
         open[event.container] = begin(
           ContainerRun(container: event.container, service: event.service, image: event.image))
       }
       change { run in
-        // Podman does not say which signal; its `kill` sends KILL unless told otherwise.
+        // Podman omits the signal; its `kill` defaults to KILL.
         if event.action == "kill" { run.signals.append(event.signal ?? 9) }
         if event.action == "oom" { run.wasOutOfMemory = true }
         guard event.action == "die" else { return }

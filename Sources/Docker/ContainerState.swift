@@ -1,6 +1,6 @@
 package import Findings
 
-/// What a container is doing, as the engine last knew it.
+/// The `State` object of `docker inspect`.
 package struct ContainerState: Equatable, Sendable {
   /// created, running, paused, restarting, removing, exited, dead.
   package var status = ""
@@ -23,7 +23,7 @@ package struct ContainerState: Equatable, Sendable {
   package init() {}
 }
 
-/// What a container's own health check says.
+/// The status and last probes of a container's health check.
 package struct ContainerHealth: Equatable, Sendable {
   /// One run of the check; the output is cut by the engine to 4096 bytes.
   package struct Probe: Equatable, Sendable {

@@ -1,6 +1,6 @@
 import JSON
 
-/// What `docker info` or `podman info` says about the machine and the mode of the engine.
+/// The host and mode of the engine, from `docker info` or `podman info`.
 package struct EngineInfo: Equatable, Sendable {
   /// The name of the engine's machine.
   package var hostName: String?
@@ -10,7 +10,7 @@ package struct EngineInfo: Equatable, Sendable {
   package var isDesktop: Bool
   package var isRootless: Bool
 
-  /// Reads the JSON form; what it does not say stays empty.
+  /// Parses the JSON form; missing fields stay empty.
   package init(json bytes: [UInt8]) {
     let json = JSONValue(bytes) ?? .null
     hostName = json["Name"].text ?? json["host"]["hostname"].text

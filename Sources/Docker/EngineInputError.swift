@@ -1,8 +1,8 @@
-/// Why an answer of the engine could not be read.
+/// An error in parsing the engine's output.
 package enum EngineInputError: Error, Equatable, Sendable {
-  /// More bytes than `limit`; such an answer describes thousands of containers or is none.
+  /// The output is larger than `limit` bytes.
   case tooLarge(limit: Int)
-  /// It is no JSON, or cut.
+  /// The output is not JSON, or is truncated.
   case notJSON
   /// It is JSON of another shape.
   case unexpectedShape

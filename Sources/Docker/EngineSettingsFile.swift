@@ -5,10 +5,9 @@ package enum EngineSettingsFile {
   /// Its name in the container's folder (moby `daemon/container/container.go`, `configFileName`).
   package static let name = "config.v2.json"
 
-  /// The most bytes of one file that are read.
   package static let maxBytes = 1 << 20
 
-  /// What the container is called: by its compose service, or else by its name.
+  /// The compose service of the container, or else its name.
   ///
   /// - Returns: Nil where the bytes are no such file.
   package static func container(json bytes: [UInt8]) -> String? {

@@ -1,7 +1,6 @@
 import JSON
 
-/// Members that may be missing: an answer of another engine version with one odd field still gives all
-/// others.
+/// Lenient accessors, so that one unexpected field does not lose the others.
 extension JSONValue {
   /// The member of an object; `.null` where there is none.
   subscript(name: String) -> JSONValue {
@@ -9,7 +8,7 @@ extension JSONValue {
     return .null
   }
 
-  /// The first of several names that holds something: engines and compose differ in spelling.
+  /// The first non-null member of several names; engines and compose differ in spelling.
   subscript(names: String...) -> JSONValue {
     for name in names {
       let value = self[name]
@@ -37,7 +36,7 @@ extension JSONValue {
     }
   }
 
-  /// The texts of a list, or the one text that stands in its place.
+  /// The strings of an array, or a single string as an array.
   var texts: [String] {
     switch self {
     case .array(let elements): elements.compactMap(\.text)

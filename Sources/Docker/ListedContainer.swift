@@ -5,30 +5,26 @@ import JSON
 package struct ListedContainer: Equatable, Sendable {
   package var id = ""
   package var name = ""
-  /// Empty where the listing does not tell (`docker ps`).
+  /// Empty if the listing has no such column (`docker ps`).
   package var service = ""
-  /// The compose project; nil where the listing does not tell.
+  /// The compose project; nil if unknown.
   package var project: String?
-  /// The folder of the project's compose file; nil where the listing does not tell.
+  /// The folder of the project's compose file; nil if unknown.
   package var folder: String?
   /// Whether `docker compose run` made it, beside the service's own containers.
   package var isOneOff = false
-  package var image = ""
   /// running, exited, restarting, created, paused, dead; empty when not understood.
   package var status = ""
   package var exitCode: Int?
   /// healthy, unhealthy, starting; empty without a health check.
   package var health = ""
-  /// Seconds since it is in this status, as coarse as the listing says it.
+  /// The seconds in this status, as rounded by the listing.
   package var seconds: Int?
   package var text = ""
   /// The 1-based line in its input.
   package var line = 0
 
-  /// The most bytes that are read of one listing.
   package static let maxBytes = 4 << 20
-
-  package init() {}
 
   /// Reads a listing of either form; lines of another shape are left out.
   ///
@@ -61,7 +57,7 @@ package struct ListedContainer: Equatable, Sendable {
     return listed
   }
 
-  /// The engine's answer with one container a line, as Docker gives it and Podman does not.
+  /// Converts Podman's JSON array to Docker's form, one container per line.
   package static func lines(_ answer: [UInt8]) -> [UInt8] {
     guard answer.first == UInt8(ascii: "["), let list = JSONValue(answer) else { return answer }
     return list.elements.flatMap { $0.bytes + [UInt8(ascii: "\n")] }
@@ -86,9 +82,9 @@ package struct ListedContainer: Equatable, Sendable {
 
   private init?(row: [Character], columns: [(name: String, start: Int)], line: Int) {
     func cell(_ titles: String...) -> String {
-      guard let place = columns.firstIndex(where: { titles.contains($0.name) }) else { return "" }
-      let start = columns[place].start
-      let end = place + 1 < columns.count ? columns[place + 1].start : row.count
+      guard let index = columns.firstIndex(where: { titles.contains($0.name) }) else { return "" }
+      let start = columns[index].start
+      let end = index + 1 < columns.count ? columns[index + 1].start : row.count
       guard start < min(end, row.count) else { return "" }
       return String(row[start..<min(end, row.count)]).trimmingBlanks
     }
@@ -98,7 +94,6 @@ package struct ListedContainer: Equatable, Sendable {
     name = cell("NAMES", "NAME")
     service = cell("SERVICE")
     isOneOff = Self.isOneOff(name)
-    image = cell("IMAGE")
     text = String(row).trimmingBlanks
     self.line = line
     take(status: status)
@@ -114,7 +109,6 @@ package struct ListedContainer: Equatable, Sendable {
     project = json["Project"].text ?? Self.label("project", in: labels)
     folder = Self.label("project.working_dir", in: labels)
     isOneOff = Self.isOneOff(name)
-    image = json["Image"].text ?? ""
     text = json["Status"].text ?? json["State"].text ?? ""
     self.line = line
     take(status: text)

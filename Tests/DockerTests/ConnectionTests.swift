@@ -96,7 +96,7 @@ import Testing
       id: "app/failed", kind: .log, severity: .warning, title: "", subject: .service("web"),
       values: values)
     return EngineRecords().connectionFindings(
-      for: [failed], services: services, speakers: ["web", "api"])
+      for: [failed], services: services, loggedServices: ["web", "api"])
   }
 
   @Test(arguments: [([], []), (["web"], ["container/peer-unknown-host"])])

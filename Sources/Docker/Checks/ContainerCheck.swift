@@ -1,4 +1,4 @@
-/// What read-only checks of one container observed.
+/// The results of the read-only checks of one container.
 ///
 /// Bundles store it as JSON. A field that is nil was not observable, which proves nothing.
 package struct ContainerCheck: Codable, Equatable, Sendable {
@@ -68,7 +68,7 @@ package struct DiskSpace: Codable, Equatable, Sendable {
     self.freeInodes = freeInodes
   }
 
-  /// Whether next to nothing is free.
+  /// Whether no inode is free, or less than both 64 MiB and a fifth of the size.
   ///
   /// A failed write is usually rolled back, so a full disk rarely has exactly zero bytes left.
   var isFull: Bool {

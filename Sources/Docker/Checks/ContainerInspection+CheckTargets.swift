@@ -1,6 +1,5 @@
 /// The paths that checks look at. All of them come from the engine, none from a log.
 extension ContainerInspection {
-  /// The most mounts of one container that are checked.
   private static let maxCheckedMounts = 16
 
   /// Its volumes and bind mounts, without those that show the host's system to the container.

@@ -3,9 +3,9 @@ package import Findings
 extension EngineRecords {
   /// Compares the checks of the running stack with what logs and engine report.
   ///
-  /// The module's page lists the ids. None is an error, so no check alone makes a service fail.
+  /// No finding is an error, and a missing one never counts against a cause.
   ///
-  /// - Parameter findings: The findings that still hold, including those of `connectionFindings`.
+  /// - Parameter findings: The current findings, including those of `connectionFindings`.
   /// - Returns: One finding per id and service.
   package func checkFindings(for findings: [Finding]) -> [Finding] {
     let list =
@@ -56,7 +56,7 @@ extension EngineRecords {
 
   /// Makes a finding of a check.
   ///
-  /// One that confirms a complaint takes its times, so that it is over when the complaint is.
+  /// One that confirms a log finding takes its times, so that both expire together.
   func checkFinding(
     _ name: String, _ observed: String, service: String,
     values: [String: [String]], severity: Severity = .warning, confirming complaint: Finding? = nil

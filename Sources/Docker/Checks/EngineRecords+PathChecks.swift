@@ -1,9 +1,10 @@
 import Findings
 
 extension EngineRecords {
-  /// Mounts that the process may not use, where its log complains of permissions there.
+  /// Mounts that the process may not use, if its log reports a permission error there.
   ///
-  /// Without a complaint nothing is wrong: most programs never write to their mounted code.
+  /// Most programs never write to their mounted code, so the mode alone is no fault. Only the mode
+  /// bits of the mount point count: files below it, ACLs and SELinux are not seen.
   func permissionFindings(for findings: [Finding]) -> [Finding] {
     let complaints = findings.filter { $0.kind == .log && PathComplaint($0.id) == .denied }
     return checked.flatMap { container, check -> [Finding] in
@@ -31,7 +32,7 @@ extension EngineRecords {
     }
   }
 
-  /// The mounts that hold the paths of a complaint.
+  /// The mounts that hold the paths in a log finding.
   private static func mounts(
     namedBy complaint: Finding, in container: ContainerInspection
   ) -> [ContainerMount] {
@@ -43,7 +44,7 @@ extension EngineRecords {
     finding.kind == .log && ["no-space", "disk-full"].contains(where: finding.id.hasSuffix)
   }
 
-  /// File systems without room: the cause where a log reports failed writes, otherwise a risk.
+  /// Full file systems: a cause if a log reports failed writes, otherwise a risk.
   func spaceFindings(for findings: [Finding]) -> [Finding] {
     let complaints = findings.filter(Self.reportsFullDisk)
     let full = checked.flatMap { container, check in
@@ -57,7 +58,7 @@ extension EngineRecords {
       complaints.contains { $0.subject?.name == disk.service }
     }
     return full.map { service, path, space in
-      // A server may only tell its client that it is full. All containers share the root's disk.
+      // Only the client may log that its server is full. All containers share the root disk.
       let complaint =
         complaints.first { $0.subject?.name == service }
         ?? (isFoundAtComplainer || path == "/" ? nil : complaints.first)
@@ -92,7 +93,7 @@ extension EngineRecords {
     }
   }
 
-  /// Says that mounts over working directories hide nothing, if that holds for all suspects.
+  /// Reports that mounts over working directories hide nothing, if true for all suspects.
   ///
   /// One such finding refutes the cause for the whole stack. The suspects are the failed
   /// containers, or all where none has failed.

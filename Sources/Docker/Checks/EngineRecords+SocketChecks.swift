@@ -47,7 +47,7 @@ extension EngineRecords {
       }
   }
 
-  /// The verdicts of `ConnectionSurvey` that rest on a service's sockets, with the check's name.
+  /// The check name for each finding of `ConnectionSurvey` that sockets can confirm.
   private static let confirmations: [String: String] = [
     "container/peer-listens-elsewhere": "port-closed",
     "container/upstream-listens-elsewhere": "upstream-port-closed",
@@ -55,9 +55,7 @@ extension EngineRecords {
     "container/healthcheck-asks-other-port": "healthcheck-port-closed",
   ]
 
-  /// A service of whose published ports none can be reached.
-  ///
-  /// Publishing a spare port is common.
+  /// A finding if no published port is reachable; a single spare port is common.
   private func unreachableFromHost(
     _ container: ContainerInspection, _ sockets: [ListeningSocket]
   ) -> Finding? {

@@ -10,7 +10,6 @@ package struct ListeningSocket: Codable, Hashable, Sendable {
   package var scope: Scope
   package var port: Int
 
-  /// The most sockets that are kept of one container.
   static let maxCount = 256
 
   package init(scope: Scope, port: Int) {
@@ -51,7 +50,7 @@ package struct ListeningSocket: Codable, Hashable, Sendable {
     return isLoopback ? .loopback : .single
   }
 
-  /// The socket in the form that log lines give, for comparison with what clients ask for.
+  /// The socket as an endpoint, for comparison with the addresses that clients use.
   var endpoint: PeerEndpoint {
     PeerEndpoint(host: scope == .loopback ? "127.0.0.1" : "0.0.0.0", port: port)
   }

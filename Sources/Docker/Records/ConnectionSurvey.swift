@@ -1,12 +1,12 @@
 import Findings
 
-/// Who can be asked where, and what each client was told.
+/// Compares the connection errors in logs with addresses, networks and listening ports.
 struct ConnectionSurvey {
   private let records: EngineRecords
   private let names: Set<String>
-  /// Whether all services are known: then a name that none has is wrong.
+  /// Whether all services are known, so that an unknown host name is an error.
   private let isStackKnown: Bool
-  /// What each service listens on: what a check saw, or else what its log says.
+  /// The listening endpoints of each service, from a check or else from its log.
   private let listening: [String: [PeerEndpoint]]
   private let loggedListening: [String: [PeerEndpoint]]
   /// When each service last logged that it listens.
@@ -15,10 +15,10 @@ struct ConnectionSurvey {
   private let recreatedPeers: [String: [String]]
 
   init(
-    records: EngineRecords, findings: [Finding], services: [String], speakers: [String]
+    records: EngineRecords, findings: [Finding], services: [String], loggedServices: [String]
   ) {
     self.records = records
-    names = Set(services + speakers)
+    names = Set(services + loggedServices)
     // People attach `docker inspect` of the one container that fails.
     isStackKnown = records.inspections.values.count > 1 || !services.isEmpty
     var listening: [String: [PeerEndpoint]] = [:]
@@ -44,7 +44,7 @@ struct ConnectionSurvey {
         .map { ($0.subject?.name ?? "", $0.values["peer"] ?? []) }, uniquingKeysWith: +)
   }
 
-  /// What one finding about peers comes to.
+  /// The findings that explain the connection errors of one log finding.
   func judge(_ finding: Finding) -> [Finding] {
     guard let client = finding.subject?.name, finding.kind == .log else { return [] }
     let named = (finding.values["unresolved"] ?? []).compactMap(PeerEndpoint.init)
@@ -66,14 +66,14 @@ struct ConnectionSurvey {
     return list
   }
 
-  /// Health checks that ask a port where their service does not listen.
+  /// Health checks that probe a port on which their service does not listen.
   func misplacedProbes() -> [Finding] {
     records.inspections.values.compactMap { container in
       guard container.state.health?.status == "unhealthy",
         let port = records.probedPort(container), let listeners = listening[container.service],
         !listeners.isEmpty, !listeners.contains(where: { $0.port == Int(port) })
       else { return nil }
-      let heard = Set(listeners.compactMap(\.port)).sorted().map(String.init)
+      let ports = Set(listeners.compactMap(\.port)).sorted().map(String.init)
       return Finding(
         id: "container/healthcheck-asks-other-port", kind: .container, severity: .warning,
         title: "Its health check uses a port on which it does not listen",
@@ -81,8 +81,8 @@ struct ConnectionSurvey {
         samples: [
           Evidence(
             source: records.inspections.source,
-            text: "the check asks \(port), it listens on \(heard.joined(separator: ", "))")
-        ], values: ["port": [port], "listening": heard])
+            text: "the check asks \(port), it listens on \(ports.joined(separator: ", "))")
+        ], values: ["port": [port], "listening": ports])
     }
   }
 
@@ -117,7 +117,7 @@ struct ConnectionSurvey {
     return !here.isEmpty && !hasAny && here.allSatisfy(\.isLoopback)
   }
 
-  /// Endpoints in one value, or in a host and a port that belong together without doubt.
+  /// The endpoints of a finding, from one value or from separate host and port values.
   private func endpoints(_ kind: String, of finding: Finding) -> [PeerEndpoint] {
     let whole = (finding.values[kind] ?? []).compactMap(PeerEndpoint.init)
     let hosts = finding.values[kind + "-host"] ?? []
@@ -132,52 +132,53 @@ struct ConnectionSurvey {
     if peer.host == "host.docker.internal" || peer.host == "gateway.docker.internal" {
       let isMapped = container(client)?.extraHosts.contains { $0.hasPrefix(peer.host) } ?? false
       if isMapped { return nil }
-      return made(
+      return makeFinding(
         "peer-host-gateway", "It connects to the host by a name that this engine does not define",
         peer, finding)
     }
     guard let service = service(of: peer) else {
       // Without any list of what exists, a name cannot be called unknown.
       guard isStackKnown, !peer.host.contains(".") else { return nil }
-      return made(
+      return makeFinding(
         "peer-unknown-host", "It connects to a host that is not a service of this stack", peer,
         finding)
     }
     if !shareNetwork(client, service) { return noNetwork(peer, finding, service) }
     if isDown(service) { return down(peer, finding, service) }
-    return waited(peer, by: client, finding, service)
+    return earlyOrRefused(peer, by: client, finding, service)
   }
 
   private func failed(
     _ peer: PeerEndpoint, by client: String, _ finding: Finding, isRefused: Bool
   ) -> Finding? {
     if peer.isLoopback {
-      // Whoever shares the network of another container means that one by localhost.
+      // In a shared network namespace, localhost can be the other container.
       let sharesNetwork = records.inspections.values.contains {
         $0.service == client && $0.networkMode.hasPrefix("container:")
       }
       let listensItself = listening[client]?.contains { $0.port == peer.port } ?? false
       guard !sharesNetwork, !listensItself else { return nil }
-      return made("peer-is-self", "It connects to its own container (localhost)", peer, finding)
+      return makeFinding(
+        "peer-is-self", "It connects to its own container (localhost)", peer, finding)
     }
     guard let service = service(of: peer), service != client else {
-      return service(of: peer) == nil ? vanished(peer, by: client, finding) : nil
+      return service(of: peer) == nil ? unassignedAddress(peer, by: client, finding) : nil
     }
     if isDown(service) { return down(peer, finding, service) }
-    // A complaint that is older than the container does not show that the address is stale.
+    // An error that is older than the container does not show that the address is stale.
     let isReplaced = container(service)?.created.flatMap { time in finding.last.map { $0 < time } }
     let mayBeStale = peer.isAddress && isReplaced != true
     if mayBeStale, let other = recreatedPeers[client], !other.contains(service),
       startedAfter(service, client)
     {
-      return made(
+      return makeFinding(
         "peer-address-changed", "It connects to an address that has since gone to another service",
         peer,
         finding, service)
     }
     // nginx resolves its upstreams when it starts; a container made later cannot have been meant.
     if mayBeStale, finding.id.hasPrefix("nginx/"), startedAfter(service, client) {
-      return made(
+      return makeFinding(
         "peer-address-changed",
         "It connects to an address that has since gone to another container", peer,
         finding, service)
@@ -188,33 +189,33 @@ struct ConnectionSurvey {
     if let port = peer.port, listeners.contains(where: { $0.port != nil }),
       !listeners.contains(where: { $0.port == port })
     {
-      return made(
+      return makeFinding(
         "peer-listens-elsewhere", "It connects to a port on which the service does not listen",
         peer,
         finding,
         service, more: ["listening": listeners.compactMap(\.port).map(String.init)])
     }
     if isOnLoopback(listeners, peer.port) {
-      return made(
+      return makeFinding(
         "peer-listens-on-loopback", "The service listens on localhost only", peer, finding,
         service)
     }
     if isReplaced == true {
-      return made(
+      return makeFinding(
         "peer-replaced-since", "It failed to connect to a service that was replaced afterwards",
         peer, finding, service)
     }
-    return waited(peer, by: client, finding, service)
+    return earlyOrRefused(peer, by: client, finding, service)
   }
 
-  /// An address that no container has: its service was replaced, or is down.
-  private func vanished(
+  /// Explains a private address that no container has: its service was replaced or is down.
+  private func unassignedAddress(
     _ peer: PeerEndpoint, by client: String, _ finding: Finding
   ) -> Finding? {
     guard peer.isAddress, isPrivate(peer.host) else { return nil }
-    if records.inspections.isEmpty { return hidden(peer, by: client, finding) }
+    if records.inspections.isEmpty { return loopbackOnly(peer, by: client, finding) }
     if recreatedPeers[client] != nil {
-      return made(
+      return makeFinding(
         "peer-address-changed", "It connects to an address that no container has any more", peer,
         finding)
     }
@@ -226,23 +227,23 @@ struct ConnectionSurvey {
     return down(peer, finding, only.service)
   }
 
-  /// Without the engine's word on addresses: the one service that speaks of the refused port does
-  /// so on its loopback only.
-  private func hidden(_ peer: PeerEndpoint, by client: String, _ finding: Finding) -> Finding? {
+  /// Without inspect data, blames the only service on the port if it binds to the loopback.
+  private func loopbackOnly(_ peer: PeerEndpoint, by client: String, _ finding: Finding) -> Finding?
+  {
     guard let port = peer.port else { return nil }
-    let speakers = listening.filter { service, listeners in
+    let servers = listening.filter { service, listeners in
       service != client && listeners.contains { $0.port == port }
     }
-    guard speakers.count == 1, let (service, listeners) = speakers.first,
+    guard servers.count == 1, let (service, listeners) = servers.first,
       isOnLoopback(listeners, port)
     else { return nil }
-    return made(
+    return makeFinding(
       "peer-listens-on-loopback", "The service listens on localhost only", peer, finding,
       service)
   }
 
-  /// Tells whether a peer that runs was only asked too early, or refuses for good.
-  private func waited(
+  /// Distinguishes a connection attempt before the peer was ready from a lasting refusal.
+  private func earlyOrRefused(
     _ peer: PeerEndpoint, by client: String, _ finding: Finding, _ service: String
   ) -> Finding? {
     guard let last = finding.last else { return nil }
@@ -251,30 +252,30 @@ struct ConnectionSurvey {
         return refusing(peer, finding, service, since: ready)
       }
       if isEnded(client) {
-        return made(
+        return makeFinding(
           "gave-up-before-peer",
           "It gave up before its dependency was ready, and was not restarted", peer, finding,
           service)
       }
     } else {
-      // Nothing tells when the service was ready; its start is all there is.
+      // Without a ready line, the start time has to do.
       guard let start = container(service)?.state.started else { return nil }
       guard last.seconds(since: start) < 15 else {
         return refusing(peer, finding, service, since: start)
       }
       if isEnded(client) {
-        return made(
+        return makeFinding(
           "gave-up-early", "It gave up soon after its dependency was started", peer, finding,
           service)
       }
       if last.seconds(since: start) > 2 { return nil }
     }
-    return made(
+    return makeFinding(
       "peer-came-up", "It failed to connect only until the service was ready", peer, finding,
       service)
   }
 
-  /// The peer has long been up and refuses.
+  /// The finding for a peer that has long been running and refuses connections.
   private func refusing(
     _ peer: PeerEndpoint, _ finding: Finding, _ service: String, since: Timestamp
   ) -> Finding? {
@@ -282,22 +283,22 @@ struct ConnectionSurvey {
     if let port = peer.port, !exposed.isEmpty, (listening[service] ?? []).isEmpty,
       !exposed.contains(where: { $0.hasPrefix("\(port)/") })
     {
-      return made(
+      return makeFinding(
         "peer-port-not-exposed", "It connects to a port that the service does not expose", peer,
         finding,
         service, more: ["exposed": exposed])
     }
-    var refusal = made(
+    var refusal = makeFinding(
       "peer-refuses", "It is refused by a service that has long been running", peer, finding,
       service)
-    // Until the end of all logs: nothing shows that it ever came to an end.
+    // The refusals continue until the end of the logs.
     if let last = finding.last, let end = records.lastLogTime, end.seconds(since: last) < 5 {
       refusal.severity = .error
     }
     return refusal
   }
 
-  // MARK: What is known of services
+  // MARK: Services
 
   private func container(_ service: String) -> ContainerInspection? {
     records.inspections.values.first { $0.service == service }
@@ -307,7 +308,7 @@ struct ConnectionSurvey {
     if peer.isAddress {
       let holder = records.inspections.values
         .first { $0.networks.contains { $0.addresses.contains(peer.host) } }
-      // A listener that names its own address tells whose it was when it said so.
+      // Without inspect data, a logged listening address identifies the service.
       return holder?.service
         ?? (records.inspections.isEmpty
           ? listening.first { $0.value.contains { $0.host == peer.host } }?.key : nil)
@@ -353,16 +354,17 @@ struct ConnectionSurvey {
   // MARK: Making findings
 
   private func down(_ peer: PeerEndpoint, _ finding: Finding, _ service: String) -> Finding {
-    made("peer-not-running", "It connects to a service that does not run", peer, finding, service)
+    makeFinding(
+      "peer-not-running", "It connects to a service that does not run", peer, finding, service)
   }
 
   private func noNetwork(_ peer: PeerEndpoint, _ finding: Finding, _ service: String) -> Finding {
-    made(
+    makeFinding(
       "peer-no-shared-network", "It connects to a service that is on other networks", peer, finding,
       service)
   }
 
-  private func made(
+  private func makeFinding(
     _ id: String, _ title: String, _ peer: PeerEndpoint, _ finding: Finding,
     _ service: String? = nil, more: [String: [String]] = [:]
   ) -> Finding {
@@ -376,7 +378,7 @@ struct ConnectionSurvey {
       name = "upstream" + id.dropFirst("peer".count)
     }
     return Finding(
-      // From logs alone it is one more word of theirs, and no second witness.
+      // From logs alone it must not count as a second kind of evidence.
       id: "container/" + name, kind: isStackKnown ? .container : .log,
       severity: isPassed ? .neutral : .warning,
       title: title, subject: finding.subject, count: finding.count, first: finding.first,

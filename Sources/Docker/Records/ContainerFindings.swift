@@ -6,7 +6,7 @@ import Health
 /// `ContainerTimeline` decides what the state is.
 struct ContainerFindings {
   let container: ContainerInspection
-  /// Its runs as events tell them; empty without events.
+  /// Its runs according to the events; empty without events.
   let runs: [ContainerRun]
   let now: Timestamp?
   let inspectSource: String
@@ -44,8 +44,8 @@ struct ContainerFindings {
 
   private func loop() -> Finding {
     // While the engine waits to start it again, it counts as running and has the last exit code.
-    let isBetweenLives = state.isRestarting || !state.isRunning
-    let lastCode = crashes.last?.exitCode ?? (isBetweenLives ? state.exitCode : nil)
+    let isBetweenRuns = state.isRestarting || !state.isRunning
+    let lastCode = crashes.last?.exitCode ?? (isBetweenRuns ? state.exitCode : nil)
     let codes = Set(crashes.compactMap(\.exitCode) + [lastCode].compactMap { $0 })
     let isClean = !codes.isEmpty && codes.allSatisfy { $0 == 0 }
     let times = max(container.restartCount, crashes.count)
@@ -59,7 +59,7 @@ struct ContainerFindings {
       first: crashes.first?.end, last: crashes.last?.end)
   }
 
-  /// It crashes, whether or not somebody starts it again.
+  /// The finding that it crashes, whether or not it is restarted.
   private func crash() -> Finding {
     finding(
       "crashes", .error, "It crashes", text: "restart: \(policyText)",
@@ -107,7 +107,7 @@ struct ContainerFindings {
       : failedStart()
   }
 
-  /// What the engine says of a start that it could not make, whatever the restart policy.
+  /// The findings for the engine's start error, whatever the restart policy.
   private func failedStart() -> [Finding] {
     let failure = StartFailure(state.error)
     return [
@@ -167,7 +167,7 @@ struct ContainerFindings {
     return list
   }
 
-  /// Exit codes that say something by themselves.
+  /// The findings for exit codes with a known meaning.
   private func codes(whileLooping loops: Bool) -> [Finding] {
     guard !wasStopped else { return [] }
     let meanings = [

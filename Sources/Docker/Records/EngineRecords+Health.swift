@@ -2,7 +2,7 @@ import Basics
 import Findings
 
 extension EngineRecords {
-  /// What the container's own health check says, and why a failing one fails.
+  /// The findings about a container's health check and the reason why it fails.
   func healthFindings(_ container: ContainerInspection) -> [Finding] {
     guard let health = container.state.health, container.state.isRunning else { return [] }
     // The engine starts the probe in the container's own network, so an output belongs to the service.
@@ -36,7 +36,7 @@ extension EngineRecords {
   }
 }
 
-/// Why a health probe failed, as far as its output tells.
+/// The reason for a failed health probe, classified by its output.
 enum ProbeFailure: String {
   case commandMissing = "healthcheck-command-missing"
   case refused = "healthcheck-refused"
@@ -45,26 +45,26 @@ enum ProbeFailure: String {
 
   init?(output: String, exitCode: Int) {
     let text = output.lowercased()
-    func says(_ words: String...) -> Bool { words.contains { text.contains($0) } }
-    // 127 and 126 are the shell's; the engine itself reports -1 with the runtime's words.
+    func hasAny(_ words: String...) -> Bool { words.contains { text.contains($0) } }
+    // The shell exits with 126 or 127; the engine reports -1 with the runtime's message.
     if exitCode == 127 || exitCode == 126
-      || says("executable file not found", "oci runtime exec failed")
+      || hasAny("executable file not found", "oci runtime exec failed")
     {
       self = .commandMissing
-    } else if says("health check exceeded timeout") {
+    } else if hasAny("health check exceeded timeout") {
       self = .timeout
-    } else if says(
+    } else if hasAny(
       "connection refused", "econnrefused", "failed to connect", "could not connect",
       "couldn't connect", "can't connect", "cannot assign requested address", "no response",
       "actively refused")
     {
       self = .refused
-    } else if says(
+    } else if hasAny(
       "http error", "server returned error", "requested url returned error", "http/1.1 4",
       "http/1.1 5", "http/1.0 4", "status code 4", "status code 5")
     {
       self = .answer
-    } else if says("command not found", ": not found") {
+    } else if hasAny("command not found", ": not found") {
       self = .commandMissing
     } else {
       return nil

@@ -1,7 +1,7 @@
 import Findings
 
 extension EngineRecords {
-  /// What happened to the services besides their ends: made anew, restarted, changed.
+  /// The findings about restarts, recreated containers and changed images.
   func historyFindings(_ history: ContainerHistory) -> [Finding] {
     var list: [Finding] = []
     for (service, events) in history.restartedByHand {
@@ -16,7 +16,7 @@ extension EngineRecords {
       }
       let replaced = made.filter { new in
         old.contains { run in
-          // Where the events begin in the middle of a life, its end tells that it was there before.
+          // If the events begin in the middle of a run, its end shows that it existed before.
           run.container != new.container
             && (run.start ?? run.end ?? .distant) < (new.time ?? .distant)
         }
@@ -60,7 +60,7 @@ extension EngineRecords {
     return list
   }
 
-  /// For each service of which the events know no container any more, the last `destroy`.
+  /// The last `destroy` event of each service whose containers were all removed.
   package var lastRemovals: [ContainerEvent] {
     let byService = Dictionary(grouping: events.values.filter { $0.type == "container" }) {
       $0.service
@@ -90,7 +90,7 @@ extension EngineRecords {
     }
   }
 
-  /// Networks that a running container was cut from and not given back.
+  /// The findings about running containers that were disconnected from a network.
   func networkFindings(_ history: ContainerHistory) -> [Finding] {
     var cut: [String: ContainerEvent] = [:]
     for event in events.values where event.type == "network" && !event.container.isEmpty {
@@ -126,9 +126,9 @@ extension EngineRecords {
     return list
   }
 
-  /// What is wrong as far as events tell, where no inspection says how containers are.
+  /// The faults that events show when there is no inspect output.
   ///
-  /// A listing knows their last ends, but not how often they were started again.
+  /// A listing has the last exit, but not the number of restarts.
   func endFindings(_ history: ContainerHistory, _ now: Timestamp?) -> [Finding] {
     guard inspections.isEmpty else { return [] }
     return history.containers.flatMap { container, runs in
@@ -142,7 +142,7 @@ extension EngineRecords {
     }
   }
 
-  /// What a listing tells about containers that no inspection describes.
+  /// The findings from a listing, for containers without inspect output.
   func listingFindings() -> [Finding] {
     let known = Set(inspections.values.map(\.name))
     return listed.values.filter { !$0.isOneOff && !known.contains($0.name) }.flatMap { row in
@@ -178,21 +178,21 @@ extension EngineRecords {
     }
   }
 
-  /// What compose and the engine said while the stack was brought up.
+  /// The findings from the output of `docker compose up`.
   func messageFindings() -> [Finding] {
     messages.values.map { message in
-      let place = Evidence(source: messages.source, line: message.line, text: message.text)
+      let evidence = Evidence(source: messages.source, line: message.line, text: message.text)
       switch message.meaning {
       case .variableNotSet(let variable):
         return Finding(
           id: "container/variable-not-set", kind: .container, severity: .warning,
-          title: "A variable of the compose file has no value", samples: [place],
+          title: "A variable of the compose file has no value", samples: [evidence],
           values: ["variable": [variable]])
       case .failure(let failure):
         return Finding(
           id: failure.id, kind: .container, severity: .error, title: failure.title,
           subject: message.name.isEmpty ? nil : .service(service(named: message.name)),
-          samples: [place], values: failure.values(in: message.text))
+          samples: [evidence], values: failure.values(in: message.text))
       }
     }
   }

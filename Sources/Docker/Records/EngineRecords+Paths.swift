@@ -1,7 +1,7 @@
 package import Findings
 
 extension EngineRecords {
-  /// Tells on which side of a mount the paths lie that logs complain about.
+  /// Classifies the paths in log errors as inside a mount or inside the image.
   ///
   /// A folder that may not be written is a matter of the volume when a mount holds it, and of the
   /// image's user when none does. Log findings name paths by the value `path` or `file`.
@@ -10,16 +10,16 @@ extension EngineRecords {
   /// - Returns: `container/denied-on-mount`, `denied-in-image`, `missing-in-mount`,
   ///   `missing-in-image` and `folder-is-mount`, one per service.
   package func pathFindings(for findings: [Finding]) -> [Finding] {
-    var places: FindingSet = FindingSet()
+    var results: FindingSet = FindingSet()
     for finding in findings where finding.kind == .log && finding.severity != .neutral {
       guard let complaint = PathComplaint(finding.id), let service = finding.subject?.name,
         let container = inspections.values.first(where: { $0.service == service })
       else { continue }
       for path in (finding.values["path"] ?? []) + (finding.values["file"] ?? []) {
-        if let place = judged(path, of: container, complaint, finding) { places.insert(place) }
+        if let result = judged(path, of: container, complaint, finding) { results.insert(result) }
       }
     }
-    return places.all
+    return results.all
   }
 
   private func judged(
@@ -45,20 +45,20 @@ extension EngineRecords {
         values: ["path": [whole]])
     }
     let side = mount == nil ? "in-image" : complaint == .denied ? "on-mount" : "in-mount"
-    let place = mount.map { "\($0.destination) from \($0.identity)" } ?? "no mount"
+    let location = mount.map { "\($0.destination) from \($0.identity)" } ?? "no mount"
     return Finding(
       id: "container/\(complaint.rawValue)-\(side)", kind: .container, severity: .warning,
       title: complaint == .denied
         ? "A path that may not be used lies \(mount == nil ? "in the image" : "on a mount")"
         : "A missing file belongs \(mount == nil ? "into the image" : "into a mount")",
       subject: finding.subject, first: finding.first, last: finding.last,
-      samples: [Evidence(source: inspections.source, text: "\(whole): \(place)")],
+      samples: [Evidence(source: inspections.source, text: "\(whole): \(location)")],
       values: ["path": [whole], "mount": mount.map { [$0.destination] } ?? []]
         .filter { !$0.value.isEmpty })
   }
 }
 
-/// What a finding complains about, as the end of its id tells.
+/// The kind of path error, derived from the suffix of a finding's id.
 enum PathComplaint: String {
   case denied, missing, folder
 

@@ -1,8 +1,8 @@
 extension EngineRecords {
-  /// Gives services that several compose projects have a name of their own: `project/service`.
+  /// Renames services that exist in several compose projects to `project/service`.
   ///
-  /// Without it a service takes over the states, ends and events of its namesake. The services of
-  /// the home project, the one that the compose file describes, keep their plain names.
+  /// Otherwise their states and events would mix. The services of the home project, the one that
+  /// the compose file describes, keep their plain names.
   package func separatingProjects(home: String?) -> EngineRecords {
     let shared = Self.sharedServices(inspections.values, events.values)
     guard !shared.isEmpty else { return self }
@@ -11,19 +11,19 @@ extension EngineRecords {
       return "\(project)/\(service)"
     }
     var records = self
-    for place in records.inspections.values.indices {
-      let container = records.inspections.values[place]
-      records.inspections.values[place].service = name(container.service, container.project)
+    for index in records.inspections.values.indices {
+      let container = records.inspections.values[index]
+      records.inspections.values[index].service = name(container.service, container.project)
     }
     let byID = Dictionary(inspections.values.map { ($0.id, $0.project) }) { first, _ in first }
-    for place in records.events.values.indices {
-      let event = records.events.values[place]
+    for index in records.events.values.indices {
+      let event = records.events.values[index]
       let project = event.project ?? byID[event.container] ?? nil
-      records.events.values[place].service = name(event.service, project)
+      records.events.values[index].service = name(event.service, project)
     }
-    for place in records.listed.values.indices {
-      let row = records.listed.values[place]
-      records.listed.values[place].service = name(row.service, row.project)
+    for index in records.listed.values.indices {
+      let row = records.listed.values[index]
+      records.listed.values[index].service = name(row.service, row.project)
     }
     return records
   }

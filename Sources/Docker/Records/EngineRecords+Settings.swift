@@ -101,17 +101,17 @@ extension EngineRecords {
     for (identity, users) in users.sorted(by: { $0.key < $1.key }) {
       let services = Set(users.map(\.service)).sorted()
       guard services.count > 1, !Self.isSocket(identity) else { continue }
-      // Two that mount it at one place are two of the same program: each takes the data for its own.
-      let atOnePlace = Dictionary(grouping: users, by: \.mount.destination)
+      // The same mount point suggests two instances of one server on the same data.
+      let hasSameTarget = Dictionary(grouping: users, by: \.mount.destination)
         .contains { _, group in
           Set(group.map(\.service)).count > 1 && group.contains { holdsData($0.mount, $0.service) }
         }
-      let id = atOnePlace ? "container/shared-volume" : "container/volume-handed-over"
+      let id = hasSameTarget ? "container/shared-volume" : "container/volume-handed-over"
       for service in services {
         let mount = users.first { $0.service == service }?.mount.destination ?? ""
         list.append(
           Finding(
-            id: id, kind: .container, severity: atOnePlace ? .warning : .neutral,
+            id: id, kind: .container, severity: hasSameTarget ? .warning : .neutral,
             title: "Several services write to one volume", subject: .service(service),
             samples: [
               Evidence(

@@ -5,9 +5,9 @@ extension EngineRecords {
   /// The end of these records by the engine's clock.
   package var now: Timestamp? { lastMoment(ContainerHistory(events.values)) }
 
-  /// The container of each service; of several replicas, the one that fares worst.
+  /// The timeline of each service's container; of several replicas, the least healthy.
   ///
-  /// An inspection describes a container best, then a listing, then its events.
+  /// Inspect output is preferred, then a listing, then events.
   package var timelines: [String: ContainerTimeline] {
     let history = ContainerHistory(events.values)
     let now = lastMoment(history)
@@ -62,7 +62,7 @@ extension ContainerHistory {
 extension ContainerTimeline {
   init(_ container: ContainerInspection, runs: [ContainerRun]) {
     let state = container.state
-    // The engine calls a container that waits for its restart running, too.
+    // The engine reports a container that waits for its restart as running.
     if state.isRestarting || state.status == "restarting" {
       self.init(.restarting)
     } else if state.isRunning || state.status == "running" || state.status.isEmpty {

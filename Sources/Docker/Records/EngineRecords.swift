@@ -1,6 +1,6 @@
 package import Findings
 
-/// Everything that the engine and compose said about the containers of a stack.
+/// All output of the engine and compose about the containers of a stack.
 package struct EngineRecords: Sendable {
   /// Values together with the input that they were read from.
   package struct Sourced<Value: Sendable>: Sendable {
@@ -21,7 +21,7 @@ package struct EngineRecords: Sendable {
   package var messages: Sourced<EngineMessage>
   /// What checks of the running containers observed; empty where none were made.
   package var checks: Sourced<ContainerCheck> = Sourced()
-  /// The time of the last log line, which tells how long a container has stayed up at least.
+  /// The time of the last log line, which is a lower bound for the current time.
   package var lastLogTime: Timestamp?
 
   package init(
@@ -60,7 +60,7 @@ package struct EngineRecords: Sendable {
     return all.all
   }
 
-  /// The best-known moment at which these records were made: the latest time in any of them.
+  /// The latest time in any record, including `Up 18 seconds` in a listing.
   func lastMoment(_ history: ContainerHistory) -> Timestamp? {
     var moments = [history.last, lastLogTime].compactMap { $0 }
     let bySeconds = Dictionary(

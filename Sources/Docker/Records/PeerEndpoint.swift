@@ -2,7 +2,7 @@ import Basics
 
 /// A host and port as programs write them: `api:5000`, `http://172.18.0.2:5000/x`, `[::]:80`.
 struct PeerEndpoint: Hashable {
-  /// A name or address in lower case, without brackets; empty where only a port stands.
+  /// A name or address in lower case, without brackets; empty for a bare port.
   var host: String
   var port: Int?
 
@@ -35,7 +35,7 @@ struct PeerEndpoint: Hashable {
       port = number
     } else if let words = rest.firstRange(of: " port "), let number = Int(rest[words.upperBound...])
     {
-      // `127.0.0.1 port 8000`, as Python's http.server says it.
+      // `127.0.0.1 port 8000`, as Python's http.server logs it.
       host = String(rest[..<words.lowerBound])
       port = number
     } else {
@@ -44,7 +44,7 @@ struct PeerEndpoint: Hashable {
     }
   }
 
-  /// Whether this is the own container of whoever asks.
+  /// Whether the host is the client's own container.
   var isLoopback: Bool {
     host == "localhost" || host == "::1" || (host.hasPrefix("127.") && host.allSatisfy(\.isAddress))
   }
