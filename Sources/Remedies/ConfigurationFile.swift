@@ -1,4 +1,4 @@
-/// Tells configuration files from source code, data and logs by their names.
+/// Recognizes configuration files by name, as opposed to source code, data and logs.
 package enum ConfigurationFile {
   private static let extensions: Set<Substring> = [
     "conf", "cfg", "cnf", "ini", "yaml", "yml", "toml", "properties", "template", "tmpl", "env",

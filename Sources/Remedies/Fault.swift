@@ -12,7 +12,7 @@ struct Fault {
 
   var project: ComposeProject { text.project }
 
-  /// The findings that speak for the cause.
+  /// The findings that support the cause.
   var findings: [Finding] { cause.supporting.flatMap { evidence.findings.all($0) } }
 
   /// The services that the cause is about, the one at fault first.
@@ -26,12 +26,12 @@ struct Fault {
     cause.failureClass.map(classes.contains) ?? false
   }
 
-  /// Whether the id of the cause or of one of its findings has a word.
+  /// Whether the id of the cause or of one of its findings contains a string.
   func isAbout(_ word: String) -> Bool {
     ([cause.id] + cause.supporting).contains { $0.contains(word) }
   }
 
-  /// What the cause's findings captured under some names.
+  /// The values that the cause's findings captured under these names.
   func values(_ names: String...) -> [String] {
     findings.flatMap { finding in names.flatMap { finding.values[$0] ?? [] } }
   }
@@ -43,7 +43,7 @@ struct Fault {
     }
   }
 
-  /// The ports on which a check or the service's own log saw it listen; a check wins.
+  /// The ports that a service listens on, from a check or else from its log.
   func observedPorts(of service: ComposeService) -> Set<Int> {
     let found = evidence.findings.all.filter {
       $0.values["listening"] != nil
@@ -72,16 +72,16 @@ protocol Editor {
 
 /// An edit that an editor has found.
 struct Proposal {
-  /// What is done, as the action of a step; it holds no secret.
+  /// The action text of the step; it holds no secret.
   var action: String
-  /// Why the value is wrong, in a few words.
+  /// A short explanation of why the value is wrong.
   var note: String
   /// Edited files by their path in the input.
   var files: [String: [UInt8]] = [:]
   /// Compose settings that are placed after those edits.
   var changes: [SettingChange] = []
   var danger: String?
-  /// A step for a person that brings the edit into effect, instead of new containers and restarts.
+  /// A manual step that activates the edit, instead of recreating or restarting containers.
   var activation: Remedy.Step?
   /// A service whose image has to be built again.
   var rebuilt: String?

@@ -1,6 +1,6 @@
 package import ComposeFile
 
-/// The files of a compose project as text: where the settings of each service stand.
+/// The files of a compose project as text, with the lines that configure each service.
 package struct ProjectText {
   let project: ComposeProject
   private let paths: [String]
@@ -90,20 +90,20 @@ package struct ProjectText {
       guard let source = source(of: mount) else { return [] }
       // A saved stack may keep its mounted files below `files/`.
       let copy = folder + "files/" + source.dropFirst(source.hasPrefix(folder) ? folder.count : 0)
-      for place in [source, copy] {
-        let prefix = place.isEmpty || place.hasSuffix("/") ? place : place + "/"
+      for candidate in [source, copy] {
+        let prefix = candidate.isEmpty || candidate.hasSuffix("/") ? candidate : candidate + "/"
         let below = paths.filter { $0.hasPrefix(prefix) && !project.files.contains($0) }
         guard below.isEmpty else {
           return below.map { ($0, mount.target + "/" + $0.dropFirst(prefix.count)) }
         }
-        if readFile(place) != nil { return [(place, mount.target)] }
+        if readFile(candidate) != nil { return [(candidate, mount.target)] }
       }
       return []
     }
     return Array(files.prefix(Self.maxFilesPerService))
   }
 
-  /// For a bind mount that has no file, the path from the project's folder that was meant.
+  /// The likely intended source of a bind mount whose source is missing or empty.
   func meantSource(of mount: VolumeMount) -> (wrong: String, right: String)? {
     guard let source = source(of: mount), !source.isEmpty, source.hasPrefix(folder),
       !paths.contains(where: { $0 == source || $0.hasPrefix(source + "/") })
@@ -127,7 +127,7 @@ package struct ProjectText {
 
   // MARK: Editing
 
-  /// The files that some changed lines give; line ends stay as they are.
+  /// The files with these lines replaced; line ends are preserved.
   func files(with changed: [SettingLine]) -> [String: [UInt8]] {
     Dictionary(grouping: changed, by: \.file).compactMapValues { changed in
       guard let bytes = readFile(changed[0].file) else { return nil }

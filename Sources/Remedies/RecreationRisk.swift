@@ -3,7 +3,7 @@ import ComposeFile
 import Diagnosis
 import Findings
 
-/// Why the container of a service must not be restarted or recreated without a person's decision.
+/// The risks of restarting or recreating a container, which rule out an automatic remedy.
 struct RecreationRisk {
   let project: ComposeProject
   let evidence: RemedyEvidence
@@ -43,7 +43,7 @@ struct RecreationRisk {
     return "\(service.name) has no fixed host name, so a new container does not find its data."
   }
 
-  /// A new container also gets whatever else has changed since the present one was created.
+  /// A warning if a new container would also pick up unrelated changes to the files.
   private func drift(_ service: ComposeService, _ edited: ComposeService?) -> String? {
     let containers = evidence.containers.filter { $0.service == service.name }
     guard let container = containers.first else { return nil }

@@ -1,7 +1,7 @@
 package import Diagnosis
 package import Findings
 
-/// What is known of a stack beside its files.
+/// The evidence about a stack other than its files.
 package struct RemedyEvidence {
   /// A container as the engine describes it.
   package struct Container: Sendable {

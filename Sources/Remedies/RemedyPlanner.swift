@@ -9,14 +9,14 @@ package struct RemedyPlanner {
   private let evidence: RemedyEvidence
   private let plan: (String) -> Cause.RemedyPlan?
 
-  /// These know more than the settings that a cause file or a finding wants changed.
+  /// The editors that take precedence over the setting changes of a cause file or finding.
   private static var preferred: [any Editor.Type] {
     [
       DollarEditor.self, LoginEditor.self, MemoryLimitEditor.self, StartOrderEditor.self,
       NetworkEditor.self, MemoryVolumeEditor.self,
     ]
   }
-  /// These are asked where nothing wants a setting changed.
+  /// The editors that run only if the remedy has no setting changes.
   private static var others: [any Editor.Type] {
     [
       LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self, BindAddressEditor.self,
@@ -41,8 +41,8 @@ package struct RemedyPlanner {
     var causes = assessment.causes
     for index in assessment.remedies.indices {
       var remedy = assessment.remedies[index]
-      guard let place = causes.firstIndex(where: { $0.id == remedy.cause }) else { continue }
-      let cause = causes.remove(at: place)
+      guard let position = causes.firstIndex(where: { $0.id == remedy.cause }) else { continue }
+      let cause = causes.remove(at: position)
       var files: [String: [UInt8]] = [:]
       do {
         files = try edit(

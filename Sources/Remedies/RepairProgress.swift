@@ -9,14 +9,14 @@ package struct RepairProgress {
 
   private let since: Timestamp
   private let timeout: Double
-  /// Seconds after the repair at which the present run of equal observations began.
-  private var wellSince: Double?
+  /// The seconds after the repair since which the stack has been healthy without a break.
+  private var healthySince: Double?
   private var failingSince: Double?
 
-  /// A crash loop looks well between its crashes, so a state counts only once it has lasted.
-  private static let wellSeconds = 6.0
-  /// Clients fail for a while when their server has just been recreated.
-  private static let failingSeconds = 30.0
+  /// The minimum healthy time, since a crash loop looks healthy between crashes.
+  private static let minHealthySeconds = 6.0
+  /// The minimum failing time, since clients fail briefly after their server is recreated.
+  private static let minFailingSeconds = 30.0
 
   /// `since` is the time at which the last command of the repair ended.
   package init(since: Timestamp, timeout: Double) {
@@ -26,18 +26,18 @@ package struct RepairProgress {
 
   /// Takes the next analysis, nil for one that failed, and returns the outcome once it is known.
   package mutating func observe(_ assessment: Assessment?, after seconds: Double) -> Outcome? {
-    let isWell = assessment?.verdict == .healthy || assessment?.verdict == .recovered
+    let isHealthy = assessment?.verdict == .healthy || assessment?.verdict == .recovered
     let isFailing = assessment.map(isFailing) ?? false
-    wellSince = isWell ? wellSince ?? seconds : nil
+    healthySince = isHealthy ? healthySince ?? seconds : nil
     failingSince = isFailing ? failingSince ?? seconds : nil
-    if let wellSince, seconds - wellSince >= Self.wellSeconds { return .repaired }
-    if let failingSince, seconds - failingSince >= Self.failingSeconds { return .notRepaired }
-    // A stack that has just become well gets the time to stay so.
-    guard seconds >= timeout, !isWell else { return nil }
+    if let healthySince, seconds - healthySince >= Self.minHealthySeconds { return .repaired }
+    if let failingSince, seconds - failingSince >= Self.minFailingSeconds { return .notRepaired }
+    // The timeout is extended for a stack that has just become healthy.
+    guard seconds >= timeout, !isHealthy else { return nil }
     return isFailing ? .notRepaired : .notShownYet
   }
 
-  /// Whether something is broken by more than log lines from before the repair.
+  /// Whether there is evidence of a fault that is newer than the repair.
   private func isFailing(_ assessment: Assessment) -> Bool {
     guard assessment.verdict == .faulty else { return false }
     guard !assessment.causes.isEmpty else {

@@ -18,13 +18,13 @@ struct SettingLine: Hashable {
     key.map { ["environment", "command", "entrypoint", "labels"].contains($0) } ?? true
   }
 
-  /// Whether the line has one of some lower-case texts, in any case.
+  /// Whether the line contains one of these lower-case strings, ignoring case.
   func mentions(_ texts: String...) -> Bool {
     let lower = text.lowercased()
     return texts.contains { lower.contains($0) }
   }
 
-  /// Where a value stands whole: `db` is not in `db2` or `db.example`, nor `80` in `8080`.
+  /// The whole-word ranges of a value: `db` is not in `db2` or `db.example`, nor `80` in `8080`.
   func ranges(of value: String) -> [Range<String.Index>] {
     func isInWord(_ character: Character?) -> Bool {
       character.map { $0.isLetter || $0.isNumber || "_-.".contains($0) } ?? false
@@ -38,7 +38,7 @@ struct SettingLine: Hashable {
     }
   }
 
-  /// Where a name stands as a host, each with the port behind it; not as a scheme, user or path.
+  /// The uses of a name as a host, with their ports; not as a scheme, user or path.
   func hosts(named name: String) -> [(range: Range<String.Index>, port: Int?)] {
     ranges(of: name).compactMap { range in
       let (before, after) = (text[..<range.lowerBound], text[range.upperBound...])
@@ -56,7 +56,7 @@ struct SettingLine: Hashable {
     }
   }
 
-  /// The line with a text at some places.
+  /// The line with these ranges replaced.
   func replacing(_ ranges: [Range<String.Index>], with new: String) -> SettingLine {
     var line = self
     line.text = ""

@@ -6,7 +6,7 @@ import Findings
 enum AddressEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.connectionRefused, .nameNotResolved, .listensElsewhere) else { return nil }
-    // The service at fault may be the server, so its clients are asked as well.
+    // The service at fault may be the server, so its clients are searched as well.
     for client in fault.services where client.networkMode == nil {
       let lines = fault.text.lines(of: client).filter(\.isProgramSetting)
       let peers = fault.project.services.filter { $0.name != client.name }

@@ -12,12 +12,13 @@ enum LoginEditor: Editor {
     let ofClients = all.filter { concerned.contains($0.client) }
     let corrections = ofClients.isEmpty ? all.filter { concerned.contains($0.server) } : ofClients
     guard let first = corrections.first else { return nil }
-    let place =
+    let fileSuffix =
       first.source.source == first.variable.origin.file ? "" : " of \(first.source.source)"
     let clients = Set(corrections.map(\.client))
     var proposal = Proposal(
       action: "Give \(clients.sorted().joined(separator: ", ")) the login of \(first.server)",
-      note: first.source.line.map { "differs from line \($0)\(place)" } ?? "differs from the server"
+      note: first.source.line.map { "differs from line \($0)\(fileSuffix)" }
+        ?? "differs from the server"
     )
     // Editing the text keeps a reference such as ${DB_PASSWORD} instead of copying its value.
     let files = fault.text.files(with: corrections.compactMap { line(for: $0, fault.text) })

@@ -34,7 +34,7 @@ enum HealthCheckEditor: Editor {
     return urls[0].hasPrefix("http://") ? urls[0] : "http://" + urls[0]
   }
 
-  /// Asks the same URL with the interpreter that runs the service.
+  /// Requests the same URL with the interpreter that runs the service.
   private static func program(_ words: [String], _ service: ComposeService, _ fault: Fault)
     -> Proposal?
   {
@@ -130,7 +130,7 @@ enum BalancerCheckEditor: Editor {
   }
 }
 
-/// The paths that a server's log shows it answering.
+/// The paths for which a server's log shows a success or a 404.
 struct AccessLog {
   private var answered: Set<String> = []
   private var missing: Set<String> = []

@@ -38,7 +38,7 @@ enum BindAddressEditor: Editor {
   }
 }
 
-/// Leads a published port to the port on which the service listens.
+/// Maps a published port to the port on which the service listens.
 enum PublishedPortEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.listensElsewhere, .connectionRefused) else { return nil }

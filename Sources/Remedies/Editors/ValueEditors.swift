@@ -3,7 +3,7 @@ import ComposeFile
 import Diagnosis
 import Findings
 
-/// Raises a container's memory limit above what its program is told to use.
+/// Raises a container's memory limit above its program's configured heap or cache size.
 enum MemoryLimitEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.outOfMemory), fault.isAbout("oom-killed") else { return nil }
@@ -92,7 +92,7 @@ enum LimitEditor: Editor {
   }
 }
 
-/// Doubles the number that a product's own fix says to raise, where the project sets it once.
+/// Doubles the setting that a product's `fix` names, if the project sets it once.
 enum NamedLimitEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.limitReached), let service = fault.services.first,
@@ -105,10 +105,10 @@ enum NamedLimitEditor: Editor {
         line.amount(after: spelling).map { (line: line, name: spelling, text: $0) }
       }.first
     }
-    guard found.count == 1, let place = found.first, let changed = place.line.doubling(place.text)
+    guard found.count == 1, let match = found.first, let changed = match.line.doubling(match.text)
     else { return nil }
     return Proposal(
-      action: "Double \(place.name) of \(service.name)", note: "too low",
+      action: "Double \(match.name) of \(service.name)", note: "too low",
       files: fault.text.files(with: [changed]))
   }
 
@@ -143,11 +143,11 @@ enum SpellingEditor: Editor {
         lines.allSatisfy { $0.ranges(of: word).isEmpty }
       }
       for wrong in log[max(0, index - 2)...index].flatMap(words) {
-        let places = lines.filter { !$0.ranges(of: wrong).isEmpty }
-        guard places.count == 1, places[0].ranges(of: wrong).count == 1,
+        let matches = lines.filter { !$0.ranges(of: wrong).isEmpty }
+        guard matches.count == 1, matches[0].ranges(of: wrong).count == 1,
           others.allSatisfy({ $0.ranges(of: wrong).isEmpty }),
           let right = Spelling.nearest(wrong, in: offered),
-          let changed = places[0].replacing(wrong, with: right)
+          let changed = matches[0].replacing(wrong, with: right)
         else { continue }
         return Proposal(
           action: "Change \(wrong) to \(right)", note: "\(service.name) expects \(right)",
