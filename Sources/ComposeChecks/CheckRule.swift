@@ -18,10 +18,10 @@ package struct CheckRule: Hashable, Sendable {
     _ severity: Severity, _ service: ComposeService, _ title: String, proves: String,
     at evidence: [Evidence?] = [], values: [String: [String]] = [:], fixes: [SettingChange] = []
   ) -> Finding {
-    let places = evidence.compactMap { $0 }
+    let samples = evidence.compactMap { $0 }
     return Finding(
       id: id, kind: .compose, severity: severity, title: title, proves: proves,
-      subject: .service(service.name), samples: places.isEmpty ? [service.evidence] : places,
+      subject: .service(service.name), samples: samples.isEmpty ? [service.evidence] : samples,
       values: values, fixes: fixes)
   }
 }

@@ -1,24 +1,24 @@
 package import ComposeFile
 import Findings
 
-/// What the checks look at: the active services of a project, and the files beside it.
+/// The input of the checks: the active services of a project and its files.
 package struct CheckedStack {
   package let project: ComposeProject
   /// The services that compose would start, in the order of the files.
   package let services: [ComposeService]
   /// The Weaviate services, grouped into the clusters that they are meant to be.
   package let clusters: [WeaviateCluster]
-  /// Reads a file beside the compose file; nil when the files are not at hand at all.
+  /// Reads a project file; nil if the files are not available.
   package let readFile: ComposeProject.FileReader?
   /// Whether a file that cannot be read is not there; a saved bundle may lack some.
   let hasAllFiles: Bool
-  /// The services by the names that the engine's DNS has for them.
+  /// The services by their DNS names.
   private let byHost: [String: ComposeService]
   /// The services that others wait to complete.
   let awaitedToEnd: Set<String>
   /// All services, the inactive too, by name.
   private let byName: [String: ComposeService]
-  /// The peers that each service is told to ask, by the service's name.
+  /// The configured connections of each service, by its name.
   private var peers: [String: [ClientConnection]] = [:]
 
   /// Keeps the active services and groups the Weaviate nodes among them.
@@ -46,8 +46,7 @@ package struct CheckedStack {
     peers = Dictionary(
       services.map { service in
         let own = service.clientConnections.filter { connection in
-          // What a file says to everybody is not what each of its readers asks: a server does not
-          // ask the peers of the programs beside it.
+          // A shared env_file also gives a server addresses that only its clients use.
           service.product == nil || !shared.contains(connection.host.evidence.source)
         }
         return (service.name, own + proxyConnections(of: service))
@@ -75,7 +74,7 @@ package struct CheckedStack {
     peers[service.name] ?? []
   }
 
-  /// The services that are told to ask a service.
+  /// The services that are configured to connect to a service.
   package func clients(of service: ComposeService) -> [ComposeService] {
     services.filter { client in
       client.name != service.name
@@ -92,8 +91,7 @@ package struct CheckedStack {
     return byHost[host]
   }
 
-  /// Whether a host name can mean something although no service has it: hosts of `extra_hosts`,
-  /// or containers of other projects on a network that this project does not own.
+  /// Whether a host name may resolve outside the project: by `extra_hosts` or an external network.
   package func mayKnow(_ host: String, _ client: ComposeService) -> Bool {
     client.extraHosts.contains { $0.name == host } || client.externalLinks.contains(host)
       || client.networks.contains { isExternalNetwork($0.name) }
@@ -105,7 +103,7 @@ package struct CheckedStack {
   }
 
   /// Whether two services can reach each other: a network in common, or one network namespace.
-  package func canTalk(_ one: ComposeService, _ other: ComposeService) -> Bool {
+  package func canReach(_ one: ComposeService, _ other: ComposeService) -> Bool {
     guard one.networkMode == nil, other.networkMode == nil else { return true }
     return !Set(one.networks.map(\.name)).isDisjoint(with: other.networks.map(\.name))
   }

@@ -1,10 +1,10 @@
 package import Findings
 
-/// One question that is asked of a compose file, or a small family that shares its facts.
+/// A check of a compose project, with one rule or a few related ones.
 package protocol ComposeCheck: Sendable {
   /// Every rule that it may report.
   static var rules: [CheckRule] { get }
 
-  /// What is wrong or fragile in a stack; nothing when nothing is, or when it cannot be known.
+  /// The faults and risks in a stack; empty if there are none or they cannot be determined.
   func findings(in stack: CheckedStack) -> [Finding]
 }

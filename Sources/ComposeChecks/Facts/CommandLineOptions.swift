@@ -13,10 +13,10 @@ extension ComposeService {
   package func option(_ names: String..., joining: Bool = false) -> String? {
     let words = commandWords.flatMap(Self.words)
     var found: [String] = []
-    for (place, word) in words.enumerated() {
+    for (index, word) in words.enumerated() {
       for name in names {
-        if word == name, place + 1 < words.count, !words[place + 1].hasPrefix("--") {
-          found.append(words[place + 1])
+        if word == name, index + 1 < words.count, !words[index + 1].hasPrefix("--") {
+          found.append(words[index + 1])
         } else if word.hasPrefix(name + "=") {
           found.append(String(word.dropFirst(name.count + 1)))
         }
@@ -30,7 +30,7 @@ extension ComposeService {
     commandWords.flatMap(Self.words).contains { $0 == name || $0.hasPrefix(name + "=") }
   }
 
-  /// A script given to a shell as one word is looked through as words.
+  /// Splits a shell script that was passed as one argument into words.
   private static func words(_ word: String) -> [String] {
     guard word.utf8.count <= 16_384, word.contains(" "), word.contains("-") else { return [word] }
     return word.split(whereSeparator: \.isWhitespace).map(String.init)

@@ -7,7 +7,7 @@ extension ComposeService {
     "liquibase",
   ]
 
-  /// Whether the command only does a task: nothing follows that could stay.
+  /// Whether the command is a one-off task, such as `migrate`, and starts no server.
   var looksOneShot: Bool {
     guard let words = command?.value, !words.isEmpty else { return false }
     let all = words.flatMap { $0.split(whereSeparator: { " ;&".contains($0) }).map(String.init) }

@@ -1,6 +1,6 @@
 import ComposeFile
 
-/// What the checks know of a service, for those who edit its settings.
+/// The facts about a service that the remedy editors need.
 extension ComposeService {
   /// The host names that lead to it.
   package var reachableNames: [String] { [name] + hostNames.filter { $0 != name } }
@@ -16,7 +16,7 @@ extension ComposeService {
   /// The family of its product: `postgres`, `mysql`, `redis`, `rabbitmq` and so on.
   package var productKind: String? { product?.kind }
 
-  /// The option that tells the program how much memory it may use, with the bytes.
+  /// The option that sets the program's memory limit, with its value in bytes.
   package var programMemory: (option: String, bytes: Int)? {
     if let limit = heapLimit { return (limit.name, limit.bytes) }
     let isMemcached = imageReference?.name == "memcached" || commandWords.first == "memcached"

@@ -1,4 +1,4 @@
-/// Places that are put into groups step by step.
+/// A union-find structure over the indices `0..<count`.
 package struct DisjointSets {
   private var parents: [Int]
 
@@ -6,14 +6,14 @@ package struct DisjointSets {
     parents = Array(0..<count)
   }
 
-  /// The same place for all members of a group.
-  package mutating func representative(of place: Int) -> Int {
-    var place = place
-    while parents[place] != place {
-      parents[place] = parents[parents[place]]
-      place = parents[place]
+  /// The index that identifies the group of an index.
+  package mutating func representative(of index: Int) -> Int {
+    var index = index
+    while parents[index] != index {
+      parents[index] = parents[parents[index]]
+      index = parents[index]
     }
-    return place
+    return index
   }
 
   package mutating func unite(_ one: Int, _ other: Int) {

@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// How much memory a program was told that it may use.
+/// A program's configured limit for its heap or cache.
 struct HeapLimit {
   /// The option or variable that sets it.
   var name: String

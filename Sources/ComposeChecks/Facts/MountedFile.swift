@@ -9,7 +9,6 @@ struct MountedFile {
   let target: String
   let bytes: [UInt8]
 
-  /// The most bytes of a file that a check looks at.
   private static let maxBytes = 1 << 20
 
   /// The lines without their ends, with 1-based numbers.

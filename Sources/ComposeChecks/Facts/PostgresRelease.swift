@@ -7,8 +7,8 @@ extension ComposeService {
   var postgresMajor: Int? {
     guard let image = imageReference, let tag = image.tag, officialProduct?.kind == "postgres"
     else { return nil }
-    if let place = tag.firstRange(of: "pg")?.upperBound {
-      return Int(tag[place...].prefix { $0.isASCII && $0.isNumber })
+    if let start = tag.firstRange(of: "pg")?.upperBound {
+      return Int(tag[start...].prefix { $0.isASCII && $0.isNumber })
     }
     guard image.isOfficial || image.name == "postgis" else { return nil }
     return Int(tag.prefix { $0.isASCII && $0.isNumber })

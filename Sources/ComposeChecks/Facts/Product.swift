@@ -7,11 +7,11 @@ import YAML
 struct Product: Sendable {
   /// One word: `postgres`; families with one protocol share it (`mariadb` is a `mysql`).
   let kind: String
-  /// As people write it.
+  /// The display name.
   let title: String
   /// The last parts of image names.
   let images: Set<String>
-  /// The ports that the image listens on unless it is told otherwise, the main one first.
+  /// The default ports of the image, the main one first.
   let ports: [Int]
   /// URL schemes of its clients.
   let schemes: Set<String>
@@ -71,7 +71,7 @@ extension ComposeService {
     }
   }
 
-  /// The product when the image is the one of which data paths and the like are known.
+  /// The product, if the image is the official or vendor one, whose data paths are known.
   var officialProduct: Product? {
     guard let image = imageReference, let product else { return nil }
     if image.isOfficial { return product }
@@ -89,7 +89,7 @@ extension Product {
   ]
 
   /// The product whose clients use such URLs or variable names; nil when none is known.
-  static func spoken(scheme: String?, hint: String?) -> Product? {
+  static func implied(scheme: String?, hint: String?) -> Product? {
     if let scheme {
       let base = scheme.split(separator: "+").first.map(String.init) ?? scheme
       return all.first { $0.schemes.contains(scheme) || $0.schemes.contains(base) }

@@ -1,6 +1,6 @@
 import ComposeFile
 
-/// Amounts of memory in the ways in which runtimes and servers differ from compose files.
+/// Parses and formats memory sizes whose syntax differs from that of compose.
 package enum RuntimeSize {
   /// Go's GOMEMLIMIT: a plain number of bytes, or `B`, `KiB`, `MiB`, `GiB`, `TiB`; `off` is none.
   ///

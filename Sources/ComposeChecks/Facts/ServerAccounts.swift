@@ -24,7 +24,7 @@ struct ServerAccounts {
   var users: [Account] = []
   var databases: [String] = []
   var databaseEvidence: Evidence
-  /// Whether scripts or files can create more than the environment says.
+  /// Whether init scripts or files can create accounts and databases beyond the environment.
   let isOpenEnded: Bool
 
   /// Nil when the service is no server whose accounts are known from the file.
@@ -88,10 +88,10 @@ struct ServerAccounts {
   private mutating func readRedis(_ service: ComposeService) {
     var secret = service.secret("REDIS_PASSWORD")
     if let option = service.option("--requirepass") {
-      let place = service.command?.origin ?? service.origin
+      let origin = service.command?.origin ?? service.origin
       secret = Secret(
         name: "--requirepass", value: option.trimmingQuotes,
-        evidence: place.evidence(text: "command: --requirepass (hidden)"), isFromOption: true)
+        evidence: origin.evidence(text: "command: --requirepass (hidden)"), isFromOption: true)
     } else if service.imageReference?.isOfficial ?? true {
       secret = nil
     }

@@ -2,33 +2,33 @@ import ComposeFile
 package import Findings
 
 extension ComposeService {
-  /// The service's own key.
+  /// The location of the service's key.
   package var evidence: Evidence { origin.evidence(text: "\(name):") }
 
-  /// The place of a key of the service; the service's own when it is not written.
+  /// The location of a key of the service, or of the service if the key is absent.
   package func evidence(of key: String...) -> Evidence {
     guard let node = node[path: key] else { return evidence }
     return node.origin.evidence(text: [key.joined(separator: "."), node.text].joinedAsSetting)
   }
 
-  /// The place of an environment variable; nil when the container has none of that name.
+  /// The location of an environment variable; nil if it is not set.
   package func evidence(ofVariable name: String) -> Evidence? {
     self[environment: name].map(\.evidence)
   }
 }
 
 extension EnvironmentVariable {
-  /// `NAME: value`, without the value where the name says that it is a secret.
+  /// `NAME: value`, with the value hidden if the name marks a secret.
   package var evidence: Evidence {
     origin.evidence(text: "\(name): \(SecretName.isSecret(name) ? "(hidden)" : value)")
   }
 }
 
 extension SettingOrigin {
-  /// The place as a finding shows it.
+  /// The origin as the evidence of a finding.
   package func evidence(text: String) -> Evidence {
-    let place = kind == .shell ? "shell" : file
-    return Evidence(source: place, line: line > 0 ? line : nil, text: text)
+    let source = kind == .shell ? "shell" : file
+    return Evidence(source: source, line: line > 0 ? line : nil, text: text)
   }
 }
 

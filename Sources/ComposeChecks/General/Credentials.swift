@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// What clients log in with, against what the server of the stack is set up with.
+/// Compares the logins of clients with the accounts of their servers.
 struct Credentials: ComposeCheck {
   static let differ = CheckRule(
     "compose/credentials-differ",
@@ -56,8 +56,8 @@ struct Credentials: ComposeCheck {
       fixes: fix(connection, expected))
   }
 
-  /// The line of the first compose file that a step may edit: it holds the client's password
-  /// itself, and that of no other service.
+  /// The editable line of the client's password, if it is a literal in the first compose file that
+  /// no other service shares.
   private func ownLine(
     _ part: ClientConnection.Part, _ client: ComposeService, _ stack: CheckedStack
   ) -> [String: [String]] {
@@ -70,7 +70,7 @@ struct Credentials: ComposeCheck {
     return ["client-line": [String(origin.line)]]
   }
 
-  /// Only a variable of its own can be set to the other's text; URLs are left to the reader.
+  /// The fix for a password in its own variable; a password inside a URL gets none.
   private func fix(
     _ connection: ClientConnection, _ expected: ServerAccounts.Secret
   ) -> [SettingChange] {

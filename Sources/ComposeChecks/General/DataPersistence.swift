@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// Whether the data of databases and the like outlives the container.
+/// Checks that the data of servers outlives their containers.
 struct DataPersistence: ComposeCheck {
   static let notOnVolume = CheckRule(
     "compose/data-path-not-on-volume",
@@ -109,7 +109,7 @@ struct DataPersistence: ComposeCheck {
 }
 
 extension ComposeService {
-  /// Whether Redis was told to keep what it holds.
+  /// Whether Redis is configured to persist its data.
   fileprivate var redisIsStore: Bool {
     option("--appendonly") == "yes"
       || (option("--save").map { !$0.isEmpty && $0 != "\"\"" } ?? false)

@@ -1,7 +1,7 @@
 import ComposeFile
 package import Findings
 
-/// Whether a health check can work at all.
+/// Checks that health checks can succeed.
 struct Healthchecks: ComposeCheck {
   static let command = CheckRule(
     "compose/healthcheck-command-missing",
@@ -47,7 +47,7 @@ struct Healthchecks: ComposeCheck {
   }
 
   private func port(_ service: ComposeService) -> Finding? {
-    guard let check = service.healthcheck, let asked = check.askedPort,
+    guard let check = service.healthcheck, let asked = check.probedPort,
       let known = ListeningPorts(service), known.isComplete, !known.ports.contains(asked)
     else { return nil }
     return Self.port.finding(
@@ -63,13 +63,13 @@ struct Healthchecks: ComposeCheck {
     guard let test = service.node["healthcheck"]?["test"], let first = test.items.first?.text
     else { return nil }
     let words = test.items.compactMap(\.text)
-    let place = test.origin.place("test: \(words.joined(separator: " "))")
+    let location = test.origin.evidenceWithColumn("test: \(words.joined(separator: " "))")
     if !["CMD", "CMD-SHELL", "NONE"].contains(first) {
       let wanted = words.count == 1 && first.contains(" ") ? ["CMD-SHELL"] : ["CMD"]
       return Self.form.finding(
         .error, service,
         "healthcheck.test begins with \(first.prefix(40)), not with CMD or CMD-SHELL",
-        proves: "Compose refuses the whole file.", at: [place], values: ["program": [first]],
+        proves: "Compose refuses the whole file.", at: [location], values: ["program": [first]],
         fixes: [Self.test(service, wanted + words)])
     }
     guard first == "CMD", words.count == 2, words[1].contains(" "), !words[1].hasPrefix("/") else {
@@ -79,7 +79,7 @@ struct Healthchecks: ComposeCheck {
       .error, service, "The health check has a whole command as one word",
       proves: "Behind CMD each word is an item of its own; the engine looks for one program of "
         + "that name, so the check always fails.",
-      at: [place], values: ["program": [words[1]]],
+      at: [location], values: ["program": [words[1]]],
       fixes: [Self.test(service, ["CMD-SHELL", words[1]])])
   }
 
@@ -141,8 +141,8 @@ extension Healthcheck {
     return tools.count == 1 ? tools : []
   }
 
-  /// The port of the check's own host that it asks; nil when it asks none or several.
-  fileprivate var askedPort: Int? {
+  /// The local port that the check probes; nil for none or several.
+  fileprivate var probedPort: Int? {
     var found: Set<Int> = []
     for host in ["localhost:", "127.0.0.1:", "0.0.0.0:"] {
       var rest = text[...]

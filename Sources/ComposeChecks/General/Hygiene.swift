@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// What does not fail, and makes failures likelier or harder to understand.
+/// Checks for settings that work, but make failures more likely or harder to diagnose.
 struct Hygiene: ComposeCheck {
   static let latest = CheckRule(
     "compose/latest-tag", "An image has no fixed tag, so another release can come with any pull.")

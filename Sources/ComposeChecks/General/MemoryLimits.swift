@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// Memory limits of containers against what their programs were told or need.
+/// Compares container memory limits with the heap sizes and needs of their programs.
 struct MemoryLimits: ComposeCheck {
   static let heap = CheckRule(
     "compose/heap-above-memory-limit",
@@ -47,8 +47,8 @@ struct MemoryLimits: ComposeCheck {
       at: [heap.evidence], values: ["heap": ["\(heap.bytes)"]])
   }
 
-  /// Less than what an idle server of the kind takes, in MiB.
-  private static let least = [
+  /// A lower bound for the memory of an idle server of each kind, in MiB.
+  private static let minMebibytes = [
     "elasticsearch": 768, "opensearch": 768, "weaviate": 192, "mysql": 160, "kafka": 384,
     "cassandra": 1024, "neo4j": 512, "rabbitmq": 96, "clickhouse": 512, "postgres": 32,
     "mongodb": 128, "keycloak": 384, "mssql": 1536,
@@ -57,12 +57,12 @@ struct MemoryLimits: ComposeCheck {
   private func low(_ service: ComposeService) -> Finding? {
     guard let limit = service.memoryLimit, limit.value > 0,
       let kind = WeaviateNode(service) != nil ? "weaviate" : service.product?.kind,
-      let least = Self.least[kind], limit.value < least << 20
+      let floor = Self.minMebibytes[kind], limit.value < floor << 20
     else { return nil }
     return Self.low.finding(
       .warning, service, "The memory limit is \(RuntimeSize.text(limit.value))",
       proves:
-        "\(service.product?.title ?? kind) takes about \(least) MiB before it holds any data.",
+        "\(service.product?.title ?? kind) takes about \(floor) MiB before it holds any data.",
       at: [limit.evidence], values: ["limit": ["\(limit.value)"]])
   }
 

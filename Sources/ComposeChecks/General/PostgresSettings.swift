@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// PostgreSQL servers against the clients that use them.
+/// Compares the settings of database servers with those of their clients.
 struct PostgresSettings: ComposeCheck {
   static let pool = CheckRule(
     "compose/connection-pool-above-max",
@@ -36,7 +36,7 @@ struct PostgresSettings: ComposeCheck {
       let maximum = server.serverSetting("max_connections").flatMap({ Int($0) })
     else { return nil }
     var sum = 0
-    var places: [Evidence] = []
+    var samples: [Evidence] = []
     for client in stack.services where client.name != server.name {
       let asks = stack.connections(of: client).contains { server.answers(to: $0.endpoint.host) }
       let pools = client.environment.filter { variable in
@@ -45,14 +45,14 @@ struct PostgresSettings: ComposeCheck {
       let sizes = pools.compactMap { Int($0.value) }.filter { (1...100_000).contains($0) }
       guard asks, let size = sizes.max() else { continue }
       sum += size * min(client.replicaCount, 10_000)
-      places += pools.map(\.evidence)
+      samples += pools.map(\.evidence)
     }
     guard sum > maximum - 3 else { return nil }
     return Self.pool.finding(
       .warning, server, "max_connections is \(maximum); the clients' pools add up to \(sum)",
       proves: "Three connections are kept for superusers; clients beyond the rest are turned away "
         + "with \"too many clients already\".",
-      at: [server.evidence(of: "command")] + places,
+      at: [server.evidence(of: "command")] + samples,
       values: ["maximum": ["\(maximum)"], "pools": ["\(sum)"]])
   }
 

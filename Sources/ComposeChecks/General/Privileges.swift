@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// What a container may do, too little and too much.
+/// Checks for missing and excessive container privileges.
 struct Privileges: ComposeCheck {
   static let dropped = CheckRule(
     "compose/cap-drop-needed", "A capability is dropped that the image's start needs.")

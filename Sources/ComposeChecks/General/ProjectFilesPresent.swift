@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// Files that the services need beside the compose file.
+/// Checks the scripts, mount sources and env files that services need.
 struct ProjectFilesPresent: ComposeCheck {
   static let crlf = CheckRule(
     "compose/entrypoint-crlf",
@@ -81,7 +81,8 @@ struct ProjectFilesPresent: ComposeCheck {
           stack.hasAllFiles ? .error : .warning, service,
           "\(file.path) (\(key)) was not found beside the compose file",
           proves: "Compose refuses the whole file. " + remedy,
-          at: [file.origin.place("\(key): \(file.path)")], values: ["file": [file.path]])
+          at: [file.origin.evidenceWithColumn("\(key): \(file.path)")],
+          values: ["file": [file.path]])
       }
     }
     return missing(

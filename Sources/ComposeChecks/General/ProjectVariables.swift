@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// Variables that the file wants from outside, and values that are not what they look like.
+/// Checks for unset variables, stray quotes and unescaped dollar signs.
 struct ProjectVariables: ComposeCheck {
   static let unset = CheckRule(
     "compose/variable-unset",

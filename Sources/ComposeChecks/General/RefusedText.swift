@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// What compose refuses in the text of the files, and what could not be read here.
+/// Reports the parser's warnings: what compose rejects, and what was not read.
 struct RefusedText: ComposeCheck {
   static let unreadable = CheckRule(
     "compose/file-unreadable", "A compose file is no YAML, so compose reads nothing of it.")
@@ -27,17 +27,17 @@ struct RefusedText: ComposeCheck {
 
   func findings(in stack: CheckedStack) -> [Finding] {
     var groups: [(rule: CheckRule, warnings: [ComposeWarning])] = []
-    var places: [String: Int] = [:]
+    var indexByKey: [String: Int] = [:]
     for warning in stack.project.warnings {
       guard let rule = Self.rule(for: warning.kind) else { continue }
       let key = "\(rule.id) \(warning.service ?? "")"
-      if let place = places[key] {
+      if let index = indexByKey[key] {
         // An anchor that several services use is written once.
-        if !groups[place].warnings.contains(where: { $0.isSamePlace(as: warning) }) {
-          groups[place].warnings.append(warning)
+        if !groups[index].warnings.contains(where: { $0.hasSameLocation(as: warning) }) {
+          groups[index].warnings.append(warning)
         }
       } else {
-        places[key] = groups.count
+        indexByKey[key] = groups.count
         groups.append((rule, [warning]))
       }
     }
@@ -81,7 +81,7 @@ struct RefusedText: ComposeCheck {
 }
 
 extension ComposeWarning {
-  fileprivate func isSamePlace(as other: ComposeWarning) -> Bool {
+  fileprivate func hasSameLocation(as other: ComposeWarning) -> Bool {
     file == other.file && line == other.line && column == other.column && message == other.message
   }
 }

@@ -20,7 +20,7 @@ struct SettingConflicts: ComposeCheck {
   }
 
   private func image(_ service: ComposeService) -> Finding? {
-    // What a variable leaves empty may be set where compose runs.
+    // An unset variable may be set where compose runs.
     let isUnset = service.image.map { $0.value.isEmpty && service.node["image"]?.written == nil }
     guard isUnset ?? true, service.build == nil, service.node["provider"] == nil,
       !service.node.entries.isEmpty
@@ -29,7 +29,7 @@ struct SettingConflicts: ComposeCheck {
       .error, service, "\(service.name) has neither image nor build",
       proves:
         "Compose refuses the whole file. Add `image:` with a name, or `build:` with a folder.",
-      at: [service.origin.place("\(service.name):")])
+      at: [service.origin.evidenceWithColumn("\(service.name):")])
   }
 
   private func modes(_ service: ComposeService) -> Finding? {
@@ -39,7 +39,10 @@ struct SettingConflicts: ComposeCheck {
     return Self.together.finding(
       .error, service, "network_mode and networks exclude each other",
       proves: "Compose refuses the whole file. Keep one of them.",
-      at: [mode.origin.place("network_mode"), networks.origin.place("networks")])
+      at: [
+        mode.origin.evidenceWithColumn("network_mode"),
+        networks.origin.evidenceWithColumn("networks"),
+      ])
   }
 
   /// Limits that are written in both styles with different numbers.
@@ -58,7 +61,10 @@ struct SettingConflicts: ComposeCheck {
       return Self.together.finding(
         .error, service, "\(key) and \(full) are different",
         proves: "Compose refuses the whole file. Write one number in both, or remove one.",
-        at: [short.origin.place("\(key): \(short.text ?? "")"), long.origin.place(full)])
+        at: [
+          short.origin.evidenceWithColumn("\(key): \(short.text ?? "")"),
+          long.origin.evidenceWithColumn(full),
+        ])
     }
   }
 
@@ -79,7 +85,7 @@ struct SettingConflicts: ComposeCheck {
       "restart is \(name.prefix(40))" + (near.map { "; did you mean \($0)?" } ?? ""),
       proves: "The engine refuses to make the container: it knows "
         + Self.policies.joined(separator: ", ") + ".",
-      at: [restart.origin.place("restart: \(name.prefix(40))")],
+      at: [restart.origin.evidenceWithColumn("restart: \(name.prefix(40))")],
       fixes: near.map { [SettingChange(service: service.name, path: "restart", value: $0)] } ?? [])
   }
 
@@ -91,7 +97,7 @@ struct SettingConflicts: ComposeCheck {
         id: Self.source.id, kind: .compose, severity: .error,
         title: "\(resource.name) does not say where its content is",
         proves: "Compose refuses the whole file. Add `file:` or `environment:`, or "
-          + "`external: true`.", samples: [resource.origin.place("\(resource.name):")])
+          + "`external: true`.", samples: [resource.origin.evidenceWithColumn("\(resource.name):")])
     }
   }
 }

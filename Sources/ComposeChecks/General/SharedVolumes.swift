@@ -22,7 +22,7 @@ struct SharedVolumes: ComposeCheck {
       if mount.isReadOnly { found.append(readOnly(service, mount)) }
       if let finding = tiny(service, mount, stack) { found.append(finding) }
       guard let source = mount.source, [.volume, .bind].contains(mount.kind) else { continue }
-      // Subfolders of one host folder are different places; the mount's own target decides.
+      // Different subfolders of one mount do not conflict.
       let key = "\(mount.kind) \(source) \(service.dataPathBelow(mount))"
       if let first = firstUser[key] {
         found += [
@@ -36,7 +36,7 @@ struct SharedVolumes: ComposeCheck {
     return found
   }
 
-  /// The only volume that is declared and mounted by nobody: one of the two had it before.
+  /// The only declared volume that is not mounted, which one of the two probably had before.
   private func spare(_ stack: CheckedStack) -> String? {
     let used = Set(stack.project.services.flatMap(\.volumes).compactMap(\.source))
     let unused = stack.project.volumes.map(\.name).filter { !used.contains($0) }
@@ -102,7 +102,7 @@ extension ComposeService {
   /// The mount on which the server keeps its data.
   var dataMount: VolumeMount? { dataPath.flatMap { mount(holding: $0) } }
 
-  /// The data path seen from the mount that holds it.
+  /// The data path relative to the mount that holds it.
   fileprivate func dataPathBelow(_ mount: VolumeMount) -> String {
     String((dataPath ?? "").dropFirst(mount.target.count))
   }
@@ -134,7 +134,7 @@ extension ComposeProject {
 }
 
 extension VolumeMount {
-  /// The place of the mount, written as the short form.
+  /// The location of the mount, with its short form as the text.
   var evidence: Evidence {
     let parts = [source, target, isReadOnly ? "ro" : nil].compactMap { $0 }
     return origin.evidence(text: "volumes: " + parts.joined(separator: ":"))

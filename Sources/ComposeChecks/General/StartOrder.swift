@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// What services wait for, and what happens when they end.
+/// Checks dependencies and restart policies.
 struct StartOrder: ComposeCheck {
   static let condition = CheckRule(
     "compose/depends-on-without-condition",
@@ -47,7 +47,7 @@ struct StartOrder: ComposeCheck {
 
   private func unknown(
     _ name: String, _ service: ComposeService, _ stack: CheckedStack, named key: String,
-    at place: SettingOrigin
+    at origin: SettingOrigin
   ) -> Finding {
     let others = stack.project.services.map(\.name).filter { $0 != service.name }
     let near = Spelling.nearest(name, in: others)
@@ -57,10 +57,11 @@ struct StartOrder: ComposeCheck {
       proves: "Compose refuses the whole file."
         + (near.map { " Write \($0)." }
           ?? " The services are \(others.prefix(8).joined(separator: ", "))."),
-      at: [place.place("\(key): \(name)")], values: ["wanted": near.map { [$0] } ?? []])
+      at: [origin.evidenceWithColumn("\(key): \(name)")],
+      values: ["wanted": near.map { [$0] } ?? []])
   }
 
-  /// Services that other settings than `depends_on` name, which is a dependency too.
+  /// Findings for unknown services in `links`, `volumes_from` and `service:` references.
   private func named(_ service: ComposeService, _ stack: CheckedStack) -> [Finding] {
     var names = service.links.map { (String($0.value.prefix { $0 != ":" }), "links", $0.origin) }
     for item in service.node["volumes_from"]?.texts ?? []
@@ -73,8 +74,8 @@ struct StartOrder: ComposeCheck {
       }
       names.append((String(text.dropFirst("service:".count)), key, node.origin))
     }
-    return names.filter { stack.service(named: $0.0) == nil }.map { name, key, place in
-      unknown(name, service, stack, named: key, at: place)
+    return names.filter { stack.service(named: $0.0) == nil }.map { name, key, origin in
+      unknown(name, service, stack, named: key, at: origin)
     }
   }
 
@@ -128,7 +129,7 @@ struct StartOrder: ComposeCheck {
       fixes: [SettingChange(service: service.name, path: "restart", value: "on-failure")])
   }
 
-  /// Each circle once, at the service by which it was entered.
+  /// Reports each dependency cycle once, at the service by which it was entered.
   ///
   /// - Complexity: O(services + dependencies); walks without recursion, however long a chain is.
   private func cycles(_ stack: CheckedStack) -> [Finding] {
@@ -136,20 +137,20 @@ struct StartOrder: ComposeCheck {
     var isDone: Set<String> = []
     for start in stack.services where !isDone.contains(start.name) {
       var path: [(service: ComposeService, next: Int)] = [(start, 0)]
-      var places = [start.name: 0]
+      var indexByName = [start.name: 0]
       while let (service, next) = path.last {
         guard next < service.dependencies.count else {
           isDone.insert(service.name)
-          places[service.name] = nil
+          indexByName[service.name] = nil
           path.removeLast()
           continue
         }
         path[path.count - 1].next += 1
         let name = service.dependencies[next].service
-        if let place = places[name] {
-          found.append(cycle(path[place...].map(\.service)))
+        if let index = indexByName[name] {
+          found.append(cycle(path[index...].map(\.service)))
         } else if !isDone.contains(name), let target = stack.service(named: name), target.isActive {
-          places[name] = path.count
+          indexByName[name] = path.count
           path.append((target, 0))
         }
       }

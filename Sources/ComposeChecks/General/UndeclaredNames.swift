@@ -40,7 +40,7 @@ struct UndeclaredNames: ComposeCheck {
         .error, service, "compose takes \(letter): for a drive of Windows, not for a volume",
         proves: "The mount goes to \(mount.target), which is no path in the container. Give the "
           + "volume a longer name.",
-        at: [mount.origin.place(mount.target)], values: ["volume": [String(letter)]])
+        at: [mount.origin.evidenceWithColumn(mount.target)], values: ["volume": [String(letter)]])
     }
     guard mount.kind == .volume, let name = mount.source, !declared.contains(name) else {
       return nil
@@ -75,15 +75,15 @@ struct UndeclaredNames: ComposeCheck {
       ),
     ]
     return used.flatMap { kind, section, declared, names in
-      names.filter { !declared.contains($0.0) }.map { name, place in
-        missing(Self.grant, kind, name, below: section, declared, service, place)
+      names.filter { !declared.contains($0.0) }.map { name, origin in
+        missing(Self.grant, kind, name, below: section, declared, service, origin)
       }
     }
   }
 
   private func missing(
     _ rule: CheckRule, _ kind: String, _ name: String, below section: String,
-    _ declared: [String], _ service: ComposeService, _ place: SettingOrigin
+    _ declared: [String], _ service: ComposeService, _ origin: SettingOrigin
   ) -> Finding {
     let near = Spelling.nearest(name, in: declared.filter { $0 != "default" })
     return rule.finding(
@@ -92,13 +92,14 @@ struct UndeclaredNames: ComposeCheck {
       proves: "Compose refuses the whole file. "
         + (near.map { "Write \($0), or add" } ?? "Add") + " `\(name):` below `\(section):` at the "
         + "left margin.",
-      at: [place.place(name)], values: [kind: [name], "wanted": near.map { [$0] } ?? []])
+      at: [origin.evidenceWithColumn(name)],
+      values: [kind: [name], "wanted": near.map { [$0] } ?? []])
   }
 }
 
 extension SettingOrigin {
-  /// The place with its column, for what compose refuses.
-  func place(_ text: String) -> Evidence {
+  /// The origin as evidence with a column, for errors that make compose reject the file.
+  func evidenceWithColumn(_ text: String) -> Evidence {
     var evidence = evidence(text: text)
     evidence.column = column
     return evidence

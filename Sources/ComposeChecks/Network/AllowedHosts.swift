@@ -47,7 +47,7 @@ struct AllowedHosts: ComposeCheck {
       }
   }
 
-  /// Whether a proxy passes its clients' Host header on; only nginx has to be told to.
+  /// Whether a proxy forwards its clients' Host header; only nginx needs a setting for it.
   private func forwardsHost(_ client: ComposeService, _ stack: CheckedStack) -> Bool {
     guard !stack.proxyConnections(of: client).isEmpty else { return false }
     guard client.product?.kind == "nginx" else { return true }

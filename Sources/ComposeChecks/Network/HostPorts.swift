@@ -28,8 +28,8 @@ struct HostPorts: ComposeCheck {
       service.ports.filter { $0.published != nil }.map { (service, $0) }
     }.prefix(512)
     var found: [Finding] = []
-    for (place, (service, port)) in all.enumerated() {
-      let clash = all.prefix(place).first { _, other in port.clashes(with: other) }
+    for (index, (service, port)) in all.enumerated() {
+      let clash = all.prefix(index).first { _, other in port.clashes(with: other) }
       guard let (first, other) = clash, let text = port.published?.lowerBound else { continue }
       found.append(
         Self.twice.finding(
@@ -69,8 +69,8 @@ struct HostPorts: ComposeCheck {
     }
     return groups.values.filter { $0.count > 1 }.flatMap { members -> [Finding] in
       let ordered = members.prefix(64).sorted { $0.networkMode == nil && $1.networkMode != nil }
-      return ordered.indices.dropFirst().compactMap { place in
-        namespace(ordered[place], ordered.prefix(place))
+      return ordered.indices.dropFirst().compactMap { index in
+        namespace(ordered[index], ordered.prefix(index))
       }
     }
   }
@@ -148,7 +148,7 @@ extension ComposeService {
 }
 
 extension PortMapping {
-  /// The place of the mapping, as `published:target`.
+  /// The location of the mapping, with `published:target` as the text.
   package var evidence: Evidence {
     let host = published.map { "\($0.lowerBound):" } ?? ""
     return origin.evidence(text: "ports: \(host)\(target.lowerBound)")

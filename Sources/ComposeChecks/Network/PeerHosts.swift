@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// The hosts that clients are told to ask.
+/// Checks the hosts that clients are configured to connect to.
 struct PeerHosts: ComposeCheck {
   static let unknown = CheckRule(
     "compose/host-unknown",
@@ -36,8 +36,8 @@ struct PeerHosts: ComposeCheck {
       connection.endpoint.scheme != "file", !WeaviateModule.isEndpoint(connection.host.variable)
     else { return nil }
     let near = Spelling.nearest(host, in: stack.services.map(\.name))
-    // A host called `postgres` speaks of the product as well as a scheme does.
-    let product = connection.product ?? Product.spoken(scheme: nil, hint: host)
+    // A host called `postgres` implies the product, as a scheme does.
+    let product = connection.product ?? Product.implied(scheme: nil, hint: host)
     let kin = product.map { wanted in stack.services.filter { $0.product?.kind == wanted.kind } }
     let sameKind = kin?.count == 1 ? kin?.first?.name : nil
     let isInactive = stack.service(named: host) != nil
@@ -86,12 +86,12 @@ struct PeerHosts: ComposeCheck {
       fixes: connection.change(host: target.name))
   }
 
-  /// The only other service of the product that a connection speaks of.
+  /// The only other service that runs the product that a connection implies.
   private func service(for connection: ClientConnection, _ stack: CheckedStack) -> ComposeService? {
     let others = stack.services.filter { $0.name != connection.client.name }
     guard let product = connection.product else {
       guard connection.endpoint.host == "host.docker.internal",
-        let group = ClientGroup(connection.host.variable), group.isTelling
+        let group = ClientGroup(connection.host.variable), group.impliesPeer
       else { return nil }
       let databases = others.filter {
         ["postgres", "mysql", "mongodb", "mssql"].contains($0.product?.kind ?? "")
@@ -105,7 +105,7 @@ struct PeerHosts: ComposeCheck {
   private func disjoint(
     _ connection: ClientConnection, _ target: ComposeService, _ stack: CheckedStack
   ) -> Finding? {
-    guard target.name != connection.client.name, !stack.canTalk(connection.client, target) else {
+    guard target.name != connection.client.name, !stack.canReach(connection.client, target) else {
       return nil
     }
     return networks(connection.client, target, [connection.host.evidence])
@@ -114,9 +114,9 @@ struct PeerHosts: ComposeCheck {
   /// Nodes of one Weaviate cluster that share no network with the others.
   private func clusterNetworks(_ stack: CheckedStack) -> [Finding] {
     stack.clusters.filter(\.isMultiNode).flatMap { cluster in
-      let founder = cluster.nodes[cluster.founderPlace].service
+      let founder = cluster.nodes[cluster.founderIndex].service
       return cluster.nodes.map(\.service)
-        .filter { $0.name != founder.name && !stack.canTalk($0, founder) }
+        .filter { $0.name != founder.name && !stack.canReach($0, founder) }
         .map { networks($0, founder, [$0.evidence(of: "networks")]) }
     }
   }

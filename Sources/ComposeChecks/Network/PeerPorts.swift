@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// The ports that clients are told to ask.
+/// Checks the ports that clients are configured to connect to.
 struct PeerPorts: ComposeCheck {
   static let differs = CheckRule(
     "compose/peer-port-differs",

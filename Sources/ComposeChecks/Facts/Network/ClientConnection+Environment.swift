@@ -15,12 +15,12 @@ extension ComposeService {
       else { return [] }
       return Endpoint.all(in: variable.value).prefix(16).map { end in
         let part = part(variable)
-        let speaks = Product.spoken(scheme: end.scheme, hint: variable.name)
+        let byScheme = Product.implied(scheme: end.scheme, hint: variable.name)
         return ClientConnection(
           client: self, endpoint: end, host: part, port: end.port == nil ? nil : part,
           user: end.user == nil ? nil : part, password: end.password == nil ? nil : part,
           database: end.database == nil ? nil : part,
-          product: speaks ?? Product.spoken(scheme: nil, hint: variable.name))
+          product: byScheme ?? Product.implied(scheme: nil, hint: variable.name))
       }
     }
   }
@@ -31,7 +31,7 @@ extension ComposeService {
     let ends = Endpoint.all(in: variable.value, allowsBareHost: true)
     guard ends.count == 1, var end = ends.first else { return nil }
     let siblings = group.siblings(in: environment)
-    guard end.scheme != nil || !siblings.isEmpty || group.isTelling else { return nil }
+    guard end.scheme != nil || !siblings.isEmpty || group.impliesPeer else { return nil }
     let port = siblings[.port].flatMap { Int($0.value) }
     end.port = end.port ?? port
     end.user = end.user ?? siblings[.user]?.value
@@ -43,8 +43,8 @@ extension ComposeService {
       port: port == end.port ? siblings[.port].map(part) : own,
       user: siblings[.user].map(part), password: siblings[.password].map(part),
       database: siblings[.database].map(part),
-      product: Product.spoken(scheme: end.scheme, hint: nil)
-        ?? Product.spoken(scheme: nil, hint: group.prefix))
+      product: Product.implied(scheme: end.scheme, hint: nil)
+        ?? Product.implied(scheme: nil, hint: group.prefix))
   }
 
   private func part(_ variable: EnvironmentVariable) -> ClientConnection.Part {

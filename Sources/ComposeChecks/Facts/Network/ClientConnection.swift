@@ -1,11 +1,11 @@
 import ComposeFile
 import Findings
 
-/// One peer that a service is told to connect to, by its environment or a mounted proxy file.
+/// A connection that a service's environment or mounted proxy file configures.
 package struct ClientConnection {
   /// The setting that a part of the address was read from.
   struct Part {
-    /// The environment variable; empty when it stands in a file.
+    /// The environment variable; empty for a setting in a file.
     var variable: String
     var text: String
     var evidence: Evidence
@@ -21,12 +21,12 @@ package struct ClientConnection {
   var user: Part?
   var password: Part?
   var database: Part?
-  /// The product that the scheme or the variables' names speak of.
+  /// The product that the scheme or the variable names imply.
   var product: Product?
 }
 
 extension ClientConnection {
-  /// The change that makes the client ask another host or port; nil for settings in files.
+  /// The change that points the client to another host or port; empty for settings in files.
   func change(host: String? = nil, port: Int? = nil) -> [SettingChange] {
     guard !self.host.variable.isEmpty else { return [] }
     if let port, host == nil, let part = self.port, part.variable != self.host.variable {
@@ -44,20 +44,20 @@ extension ClientConnection {
 }
 
 extension String {
-  /// The text with the host that an address names replaced; nil when the host is not found where
-  /// addresses have it: behind the credentials, the scheme, `host=`, or at the front.
+  /// The address with its host replaced; nil unless the host is at the start or follows the
+  /// credentials, the scheme or `host=`.
   fileprivate func replacingHost(_ old: String, with new: String) -> String? {
     let scheme = firstRange(of: "://")?.upperBound
     let authority = self[(scheme ?? startIndex)...].prefix { !"/?#".contains($0) || scheme == nil }
-    let places = [
+    let starts = [
       firstRange(of: "@tcp(")?.upperBound, firstRange(of: "host=")?.upperBound,
       authority.lastIndex(of: "@").map { index(after: $0) }, scheme, startIndex,
     ]
-    for place in places.compactMap({ $0 }) where self[place...].hasPrefix(old) {
-      let end = index(place, offsetBy: old.count)
+    for start in starts.compactMap({ $0 }) where self[start...].hasPrefix(old) {
+      let end = index(start, offsetBy: old.count)
       let next = end < endIndex ? self[end] : "/"
       guard !next.isLetter, !next.isNumber, !"-_.".contains(next) else { continue }
-      return self[..<place] + new + self[end...]
+      return self[..<start] + new + self[end...]
     }
     return nil
   }

@@ -6,7 +6,7 @@ struct ClientGroup {
     case port, user, password, database
   }
 
-  /// What stands before HOST: `DB`, `PG`, `WORDPRESS_DB`; never empty.
+  /// The part before HOST: `DB`, `PG`, `WORDPRESS_DB`; never empty.
   let prefix: String
   private let separator: String
 
@@ -23,14 +23,14 @@ struct ClientGroup {
     guard !prefix.isEmpty, !separator.isEmpty || prefix == "PG" else { return nil }
   }
 
-  /// Whether the name alone says that this is a peer.
-  var isTelling: Bool {
+  /// Whether the prefix alone identifies a peer, as `DB` does.
+  var impliesPeer: Bool {
     let words = prefix.split(separator: "_").map(String.init)
     return words.contains { ["DB", "DATABASE", "CACHE", "QUEUE", "BROKER", "SMTP"].contains($0) }
-      || Product.spoken(scheme: nil, hint: prefix) != nil
+      || Product.implied(scheme: nil, hint: prefix) != nil
   }
 
-  /// The variables of the same group by what they give.
+  /// The other variables of the group, by role.
   func siblings(in environment: [EnvironmentVariable]) -> [Role: EnvironmentVariable] {
     var found: [Role: EnvironmentVariable] = [:]
     for role in Role.allCases {

@@ -1,6 +1,6 @@
 import ComposeFile
 
-/// Where a client's setting points: a URL, `host:port`, or libpq's `host=… dbname=…`.
+/// An address in a client's setting: a URL, `host:port`, or libpq's `host=… dbname=…`.
 package struct Endpoint: Equatable, Sendable {
   /// In lower case, without `jdbc:`; nil for `host:port`.
   package var scheme: String?
@@ -27,10 +27,9 @@ package struct Endpoint: Equatable, Sendable {
     self.options = options
   }
 
-  /// Reads every endpoint that a value names: one, or several with commas between them.
+  /// Parses the comma-separated endpoints in a value; empty if it is not an address.
   ///
-  /// Empty when the value is no address: blanks, paths, plain words without a port are given
-  /// back as a host only when `allowsBareHost`.
+  /// A word without a port counts as a host only with `allowsBareHost`.
   package static func all(in value: String, allowsBareHost: Bool = false) -> [Endpoint] {
     guard value.utf8.count <= 2048 else { return [] }
     if value.contains("host=") { return libpq(value).map { [$0] } ?? [] }
@@ -157,7 +156,7 @@ extension Endpoint {
     host == "localhost" || host == "::1" || host == "0.0.0.0" || host.hasPrefix("127.")
   }
 
-  /// Whether the host can only be found by the names of this stack: no dots, no digits-and-dots.
+  /// Whether the host is a single label, which only the stack's DNS can resolve.
   package var isPlainName: Bool {
     !host.contains(".") && !host.contains(":") && host != "localhost"
       && host.contains(where: \.isLetter)

@@ -1,14 +1,14 @@
 import ComposeFile
 import Findings
 
-/// The ports on which a service listens inside its container, as far as the file tells.
+/// The ports on which a service listens inside its container, according to the compose file.
 struct ListeningPorts {
   let ports: Set<Int>
-  /// The port that clients mean when they say nothing.
+  /// The default port for clients.
   let main: Int?
   /// Whether another port can be ruled out.
   let isComplete: Bool
-  /// Whether the image or a setting of the server itself says so.
+  /// Whether the ports come from a known image or the server's own settings.
   let isSure: Bool
   let evidence: Evidence
 

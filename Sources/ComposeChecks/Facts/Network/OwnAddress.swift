@@ -1,4 +1,4 @@
-/// Which variables speak of a service's own address, or of one that only browsers use.
+/// Recognizes variables that hold a service's own address, or one that only browsers use.
 enum OwnAddress {
   /// Names as a whole.
   private static let ownNames: Set<String> = [
@@ -17,7 +17,7 @@ enum OwnAddress {
     "ADDR", "CONNECT", "HOSTS", "PEERS", "SEEDS", "NODES", "TARGET",
   ]
 
-  /// Whether a variable tells where the service itself is found.
+  /// Whether a variable holds the service's own address.
   static func isOwn(_ variable: String) -> Bool {
     let name = variable.uppercased()
     return ownNames.contains(name) || ownWords.contains { name.contains($0) }

@@ -3,7 +3,7 @@ package struct GossipEntry: Equatable {
   /// As it was written.
   package var text: String
   package var host: String
-  /// Nil stands for the joining node's own gossip port, 0 for what is no number.
+  /// Nil means the joining node's own gossip port; 0 means an invalid number.
   package var port: Int?
 
   init(_ text: String) {

@@ -1,6 +1,6 @@
 import ComposeFile
 
-/// What the nodes of a cluster should be called, and what RAFT_JOIN should list.
+/// The correct node names and RAFT_JOIN list of a cluster.
 package struct WantedMembership {
   /// The node names by the order of the nodes: each its own, unless that is unset or taken.
   package let hostnames: [String]
@@ -19,16 +19,16 @@ package struct WantedMembership {
     let keepers = keepers(nodes)
     var taken = Set(keepers.keys)
     let listed = nodes.compactMap(\.raftJoinNames).max { $0.count < $1.count } ?? []
-    return nodes.indices.map { place in
-      if let name = nodes[place].hostname, keepers[name] == place { return name }
+    return nodes.indices.map { index in
+      if let name = nodes[index].hostname, keepers[name] == index { return name }
       let name = replacement(
-        at: place, for: nodes[place].service.name, count: nodes.count, listed: listed, taken: taken)
+        at: index, for: nodes[index].service.name, count: nodes.count, listed: listed, taken: taken)
       taken.insert(name)
       return name
     }
   }
 
-  /// Of nodes with one name, the one whose service's name fits it best keeps it, else the first.
+  /// The index of the node that keeps each name: the best match by service name, else the first.
   private static func keepers(_ nodes: [WeaviateNode]) -> [String: Int] {
     let named = nodes.indices.filter { nodes[$0].hostname != nil }
     return Dictionary(grouping: named) { nodes[$0].hostname ?? "" }.compactMapValues { rivals in
@@ -44,7 +44,7 @@ package struct WantedMembership {
   /// A name that RAFT_JOIN already holds for this node, one after the pattern of the other names,
   /// or the service's own.
   private static func replacement(
-    at place: Int, for service: String, count: Int, listed: [String], taken: Set<String>
+    at index: Int, for service: String, count: Int, listed: [String], taken: Set<String>
   ) -> String {
     let free = listed.filter { !taken.contains($0) && !$0.isEmpty }
     if let number = service.trailingNumber,
@@ -52,7 +52,7 @@ package struct WantedMembership {
     {
       return same
     }
-    if listed.count == count, free.contains(listed[place]) { return listed[place] }
+    if listed.count == count, free.contains(listed[index]) { return listed[index] }
     if free.count == 1 { return free[0] }
     let sample = taken.prefix(64)
     let stems = Set(sample.map(\.withoutTrailingNumber))
@@ -61,7 +61,7 @@ package struct WantedMembership {
     {
       return stem + number
     }
-    return taken.contains(service) ? service + "-\(place + 1)" : service
+    return taken.contains(service) ? service + "-\(index + 1)" : service
   }
 
   /// All names in the order of the file, unless most nodes already agree on another order.

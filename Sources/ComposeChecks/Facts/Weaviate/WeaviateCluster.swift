@@ -6,28 +6,30 @@ package struct WeaviateCluster {
   package let nodes: [WeaviateNode]
   /// What every node should be called and should list.
   package let wanted: WantedMembership
-  /// The place of the node that the others join.
-  package let founderPlace: Int
-  private let places: [String: Int]
+  /// The index of the node that the others join.
+  package let founderIndex: Int
+  private let indexByService: [String: Int]
 
   private init(_ nodes: [WeaviateNode]) {
     self.nodes = nodes
     wanted = WantedMembership(nodes)
-    places = Dictionary(nodes.enumerated().map { ($1.service.name, $0) }) { first, _ in first }
-    founderPlace = Self.founder(among: nodes)
+    indexByService = Dictionary(nodes.enumerated().map { ($1.service.name, $0) }) { first, _ in
+      first
+    }
+    founderIndex = Self.founder(among: nodes)
   }
 
   /// The node that a service runs; nil when it is not of this cluster.
   package func node(of service: ComposeService) -> WeaviateNode? {
-    places[service.name].map { nodes[$0] }
+    indexByService[service.name].map { nodes[$0] }
   }
 
   package var isMultiNode: Bool { nodes.count > 1 }
 
-  /// Groups the Weaviate services of a stack by who names whom in CLUSTER_JOIN and RAFT_JOIN.
+  /// Groups the Weaviate services of a stack by their CLUSTER_JOIN and RAFT_JOIN entries.
   ///
-  /// Services that say nothing about clustering are single nodes. A service that nobody can be
-  /// matched with, because its settings are wrong, belongs to the first group of the stack.
+  /// Services without cluster settings are single nodes. A service whose settings match no other
+  /// belongs to the first group.
   static func all(in services: [ComposeService]) -> [WeaviateCluster] {
     let nodes = services.compactMap(WeaviateNode.init)
     guard nodes.contains(where: \.wantsCluster) else {
@@ -54,19 +56,19 @@ package struct WeaviateCluster {
   /// - Complexity: near O(names) in the names that all nodes have and mention.
   private static func connectedGroups(_ nodes: [WeaviateNode]) -> [[Int]] {
     var groups = DisjointSets(count: nodes.count)
-    let byHost = placesByHost(nodes)
+    let byHost = indexByHost(nodes)
     var byNodeName: [String: Int] = [:]
-    for (place, node) in nodes.enumerated() {
-      if let name = node.hostname, byNodeName[name] == nil { byNodeName[name] = place }
+    for (index, node) in nodes.enumerated() {
+      if let name = node.hostname, byNodeName[name] == nil { byNodeName[name] = index }
     }
-    for (place, node) in nodes.enumerated() {
+    for (index, node) in nodes.enumerated() {
       for entry in node.joinEntries {
-        if let other = byHost[entry.host] { groups.unite(place, other) }
+        if let other = byHost[entry.host] { groups.unite(index, other) }
       }
       // Two nodes that list one name belong together, also when no node has that name.
       for name in node.raftJoinNames ?? [] {
-        if let other = byNodeName[name] { groups.unite(place, other) }
-        byNodeName[name] = byNodeName[name] ?? place
+        if let other = byNodeName[name] { groups.unite(index, other) }
+        byNodeName[name] = byNodeName[name] ?? index
       }
     }
     return Dictionary(grouping: nodes.indices) { groups.representative(of: $0) }.values
@@ -75,32 +77,32 @@ package struct WeaviateCluster {
 }
 
 extension WeaviateCluster {
-  /// The place of the node named most in CLUSTER_JOIN, among equals one that joins nobody, then
+  /// The index of the node named most in CLUSTER_JOIN; ties go to one that joins nobody, then to
   /// the first.
   static func founder(among nodes: [WeaviateNode]) -> Int {
-    let byHost = placesByHost(nodes)
+    let byHost = indexByHost(nodes)
     var named = [Int](repeating: 0, count: nodes.count)
-    for (place, node) in nodes.enumerated() {
-      for other in Set(node.joinEntries.compactMap { byHost[$0.host] }) where other != place {
+    for (index, node) in nodes.enumerated() {
+      for other in Set(node.joinEntries.compactMap { byHost[$0.host] }) where other != index {
         named[other] += 1
       }
     }
-    func rank(_ place: Int) -> (Int, Int, Int) {
-      (named[place], nodes[place].joinEntries.isEmpty ? 1 : 0, -place)
+    func rank(_ index: Int) -> (Int, Int, Int) {
+      (named[index], nodes[index].joinEntries.isEmpty ? 1 : 0, -index)
     }
     return nodes.indices.max { rank($0) < rank($1) } ?? 0
   }
 
-  /// The places of nodes by the names that the engine's DNS has for them.
-  package static func placesByHost(_ nodes: [WeaviateNode]) -> [String: Int] {
+  /// The indices of the nodes by their DNS names.
+  package static func indexByHost(_ nodes: [WeaviateNode]) -> [String: Int] {
     Dictionary(
-      nodes.enumerated().flatMap { place, node in node.service.hostNames.map { ($0, place) } }
+      nodes.enumerated().flatMap { index, node in node.service.hostNames.map { ($0, index) } }
     ) { first, _ in first }
   }
 }
 
 extension WeaviateNode {
-  /// Whether any setting says that this server has peers.
+  /// Whether any setting implies that this server has peers.
   fileprivate var wantsCluster: Bool {
     if setting("CLUSTER_JOIN") != nil || (raftJoin?.count ?? 0) > 1 { return true }
     return (expect ?? 2) > 1 || setting("CLUSTER_GOSSIP_BIND_PORT") != nil

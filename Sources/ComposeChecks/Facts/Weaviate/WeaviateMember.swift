@@ -1,6 +1,6 @@
 import ComposeFile
 
-/// A Weaviate node as the compose file describes it, for those who compare it with live nodes.
+/// A Weaviate node according to the compose file, for comparison with live nodes.
 package struct WeaviateMember: Equatable, Sendable {
   package var service: String
   /// The fixed node name; nil when it would be the container id.
@@ -23,12 +23,12 @@ extension ComposeProject {
   /// The Weaviate nodes of each cluster of the project, in the order of the file.
   package var weaviateClusters: [[WeaviateMember]] {
     WeaviateCluster.all(in: services.filter(\.isActive)).map { cluster in
-      cluster.nodes.enumerated().map { place, node in
+      cluster.nodes.enumerated().map { index, node in
         WeaviateMember(
           service: node.service.name, node: node.hostname,
           version: node.version.map(\.text), restPort: node.publishedRestPort,
           volume: node.service.mount(holding: node.dataPath)?.source, dataPath: node.dataPath,
-          hasJoin: !node.joinEntries.isEmpty, isFounder: place == cluster.founderPlace)
+          hasJoin: !node.joinEntries.isEmpty, isFounder: index == cluster.founderIndex)
       }
     }
   }

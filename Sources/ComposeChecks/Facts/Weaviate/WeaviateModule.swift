@@ -4,7 +4,7 @@ import Basics
 package struct WeaviateModule: Sendable {
   /// As ENABLE_MODULES names it.
   package let name: String
-  /// The variables of which one must say where its service, bucket or folder is.
+  /// The variables for that location; one of them must be set.
   package let variables: [String]
   /// Whether the variable is the address of a service.
   package var isService = true

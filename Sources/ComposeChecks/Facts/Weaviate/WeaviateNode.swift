@@ -4,7 +4,7 @@ package import Findings
 /// A service that runs a Weaviate server, with its settings as that server reads them.
 package struct WeaviateNode {
   package let service: ComposeService
-  /// Nil when the image's tag does not tell (`latest`, a build).
+  /// Nil if the image's tag has no version (`latest`, a build).
   package let version: WeaviateVersion?
   /// RAFT_JOIN's entries; nil when it is unset.
   package let raftJoin: [String]?
@@ -14,8 +14,7 @@ package struct WeaviateNode {
   package let joinEntries: [GossipEntry]
   private let settings: [String: WeaviateSetting]
 
-  /// Nil when the service does not look like a Weaviate server: neither its image's name nor at
-  /// least two of the server's own variables say so.
+  /// Nil unless the image is named `weaviate` or the service sets two of `markerVariables`.
   package init?(_ service: ComposeService) {
     let image = service.imageReference
     let namesIt = image.map { $0.name == "weaviate" } ?? false
@@ -43,7 +42,7 @@ package struct WeaviateNode {
     "RAFT_BOOTSTRAP_TIMEOUT": "--raft-bootstrap-timeout",
   ]
 
-  /// What is set: an empty text is the same as unset to the server, and a flag wins.
+  /// The effective settings: an empty value counts as unset, and a flag wins.
   private static func settings(of service: ComposeService) -> [String: WeaviateSetting] {
     var found: [String: WeaviateSetting] = [:]
     for variable in service.environment where !variable.value.isEmpty {

@@ -11,7 +11,7 @@ package struct WeaviateSetting {
 }
 
 extension WeaviateSetting {
-  /// Weaviate's own rule: everything but these four words is false, without an error.
+  /// Whether Weaviate reads it as true; any other value is false, without an error.
   package var isTrue: Bool { ["on", "enabled", "1", "true"].contains(text.lowercased()) }
 
   /// A list as Weaviate splits it: at commas, without trimming blanks.

@@ -2,7 +2,7 @@
 package struct WeaviateVersion: Hashable, Sendable {
   package let major: Int
   package let minor: Int
-  /// Nil for a floating tag such as `1.32`, which stands for the newest patch of its line.
+  /// Nil for a floating tag such as `1.32`, which means the newest patch of its line.
   package let patch: Int?
 
   package init(_ major: Int, _ minor: Int, _ patch: Int?) {

@@ -33,7 +33,7 @@ struct GossipFounder: ComposeCheck {
   /// Nodes outside the founder's gossip group although all their CLUSTER_JOIN entries are valid.
   private func alone(_ cluster: WeaviateCluster, _ stack: CheckedStack) -> [Finding] {
     let nodes = cluster.nodes
-    let byHost = WeaviateCluster.placesByHost(nodes)
+    let byHost = WeaviateCluster.indexByHost(nodes)
     var groups = DisjointSets(count: nodes.count)
     for (index, node) in nodes.enumerated() {
       for entry in node.joinEntries {
@@ -42,7 +42,7 @@ struct GossipFounder: ComposeCheck {
         groups.unite(index, other)
       }
     }
-    let founders = groups.representative(of: cluster.founderPlace)
+    let founders = groups.representative(of: cluster.founderIndex)
     let apart = nodes.indices.filter { groups.representative(of: $0) != founders }
     return apart.map { index in
       guard nodes[index].setting("CLUSTER_JOIN") != nil else {
@@ -93,7 +93,7 @@ struct GossipFounder: ComposeCheck {
   private func founder(_ cluster: WeaviateCluster) -> [Finding] {
     let without = cluster.nodes.filter { $0.setting("CLUSTER_JOIN") == nil }
     guard without.count == 1, let node = without.first,
-      cluster.nodes[cluster.founderPlace].service.name == node.service.name
+      cluster.nodes[cluster.founderIndex].service.name == node.service.name
     else { return [] }
     let heals = node.has(.periodicRejoin) ?? true
     return rejoin(node, cluster) + [

@@ -7,7 +7,7 @@ extension WeaviateCluster {
   ///
   /// For the founder itself it is the next node's; nil in a cluster of one.
   func wantedJoin(of node: WeaviateNode) -> String? {
-    let founder = nodes[founderPlace]
+    let founder = nodes[founderIndex]
     let peer =
       founder.service.name == node.service.name
       ? nodes.first { $0.service.name != node.service.name } : founder
@@ -22,7 +22,7 @@ extension WeaviateCluster {
     if let near = Spelling.nearest(host, in: names) {
       return others.first { $0.service.name == near }
     }
-    let founder = nodes[founderPlace]
+    let founder = nodes[founderIndex]
     return founder.service.name == node.service.name ? others.first : founder
   }
 }

@@ -62,7 +62,7 @@ struct CorrectSettings: ComposeCheck {
   }
 
   private func ports(_ cluster: WeaviateCluster) -> [Finding] {
-    let byHost = WeaviateCluster.placesByHost(cluster.nodes)
+    let byHost = WeaviateCluster.indexByHost(cluster.nodes)
     let joining = cluster.nodes.filter { !$0.joinEntries.isEmpty }
     let areRight = joining.allSatisfy { node in
       node.joinEntries.allSatisfy { entry in
@@ -85,7 +85,7 @@ struct CorrectSettings: ComposeCheck {
         guard let service = stack.service(called: entry.host, by: node.service) else {
           return false
         }
-        return stack.canTalk(node.service, service)
+        return stack.canReach(node.service, service)
       }
     }
     guard let first = joining.first, areKnown else { return [] }
