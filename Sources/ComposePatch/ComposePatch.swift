@@ -1,7 +1,7 @@
 package import ComposeFile
 package import Findings
 
-/// A unified diff of the project's files that makes settings be as wanted.
+/// A unified diff that applies setting changes to the project's files.
 package struct ComposePatch: Sendable {
   /// One changed file.
   package struct File: Sendable {
@@ -12,7 +12,7 @@ package struct ComposePatch: Sendable {
   }
 
   package private(set) var files: [File] = []
-  /// What the reader of the diff should know: where a value is shared, why a file was chosen.
+  /// Notes for the reader of the diff: where a value is shared, why a file was chosen.
   package private(set) var notes: [String] = []
 
   /// The diff with `a/` and `b/` paths and three lines of context; empty when nothing changes.
@@ -20,7 +20,7 @@ package struct ComposePatch: Sendable {
     files.map { UnifiedDiff.text(path: $0.path, before: $0.before, after: $0.after) }.joined()
   }
 
-  /// The most changes that one patch takes; each is tried at several places.
+  /// The limit per patch, since each change is tried at several locations.
   package static let maxChanges = 256
 
   /// Makes the smallest edit of the project's files that gives the wanted settings and nothing else.

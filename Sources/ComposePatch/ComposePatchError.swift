@@ -4,7 +4,7 @@ package import ComposeFile
 package enum ComposePatchError: Error, Equatable {
   /// No compose file of the project defines the service.
   case unknownService(String)
-  /// The path does not lead to something that can be set; `reason` says what is in the way.
+  /// The path cannot be set; `reason` explains why.
   case unplaceable(service: String, path: String, reason: String)
   /// Two changes want different values for one setting.
   case contradiction(service: String, path: String)

@@ -5,7 +5,7 @@ struct EditedFiles {
   private let readFile: ComposeProject.FileReader
   private let files: [String]
   private let environment: [String: String]
-  /// What was read so far; nil for a file that is not there.
+  /// A cache of the original files; nil for a missing one.
   private var originals: [String: [UInt8]?] = [:]
   private(set) var edited: [String: [UInt8]] = [:]
   /// The project before any edit.

@@ -23,7 +23,7 @@ indirect enum NewSetting {
     keys.reversed().reduce(value) { value, key in .map([Entry(key: key, value: value)]) }
   }
 
-  /// What a resolved node says, before interpolation.
+  /// Copies a resolved node as it was before interpolation.
   init(copying node: ComposeNode) {
     switch node.content {
     case .null: self = .null
@@ -40,8 +40,8 @@ indirect enum NewSetting {
     guard let key = keys.first else { return value }
     var entries: [Entry] = if case .map(let own) = self { own } else { [] }
     let rest = keys.dropFirst()
-    if let place = entries.firstIndex(where: { $0.key == key }) {
-      entries[place].value = entries[place].value.setting(rest, value)
+    if let index = entries.firstIndex(where: { $0.key == key }) {
+      entries[index].value = entries[index].value.setting(rest, value)
     } else {
       entries.append(Entry(key: key, value: .nested(rest, value)))
     }
@@ -74,7 +74,7 @@ extension NewSetting {
 
   /// The value on one line; collections in flow form.
   func text(_ style: ScalarText) -> String {
-    let flow = ScalarText(place: .flow, neighbours: style.neighbours, keepsType: style.keepsType)
+    let flow = ScalarText(context: .flow, neighbours: style.neighbours, keepsType: style.keepsType)
     switch self {
     case .scalar(let text): return style.written(text)
     case .quoted(let text): return style.quoted(text)
@@ -88,9 +88,9 @@ extension NewSetting {
   }
 
   /// A key, quoted where it must be.
-  static func written(key: String, _ place: ScalarText.Place) -> String {
+  static func written(key: String, _ context: ScalarText.Context) -> String {
     if key == "<<" { return key }
-    let isPlain = ScalarText.isPlainSafe(key, place) && !ScalarText.isTyped(key)
+    let isPlain = ScalarText.isPlainSafe(key, context) && !ScalarText.isTyped(key)
     return isPlain ? key : ScalarText.doubleQuoted(key)
   }
 }

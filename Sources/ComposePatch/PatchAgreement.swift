@@ -1,6 +1,6 @@
 import ComposeFile
 
-/// Which shared values may change because everything that uses them wants the change.
+/// Decides whether a shared value may change: all of its users must want the change.
 struct PatchAgreement {
   private let project: ComposeProject
   private let wanted: [WantedSetting]
@@ -13,14 +13,14 @@ struct PatchAgreement {
     self.wanted = wanted
   }
 
-  /// Whether each service that takes the setting from the same written place wants the same.
+  /// Whether all services that share the setting's origin want the same value.
   func isWanted(_ setting: WantedSetting) -> Bool {
     guard let service = project[service: setting.service],
-      let place = setting.written(in: service)?.origin
+      let shared = setting.written(in: service)?.origin
     else { return true }
     return project.services.allSatisfy { user in
-      guard let origin = setting.written(in: user)?.origin, origin.file == place.file,
-        origin.range.lowerBound == place.range.lowerBound
+      guard let origin = setting.written(in: user)?.origin, origin.file == shared.file,
+        origin.range.lowerBound == shared.range.lowerBound
       else { return true }
       return wanted.contains {
         $0.service == user.name && $0.target == setting.target && $0.value == setting.value

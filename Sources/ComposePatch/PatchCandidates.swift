@@ -1,14 +1,14 @@
-/// Edits that may give a setting, the one to prefer first.
+/// The candidate edits for a setting, in order of preference.
 struct PatchCandidates {
   /// Edits of some files.
   struct Candidate {
     var edits: [String: [TextEdit]]
-    /// What the reader of the patch should know about the place.
+    /// A note for the reader of the patch.
     var note: String?
   }
 
   private(set) var candidates: [Candidate] = []
-  /// Why places were not taken.
+  /// The reasons why other locations were rejected.
   private(set) var refusals: [String] = []
 
   mutating func attempt(

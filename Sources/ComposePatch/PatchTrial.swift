@@ -2,7 +2,7 @@ import ComposeFile
 
 /// Tries edits one after another and keeps those that change nothing but what is wanted.
 struct PatchTrial {
-  /// Places that one removal may need, as a weaker place shows when a stronger one is gone.
+  /// The limit of edits per removal, since each can uncover a value of lower precedence.
   private static let maxRemovals = 16
 
   private let wanted: [WantedSetting]
@@ -25,7 +25,7 @@ struct PatchTrial {
     var notes: [String]
   }
 
-  /// Makes the edits that give one setting; takes the place that gives the most wanted settings at once.
+  /// Applies the candidate for a setting that satisfies the most wanted settings at once.
   mutating func take(_ setting: WantedSetting) throws(ComposePatchError) {
     let list = SettingPlacer(files: files, project: project, agreement: agreement).candidates(
       for: setting)
@@ -58,7 +58,7 @@ struct PatchTrial {
     guard var next = files.applying(candidate.edits) else { return nil }
     var after = next.project
     var round = 0
-    // What is removed may show a weaker value: in an override's base, a merged map, an env_file.
+    // A removal may uncover a value in an override's base, a merged map or an env_file.
     while setting.value == nil, !setting.isSatisfied(in: after), round < Self.maxRemovals {
       let list = SettingPlacer(files: next, project: after, agreement: agreement).candidates(
         for: setting)
@@ -77,7 +77,7 @@ struct PatchTrial {
       notes: candidate.note.map { [$0] } ?? [])
   }
 
-  /// Whether each difference is asked for by a setting that is now as wanted.
+  /// Whether each difference belongs to a wanted setting that is now satisfied.
   private func isWanted(
     _ after: ProjectSettings, _ before: ProjectSettings, _ project: ComposeProject
   ) -> Bool {
@@ -86,7 +86,7 @@ struct PatchTrial {
     }
   }
 
-  /// Compares the whole as it was read back last with what is wanted.
+  /// Verifies that the edited project has the wanted settings and no other change.
   func check(against first: ComposeProject) throws(ComposePatchError) {
     let last = project
     for setting in wanted where !setting.isSatisfied(in: last) {

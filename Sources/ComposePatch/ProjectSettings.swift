@@ -1,7 +1,7 @@
 import ComposeFile
 import YAML
 
-/// All settings of a project as flat paths, to tell what an edit changed.
+/// All settings of a project as flat paths, to detect what an edit changed.
 struct ProjectSettings {
   private var leaves: [[String]: String] = [:]
 
@@ -57,7 +57,7 @@ struct ProjectSettings {
     }
   }
 
-  /// Items by what makes them the same thing, so that a removal does not move the others.
+  /// Adds list items by identity, so that a removal does not shift the others.
   private mutating func add(list node: ComposeNode, _ list: String, at path: [String]) {
     guard case .list(let items) = node.content else { return add(node, at: path) }
     var seen: [String: Int] = [:]
@@ -69,7 +69,7 @@ struct ProjectSettings {
     }
   }
 
-  /// Whether a resolved node is what a flow text says.
+  /// Whether a resolved node equals a flow-style YAML value.
   static func isSame(_ node: ComposeNode, _ flow: YAMLNode) -> Bool {
     switch node.content {
     case .null: flow.isNull

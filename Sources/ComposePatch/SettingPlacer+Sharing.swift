@@ -1,16 +1,16 @@
 import ComposeFile
 
-/// A service whose own map others merge: they keep what they have by writing it themselves.
+/// Edits of a map that other services merge.
 extension SettingPlacer {
-  /// Changes a shared place and gives each other service that uses it what it had.
+  /// Changes a shared value and writes the old one into each other service that uses it.
   func placeBesideOthers(
     _ wanted: WantedSetting, _ value: NewSetting?, in service: ComposeService,
     _ list: inout PatchCandidates
   ) {
     guard case .assignment(let section, let name) = wanted.target else { return }
     let users = project.services.filter { $0.name != service.name }.filter { user in
-      let own = Set(service.node[section]?.sources.map(\.place) ?? [])
-      return user.node[section]?.sources.contains { own.contains($0.place) } ?? false
+      let own = Set(service.node[section]?.sources.map(\.locationKey) ?? [])
+      return user.node[section]?.sources.contains { own.contains($0.locationKey) } ?? false
     }
     guard !users.isEmpty else { return }
     let names = users.map(\.name).joined(separator: ", ")
@@ -31,7 +31,8 @@ extension SettingPlacer {
       } else if let value, let file = service.node[section]?.origin.file {
         edits = try insertingInService(wanted, value, service, file: file)
       }
-      for user in users where user.node[section]?[name]?.origin.place == node?.origin.place {
+      for user in users
+      where user.node[section]?[name]?.origin.locationKey == node?.origin.locationKey {
         var kept = wanted
         kept.service = user.name
         let old = user.node[section]?[name].map(NewSetting.init(copying:)) ?? .null
@@ -44,9 +45,9 @@ extension SettingPlacer {
 }
 
 extension ComposeNode.Source {
-  fileprivate var place: String { "\(file)#\(offset)" }
+  fileprivate var locationKey: String { "\(file)#\(offset)" }
 }
 
 extension SettingOrigin {
-  fileprivate var place: String { "\(file)#\(range.lowerBound)" }
+  fileprivate var locationKey: String { "\(file)#\(range.lowerBound)" }
 }

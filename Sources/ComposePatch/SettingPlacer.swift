@@ -1,13 +1,13 @@
 import ComposeFile
 import YAML
 
-/// Finds the places where a wanted setting could be written, the one to prefer first.
+/// Finds the locations where a wanted setting could be written, in order of preference.
 struct SettingPlacer {
   let files: EditedFiles
   let project: ComposeProject
   let agreement: PatchAgreement
 
-  /// Edits that may give the setting; a trial decides which do no more than that.
+  /// The edits that may produce the setting; `PatchTrial` rejects those with side effects.
   func candidates(for wanted: WantedSetting) -> PatchCandidates {
     var list = PatchCandidates()
     guard let service = project[service: wanted.service] else { return list }

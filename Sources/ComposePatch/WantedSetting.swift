@@ -2,14 +2,14 @@ import ComposeFile
 import Findings
 import YAML
 
-/// One `SettingChange` with its path understood.
+/// A `SettingChange` with its path parsed.
 struct WantedSetting {
   enum Target: Hashable {
     /// A `NAME=VALUE` of `environment`, `labels` and the like.
     case assignment(section: String, name: String)
     /// A value below keys.
     case setting([String])
-    /// An item of a list, known by what makes it the same thing.
+    /// A list item, by its identity.
     case item(list: String, identity: String)
   }
 
@@ -67,7 +67,7 @@ struct WantedSetting {
     "expose", "secrets", "configs", "devices", "tmpfs", "group_add",
   ]
 
-  /// What makes an item of a list the same thing: the place in the container, or the text.
+  /// The identity of a list item: its path or port in the container, or else its text.
   static func identity(_ item: String, list: String) -> String {
     switch list {
     case "volumes": VolumeMount.shortTarget(item)
@@ -95,7 +95,7 @@ struct WantedSetting {
   }
 }
 
-// MARK: - What holds
+// MARK: - Comparison with a project
 
 extension WantedSetting {
   /// The node that writes the setting; nil when nothing in the service does.
@@ -129,7 +129,7 @@ extension WantedSetting {
     }
   }
 
-  /// Whether a difference between two projects is what this setting asks for.
+  /// Whether this setting accounts for a difference between two projects.
   func covers(_ difference: ProjectSettings.Difference, after project: ComposeProject) -> Bool {
     let leaf = difference.path
     if case .item("volumes", _) = target, leaf.count >= 2, leaf[0] == "volumes" {

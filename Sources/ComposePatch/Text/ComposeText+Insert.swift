@@ -44,7 +44,7 @@ extension ComposeText {
   /// The style of a new scalar beside others.
   func style(_ siblings: [YAMLNode], isFlow: Bool, keepsType: Bool) -> ScalarText {
     ScalarText(
-      place: isFlow ? .flow : .block, neighbours: ScalarText.Neighbours(siblings),
+      context: isFlow ? .flow : .block, neighbours: ScalarText.Neighbours(siblings),
       keepsType: keepsType)
   }
 

@@ -1,7 +1,7 @@
 import YAML
 
 extension ComposeText {
-  /// Puts a value in the place of the one at the end of a trail.
+  /// Replaces the value at the end of a trail.
   ///
   /// `name` is, for a list item, the text before `=` that stays.
   func replacing(
@@ -40,7 +40,7 @@ extension ComposeText {
       style.written(name.map { "\($0)=\(text)" } ?? text, insteadOf: old)
     case .verbatim(let text): text
     case .null: "null"
-    case .map, .list: style.place == .flow ? value.text(style) : nil
+    case .map, .list: style.context == .flow ? value.text(style) : nil
     }
   }
 
@@ -81,14 +81,14 @@ extension ComposeText {
 // MARK: - Lists of names as maps
 
 extension ComposeText {
-  /// Writes `- db` items as `db:` entries with a setting each, so that one of them can have its own.
+  /// Converts `- db` items to `db:` entries, so that one of them can have its own settings.
   ///
-  /// `setting` is what an item without settings stands for; nil for nothing.
+  /// `setting` is the default entry for the other items; nil for none.
   func turningIntoMap(
     _ slot: Slot, entry wanted: NewSetting.Entry, setting: NewSetting.Entry?
   ) throws(EditError) -> [TextEdit] {
     let list = slot.value
-    let style = ScalarText(place: .block, neighbours: .init([]), keepsType: true)
+    let style = ScalarText(context: .block, neighbours: .init([]), keepsType: true)
     let names = list.items.compactMap(\.text)
     guard let key = slot.key, names.count == list.items.count else {
       throw EditError("the list holds more than names")

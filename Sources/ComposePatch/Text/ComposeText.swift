@@ -27,7 +27,7 @@ struct ComposeText {
   }
 }
 
-// MARK: - Places
+// MARK: - Slots
 
 extension ComposeText {
   /// An entry of a map or an item of a list.
@@ -45,7 +45,7 @@ extension ComposeText {
     var count: Int { max(container.entries.count, container.items.count) }
     /// The first byte, with anchor and tag.
     var start: Int { start(of: index) }
-    /// The byte behind the last.
+    /// The offset after the last byte.
     var end: Int { end(of: index) }
 
     func start(of index: Int) -> Int {
@@ -84,7 +84,7 @@ extension ComposeText {
   }
 
   private func trail(in node: YAMLNode, _ isWanted: (Slot) -> Bool) -> [Slot]? {
-    // The children of an alias stand elsewhere.
+    // The children of an alias are written at its anchor.
     guard node.alias == nil else { return nil }
     for index in 0..<max(node.entries.count, node.items.count) {
       let slot = Slot(container: node, index: index)
@@ -126,7 +126,7 @@ extension ComposeText {
 
   func column(_ offset: Int) -> Int { offset - lineStart(offset) }
 
-  /// Whether only blanks stand before a byte on its line.
+  /// Whether only spaces precede a byte on its line.
   func isFirstOnLine(_ offset: Int) -> Bool {
     bytes[lineStart(offset)..<offset].allSatisfy { $0 == UInt8(ascii: " ") }
   }

@@ -2,7 +2,7 @@ import ComposeFile
 
 /// Edits of `.env` files and of files named by `env_file`.
 enum DotEnvEdit {
-  /// Sets a variable where its last assignment stands, or behind the last line.
+  /// Sets a variable at its last assignment, or appends it.
   static func setting(_ name: String, _ value: String, in bytes: [UInt8], file: String)
     throws(EditError) -> [TextEdit]
   {

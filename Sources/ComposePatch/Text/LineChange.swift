@@ -1,4 +1,4 @@
-/// A run of lines of a file and the lines that take their place; lines keep their line ends.
+/// A range of lines and their replacement; lines keep their line ends.
 package struct LineChange: Equatable, Sendable {
   /// The 0-based lines that are replaced; empty where lines are only added.
   package var range: Range<Int>

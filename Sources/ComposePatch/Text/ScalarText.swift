@@ -2,8 +2,8 @@ import YAML
 
 /// Writes a text as a YAML scalar in the style of its neighbours.
 struct ScalarText {
-  /// Where the scalar stands; some characters end a plain scalar only there.
-  enum Place {
+  /// The YAML context of a scalar, which decides the characters that need quotes.
+  enum Context {
     case block, flow
   }
 
@@ -44,12 +44,12 @@ struct ScalarText {
     }
   }
 
-  let place: Place
+  let context: Context
   let neighbours: Neighbours
   /// Whether a number or a truth value may become one (`mem_limit: 1`), or must stay a text as in `environment`.
   let keepsType: Bool
 
-  /// The scalar as it is written; `old` is the scalar whose place it takes.
+  /// The scalar as YAML text; `old` is the scalar that it replaces.
   func written(_ text: String, insteadOf old: YAMLNode? = nil) -> String {
     var style = neighbours.style(for: text, keepsType: keepsType)
     if case .scalar(let oldText, let oldStyle) = old?.content, old?.alias == nil,
@@ -64,7 +64,7 @@ struct ScalarText {
     if style == .plain, !keepsType, Self.isTyped(text), Int(text) == nil {
       style = neighbours.quotes
     }
-    if style == .plain, !Self.isPlainSafe(text, place) { style = neighbours.quotes }
+    if style == .plain, !Self.isPlainSafe(text, context) { style = neighbours.quotes }
     if style == .singleQuoted,
       text.unicodeScalars.contains(where: { $0.value < 0x20 || $0.value == 0x7F })
     {
@@ -82,12 +82,12 @@ struct ScalarText {
     return "'" + parts.joined(separator: "''") + "'"
   }
 
-  /// A dollar sign in a compose file starts a variable; two of them are one.
+  /// Escapes each `$` as `$$`, so that compose does not interpolate it.
   static func escapingVariables(_ text: String) -> String {
     text.split(separator: "$", omittingEmptySubsequences: false).joined(separator: "$$")
   }
 
-  /// Whether a plain scalar would be read as no text by YAML 1.1 or 1.2: null, truth value, number, date.
+  /// Whether YAML 1.1 or 1.2 reads a plain scalar as null, a Boolean, a number or a date.
   static func isTyped(_ text: String) -> Bool {
     switch text.lowercased() {
     case "", "~", "null", "true", "false", "yes", "no", "on", "off", "y", "n", ".nan", "=", "<<":
@@ -113,8 +113,8 @@ struct ScalarText {
       || (digits.count == 4 && unsigned.utf8.dropFirst(4).first == UInt8(ascii: "-"))
   }
 
-  /// Whether a text can stand without quotes.
-  static func isPlainSafe(_ text: String, _ place: Place) -> Bool {
+  /// Whether a string can be written without quotes.
+  static func isPlainSafe(_ text: String, _ context: Context) -> Bool {
     let bytes = Array(text.utf8)
     guard let first = bytes.first, let last = bytes.last else { return false }
     if bytes.contains(where: { $0 < 0x20 || $0 == 0x7F }) { return false }
@@ -127,7 +127,7 @@ struct ScalarText {
     {
       return false
     }
-    if place == .flow, bytes.contains(where: { ",[]{}".utf8.contains($0) }) { return false }
+    if context == .flow, bytes.contains(where: { ",[]{}".utf8.contains($0) }) { return false }
     for (byte, next) in zip(bytes, bytes.dropFirst()) {
       if byte == UInt8(ascii: ":"), next == UInt8(ascii: " ") { return false }
       if byte == UInt8(ascii: " "), next == UInt8(ascii: "#") { return false }

@@ -1,6 +1,6 @@
 /// One replacement of bytes of a file.
 struct TextEdit {
-  /// The bytes that go, 0-based; empty for an insertion.
+  /// The 0-based bytes to replace; empty for an insertion.
   var range: Range<Int>
   var replacement: [UInt8]
 
@@ -26,7 +26,7 @@ struct TextEdit {
   }
 }
 
-/// Why an edit cannot be made at a place.
+/// The reason why an edit cannot be made.
 struct EditError: Error {
   var reason: String
 

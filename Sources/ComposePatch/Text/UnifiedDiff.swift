@@ -17,7 +17,7 @@ package enum UnifiedDiff {
     return text
   }
 
-  /// A run of removed lines and the run of added lines in their place, 0-based.
+  /// A range of removed lines and the range of added lines that replaces it, 0-based.
   struct Change {
     var old: Range<Int>
     var new: Range<Int>
@@ -49,7 +49,7 @@ package enum UnifiedDiff {
     return changes
   }
 
-  /// Changes whose context would touch stand in one hunk.
+  /// Groups changes whose context lines would touch into one hunk.
   private static func hunks(_ changes: [Change]) -> [[Change]] {
     var hunks: [[Change]] = []
     for change in changes {
