@@ -67,7 +67,6 @@ import Testing
     #expect(file.value == "f" && file.origin.description == "a.env:2")
     let own = try #require(service[environment: "OWN"])
     #expect(own.value == "" && own.unsetVariables == ["MISSING"] && own.origin.anchor == nil)
-    #expect(project.unsetVariables.keys.sorted() == ["MISSING"])
     #expect(project.warnings.map(\.line) == [9])
   }
 

@@ -12,7 +12,7 @@ extension PortMapping {
       origin: item.origin)
   }
 
-  /// The same text for the same mapping, however it is written.
+  /// A key that is equal for the short and long forms of a mapping.
   var identity: String {
     let host = published.map { "\($0.lowerBound)-\($0.upperBound)" } ?? ""
     return "\(hostAddress ?? "0.0.0.0"):\(host):\(target.lowerBound)-\(target.upperBound)/"

@@ -2,12 +2,12 @@ extension ServiceDecoder {
   /// `env_file` < `environment`; a variable without a value comes from the shell or is absent.
   mutating func decodeEnvironment(_ node: ComposeNode, _ service: inout ComposeService) {
     var variables: [EnvironmentVariable] = []
-    var places: [String: Int] = [:]
+    var indexByName: [String: Int] = [:]
     func set(_ variable: EnvironmentVariable) {
-      if let place = places[variable.name] {
-        variables[place] = variable
+      if let index = indexByName[variable.name] {
+        variables[index] = variable
       } else {
-        places[variable.name] = variables.count
+        indexByName[variable.name] = variables.count
         variables.append(variable)
       }
     }

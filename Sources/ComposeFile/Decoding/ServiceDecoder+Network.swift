@@ -14,7 +14,6 @@ extension ServiceDecoder {
     }
     service.exposed = list(node, "expose")
     service.links = list(node, "links")
-    service.dns = list(node, "dns")
     for entry in node["extra_hosts"]?.entries ?? [] {
       service.extraHosts += entry.value.texts.map { (name: entry.key, address: $0) }
     }

@@ -1,7 +1,7 @@
 extension ServiceDecoder {
-  /// Reads settings that no check asks for, as compose refuses the file for a wrong value of any.
+  /// Validates settings that no check uses, since compose rejects any invalid value.
   mutating func checkOthers(_ node: ComposeNode) {
-    for key in ["attach", "oom_kill_disable", "stdin_open", "use_api_socket"] {
+    for key in ["init", "tty", "attach", "oom_kill_disable", "stdin_open", "use_api_socket"] {
       _ = flag(node, key)
     }
     _ = size(node, "mem_swappiness")

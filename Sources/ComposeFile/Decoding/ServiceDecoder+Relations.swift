@@ -32,7 +32,7 @@ extension ServiceDecoder {
     case "CMD": return .arguments(Array(words.dropFirst()))
     case "CMD-SHELL": return .shell(words.dropFirst().joined(separator: " "))
     case nil: return .image
-    // Compose refuses it; a check says so with the right form.
+    // Compose rejects it; `Healthchecks` reports the right form.
     case .some: return .arguments(words)
     }
   }

@@ -1,7 +1,7 @@
 /// Reads the typed settings of one service from its resolved tree; what is wrong becomes a warning.
 struct ServiceDecoder {
   let scope: VariableScope
-  /// The folder that relative paths of a file are seen from.
+  /// The base folder for the relative paths of each file.
   let folders: [String: String]
   let activeProfiles: Set<String>
   let readFile: ComposeProject.FileReader
@@ -33,7 +33,7 @@ struct ServiceDecoder {
     return service
   }
 
-  /// Says what is wrong with a value; that it has a wrong type is said by `ShapeReading`.
+  /// Records an invalid value; `ShapeReading` reports wrong types.
   mutating func warn(
     _ node: ComposeNode, _ message: String, _ kind: ComposeWarning.Kind = .notRead,
     _ remedy: String = ""
@@ -45,7 +45,7 @@ struct ServiceDecoder {
   }
 }
 
-// MARK: - Scalars of all sorts
+// MARK: - Scalars
 
 extension ServiceDecoder {
   mutating func text(_ node: ComposeNode, _ key: String) -> Sourced<String>? {

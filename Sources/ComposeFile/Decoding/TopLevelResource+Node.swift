@@ -8,7 +8,7 @@ extension TopLevelResource {
     for entry in node["driver_opts"]?.entries ?? [] { options[entry.key] = entry.value.text }
     self.init(
       name: name, givenName: node["name"]?.text ?? external?["name"]?.text,
-      driver: node["driver"]?.text, driverOptions: options, isExternal: isExternal,
+      driverOptions: options, isExternal: isExternal,
       file: node["file"]?.text.flatMap {
         ProjectPath.joined(folders[node.origin.file] ?? "", $0)
       }, node: node)

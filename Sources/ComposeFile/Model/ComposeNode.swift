@@ -3,7 +3,7 @@ import YAML
 /// One node of the resolved project tree: merge keys, variables, includes, `extends` and overrides
 /// are applied; every node knows where it was written.
 package struct ComposeNode: Sendable {
-  /// One key with its value; the key's place is the value's origin.
+  /// One key with its value; the value's origin is the location of the key.
   package struct Entry: Sendable {
     package var key: String
     package var value: ComposeNode
@@ -61,7 +61,7 @@ extension ComposeNode {
     if case .scalar(let text) = content { text } else { nil }
   }
 
-  /// What a scalar without quotes is other than a text; what a variable gives is a text.
+  /// The type of an unquoted scalar; nil for a string or an interpolated value.
   var plain: ValueShape.Plain? {
     guard case .scalar(let text) = content, !isQuoted, written == nil, tag == nil else {
       return nil

@@ -66,7 +66,7 @@ package struct ComposeProject: Sendable {
     mainFiles = paths
     let active =
       profiles + (scope["COMPOSE_PROFILES"]?.text.split(separator: ",").map(String.init) ?? [])
-    // Where nobody names a profile, the one without a name is active.
+    // Without a named profile, the empty profile is active.
     var decoder = ServiceDecoder(
       scope: scope, folders: loader.folders, activeProfiles: Set(active.isEmpty ? [""] : active),
       readFile: readFile)
@@ -103,11 +103,6 @@ package struct ComposeProject: Sendable {
   package subscript(service name: String) -> ComposeService? {
     services.first { $0.name == name }
   }
-
-  /// The variables that were neither set nor had a default, by name.
-  package var unsetVariables: [String: [VariableUse]] {
-    Dictionary(grouping: variables.filter { $0.outcome == .unset }, by: \.name)
-  }
 }
 
 extension ComposeNode {
@@ -120,7 +115,7 @@ extension ComposeNode {
 }
 
 extension VariableUse {
-  /// What compose says about a lookup that found nothing.
+  /// The warning that compose gives for an unset variable.
   fileprivate var warning: ComposeWarning? {
     switch outcome {
     case .unset:

@@ -1,8 +1,8 @@
 /// Something in the project's files that was not understood or that compose would refuse.
 package struct ComposeWarning: Hashable, Sendable, CustomStringConvertible {
-  /// What it means for whoever starts the project.
+  /// The category of a warning, which decides whether compose rejects the file.
   package enum Kind: String, CaseIterable, Sendable {
-    /// Compose takes it; here it is not read, or not as compose does.
+    /// Compose accepts it, but it is not read here, or is read differently.
     case notRead
     /// A variable that nothing sets; a check of its own reports it.
     case variable
@@ -25,7 +25,7 @@ package struct ComposeWarning: Hashable, Sendable, CustomStringConvertible {
   package var column: Int?
   package var message: String
   package var kind: Kind
-  /// What to write instead, as a sentence; empty when the message says it.
+  /// The correction, as a sentence; empty if the message includes it.
   package var remedy: String
   /// The service that it is about; nil when it concerns the file.
   package var service: String?
@@ -47,11 +47,11 @@ package struct ComposeWarning: Hashable, Sendable, CustomStringConvertible {
   }
 
   init(
-    at place: SettingOrigin, kind: Kind, message: String, remedy: String = "",
+    at origin: SettingOrigin, kind: Kind, message: String, remedy: String = "",
     service: String? = nil, wanted: String? = nil
   ) {
     self.init(
-      file: place.file, line: max(place.line, 1), column: place.column, message: message,
+      file: origin.file, line: max(origin.line, 1), column: origin.column, message: message,
       kind: kind, remedy: remedy, service: service, wanted: wanted)
   }
 

@@ -1,4 +1,4 @@
-/// What the engine says a container of a service runs with; nil or absent is "not known".
+/// The settings of a service's container according to the engine; nil means unknown.
 package struct ObservedService: Sendable {
   /// One mount of the container.
   package struct Mount: Hashable, Sendable {

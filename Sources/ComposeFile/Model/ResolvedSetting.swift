@@ -1,4 +1,4 @@
-/// One value of a service with its path and place, for lists of all that is set.
+/// One value of a service with its path and origin.
 package struct ResolvedSetting: Equatable, Sendable {
   /// The keys below the service with dots between; list items are numbered from 0.
   package var path: String

@@ -1,21 +1,20 @@
-/// A setting that the container runs with other than the compose file says.
+/// A setting in which a container differs from the compose file.
 package struct SettingDifference: Equatable, Sendable {
   package var service: String
   /// `environment.RAFT_JOIN`, `image`, `command`, `volumes./var/lib/x`.
   package var path: String
-  /// What the file says; nil when it does not mention it.
+  /// The value in the file; nil if absent.
   package var written: String?
-  /// What the container has; nil when it lacks it.
+  /// The value in the container; nil if absent.
   package var observed: String?
-  /// Where the file says so; nil when the file says nothing.
+  /// The location in the file; nil if absent.
   package var origin: SettingOrigin?
 }
 
 extension ComposeProject {
-  /// Compares what runs with what is written; a difference mostly means "not recreated since the edit".
+  /// Compares containers with the files; a difference mostly means "not recreated since the edit".
   ///
-  /// Variables and mounts that only the container has may come from the image, so they are no
-  /// difference; what the file says and the container lacks, or has otherwise, is one.
+  /// Variables and mounts that only the container has are ignored, since the image may set them.
   package func differences(from observed: [ObservedService]) -> [SettingDifference] {
     observed.flatMap { container -> [SettingDifference] in
       guard let service = self[service: container.service] else { return [] }
@@ -28,7 +27,7 @@ extension ComposeProject {
     -> [SettingDifference]
   {
     guard let observed = container.environment else { return [] }
-    // A value from the shell of an unknown time proves nothing about the file.
+    // The shell that started the container is unknown, so its values are not compared.
     return service.environment.filter { $0.origin.kind != .shell && $0.unsetVariables.isEmpty }
       .compactMap { variable in
         guard observed[variable.name] != variable.value else { return nil }

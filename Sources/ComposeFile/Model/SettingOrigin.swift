@@ -1,6 +1,5 @@
 /// Where a value of the compose model was written.
 package struct SettingOrigin: Hashable, Sendable {
-  /// What sort of place it is.
   package enum Kind: String, Sendable {
     /// A compose file.
     case compose

@@ -1,4 +1,4 @@
-/// A value with the place it was written at.
+/// A value with its origin.
 package struct Sourced<Value: Sendable>: Sendable {
   package var value: Value
   package var origin: SettingOrigin

@@ -4,7 +4,6 @@ package struct TopLevelResource: Sendable {
   package var name: String
   /// `name:`, the name that the engine sees; nil for the default.
   package var givenName: String?
-  package var driver: String?
   package var driverOptions: [String: String]
   /// Made and removed outside compose.
   package var isExternal: Bool

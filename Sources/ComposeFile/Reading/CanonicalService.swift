@@ -1,4 +1,4 @@
-/// Gives the settings of a service that can be written as a list or a map one form: the map.
+/// Normalizes the service settings that have both a list and a map form to the map.
 struct CanonicalService {
   private(set) var warnings: [ComposeWarning] = []
 
@@ -36,7 +36,7 @@ struct CanonicalService {
   private mutating func assignments(_ list: ComposeNode, separators: String) -> ComposeNode {
     guard case .list(let items) = list.content else { return list }
     var entries: [ComposeNode.Entry] = []
-    var places: [String: Int] = [:]
+    var indexByName: [String: Int] = [:]
     for item in items {
       if let entry = item.entries.first, item.entries.count == 1, let text = entry.value.text {
         mapItem(entry.key, text, item.origin)
@@ -56,10 +56,10 @@ struct CanonicalService {
       {
         value.written = String(written[written.index(after: cut)...])
       }
-      if let place = places[name] {
-        entries[place].value = value
+      if let index = indexByName[name] {
+        entries[index].value = value
       } else {
-        places[name] = entries.count
+        indexByName[name] = entries.count
         entries.append(ComposeNode.Entry(key: name, value: value))
       }
     }
@@ -90,20 +90,20 @@ struct CanonicalService {
     return node
   }
 
-  /// `- 80`, which is a number where a text is wanted.
-  private mutating func plainItem(_ text: String, _ place: SettingOrigin) {
+  /// Warns about `- 80`, a number where a string is required.
+  private mutating func plainItem(_ text: String, _ origin: SettingOrigin) {
     warnings.append(
       ComposeWarning(
-        at: place, kind: .wrongType, message: "the item \(text.prefix(60)) is no text",
+        at: origin, kind: .wrongType, message: "the item \(text.prefix(60)) is no text",
         remedy: "Write - NAME=\(text.prefix(60)), or put quotes around it."))
   }
 
-  /// `- NAME: value`, which is a map where a text is wanted.
-  private mutating func mapItem(_ name: String, _ value: String, _ place: SettingOrigin) {
+  /// Warns about `- NAME: value`, a map where a string is required.
+  private mutating func mapItem(_ name: String, _ value: String, _ origin: SettingOrigin) {
     let shown = SecretName.isSecret(name) ? "…" : String(value.prefix(60))
     warnings.append(
       ComposeWarning(
-        at: place, kind: .wrongType, message: "\(name.prefix(60)) is a map inside a list",
+        at: origin, kind: .wrongType, message: "\(name.prefix(60)) is a map inside a list",
         remedy: "Write - \(name.prefix(60))=\(shown), or leave out the dashes of the whole list."))
   }
 }

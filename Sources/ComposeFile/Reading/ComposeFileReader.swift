@@ -2,7 +2,7 @@ import YAML
 
 /// Turns the YAML documents of one file into trees with merge keys and variables resolved.
 struct ComposeFileReader {
-  /// Nodes that the files of one project may have after the expansion of aliases.
+  /// The limit per project, after aliases are expanded.
   static let maxNodes = 300_000
 
   let file: String
@@ -85,7 +85,7 @@ struct ComposeFileReader {
     var own: [ComposeNode.Entry] = []
     var merged: [ComposeNode.Entry] = []
     var sources = [source(yaml, via)]
-    var places: [String: Int] = [:]
+    var indexByKey: [String: Int] = [:]
     for entry in entries {
       guard let key = entry.key.text else {
         warn(self.origin(entry.key, entry.key), "a key that is no text", .wrongType)
@@ -95,20 +95,20 @@ struct ComposeFileReader {
         merge(entry.value, into: &merged, &sources, via: via)
         continue
       }
-      let place = self.origin(entry.key, entry.value, via: via)
-      let value = node(entry.value, at: place, via: via)
-      if let earlier = places[key] {
+      let location = self.origin(entry.key, entry.value, via: via)
+      let value = node(entry.value, at: location, via: via)
+      if let earlier = indexByKey[key] {
         warn(
-          place,
+          location,
           "\(key.prefix(60)) is written twice, first on line \(own[earlier].value.origin.line)",
           .keyTwice, "Put what belongs to it below one \(key.prefix(60)).")
         own[earlier].value = value
       } else {
-        places[key] = own.count
+        indexByKey[key] = own.count
         own.append(ComposeNode.Entry(key: key, value: value))
       }
     }
-    own += merged.filter { places[$0.key] == nil }
+    own += merged.filter { indexByKey[$0.key] == nil }
     return ComposeNode(.map(own), origin: origin, sources: sources, tag: yaml.tag)
   }
 
@@ -136,18 +136,18 @@ struct ComposeFileReader {
   }
 
   private mutating func warn(
-    _ place: SettingOrigin, _ message: String, _ kind: ComposeWarning.Kind = .notRead,
+    _ location: SettingOrigin, _ message: String, _ kind: ComposeWarning.Kind = .notRead,
     _ remedy: String = ""
   ) {
     guard warnings.count < 100 else { return }
-    warnings.append(ComposeWarning(at: place, kind: kind, message: message, remedy: remedy))
+    warnings.append(ComposeWarning(at: location, kind: kind, message: message, remedy: remedy))
   }
 }
 
 extension YAMLNode {
   /// The first byte of a collection's first child, or of the collection itself when it is empty.
   ///
-  /// An alias and its anchor give the same place, as their children are the same.
+  /// An alias and its anchor give the same offset.
   package var firstByteOfContent: Int {
     entries.first?.key.range.lowerBound ?? items.first?.range.lowerBound ?? range.lowerBound
   }

@@ -1,5 +1,5 @@
 extension ComposeLoader {
-  /// What an entry of `include` brings, with the variables of its own `.env`.
+  /// Loads an entry of `include`, with the variables of its own `.env`.
   mutating func load(included item: ComposeNode, scope: VariableScope, chain: [String])
     -> ComposeNode?
   {
@@ -31,8 +31,7 @@ extension ComposeLoader {
     return tree.map { Self.passingOn(scope, to: $0) }
   }
 
-  /// Gives variables that a list names without a value what the included project's files set;
-  /// those of a map get nothing from them.
+  /// Fills `- NAME` items from the included project's variables; map entries are not filled.
   private static func passingOn(_ scope: VariableScope, to tree: ComposeNode) -> ComposeNode {
     tree.changing("services") { services in
       services.changingAll { service in
@@ -53,15 +52,15 @@ extension ComposeLoader {
     }
   }
 
-  /// Adds included services and resources; what the including file says about them is stronger.
+  /// Adds included services and resources; the including file takes precedence.
   func withIncluded(_ included: ComposeNode, _ tree: ComposeNode) -> ComposeNode {
     var entries = tree.entries
     for section in included.entries where Self.sections.contains(section.key) {
-      guard let place = entries.firstIndex(where: { $0.key == section.key }) else {
+      guard let index = entries.firstIndex(where: { $0.key == section.key }) else {
         entries.append(section)
         continue
       }
-      var own = entries[place].value.entries
+      var own = entries[index].value.entries
       for entry in section.value.entries {
         if let same = own.firstIndex(where: { $0.key == entry.key }) {
           own[same].value = ComposeMerge.merged(
@@ -70,7 +69,7 @@ extension ComposeLoader {
           own.append(entry)
         }
       }
-      entries[place].value.content = .map(own)
+      entries[index].value.content = .map(own)
     }
     var tree = tree
     tree.content = .map(entries)

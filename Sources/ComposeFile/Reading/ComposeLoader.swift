@@ -3,15 +3,14 @@
 /// Order of work per file as in compose-spec/compose-go `loader/loader.go`: parse, interpolate,
 /// include, extends, merge into what came before.
 struct ComposeLoader {
-  /// Files that one project may pull in.
   static let maxFiles = 128
-  /// Includes inside includes, and services that extend others, one inside another.
+  /// The depth limit of `include` and `extends`.
   static let maxChainDepth = 16
 
   let readFile: ComposeProject.FileReader
   private(set) var warnings: [ComposeWarning] = []
   private(set) var files: [String] = []
-  /// The folder that relative paths of a file are seen from.
+  /// The base folder for the relative paths of each file.
   private(set) var folders: [String: String] = [:]
   private var budget = ComposeFileReader.maxNodes
 
@@ -22,10 +21,10 @@ struct ComposeLoader {
   /// The merged tree of the files, or null.
   mutating func load(_ paths: [String], scope: VariableScope) -> ComposeNode {
     let folder = ProjectPath.folder(of: paths.first ?? "")
-    let place = SettingOrigin(file: paths.first ?? "", line: 1)
-    var tree = ComposeNode(.null, origin: place)
+    let origin = SettingOrigin(file: paths.first ?? "", line: 1)
+    var tree = ComposeNode(.null, origin: origin)
     for path in paths {
-      guard let next = load(path, folder: folder, scope: scope, chain: [], at: place) else {
+      guard let next = load(path, folder: folder, scope: scope, chain: [], at: origin) else {
         continue
       }
       tree = ComposeMerge.merged(tree, next)
@@ -34,9 +33,9 @@ struct ComposeLoader {
   }
 
   mutating func load(
-    _ path: String, folder: String, scope: VariableScope, chain: [String], at place: SettingOrigin
+    _ path: String, folder: String, scope: VariableScope, chain: [String], at origin: SettingOrigin
   ) -> ComposeNode? {
-    guard var tree = read(path, folder: folder, scope: scope, chain: chain, at: place) else {
+    guard var tree = read(path, folder: folder, scope: scope, chain: chain, at: origin) else {
       return nil
     }
     if let include = tree["include"] {
@@ -52,19 +51,19 @@ struct ComposeLoader {
 
   /// Reads one file, with its services in canonical form.
   mutating func read(
-    _ path: String, folder: String, scope: VariableScope, chain: [String], at place: SettingOrigin
+    _ path: String, folder: String, scope: VariableScope, chain: [String], at origin: SettingOrigin
   ) -> ComposeNode? {
     guard !chain.contains(path) else {
       warn(
-        place, "\(path) includes itself: \((chain + [path]).joined(separator: " > "))", .reference)
+        origin, "\(path) includes itself: \((chain + [path]).joined(separator: " > "))", .reference)
       return nil
     }
     guard chain.count < Self.maxChainDepth, files.count < Self.maxFiles else {
-      warn(place, "\(path) is not read: too many files")
+      warn(origin, "\(path) is not read: too many files")
       return nil
     }
     guard let bytes = readFile(path) else {
-      warn(place, "\(path) cannot be read", .reference)
+      warn(origin, "\(path) cannot be read", .reference)
       return nil
     }
     if !files.contains(path) { files.append(path) }
@@ -103,9 +102,9 @@ struct ComposeLoader {
   }
 
   mutating func warn(
-    _ place: SettingOrigin, _ message: String, _ kind: ComposeWarning.Kind = .notRead
+    _ origin: SettingOrigin, _ message: String, _ kind: ComposeWarning.Kind = .notRead
   ) {
     guard warnings.count < 200 else { return }
-    warnings.append(ComposeWarning(at: place, kind: kind, message: message))
+    warnings.append(ComposeWarning(at: origin, kind: kind, message: message))
   }
 }

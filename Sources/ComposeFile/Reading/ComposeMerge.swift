@@ -1,4 +1,4 @@
-/// Merges what a later file, or a service that extends another, says over an earlier tree.
+/// Merges a later file, or an extending service, over an earlier tree.
 ///
 /// The rules are those of compose-spec/compose-go `override/merge.go` and `override/uncity.go`.
 enum ComposeMerge {
@@ -42,12 +42,12 @@ enum ComposeMerge {
     _ lower: [ComposeNode.Entry], _ upper: [ComposeNode.Entry], path: [String]
   ) -> [ComposeNode.Entry] {
     var entries = lower
-    let places = Dictionary(
+    let indexByKey = Dictionary(
       lower.enumerated().map { ($1.key, $0) }, uniquingKeysWith: { $1 })
     for entry in upper {
-      if let place = places[entry.key] {
-        entries[place].value = merged(
-          entries[place].value, entry.value, path: path + [entry.key])
+      if let index = indexByKey[entry.key] {
+        entries[index].value = merged(
+          entries[index].value, entry.value, path: path + [entry.key])
       } else {
         entries.append(entry)
       }
@@ -61,8 +61,8 @@ enum ComposeMerge {
     let key = identity(path)
     var items = lower
     for item in upper {
-      if let id = key(item), let place = items.firstIndex(where: { key($0) == id }) {
-        items[place] = item
+      if let id = key(item), let index = items.firstIndex(where: { key($0) == id }) {
+        items[index] = item
       } else {
         items.append(item)
       }
@@ -70,7 +70,7 @@ enum ComposeMerge {
     return items
   }
 
-  /// What makes two items of a list the same thing, so that the later replaces the earlier.
+  /// The identity of the items of a list; a later item replaces one with the same identity.
   private static func identity(_ path: [String]) -> (ComposeNode) -> String? {
     switch path.count == 3 && path[0] == "services" ? path[2] : "" {
     case "volumes":

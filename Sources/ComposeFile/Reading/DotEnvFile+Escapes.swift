@@ -33,7 +33,7 @@ extension DotEnvFile {
     return String(decoding: output, as: UTF8.self)
   }
 
-  /// What may stand behind a backslash, with its meaning.
+  /// The byte for each escape character.
   private static let controls: [UInt8: UInt8] = [
     UInt8(ascii: "a"): 7, UInt8(ascii: "b"): 8, UInt8(ascii: "t"): 9, UInt8(ascii: "n"): 10,
     UInt8(ascii: "v"): 11, UInt8(ascii: "f"): 12, UInt8(ascii: "r"): 13,

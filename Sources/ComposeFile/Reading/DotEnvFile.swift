@@ -28,19 +28,19 @@ package struct DotEnvFile: Sendable {
   package private(set) var variables: [Variable] = []
   private(set) var warnings: [ComposeWarning] = []
 
-  /// What is visible behind the last line: what was before, and the variables of the file.
+  /// The initial scope with the variables of the file added.
   private(set) var scope: VariableScope
 
   private let file: String
   private let bytes: [UInt8]
 
-  /// Reads a file of at most `largest` bytes.
+  /// Parses a file of at most `maxBytes`.
   package init(_ bytes: [UInt8], file: String, scope: VariableScope, format: Format = .quoted) {
     self.file = file
     self.scope = scope
-    self.bytes = bytes.count <= Self.largest ? bytes : []
-    if bytes.count > Self.largest {
-      warn(1, "larger than \(Self.largest) bytes; not read")
+    self.bytes = bytes.count <= Self.maxBytes ? bytes : []
+    if bytes.count > Self.maxBytes {
+      warn(1, "larger than \(Self.maxBytes) bytes; not read")
     }
     var line = 1
     var index = self.bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
@@ -51,7 +51,7 @@ package struct DotEnvFile: Sendable {
     }
   }
 
-  static let largest = 4 << 20  // bytes
+  static let maxBytes = 4 << 20  // bytes
 
   /// Reads the assignment whose line starts at `start`; returns the start of the next line.
   private mutating func readLine(at start: Int, line: Int, format: Format) -> Int {
@@ -66,7 +66,7 @@ package struct DotEnvFile: Sendable {
     guard let separator = head.firstIndex(where: separators.contains) else {
       let name = String(decoding: head, as: UTF8.self)
       let value = Self.isName(name) ? scope[name]?.text : nil
-      // Not quoted: it may be a line of a key that stands in the file without quotes.
+      // The warning omits the line, which may be part of an unquoted secret key.
       if !Self.isName(name) {
         warn(line, "this is no NAME=VALUE", "Write NAME=VALUE, or # before it.")
       }
@@ -80,66 +80,72 @@ package struct DotEnvFile: Sendable {
         "Use letters, digits, _, - and dots only.")
       return next
     }
-    let place = Place(name: name, line: line, start: head.startIndex)
+    let assignment = Assignment(name: name, line: line, start: head.startIndex)
     if format == .raw {
       let text = bytes[(separator + 1)..<Self.withoutCarriageReturn(bytes, separator + 1, lineEnd)]
-      addLiteral(place, range: text.startIndex..<text.endIndex, text: text)
+      addLiteral(assignment, range: text.startIndex..<text.endIndex, text: text)
       return next
     }
-    return readValue(place, after: separator + 1, lineEnd: lineEnd)
+    return readValue(assignment, after: separator + 1, lineEnd: lineEnd)
   }
 
-  private struct Place {
+  private struct Assignment {
     var name: String
     var line: Int
     var start: Int
   }
 
-  private mutating func readValue(_ place: Place, after start: Int, lineEnd: Int) -> Int {
+  private mutating func readValue(_ assignment: Assignment, after start: Int, lineEnd: Int) -> Int {
     let rest = Self.trimmed(bytes[start..<lineEnd])
     if let quote = rest.first, quote == UInt8(ascii: "\"") || quote == UInt8(ascii: "'") {
       if let close = closingQuote(quote, from: rest.startIndex + 1) {
-        addQuoted(place, quote: quote, range: rest.startIndex..<(close + 1))
+        addQuoted(assignment, quote: quote, range: rest.startIndex..<(close + 1))
         let end = bytes[close...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
         return min(end + 1, bytes.count)
       }
-      warn(place.line, "the quote of \(place.name) is not closed", "Close it, or leave it out.")
+      warn(
+        assignment.line, "the quote of \(assignment.name) is not closed",
+        "Close it, or leave it out.")
     }
     let comment = rest.indices.dropFirst().first { index in
       rest[index] == UInt8(ascii: "#") && rest[index - 1] == UInt8(ascii: " ")
     }
     let end = comment ?? rest.endIndex
     let value = Self.trimmed(rest[..<end])
-    var expansion = Interpolation(scope: scope, origin: origin(place.line, place.start..<end))
+    var expansion = Interpolation(
+      scope: scope, origin: origin(assignment.line, assignment.start..<end))
     let text = expansion.expanded(String(decoding: value, as: UTF8.self))
     let range = value.isEmpty ? start..<start : value.startIndex..<value.endIndex
     add(
       Variable(
-        name: place.name, value: text, origin: origin(place.line, place.start..<range.upperBound),
+        name: assignment.name, value: text,
+        origin: origin(assignment.line, assignment.start..<range.upperBound),
         valueRange: range, variables: expansion.variables))
     return min(lineEnd + 1, bytes.count)
   }
 
-  private mutating func addQuoted(_ place: Place, quote: UInt8, range: Range<Int>) {
+  private mutating func addQuoted(_ assignment: Assignment, quote: UInt8, range: Range<Int>) {
     let inner = bytes[(range.lowerBound + 1)..<(range.upperBound - 1)]
     guard quote == UInt8(ascii: "\"") else {
-      addLiteral(place, range: range, text: Self.withoutEscapedQuotes(inner))
+      addLiteral(assignment, range: range, text: Self.withoutEscapedQuotes(inner))
       return
     }
-    let place0 = origin(place.line, place.start..<range.upperBound)
-    var expansion = Interpolation(scope: scope, origin: place0)
+    let location = origin(assignment.line, assignment.start..<range.upperBound)
+    var expansion = Interpolation(scope: scope, origin: location)
     let text = expansion.expanded(Self.unescaped(inner))
     add(
       Variable(
-        name: place.name, value: text, origin: place0, valueRange: range,
+        name: assignment.name, value: text, origin: location, valueRange: range,
         variables: expansion.variables))
   }
 
-  private mutating func addLiteral(_ place: Place, range: Range<Int>, text: ArraySlice<UInt8>) {
+  private mutating func addLiteral(
+    _ assignment: Assignment, range: Range<Int>, text: ArraySlice<UInt8>
+  ) {
     add(
       Variable(
-        name: place.name, value: String(decoding: text, as: UTF8.self),
-        origin: origin(place.line, place.start..<range.upperBound), valueRange: range))
+        name: assignment.name, value: String(decoding: text, as: UTF8.self),
+        origin: origin(assignment.line, assignment.start..<range.upperBound), valueRange: range))
   }
 
   private mutating func add(_ variable: Variable) {

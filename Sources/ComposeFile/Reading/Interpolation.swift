@@ -2,9 +2,9 @@
 ///
 /// `$$` is a dollar sign. A malformed expression stays as it is and is reported.
 struct Interpolation {
-  /// Bytes that one expanded text may have; what is longer is cut off with a problem.
+  /// The limit in bytes; a longer expansion is truncated and reported.
   static let maxTextLength = 1 << 20
-  /// Expressions inside the default of an expression.
+  /// The depth limit of expressions inside defaults.
   static let maxNesting = 32
 
   let scope: VariableScope
@@ -43,7 +43,7 @@ struct Interpolation {
     return output + rest
   }
 
-  /// What stands for the expression after a dollar sign; removes the expression from `rest`.
+  /// Expands the expression after a dollar sign and removes it from `rest`.
   private mutating func replacement(_ rest: inout ArraySlice<UInt8>, depth: Int) -> [UInt8] {
     if rest.first == UInt8(ascii: "$") {
       rest = rest.dropFirst()
@@ -59,7 +59,7 @@ struct Interpolation {
       return value(of: expression, depth: depth)
     }
     let name = Self.name(rest)
-    // A dollar sign that starts no variable is one.
+    // A dollar sign that starts no variable is literal.
     guard !name.isEmpty else { return [UInt8(ascii: "$")] }
     rest = rest[name.endIndex...]
     return value(of: name, depth: depth)

@@ -25,10 +25,10 @@ struct ProjectName {
       scope.add(variable, Self.normal(expansion.expanded(written.text)), at: written.origin)
       return
     }
-    // Where nobody says what the folder is called, any name is as good as another.
+    // If the folder's name is unknown, any name will do.
     let name = Self.normal(folder)
-    let place = SettingOrigin(kind: .shell, file: "", line: 0)
-    scope.add(variable, name.isEmpty ? "default" : name, at: place)
+    let origin = SettingOrigin(kind: .shell, file: "", line: 0)
+    scope.add(variable, name.isEmpty ? "default" : name, at: origin)
   }
 
   private static func written(
@@ -37,12 +37,12 @@ struct ProjectName {
     let key = Array("name:".utf8)
     let lines = bytes.prefix(1 << 20).split(
       separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-    for (place, line) in lines.enumerated() where line.starts(with: key) {
+    for (index, line) in lines.enumerated() where line.starts(with: key) {
       let value = String(decoding: line.dropFirst(key.count), as: UTF8.self)
       let text = value.split(separator: " #").first.map(String.init) ?? ""
       let trimmed = text.filter { !$0.isWhitespace }.trimmingQuotes
       guard !trimmed.isEmpty else { return nil }
-      return (trimmed, SettingOrigin(file: file, line: place + 1))
+      return (trimmed, SettingOrigin(file: file, line: index + 1))
     }
     return nil
   }

@@ -1,6 +1,6 @@
 import Redaction
 
-/// Which settings hold secrets, told by their names.
+/// Recognizes secret settings by name.
 package enum SecretName {
   /// Whether the value of such a variable must not be shown.
   package static func isSecret(_ name: String) -> Bool {

@@ -7,7 +7,7 @@ package struct VariableScope: Sendable {
   }
 
   private var values: [String: Value]
-  /// What the files that are being read set: weaker than `values`, and a later line wins.
+  /// The variables of the files being read; `values` takes precedence, and a later line wins.
   private var fromFiles: [String: Value] = [:]
 
   package init(shell: [String: String]) {
@@ -28,7 +28,7 @@ package struct VariableScope: Sendable {
     fromFiles[variable.name] = Value(text: text, origin: variable.origin)
   }
 
-  /// Ends the reading of files that override each other: what is read later is weaker.
+  /// Ends a group of files, so that files read later have lower precedence.
   mutating func settle() {
     values.merge(fromFiles) { strong, _ in strong }
     fromFiles = [:]

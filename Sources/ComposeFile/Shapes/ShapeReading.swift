@@ -1,17 +1,14 @@
 import Findings
 
-/// Finds what compose refuses for its form: keys that it does not know, values of another type.
+/// Validates a project against the compose schema: unknown keys and wrong types.
 struct ShapeReading {
-  /// More than this many say nothing new about a file.
   private static let maxWarnings = 200
 
   private(set) var warnings: [ComposeWarning] = []
   private var service: String?
-  private let topKeys: Set<String>
 
-  /// Looks through the resolved tree of a project.
+  /// Validates the resolved tree of a project.
   init(_ root: ComposeNode) {
-    topKeys = Set(root.entries.map(\.key))
     guard !root.isNull else { return }
     read(root, as: .file, at: [])
   }
@@ -40,8 +37,8 @@ struct ShapeReading {
     switch shape {
     case .list(let inner):
       if Self.distinct.contains(path.last ?? "") { readRepeats(node, path) }
-      for (place, item) in node.items.enumerated() {
-        read(item, as: inner, at: path + ["\(place)"])
+      for (index, item) in node.items.enumerated() {
+        read(item, as: inner, at: path + ["\(index)"])
       }
     case .map(let inner):
       for entry in node.entries {
@@ -76,7 +73,7 @@ struct ShapeReading {
         "\(Self.name(path)) is \(text.prefix(60))" + (near.map { "; did you mean \($0)?" } ?? ""),
         "Write \(shape.phrase).", near)
     case .form(let form):
-      // What variables make of a text may be another one where compose runs.
+      // An interpolated value may differ where compose runs.
       guard let text = node.text, node.written == nil, !form.takes(text) else { return }
       warn(
         node, .wrongValue, "\(Self.name(path)): \"\(text.prefix(60))\" is not \(form.phrase)",
@@ -85,7 +82,7 @@ struct ShapeReading {
     }
   }
 
-  /// Lists in which compose takes no item twice; in others it leaves the second out.
+  /// The lists in which compose rejects duplicates; in others it drops them.
   private static let distinct: Set<String> = [
     "device_cgroup_rules", "external_links", "group_add", "security_opt", "volumes_from",
   ]
@@ -152,7 +149,7 @@ struct ShapeReading {
   }
 }
 
-// MARK: - Wording
+// MARK: - Messages
 
 extension ShapeReading {
   /// The last key of a path that has a name; numbers of list items are left out.

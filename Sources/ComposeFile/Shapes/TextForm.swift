@@ -1,4 +1,4 @@
-/// How a text must look where compose does not take every text.
+/// A required syntax for a string value.
 package enum TextForm: Sendable {
   case wholeNumber, duration, size, flag
   /// The name of a container.
@@ -31,7 +31,7 @@ package enum TextForm: Sendable {
     }
   }
 
-  /// What to write, in plain words.
+  /// A description for messages.
   var phrase: String {
     switch self {
     case .wholeNumber: "a whole number"

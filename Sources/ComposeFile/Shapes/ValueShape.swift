@@ -1,4 +1,4 @@
-/// What compose takes as the value of a key.
+/// The schema of a value in a compose file.
 ///
 /// The tables beside this file hold the facts of compose-spec/compose-go `schema/compose-spec.json`.
 package indirect enum ValueShape: Sendable {
@@ -36,7 +36,7 @@ package indirect enum ValueShape: Sendable {
 }
 
 extension ValueShape {
-  /// What to write, in plain words.
+  /// A description for messages.
   var phrase: String {
     switch self {
     case .text: "a text"
@@ -54,7 +54,7 @@ extension ValueShape {
     }
   }
 
-  /// Whether a node is of the outer form; what is inside is looked at afterwards.
+  /// Whether a node has the right type, ignoring its children.
   func holds(_ node: ComposeNode) -> Bool {
     switch (self, node.content) {
     case (.anything, _), (.null, .null), (.list, .list), (.map, .map), (.keys, .map): true

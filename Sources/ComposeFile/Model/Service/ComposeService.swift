@@ -35,7 +35,6 @@ package struct ComposeService: Sendable {
   package var links: [Sourced<String>] = []
   /// `name` to address.
   package var extraHosts: [(name: String, address: Sourced<String>)] = []
-  package var dns: [Sourced<String>] = []
 
   package var volumes: [VolumeMount] = []
   package var secrets: [FileGrant] = []
@@ -68,13 +67,10 @@ package struct ComposeService: Sendable {
 
   package var addedCapabilities: [Sourced<String>] = []
   package var droppedCapabilities: [Sourced<String>] = []
-  package var securityOptions: [Sourced<String>] = []
   /// Kernel settings by name.
   package var sysctls: [String: Sourced<String>] = [:]
   package var isReadOnly: Sourced<Bool>?
   package var isPrivileged: Sourced<Bool>?
-  package var hasInit: Sourced<Bool>?
-  package var hasTerminal: Sourced<Bool>?
 
   package init(name: String, node: ComposeNode) {
     self.name = name

@@ -7,7 +7,7 @@ package struct NetworkAttachment: Equatable, Sendable {
   package var origin: SettingOrigin
 }
 
-/// What a service does for its network, from `network_mode`.
+/// The value of `network_mode`.
 package enum NetworkMode: Equatable, Sendable {
   case host
   case none
