@@ -2,7 +2,7 @@ package import Findings
 import Health
 
 extension Assessment {
-  /// Takes over what the decisive line of an incident tells more precisely than its cause's file.
+  /// Refines each incident's first cause with the objects and class of its decisive line.
   package mutating func precise(by lines: [DecisiveLine]) {
     var refined: Set<String?> = []
     for (index, cause) in causes.enumerated() where refined.insert(cause.incident).inserted {

@@ -1,14 +1,14 @@
 package import Findings
 
-/// What the evidence says, ranked and honest: the value that every report is made from.
+/// The result of a diagnosis: verdict, ranked causes and remedies.
 package struct Assessment: Equatable, Sendable {
-  /// What holds at the end of the evidence.
+  /// The state of the stack at the end of the evidence.
   package enum Verdict: String, CaseIterable, Sendable {
     case faulty, recovered, healthy, unknown
   }
 
   package var verdict: Verdict
-  /// One or two sentences that a person would say.
+  /// The verdict in one or two sentences.
   package var summary: String
   /// Present causes, the most probable first.
   package var causes: [CauseScore]
@@ -18,17 +18,17 @@ package struct Assessment: Equatable, Sendable {
   /// One per accepted cause at most, in the order of the causes.
   package var remedies: [Remedy]
   package var nextCheck: NextCheck?
-  /// What the faults do to somebody who uses the stack: tables and sentences.
+  /// The impact of the faults on users of the stack.
   package var effects: [Effect]
-  /// What happened, in the order of time.
+  /// The dated findings in time order.
   package var timeline: [TimelineEntry]
-  /// What the first loud line is to the causes.
+  /// How the first error or warning relates to the causes.
   package var onset: Onset?
-  /// Whether anything speaks of a fault; an unknown stack may only lack signs that it works.
+  /// Whether there is any sign of a fault; an unknown stack may only lack signs that it works.
   package var isFaultSeen: Bool
   /// The state of each service, sorted by name.
   package var services: [ServiceStatus] = []
-  /// The faults that are going on, the most important first.
+  /// The ongoing faults, the most important first.
   package var incidents: [Incident] = []
   /// Causes that rest only on a similarity to known messages.
   ///
@@ -56,7 +56,7 @@ package struct Assessment: Equatable, Sendable {
   }
 }
 
-/// How sure a cause is.
+/// The certainty of a cause.
 package enum Confidence: String, CaseIterable, Comparable, Sendable {
   case possible, likely, confirmed
 
@@ -75,7 +75,7 @@ package enum Confidence: String, CaseIterable, Comparable, Sendable {
 
 /// One explanation that the evidence supports.
 package struct CauseScore: Equatable, Sendable {
-  /// A rival explanation and what would tell the two apart.
+  /// An alternative cause and the check that separates the two.
   package struct Rival: Equatable, Sendable {
     package var id: String
     package var separatedBy: String
@@ -100,11 +100,11 @@ package struct CauseScore: Equatable, Sendable {
   package var subjects: [Subject]
   package var first: Timestamp?
   package var last: Timestamp?
-  /// Ids of the findings that speak for it, strongest first.
+  /// Ids of the supporting findings, strongest first.
   package var supporting: [String]
-  /// Ids of the findings that speak against it.
+  /// Ids of the opposing findings.
   package var opposing: [String]
-  /// What would decide and was not there.
+  /// Descriptions of missing evidence that would decide.
   package var missing: [String]
   /// Causes and findings that follow from it here.
   package var leadsTo: [String]
@@ -143,7 +143,7 @@ package struct CauseScore: Equatable, Sendable {
   }
 }
 
-/// Something that looks like a cause here and is none, and why.
+/// A plausible cause that the evidence excludes, with the reason.
 package struct RuledOutCause: Equatable, Sendable {
   package var id: String
   package var title: String
@@ -159,7 +159,7 @@ package struct RuledOutCause: Equatable, Sendable {
   }
 }
 
-/// Something wrong or fragile by which nothing fails now.
+/// A wrong or fragile setting that causes no failure now.
 package struct Risk: Equatable, Sendable {
   package var id: String
   package var explanation: String
@@ -192,10 +192,10 @@ package struct RecoveredEpisode: Equatable, Sendable {
   }
 }
 
-/// One command that tells most about what is still open.
+/// The read-only command that best separates the undecided causes.
 package struct NextCheck: Equatable, Sendable {
   package var command: String
-  /// The causes that its answer separates.
+  /// The ids of the causes that its output separates.
   package var separates: [String]
   package var why: String
 
@@ -206,7 +206,7 @@ package struct NextCheck: Equatable, Sendable {
   }
 }
 
-/// One thing that the faults do to somebody who uses the stack.
+/// One impact of the faults on users of the stack.
 package struct Effect: Equatable, Sendable {
   /// A small table; every row has as many cells as `columns`.
   package struct Table: Equatable, Sendable {
@@ -219,7 +219,7 @@ package struct Effect: Equatable, Sendable {
     }
   }
 
-  /// One sentence; may be empty when the table says all.
+  /// One sentence; may be empty if there is a table.
   package var text: String
   package var table: Table?
 

@@ -6,7 +6,7 @@ struct AssessmentWriter {
   private let library: CauseLibrary
   private let base: EvidenceBase
   private let diagnoses: [IncidentDiagnosis]
-  /// Of the whole stack.
+  /// The findings of the whole stack.
   private let observations: Observations
 
   init(library: CauseLibrary, base: EvidenceBase, diagnoses: [IncidentDiagnosis]) {
@@ -73,7 +73,7 @@ struct AssessmentWriter {
         result.guesses.append(guess)
       }
     }
-    // A proven fault goes before a mere doubt about another service.
+    // A proven fault ranks above a suspect or recovering service.
     let isDoubt = { (incident: Incident) in
       [.suspect, .recovering].contains(health.services[incident.root]?.status.state)
     }
@@ -87,10 +87,10 @@ struct AssessmentWriter {
     result.causes = found.map(\.cause)
     // Two causes may be healed by the same steps, which are to be done once.
     for next in found.compactMap(\.remedy) {
-      let isTold = result.remedies.contains {
+      let isDuplicate = result.remedies.contains {
         $0.steps == next.steps && $0.changes == next.changes && $0.danger == next.danger
       }
-      if !isTold { result.remedies.append(next) }
+      if !isDuplicate { result.remedies.append(next) }
     }
   }
 
@@ -100,7 +100,7 @@ struct AssessmentWriter {
       evidence: cause.supporting)
   }
 
-  /// Trouble that is over and had no known cause.
+  /// The episode of a service that recovered from a fault without a known cause.
   private func episode(_ service: ServiceStatus) -> RecoveredEpisode? {
     guard service.state == .recovered, let trouble = base.health.services[service.name]?.pastTrouble
     else { return nil }
@@ -137,8 +137,8 @@ struct AssessmentWriter {
     let (observations, sorting) = (diagnosis.observations, diagnosis.sorting)
     let text = text(of: diagnosis)
     var result: [RuledOutCause] = []
-    for judgement in accepted {
-      for confusion in library.cause(judgement.id)?.confusedWith ?? [] {
+    for score in accepted {
+      for confusion in library.cause(score.id)?.confusedWith ?? [] {
         guard text.holds(confusion.condition),
           !causes.contains(where: { $0.id == confusion.cause }),
           !result.contains(where: { $0.id == confusion.cause })
@@ -147,7 +147,7 @@ struct AssessmentWriter {
         result.append(
           RuledOutCause(
             id: confusion.cause, title: confusion.title, because: text.filled(confusion.because),
-            evidence: evidence.isEmpty ? Array(judgement.supporting.prefix(1)) : evidence))
+            evidence: evidence.isEmpty ? Array(score.supporting.prefix(1)) : evidence))
       }
     }
     guard !accepted.isEmpty || !observations.current.isEmpty else { return result }

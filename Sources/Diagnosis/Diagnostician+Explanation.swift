@@ -1,9 +1,9 @@
 import Findings
 
 extension Diagnostician {
-  /// The arithmetic behind one cause in one run, as lines for a person.
+  /// The terms of one cause's score, as lines for `--explain`.
   ///
-  /// Says why a cause is no candidate where it is none. The module's page explains the terms.
+  /// For a cause that is no candidate, returns the reason.
   package func explanation(of id: String, in whole: EvidenceBase) -> [String] {
     guard let cause = library.cause(id) else {
       return ["\(id): no cause or service of this name is known"]
@@ -17,10 +17,10 @@ extension Diagnostician {
     }
     let model = CausalModel(
       causes: sorting.present, observations: observations, base: base, library: library)
-    guard let place = model.candidates.firstIndex(where: { $0.cause.id == id }) else {
+    guard let index = model.candidates.firstIndex(where: { $0.cause.id == id }) else {
       return ["\(id): a candidate, but twenty others explain more"]
     }
-    return terms(model.candidates[place], model, posterior: model.posteriors()[place])
+    return terms(model.candidates[index], model, posterior: model.posteriors()[index])
   }
 
   private func absence(

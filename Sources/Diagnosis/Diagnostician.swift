@@ -1,7 +1,7 @@
 import Findings
 import Health
 
-/// Finds the cause of each incident, and how sure it is.
+/// Finds the cause of each incident, with a confidence.
 package struct Diagnostician {
   let library: CauseLibrary
 
@@ -9,10 +9,10 @@ package struct Diagnostician {
     self.library = library
   }
 
-  /// Weighs all known causes against the evidence of a run.
+  /// Scores all known causes against the evidence of a run.
   package func assess(_ base: EvidenceBase) -> Assessment {
-    let judge = CauseScorer(library: library)
-    let diagnoses = IncidentScope.all(in: base).map { IncidentDiagnosis($0, judge) }
+    let scorer = CauseScorer(library: library)
+    let diagnoses = IncidentScope.all(in: base).map { IncidentDiagnosis($0, scorer) }
     return AssessmentWriter(library: library, base: base, diagnoses: diagnoses).assessment
   }
 }

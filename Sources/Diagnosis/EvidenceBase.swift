@@ -1,7 +1,7 @@
 package import Findings
 package import Health
 
-/// Everything that a diagnosis is made from.
+/// The input of a diagnosis.
 package struct EvidenceBase: Sendable {
   package var findings: FindingSet
   package var coverage: [Coverage]
@@ -13,13 +13,13 @@ package struct EvidenceBase: Sendable {
   package var inputs: Set<String>
   /// Texts for the placeholders of causes, such as `weaviate.endpoints`.
   package var facts: [String: String]
-  /// The ids that signatures of log lines have, whether found or not.
+  /// The ids of all log signatures, matched or not.
   package var lineIDs: Set<String>
-  /// The quietest level at which a log finding's line is written, by id; unknown ones left out.
+  /// The lowest log level of each log finding's line.
   package var lineLevels: LineLevels
-  /// What a good run did not write, in order of first sight; empty without a baseline.
+  /// The lines that the baseline lacks, in order of first occurrence; empty without a baseline.
   package var novel: [NovelLine] = []
-  /// Whether the logs are there as they were written, so that what they do not say counts.
+  /// Whether the logs are unfiltered, so that the absence of a line counts as evidence.
   package var hasWholeLogs = true
   /// What is failing now, and where each fault begins.
   package var health = StackHealth()
@@ -31,7 +31,7 @@ package struct EvidenceBase: Sendable {
   package var isStopExpected = false
   /// The services that are the nodes of the stack's cluster.
   package var clusterNodes: Set<String> = []
-  /// What the steps of remedies can name.
+  /// The names and settings that remedies can use.
   package var stack = KnownStack()
 
   package init(

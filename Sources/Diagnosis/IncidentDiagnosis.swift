@@ -1,7 +1,7 @@
 import Findings
 import Health
 
-/// The causes of one scope, weighed against each other.
+/// The scored causes of one incident.
 struct IncidentDiagnosis {
   let scope: IncidentScope
   let observations: Observations
@@ -14,15 +14,15 @@ struct IncidentDiagnosis {
 
   private static let maxPossible = 3
 
-  init(_ scope: IncidentScope, _ judge: CauseScorer) {
+  init(_ scope: IncidentScope, _ scorer: CauseScorer) {
     self.scope = scope
     observations = Observations(scope.base)
     sorting = CandidateSorting(
-      library: judge.library, base: scope.base, observations: observations)
-    let judged = judge.judge(sorting.present, observations, scope.base)
+      library: scorer.library, base: scope.base, observations: observations)
+    let scored = scorer.scores(sorting.present, observations, scope.base)
     var own: [CauseScore] = []
     var hidden: [CauseScore] = []
-    for cause in judged {
+    for cause in scored {
       let evidence = evidence(of: cause)
       if scope.isExplained(by: evidence) {
         own.append(inIncident(cause))
@@ -34,12 +34,12 @@ struct IncidentDiagnosis {
         }
       }
     }
-    let all = judge.withoutConsequences(own) + judge.withoutConsequences(hidden)
+    let all = scorer.withoutConsequences(own) + scorer.withoutConsequences(hidden)
     guesses = all.filter(isGuess)
     causes =
       all.filter { $0.confidence > .possible }
       + all.filter { $0.confidence == .possible && !isGuess($0) }.prefix(Self.maxPossible)
-    past = judge.judge(sorting.past, observations.includingEnded, scope.base)
+    past = scorer.scores(sorting.past, observations.includingEnded, scope.base)
       .filter { $0.confidence > .possible }
   }
 
@@ -51,8 +51,10 @@ struct IncidentDiagnosis {
     evidence(of: cause).allSatisfy { $0.values["guess"] != nil }
   }
 
-  /// A cause that has not shown itself since a restart is only possible, unless the setting that
-  /// brings it about is still there.
+  /// Assigns a cause to the incident.
+  ///
+  /// A cause not seen since a restart is only possible, unless the compose file still has the
+  /// error.
   private func inIncident(_ cause: CauseScore) -> CauseScore {
     var cause = cause
     cause.incident = scope.incident?.root

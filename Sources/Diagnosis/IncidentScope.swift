@@ -1,15 +1,15 @@
 package import Findings
 import Health
 
-/// The evidence from which the cause of one incident is sought.
+/// The evidence for diagnosing one incident.
 ///
-/// It holds what the incident's services show, and the facts about services that are well. What
-/// belongs to another incident is left out, so that two faults never support one cause.
+/// It holds the findings of the incident's services and the facts about healthy ones. Other
+/// incidents are left out, so that two faults never support one cause.
 struct IncidentScope {
   /// Nil where no service is in trouble.
   let incident: Incident?
   let base: EvidenceBase
-  /// Whether this scope also answers for the faults that no failing service shows.
+  /// Whether this scope also covers faults that no failing service shows.
   let isMain: Bool
   private let members: Set<String>
 
@@ -20,7 +20,7 @@ struct IncidentScope {
   static func all(in base: EvidenceBase) -> [IncidentScope] {
     let incidents = base.health.incidents.prefix(maxDiagnosed)
     guard !incidents.isEmpty else { return [IncidentScope(nil, base, isMain: true)] }
-    // What an API says about nodes and collections belongs to the cluster's incident.
+    // API findings about nodes and collections belong to the cluster's incident.
     let main = incidents.first { !base.health.members(of: $0).isDisjoint(with: base.clusterNodes) }
     return incidents.map { IncidentScope($0, base, isMain: $0 == main ?? incidents.first) }
   }
@@ -48,8 +48,8 @@ struct IncidentScope {
 
   /// Whether the evidence of a cause lies in this incident.
   ///
-  /// The clients of a service that is down complain in the same words whatever ended it, so only
-  /// the root's own evidence counts then.
+  /// Clients log the same errors whatever stopped a service, so if the root is down only its own
+  /// evidence counts.
   func isExplained(by evidence: [Finding]) -> Bool {
     guard let incident else { return false }
     let isRootDown = base.health.services[incident.root]?.isDown == true
@@ -58,7 +58,7 @@ struct IncidentScope {
       guard members.contains(name), finding.severity != .info || finding.kind == .log else {
         return false
       }
-      // An everyday error is no cause because its service happens to be failing.
+      // A background error is no cause just because its service is failing.
       guard !base.incidental.contains(finding) else { return false }
       return !isRootDown || base.health.services[name]?.status.state != .blocked
         || finding.values["service"]?.contains(incident.root) == true
@@ -67,8 +67,8 @@ struct IncidentScope {
 
   /// Whether a cause may hold although no service shows a symptom of it.
   ///
-  /// It takes a state: what an API or the engine says, or a line about data or a cluster. A wrong
-  /// setting, or an error that came once, is not enough.
+  /// This needs a state from an API or the engine, or a log line about data or a cluster. A wrong
+  /// setting or a single error is not enough.
   func provesHiddenFault(_ cause: CauseScore, _ evidence: [Finding]) -> Bool {
     guard isMain, !evidence.contains(where: { $0.service.map(members.contains) ?? false }) else {
       return false
@@ -93,7 +93,7 @@ struct IncidentScope {
     }
   }
 
-  /// Whether evidence lies in a service that looks well, and that the root cannot reach.
+  /// Whether the evidence is about a seemingly healthy service that the root cannot reach.
   func concernsBlamedPeer(_ evidence: [Finding]) -> Bool {
     guard let root = incident.flatMap({ base.health.services[$0.root] }), root.blamesPeer else {
       return false

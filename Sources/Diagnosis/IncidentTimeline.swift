@@ -1,12 +1,12 @@
 package import Findings
 
-/// One observation of the incident, in the order of time.
+/// One dated finding in the timeline.
 package struct TimelineEntry: Equatable, Sendable {
-  /// What an observation is to the diagnosis.
+  /// How a finding relates to the diagnosis.
   package enum Role: String, CaseIterable, Sendable {
-    /// It speaks for a present cause.
+    /// It supports a present cause.
     case cause
-    /// A present cause brings it about.
+    /// It results from a present cause.
     case consequence
     /// It belongs to a fault that ended.
     case episode
@@ -39,7 +39,7 @@ package struct TimelineEntry: Equatable, Sendable {
   }
 }
 
-/// How the incident began: its first loud line, and what that is to the cause.
+/// The first error or warning of an incident, and how it relates to the cause.
 package struct Onset: Equatable, Sendable {
   /// Id of the first error's finding (of the first warning, where there is no error).
   package var firstError: String
@@ -54,24 +54,22 @@ package struct Onset: Equatable, Sendable {
   }
 }
 
-/// Puts what a diagnosis rests on into the order of time.
+/// Sorts the findings of a diagnosis by time and gives each a role.
 struct IncidentTimeline {
   let library: CauseLibrary
   let base: EvidenceBase
   let observations: Observations
 
-  /// The most entries that are kept, the loudest of those that the diagnosis does not cite first
-  /// left out.
+  /// Above this count, the evidence of causes and episodes is kept first.
   private static let maxEntries = 100
 
-  /// Seconds by which a consequence may be logged before the cause: another program's line, another
-  /// clock.
+  /// Seconds by which a consequence may precede its cause, since programs and clocks differ.
   private static let maxLead = 5.0
 
-  /// The dated findings of causes, of what they bring about, of ended faults, and other errors.
+  /// The dated findings of causes, consequences and ended faults, and other errors.
   func entries(causes: [CauseScore], recovered: [RecoveredEpisode]) -> [TimelineEntry] {
     let own = Set(causes.flatMap(\.supporting))
-    let brought = causes.flatMap { patterns(below: $0) }.map(Pattern.init)
+    let consequences = causes.flatMap { patterns(below: $0) }.map(Pattern.init)
     let past = Set(recovered.flatMap(\.evidence))
     let lines = base.findings.all.filter { own.contains($0.id) && $0.id.hasPrefix("failure/") }
     let decisive = Dictionary(grouping: lines, by: \.subject).mapValues { $0.flatMap(\.samples) }
@@ -82,14 +80,16 @@ struct IncidentTimeline {
         role = .cause
       } else if past.contains(finding.id) {
         role = .episode
-      } else if finding.severity >= .warning, brought.contains(where: { $0.matches(finding.id) }) {
+      } else if finding.severity >= .warning,
+        consequences.contains(where: { $0.matches(finding.id) })
+      {
         role = .consequence
       } else if let shared = decisive[finding.subject].flatMap({
         Self.role(of: finding, beside: $0)
       }) {
         role = shared
       } else if finding.severity == .error, !finding.id.hasPrefix("failure/") {
-        // What a known cause accounts for needs no second entry by its general kind.
+        // Generic `failure/` findings are left out: they would repeat a known cause.
         let isOver = observations.ended[finding.id]?.contains { $0.subject == finding.subject }
         role = isOver == true ? .episode : .other
       } else {
@@ -107,7 +107,7 @@ struct IncidentTimeline {
     return (cited + others).prefix(Self.maxEntries).sorted(by: Self.isEarlier)
   }
 
-  /// What an error is to the decisive lines of its service: one of them, or the end that follows.
+  /// The role of an error that is a decisive line of its service, or the crash that follows.
   private static func role(of finding: Finding, beside lines: [Evidence]) -> TimelineEntry.Role? {
     guard finding.severity == .error else { return nil }
     if ends.contains(finding.id) { return .consequence }
@@ -121,7 +121,7 @@ struct IncidentTimeline {
     "container/crashes", "container/exited-nonzero", "container/restart-loop",
   ]
 
-  /// Loud lines that a good run did not write and that no signature knows.
+  /// Errors and warnings that the baseline lacks and no signature matches.
   private var novelEntries: [TimelineEntry] {
     base.novel.compactMap { line in
       guard line.isUnexplained, let first = line.sample.time else { return nil }
@@ -133,54 +133,52 @@ struct IncidentTimeline {
     }
   }
 
-  /// What the first loud line is to the causes; nil without a cause or a dated loud finding.
+  /// Relates the first error or warning to the causes; nil without a cause or a dated one.
   func onset(_ entries: [TimelineEntry]) -> Onset? {
-    // A quiet line that speaks for a cause, such as that of a first start, stands in well logs too.
+    // Supporting lines below `warning`, such as that of a first start, occur in healthy logs too.
     guard let sign = entries.first(where: { $0.role == .cause && $0.severity >= .warning }) else {
       return nil
     }
-    // What is loud long before the cause shows itself, such as the elections of a first start, is no
-    // consequence of it.
+    // Errors long before the cause's first sign, such as the elections of a first start, are not
+    // its consequences.
     let since = entries.filter { entry in
       entry.role != .episode && entry.first.seconds(since: sign.first) >= -Self.maxLead
     }
     guard
-      let loud = since.first(where: { $0.severity == .error })
+      let firstError = since.first(where: { $0.severity == .error })
         ?? since.first(where: { $0.severity == .warning })
     else { return nil }
-    let what = "\(loud.title)\(Self.place(loud))"
+    let what = "\(firstError.title)\(Self.subjectSuffix(firstError))"
     var text: String
-    switch loud.role {
+    switch firstError.role {
     case .cause: text = "The first error or warning shows the cause: \(what)."
     case .consequence:
       text = "The first error or warning is a consequence, not the cause: \(what)."
     default: text = "No cause above explains the first error or warning: \(what)."
     }
-    if loud.role != .cause { text += " " + Self.order(sign, loud) }
-    return Onset(firstError: loud.finding, role: loud.role, text: text)
+    if firstError.role != .cause { text += " " + Self.order(sign, firstError) }
+    return Onset(firstError: firstError.finding, role: firstError.role, text: text)
   }
 
-  /// When the cause showed itself, seen from the loud line.
-  ///
-  /// Clocks of two containers may differ.
-  private static func order(_ sign: TimelineEntry, _ loud: TimelineEntry) -> String {
-    let seconds = loud.first.seconds(since: sign.first)
+  /// A sentence on when the cause first showed, relative to the first error.
+  private static func order(_ sign: TimelineEntry, _ firstError: TimelineEntry) -> String {
+    let seconds = firstError.first.seconds(since: sign.first)
     let span = "\((abs(seconds) * 10).rounded() / 10) s"
     let when =
       abs(seconds) < 0.05 ? "at the same time" : seconds > 0 ? "\(span) earlier" : "\(span) later"
     let clock =
-      sign.subject == loud.subject
+      sign.subject == firstError.subject
       ? "" : " (another container's clock; the order holds as far as the clocks agree)"
-    return "The cause's first sign is \(when): \(sign.title)\(place(sign))\(clock)."
+    return "The cause's first sign is \(when): \(sign.title)\(subjectSuffix(sign))\(clock)."
   }
 
-  private static func place(_ entry: TimelineEntry) -> String {
+  private static func subjectSuffix(_ entry: TimelineEntry) -> String {
     entry.subject.map { " (\($0.name))" } ?? ""
   }
 
-  /// What a cause brings about: what it explains, and the evidence of the causes below it.
-  private func patterns(below judgement: CauseScore) -> [String] {
-    guard let cause = library.cause(judgement.id) else { return [] }
+  /// The finding patterns of a cause's consequences, including the evidence of downstream causes.
+  private func patterns(below score: CauseScore) -> [String] {
+    guard let cause = library.cause(score.id) else { return [] }
     let below = library.downstream(of: cause.id).flatMap { $0.cause.evidence.map(\.finding) }
     return cause.explains + cause.leadsTo + below
   }

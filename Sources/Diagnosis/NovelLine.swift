@@ -1,13 +1,13 @@
 package import Findings
 
-/// A kind of line that a good run of the same stack did not write, or not with these contents.
+/// A log template that the baseline lacks, or that has new field values.
 package struct NovelLine: Equatable, Sendable {
-  /// What a field of a known kind of line holds now and held in good runs.
+  /// The current and the baseline values of one field of a known template.
   package struct Content: Equatable, Sendable {
     package var field: String
-    /// The forms that no good run had, such as `{1}` for an object of one member; sorted.
+    /// The value forms that the baseline lacks, such as `{1}` for an object of one member; sorted.
     package var now: [String]
-    /// All forms of good runs, sorted.
+    /// All value forms of the baseline, sorted.
     package var before: [String]
 
     package init(field: String, now: [String], before: [String]) {
@@ -17,21 +17,21 @@ package struct NovelLine: Equatable, Sendable {
     }
   }
 
-  /// What stands for a finding's id in the timeline.
+  /// The finding id of novel lines in the timeline.
   package static let entryID = "baseline/new-line"
 
   /// The message with `<*>` for its variable parts.
   package var template: String
   package var count: Int
-  /// That of the loudest record, or what a signature says of the line.
+  /// The highest severity of its records, or that of a matching signature.
   package var severity: Severity
   /// The services that wrote it, sorted.
   package var services: [String]
   /// The earliest record.
   package var sample: Evidence
-  /// Whether it is loud and no signature knows it.
+  /// Whether it is an error or warning that no signature matches.
   package var isUnexplained: Bool
-  /// What is different in a known kind of line; empty for a new kind.
+  /// The changed fields of a known template; empty for a new one.
   package var contents: [Content]
 
   /// The template, and what is new in a known one.
@@ -54,16 +54,16 @@ package struct NovelLine: Equatable, Sendable {
   }
 }
 
-/// New errors that no signature knows: a stack that writes them may not be called healthy.
+/// New errors that no signature matches; they prevent a healthy verdict.
 struct NovelErrors {
   let lines: [NovelLine]
 
   /// Fewer records happen by chance.
-  private static let fewest = 3
+  private static let minRecords = 3
 
   init(base: EvidenceBase) {
     let errors = base.novel.filter { $0.isUnexplained && $0.severity == .error }
-    lines = errors.reduce(0) { $0 + $1.count } >= Self.fewest ? errors : []
+    lines = errors.reduce(0) { $0 + $1.count } >= Self.minRecords ? errors : []
   }
 
   /// A sentence about them; empty for none.

@@ -4,12 +4,12 @@ import Health
 /// Folds the states of the services and the causes into the verdict of the stack.
 struct VerdictTable {
   let base: EvidenceBase
-  /// With its services, causes and past episodes.
+  /// The assessment so far, with its services, causes and past episodes.
   let assessment: Assessment
 
   struct Decision {
     let verdict: Assessment.Verdict
-    /// Whether anything speaks of a fault; it decides the exit status of an unknown stack.
+    /// Whether there is any sign of a fault; it decides the exit status of an unknown stack.
     let isFaultSeen: Bool
     let summary: String
   }
@@ -27,12 +27,12 @@ struct VerdictTable {
     if has(.failing) || has(.blocked) && !has(.recovering) || has(.stopped) && !base.isStopExpected
       || !stackErrors.isEmpty && !assessment.causes.isEmpty
     {
-      return decided(.faulty, unproven, isFaultSeen: true)
+      return decided(.faulty, unprovenSummary, isFaultSeen: true)
     }
     if has(.suspect, .recovering) || !stackErrors.isEmpty || !assessment.causes.isEmpty
       || !NovelErrors(base: base).lines.isEmpty
     {
-      return decided(.unknown, unproven, isFaultSeen: true)
+      return decided(.unknown, unprovenSummary, isFaultSeen: true)
     }
     if has(.stopped) { return decided(.unknown, sentences(about: .stopped), isFaultSeen: false) }
     if has(.starting) { return decided(.unknown, sentences(about: .starting), isFaultSeen: false) }
@@ -40,8 +40,8 @@ struct VerdictTable {
       let titles = assessment.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
       return decided(.recovered, "Nothing is broken now. Earlier: \(titles).", isFaultSeen: false)
     }
-    if has(.healthy, .completed) { return decided(.healthy, well, isFaultSeen: false) }
-    return decided(.unknown, unshown, isFaultSeen: false)
+    if has(.healthy, .completed) { return decided(.healthy, healthySummary, isFaultSeen: false) }
+    return decided(.unknown, noEvidenceSummary, isFaultSeen: false)
   }
 
   private func has(_ states: ServiceStatus.State...) -> Bool {
@@ -67,8 +67,8 @@ struct VerdictTable {
       .joined(separator: " ")
   }
 
-  /// What is wrong, where no cause is accepted.
-  private var unproven: String {
+  /// The summary of a fault without an accepted cause.
+  private var unprovenSummary: String {
     let roots = assessment.incidents.prefix(3).compactMap { incident in
       assessment.services.first { $0.name == incident.root }
     }
@@ -88,7 +88,7 @@ struct VerdictTable {
     return (facts + [cause]).joined(separator: " ") + NovelErrors(base: base).sentence
   }
 
-  private var well: String {
+  private var healthySummary: String {
     let risks = assessment.risks.count
     let tail = risks == 0 ? "" : " \(risks) setting\(risks == 1 ? " is a risk" : "s are risks")."
     // Nodes that hold different objects or schemas log nothing about it.
@@ -100,7 +100,7 @@ struct VerdictTable {
     return "No fault was found in \(whom)." + (isUncompared ? comparison : "") + tail
   }
 
-  private var unshown: String {
+  private var noEvidenceSummary: String {
     let lines = base.logs.reduce(0) { $0 + $1.records }
     let what = lines == 0 ? "what was given" : lines == 1 ? "this record" : "these \(lines) records"
     return "No fault in \(what), and nothing there shows that the stack works."

@@ -8,7 +8,7 @@ import Testing
     var service = KnownService("db")
     service.container = "shop-db-1"
     var stack = KnownStack(services: [service])
-    stack.apiKey = APIKey(variable: "KEY", service: "db", setting: "ALLOWED_KEYS", place: 2)
+    stack.apiKey = APIKey(variable: "KEY", service: "db", setting: "ALLOWED_KEYS", position: 2)
     stack.shell = ["curl-db": "curl -H \"Authorization: Bearer $KEY\""]
     return StepScope(stack: stack, services: ["db"])
   }

@@ -1,18 +1,18 @@
 package import Findings
 
-/// One explanation that logtriage knows, as its file in `Patterns/causes` states it.
+/// A known cause, as defined by its file in `Patterns/causes`.
 package struct Cause: Sendable {
-  /// How often a cause shows a finding.
+  /// How often the cause produces a finding.
   package enum Strength: String, CaseIterable, Sendable {
     case always, usually, sometimes
   }
 
-  /// How often a finding is there without the cause.
+  /// How often a finding occurs without the cause.
   package enum Leak: String, CaseIterable, Sendable {
     case specific, uncommon, common
   }
 
-  /// How often the cause is met in stacks that somebody looks at.
+  /// How common the cause is among analysed stacks.
   package enum Prior: String, CaseIterable, Sendable {
     case rare, normal, frequent
   }
@@ -30,7 +30,7 @@ package struct Cause: Sendable {
     package init() {}
   }
 
-  /// One finding that speaks for the cause.
+  /// A finding that supports the cause.
   package struct Link: Sendable {
     /// An id, or `prefix/*`.
     package var finding: String
@@ -51,31 +51,31 @@ package struct Cause: Sendable {
     package var because: String
   }
 
-  /// A finding that makes the cause a risk while nothing fails by it.
+  /// A finding that makes the cause a risk while nothing fails.
   package struct RiskLink: Sendable {
     package var finding: String
     package var explanation: String
   }
 
-  /// Something that people take for the cause.
+  /// A diagnosis that is often mistaken for this cause.
   package struct Confusion: Sendable {
     /// The id of a cause, or a name of its own for a common misreading.
     package var cause: String
     package var title: String
     package var because: String
-    /// Findings of which one must be present for it to be worth saying; empty: always.
+    /// When the confusion is reported; always if empty.
     package var condition: Condition
   }
 
-  /// A piece of text that stands under a condition.
+  /// A text that is shown only if its condition holds.
   package struct Passage: Sendable {
     package var text: String
     package var condition: Condition
   }
 
-  /// What would decide, and when it is missing.
+  /// A description of deciding evidence, shown when its input is missing.
   package struct Gap: Sendable {
-    /// What coverage it needs: `api`, `compose`, `inspect`, `events`, `logs`.
+    /// The input that it needs: `api`, `compose`, `inspect`, `events`, `logs`.
     package var coverage: String
     package var text: String
   }
@@ -102,7 +102,7 @@ package struct Cause: Sendable {
   package struct Limit: Sendable {
     package var product: String
     package var setting: String
-    /// What a lower value becomes; one that ends in `s` is a time.
+    /// The value to raise it to; a trailing `s` marks a duration.
     package var value: String
     /// The block of a configuration file to which the setting is added where it is not set.
     package var block: String?
@@ -115,9 +115,9 @@ package struct Cause: Sendable {
   /// The path below `Patterns/causes` without `.yaml`.
   package var id: String
   package var prior: Prior
-  /// What kind of fault it is; nil in files that do not say so.
+  /// The kind of fault; nil if the file has no `class`.
   package var failureClass: FailureClass?
-  /// Whether it only stands where no other cause is accepted.
+  /// Whether it is a fallback, reported only if no other cause is accepted.
   package var isLastResort = false
   package var appliesTo: String?
   package var evidence: [Link]

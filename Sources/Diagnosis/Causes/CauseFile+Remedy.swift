@@ -1,6 +1,6 @@
 import YAML
 
-/// Reads what a cause file says of its remedy and its next check.
+/// Parses the `remedy` and `next-check` keys of a cause file.
 extension CauseFile {
   func check(_ node: YAMLNode) throws(CauseFileError) -> Cause.Check {
     try allow(node, ["command", "why"])
@@ -54,7 +54,7 @@ extension CauseFile {
     return step
   }
 
-  /// Paths below the service with their values; null takes a setting away.
+  /// Parses setting paths below the service with their values; null removes a setting.
   private func settings(_ node: YAMLNode) throws(CauseFileError) -> [StepTemplate.Setting] {
     guard case .mapping(let entries) = node.content else {
       throw CauseFileError(
@@ -69,7 +69,7 @@ extension CauseFile {
     }
   }
 
-  /// The command with the names that it had before they stood in braces.
+  /// Rewrites the older placeholders `CONTAINER` and `SERVICE` as `{container}` and `{service}`.
   private static func named(_ command: String) -> String {
     var result = ""
     var word = ""

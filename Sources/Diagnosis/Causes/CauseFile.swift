@@ -1,7 +1,7 @@
 import Findings
 package import YAML
 
-/// Why a cause file is not accepted: `path:line: what is wrong and what would be right`.
+/// An error in a cause file, printed as `path:line: message`.
 package struct CauseFileError: Error, Equatable, CustomStringConvertible {
   package var path: String
   /// 1-based.

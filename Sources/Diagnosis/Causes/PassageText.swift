@@ -18,7 +18,7 @@ struct PassageText {
       !condition.unless.contains(where: observations.contains)
     else { return false }
     guard let range = condition.versions else { return true }
-    // A cause of any product means the one whose finding it asks for, if the stack runs that.
+    // Without `applies-to`, the versions are those of the product of the first `when` finding.
     let asked = condition.when.first.flatMap { base.products[String($0.prefix { $0 != "/" })] }
     let versions =
       condition.product.map { base.products[$0] ?? [] } ?? asked
@@ -35,7 +35,7 @@ struct PassageText {
       rest = rest[open...]
       guard let close = rest.firstIndex(of: "}") else { break }
       let name = rest[rest.index(after: open)..<close]
-      // A shell's `${VAR}`, curl's `%{time_total}` and JSON stand as they are.
+      // A shell's `${VAR}`, curl's `%{time_total}` and JSON are no placeholders.
       let isName = name.allSatisfy { $0.isLetter || $0.isNumber || "./-_:".contains($0) }
       if isName, !name.isEmpty, !result.hasSuffix("$"), !result.hasSuffix("%") {
         result += value(String(name))
@@ -53,7 +53,7 @@ struct PassageText {
     values(name)?.joined(separator: ", ") ?? "…"
   }
 
-  /// What a name stands for: a fact of the run, or what findings captured; nil when not known.
+  /// The values of a placeholder: a fact of the run, or captured values; nil if unknown.
   func values(_ name: String) -> [String]? {
     if let fact = base.facts[name] { return [fact] }
     let parts = name.split(separator: ":", maxSplits: 1).map(String.init)

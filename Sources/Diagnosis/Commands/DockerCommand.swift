@@ -1,4 +1,4 @@
-/// Which commands of the docker program only read.
+/// Classifies `docker` commands as read-only or not.
 enum DockerCommand {
   private static let readers: Set<String> = [
     "ps", "logs", "inspect", "events", "info", "version", "stats", "top", "images", "port",
@@ -21,7 +21,7 @@ enum DockerCommand {
   ///
   /// - Parameters:
   ///   - words: What follows `docker`.
-  ///   - inner: Judges the command that runs inside a container.
+  ///   - inner: Classifies the command that runs inside a container.
   /// - Returns: False for a verb that is not known.
   static func reads(_ words: ArraySlice<String>, inner: (ArraySlice<String>) -> Bool) -> Bool {
     guard let verb = words.first else { return false }

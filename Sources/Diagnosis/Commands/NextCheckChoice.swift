@@ -1,25 +1,24 @@
 import Findings
 import Platform
 
-/// Chooses the one command whose answer tells most about what is still open.
+/// Chooses the read-only command with the highest expected information gain.
 ///
-/// Each known check is taken for a test of its own cause: it shows the cause, and what leads to the
-/// cause, far more often than anything else. The check with the greatest expected loss of entropy
-/// over the named causes, their rivals and "something else" wins. Only commands that read are
-/// offered.
+/// Each check is modelled as a test of its own cause: positive for that cause and those that lead
+/// to it, rarely for any other. The entropy is taken over the named causes, their rivals and
+/// "something else", which gets the probability that is left over.
 struct NextCheckChoice {
   let library: CauseLibrary
   let text: PassageText
 
-  /// How often a check shows a cause that holds, and one that does not.
-  private static let shows = 0.95
-  private static let misleads = 0.05
+  /// The true and false positive rates of a check.
+  private static let truePositiveRate = 0.95
+  private static let falsePositiveRate = 0.05
 
   private struct Hypothesis {
     var id: String
     var weight: Double
-    /// The judgement, of those that are shown.
-    var judgement: CauseScore?
+    /// The score of a reported cause; nil for a rival.
+    var score: CauseScore?
   }
 
   func best(_ causes: [CauseScore], accepted: [CauseScore]) -> NextCheck? {
@@ -29,7 +28,7 @@ struct NextCheckChoice {
     for hypothesis in hypotheses {
       guard let check = check(of: hypothesis, beside: hypotheses) else { continue }
       let gain = gain(testing: hypothesis.id, hypotheses)
-      // The first of equals stands: causes come in the order of their rank.
+      // On a tie the first wins: causes are sorted by rank.
       if best.map({ gain > $0.gain + 1e-9 }) ?? true { best = (check, gain) }
     }
     return best?.check
@@ -39,13 +38,13 @@ struct NextCheckChoice {
 
   private func weighed(_ causes: [CauseScore]) -> [Hypothesis] {
     var result = causes.map {
-      Hypothesis(id: $0.id, weight: max($0.probability, 0.001), judgement: $0)
+      Hypothesis(id: $0.id, weight: max($0.probability, 0.001), score: $0)
     }
     for rival in causes.flatMap(\.rivals) where !result.contains(where: { $0.id == rival.id }) {
-      result.append(Hypothesis(id: rival.id, weight: rival.probability, judgement: nil))
+      result.append(Hypothesis(id: rival.id, weight: rival.probability, score: nil))
     }
     let total = max(1, result.reduce(0) { $0 + $1.weight })
-    for place in result.indices { result[place].weight /= total }
+    for index in result.indices { result[index].weight /= total }
     return result
   }
 
@@ -55,7 +54,7 @@ struct NextCheckChoice {
     let named = hypotheses.reduce(0) { $0 + $1.weight }
     let rest = max(0, 1 - named)
     let weights = hypotheses.map(\.weight) + [rest]
-    let likelihoods = hypotheses.map { chance(of: id, given: $0.id) } + [Self.misleads]
+    let likelihoods = hypotheses.map { chance(of: id, given: $0.id) } + [Self.falsePositiveRate]
     let before = Self.entropy(weights)
     var after = 0.0
     for isPositive in [true, false] {
@@ -67,13 +66,15 @@ struct NextCheckChoice {
     return before - after
   }
 
-  /// P(the check of `id` shows it | the other cause holds).
+  /// P(the check of `id` is positive | the other cause holds).
   private func chance(of id: String, given other: String) -> Double {
-    if id == other { return Self.shows }
+    if id == other { return Self.truePositiveRate }
     guard let step = library.downstream(of: other).first(where: { $0.cause.id == id }) else {
-      return Self.misleads
+      return Self.falsePositiveRate
     }
-    return (0..<step.distance).reduce(Self.shows) { chance, _ in chance * Likelihood.transmission }
+    return (0..<step.distance).reduce(Self.truePositiveRate) { chance, _ in
+      chance * Likelihood.transmission
+    }
   }
 
   private static func entropy(_ weights: [Double]) -> Double {
@@ -90,7 +91,8 @@ struct NextCheckChoice {
     guard case .success(let command) = StepText(check.command).command(scope) else { return nil }
     guard ReadOnlyCommand.isReadOnly(command) else { return nil }
     let separated = others.filter { other in
-      other.id != hypothesis.id && chance(of: hypothesis.id, given: other.id) <= Self.misleads
+      other.id != hypothesis.id
+        && chance(of: hypothesis.id, given: other.id) <= Self.falsePositiveRate
     }
     return NextCheck(
       command: text.base.stack.apiKey?.known(to: command, scope) ?? command,

@@ -1,7 +1,7 @@
-/// Tells commands that only look from all others.
+/// Decides whether a shell command is read-only.
 ///
-/// A list of programs that are known to read, with the arguments that make them write: a command
-/// that is not known is refused, and so is text that captured values have made into something else.
+/// It uses an allowlist of programs and their arguments. Unknown commands are rejected, including
+/// those that captured values have turned into something else.
 package enum ReadOnlyCommand {
   /// Whether a command line is known to change no container, file or data.
   package static func isReadOnly(_ text: String) -> Bool { isReadOnly(text, depth: 0) }
@@ -23,7 +23,7 @@ package enum ReadOnlyCommand {
     "tail", "test", "tr", "true", "ulimit", "uname", "uniq", "wc",
   ]
 
-  /// Programs that read when these are their first words.
+  /// Programs that are read-only with these leading arguments.
   private static let first: [String: [[String]]] = [
     "etcdctl": [["endpoint"], ["member", "list"], ["alarm", "list"], ["get"]],
     "logtriage": [["analyze"], ["cluster"], ["inspect-input"], ["compose", "check"]],
@@ -77,7 +77,7 @@ package enum ReadOnlyCommand {
     }
   }
 
-  /// A shell's text that may hand the words behind it on as `"$@"`.
+  /// Whether an `sh -c` script is read-only; it may pass its arguments on as `"$@"`.
   private static func readsInShell(
     _ text: String, _ arguments: ArraySlice<String>, depth: Int
   ) -> Bool {
@@ -139,12 +139,12 @@ package enum ReadOnlyCommand {
     return ["info", "ping", "dbsize", "time", "role", "lastsave"].contains(verb)
   }
 
-  /// One statement that reads, or a list of databases.
+  /// Whether the arguments are one read-only SQL statement, or `-l`.
   private static func readsSQL(_ arguments: ArraySlice<String>) -> Bool {
-    guard let place = arguments.firstIndex(where: { $0 == "-c" || $0 == "-e" }) else {
+    guard let index = arguments.firstIndex(where: { $0 == "-c" || $0 == "-e" }) else {
       return arguments.last == "-l"
     }
-    guard place == arguments.endIndex - 2, let statement = arguments.last?.lowercased(),
+    guard index == arguments.endIndex - 2, let statement = arguments.last?.lowercased(),
       !statement.contains(";"), !statement.contains(" into ")
     else { return false }
     return ["select ", "show ", "explain select "].contains { statement.hasPrefix($0) }

@@ -1,13 +1,13 @@
-/// The simple commands of a shell text: enough of a shell's grammar to judge text, not to run it.
+/// Splits shell text into simple commands, for classification only.
 ///
-/// Knows quotes, backslashes, lists, pipes, redirections, command substitution and `for` loops.
-/// Anything else that a shell would give a meaning to makes the text unreadable.
+/// It handles quotes, backslashes, lists, pipes, redirections, command substitution and `for`
+/// loops. Any other shell syntax sets `isReadable` to false.
 struct ShellCommands {
   /// Each command's words, without redirections and without the words of loops.
   private(set) var commands: [[String]] = []
-  /// Files that output goes to.
+  /// The targets of output redirections.
   private(set) var written: [String] = []
-  /// Whether the text was understood to its end.
+  /// Whether the whole text was parsed.
   private(set) var isReadable = true
 
   private var word = ""
@@ -82,7 +82,7 @@ struct ShellCommands {
     isReadable = false
   }
 
-  /// The commands inside `$( )`; what they print becomes a word that is not known.
+  /// Parses the commands inside `$( )`; their output becomes an unknown word.
   private mutating func substitution() {
     var inside = ""
     var depth = 1

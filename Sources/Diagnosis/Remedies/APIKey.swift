@@ -1,27 +1,28 @@
-/// The key that an API of the stack wants, and where it stands; its value is never written.
+/// The location of an API key in the stack's settings; its value is never printed.
 package struct APIKey: Equatable, Sendable {
-  /// The variable of the terminal that commands take it from.
+  /// The shell variable from which commands read the key.
   package var variable: String
-  /// The service in whose settings it stands, and the setting, a list of keys.
+  /// The service and its setting that lists the keys.
   package var service: String
   package var setting: String
-  /// Which of the keys may do everything, counted from 1.
-  package var place: Int
+  /// The 1-based position of the key with full access in that list.
+  package var position: Int
 
-  package init(variable: String, service: String, setting: String, place: Int = 1) {
+  package init(variable: String, service: String, setting: String, position: Int = 1) {
     self.variable = variable
     self.service = service
     self.setting = setting
-    self.place = place
+    self.position = position
   }
 
-  /// A command that gives the variable its value and shows nothing.
+  /// A command that exports the key without printing it.
   ///
-  /// The dot stands for `=`, behind which redaction would take the rest of the command for the key.
+  /// The dot matches `=`, after which redaction would take the rest of the command for the key.
   func command(_ scope: StepScope) -> String? {
     let settings = "docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' {container}"
     return scope.about(["service": [service]]).command(
-      "export \(variable)=\"$(\(settings) | sed -n 's/^\(setting).//p' | cut -d , -f \(place))\"")
+      "export \(variable)=\"$(\(settings) | sed -n 's/^\(setting).//p' | cut -d , -f \(position))\""
+    )
   }
 
   /// Whether a command needs it: `cluster copy` takes it from the same variable.
@@ -29,7 +30,7 @@ package struct APIKey: Equatable, Sendable {
     command.contains("$\(variable)") || command.contains("logtriage cluster copy ")
   }
 
-  /// The steps with one before them that makes the key known, where one needs it.
+  /// Prepends a step that exports the key, if any step needs it.
   func known(to steps: [Remedy.Step], _ scope: StepScope) -> [Remedy.Step] {
     guard
       steps.contains(where: { [$0.command, $0.verify].compactMap { $0 }.contains(where: isNeeded) }
@@ -43,7 +44,7 @@ package struct APIKey: Equatable, Sendable {
     return [step] + steps
   }
 
-  /// A single command with the one before it that makes the key known.
+  /// Prepends the export of the key to a command that needs it.
   func known(to command: String, _ scope: StepScope) -> String {
     guard isNeeded(by: command), let first = self.command(scope) else { return command }
     return first + "\n" + command

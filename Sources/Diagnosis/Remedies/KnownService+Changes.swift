@@ -31,18 +31,18 @@ extension KnownService {
     return meant[0]
   }
 
-  /// Its image with another major version of PostgreSQL; nil where the tag has no place for one.
+  /// The image with another PostgreSQL major version; nil if the tag has no version to replace.
   ///
-  /// The variant stays: Alpine and Debian sort text differently, which damages indexes, and the data
-  /// may need the extensions of its image.
+  /// The variant stays: Alpine and Debian sort text differently, which damages indexes, and the
+  /// data may need the extensions of its image.
   func postgresImage(major: String) -> String? {
     guard let image = image?.prefix(while: { $0 != "@" }) else { return nil }
     let colon = image[(image.lastIndex(of: "/") ?? image.startIndex)...].firstIndex(of: ":")
     let name = image[..<(colon ?? image.endIndex)]
     var parts = image[name.endIndex...].dropFirst().split(separator: "-").map(String.init)
-    if let place = parts.firstIndex(where: { $0.hasPrefix("pg") && Double($0.dropFirst(2)) != nil })
+    if let index = parts.firstIndex(where: { $0.hasPrefix("pg") && Double($0.dropFirst(2)) != nil })
     {
-      parts[place] = "pg" + major
+      parts[index] = "pg" + major
     } else if parts.first?.first?.isNumber == true {
       parts[0] = major
     } else if name.split(separator: "/").last == "postgres" {

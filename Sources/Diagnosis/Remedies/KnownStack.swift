@@ -1,25 +1,25 @@
-/// One service as commands can name it; what is not known is nil or left out.
+/// The facts about one service that commands need; unknown ones are nil or empty.
 package struct KnownService: Equatable, Sendable {
   /// The compose service, or the name of its log.
   package var service: String
   package var container: String?
-  /// Whether `docker compose` knows it by that name: a compose file or a label says so.
+  /// Whether a compose file or a label defines the service under this name.
   package var isComposed = false
   package var product: String?
   package var image: String?
-  /// Nil where neither compose file nor inspect tells it.
+  /// Nil without a compose file or inspect output.
   package var environment: [String: String]?
-  /// The words that it is started with.
+  /// The arguments of its start command.
   package var command: [String] = []
   package var mounts: [Mount] = []
   /// Whether its data is on a tmpfs.
   package var keepsDataInMemory = false
   package var hasReadOnlyRoot = false
   package var ports: [Port] = []
-  /// More names of it: `port`, `endpoint`, `node`, `volume`, `data-path` and so on.
+  /// Further placeholder values: `port`, `endpoint`, `node`, `volume`, `data-path` and so on.
   package var names: [String: [String]] = [:]
 
-  /// A volume or folder of the host, as the compose file writes it, and where it is seen.
+  /// A volume or bind mount, as written in the compose file.
   package struct Mount: Equatable, Sendable {
     package var source: String
     package var target: String
@@ -47,9 +47,9 @@ package struct KnownService: Equatable, Sendable {
   }
 }
 
-/// What steps can name of a stack.
+/// The facts about a stack that fill the placeholders of steps.
 package struct KnownStack: Equatable, Sendable {
-  /// One thing that a step is repeated for: its words by name.
+  /// The placeholder values for one repetition of a step.
   package typealias Row = [String: [String]]
 
   package var services: [KnownService] = []
@@ -59,13 +59,13 @@ package struct KnownStack: Equatable, Sendable {
   package var project: String?
   /// The options `-f` and `--env-file` with their values, where compose would not find the files.
   package var composeOptions: [String]?
-  /// Names of the whole stack.
+  /// Placeholder values for the whole stack.
   package var names: [String: [String]] = [:]
-  /// Shell text by its name; names in it are filled in like those of steps.
+  /// Shared shell snippets by name; they may contain placeholders.
   package var shell: [String: String] = [:]
-  /// The key that the API of the stack wants; nil where none is needed.
+  /// The key that the stack's API requires; nil if none is needed.
   package var apiKey: APIKey?
-  /// What steps are repeated for, beside services and captured values.
+  /// Further lists for `for-each`, besides services and captured values.
   package var lists: [String: [Row]] = [:]
 
   package init(services: [KnownService] = []) {
@@ -78,7 +78,7 @@ package struct KnownStack: Equatable, Sendable {
       ?? services.first { $0.names["node"] == [name] }
   }
 
-  /// The words before the verb of a compose command; they name the project where it is known.
+  /// The arguments before a compose subcommand, with the project name if known.
   package var compose: [String] {
     func isPlain(_ word: String) -> Bool { ShellWord.isPlain(word) && ShellWord.isFit(word) }
     let name = project.flatMap { isPlain($0) ? ["-p", $0] : nil } ?? []
@@ -86,7 +86,7 @@ package struct KnownStack: Equatable, Sendable {
     return ["docker", "compose"] + name + (composeOptions ?? file ?? [])
   }
 
-  /// Whether `docker compose` can be told which project is meant.
+  /// Whether a compose file or a label identifies the project.
   var isComposed: Bool { composeFile != nil || services.contains(where: \.isComposed) }
 
   /// The names under which compose finds its file without `-f`.

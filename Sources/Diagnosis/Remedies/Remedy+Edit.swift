@@ -4,11 +4,11 @@ extension Remedy {
     package var file: String
     /// The 1-based line; for added text, the line that it follows.
     package var line: Int
-    /// The line as it stands.
+    /// The original line.
     package var text: String
     /// The wrong value in `text`; empty where text is added or only line ends change.
     package var old: String
-    /// What takes its place; empty where it is removed.
+    /// The new value; empty if the old one is removed.
     package var new: String
     /// Why, in a few words: `differs from line 9`.
     package var note: String

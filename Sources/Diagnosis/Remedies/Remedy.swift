@@ -1,6 +1,6 @@
 package import Findings
 
-/// What to do about one cause, in an order that loses nothing.
+/// The steps that repair one cause, in an order that loses no data.
 package struct Remedy: Equatable, Sendable {
   /// One step; `command` and `verify` are shell text for a person to read and run.
   package struct Step: Equatable, Sendable {
@@ -38,7 +38,7 @@ package struct Remedy: Equatable, Sendable {
   /// The id of the cause that it removes.
   package var cause: String
   package var title: String
-  /// What is lost or broken when this is done in the obvious order; nil where nothing is.
+  /// A warning about what the obvious repair would lose or break; nil if nothing.
   package var danger: String?
   package var steps: [Step]
   /// The settings to change; the compose module turns them into a diff.
@@ -70,26 +70,26 @@ package struct Remedy: Equatable, Sendable {
     self.file = file
   }
 
-  /// Leaves the diff to a remedy before this one that has the same.
+  /// Points the steps to the identical diff of an earlier remedy.
   package mutating func referToDiffAbove() {
     let below = "apply the diff below"
-    for place in steps.indices where steps[place].action.hasSuffix(below) {
-      steps[place].action =
-        String(steps[place].action.dropLast(below.count)) + "it is in the diff of the fix above"
+    for index in steps.indices where steps[index].action.hasSuffix(below) {
+      steps[index].action =
+        String(steps[index].action.dropLast(below.count)) + "it is in the diff of the fix above"
     }
   }
 
-  /// Says in words what the diff changes, where it cannot be made or shown.
+  /// Replaces references to the diff with prose, for a diff that cannot be made or shown.
   package mutating func replaceDiff() {
-    for place in steps.indices {
-      guard let words = steps[place].withoutDiff.take() else { continue }
-      steps[place].action = words
+    for index in steps.indices {
+      guard let words = steps[index].withoutDiff.take() else { continue }
+      steps[index].action = words
     }
   }
 }
 
 extension Remedy.Step {
-  /// One step for all where only the commands differ.
+  /// Merges steps that differ only in their commands.
   static func joined(_ steps: [Remedy.Step]) -> [Remedy.Step] {
     guard let first = steps.first, steps.allSatisfy({ $0.action == first.action }) else {
       return steps

@@ -4,9 +4,9 @@ import Findings
 struct RemedyWriter {
   let text: PassageText
 
-  func remedy(_ plan: Cause.RemedyPlan, for judgement: CauseScore) -> Remedy {
+  func remedy(_ plan: Cause.RemedyPlan, for score: CauseScore) -> Remedy {
     let scope = StepScope(
-      judgement.supporting, subjects: judgement.subjects, faulty: judgement.service, text)
+      score.supporting, subjects: score.subjects, faulty: score.service, text)
     var writer = StepWriter(scope, changes: fixes(plan), applies: text.holds)
     var steps = writer.steps(plan.steps)
     var changes = writer.changes
@@ -34,11 +34,11 @@ struct RemedyWriter {
     let danger = [unsaved.warning, text.joined(plan.danger)].filter { !$0.isEmpty }.joined(
       separator: " ")
     return Remedy(
-      cause: judgement.id, title: title, danger: danger.isEmpty ? nil : danger,
+      cause: score.id, title: title, danger: danger.isEmpty ? nil : danger,
       steps: steps, changes: changes)
   }
 
-  /// Stands for all steps when some cannot be written: half of them would leave services stopped.
+  /// The step that replaces an incomplete remedy, which could leave services stopped.
   private static func lookFirst(for missing: [String], _ scope: StepScope) -> Remedy.Step {
     let names = missing.map { $0.replacing("-", with: " ") }.joined(separator: ", ")
     let why = "The steps stop services and move data, so none is given while this is not known: "
@@ -56,19 +56,19 @@ struct RemedyWriter {
       command: command, verify: "PORTS names a port of this machine for each server")
   }
 
-  /// Says of later steps that the diff, which the first one applies, holds their changes too.
+  /// Rewords later edit steps, since the first one applies the whole diff.
   private static func applyingDiffOnce(_ steps: [Remedy.Step]) -> [Remedy.Step] {
     let suffix = "apply the diff below"
-    let places = steps.indices.filter { steps[$0].action.hasSuffix(suffix) }
+    let indices = steps.indices.filter { steps[$0].action.hasSuffix(suffix) }
     var result = steps
-    for place in places.dropFirst() {
-      result[place].action =
-        String(steps[place].action.dropLast(suffix.count)) + "the same diff does it"
+    for index in indices.dropFirst() {
+      result[index].action =
+        String(steps[index].action.dropLast(suffix.count)) + "the same diff does it"
     }
     return result
   }
 
-  /// The settings that findings want changed, each once.
+  /// The setting changes that findings propose, without duplicates.
   private func fixes(_ plan: Cause.RemedyPlan) -> [SettingChange] {
     let observations = text.observations
     let fixes = plan.fixesOf.flatMap { observations.ids($0) }

@@ -1,6 +1,6 @@
-/// The own clients of databases, as a user that may do everything.
+/// Commands that run a database's client as its superuser.
 ///
-/// Names and passwords are taken from the container itself, so that none stands in a report.
+/// Names and passwords are read from the container, so that none appears in a report.
 extension ServiceCommands {
   /// `psql`, `mysql` or `mariadb`: options and statements can follow.
   var sql: String? {

@@ -1,12 +1,12 @@
-/// Commands about one service, in the form that fits what is known of it.
+/// Builds the commands for one service.
 ///
-/// With a compose file or its labels they go through `docker compose`, else by the container's name.
-/// The name of a log is no name of a container, so a log that came alone gives no command.
+/// With a compose file or its labels they use `docker compose`, else the container's name. A log's
+/// name is no container name, so a log alone gives no command.
 struct ServiceCommands {
   let stack: KnownStack
   let service: KnownService
 
-  /// The command or part of one that a name stands for; nil for other names.
+  /// The shell text for a placeholder; nil for an unknown one.
   subscript(name: String) -> ShellPiece? { text(name).map(ShellPiece.command) }
 
   private func text(_ name: String) -> String? {
@@ -36,7 +36,7 @@ struct ServiceCommands {
 
   // MARK: The container
 
-  /// Its name, or a command that tells its id where only the compose file is known.
+  /// The container's name, or a substitution that prints its id if only the compose file is known.
   var container: String? {
     if service.container == nil, service.isComposed {
       return command(stack.compose + ["ps", "--all", "--quiet", service.service])
@@ -50,7 +50,7 @@ struct ServiceCommands {
     return container.map { "\"$(docker inspect --format '{{.Config.Image}}' \($0))\"" }
   }
 
-  /// What listens in it, asked from outside: few images have a program for that.
+  /// Lists the listening sockets from the host, since few images have `ss`.
   private var listeners: String? {
     container.map {
       "sudo nsenter --target \"$(docker inspect --format '{{.State.Pid}}' \($0))\" --net ss -ltn"
@@ -62,7 +62,7 @@ struct ServiceCommands {
     return service.container.flatMap { command(["docker", verb] + options + [$0]) }
   }
 
-  /// The start of a command that runs inside, or all of it.
+  /// An `exec` command with these arguments.
   func inside(_ words: [String]) -> String? {
     if service.isComposed {
       return command(stack.compose + ["exec", "-T", service.service] + words)
@@ -90,13 +90,13 @@ struct ServiceCommands {
 
   // MARK: Words
 
-  /// The words as a command; nil when one that comes from the input cannot be one.
+  /// Quotes and joins arguments; nil if one from the input is unsafe.
   func command(_ words: [String]) -> String? {
     let quoted = words.compactMap { Self.options.contains($0) ? $0 : ShellWord.quoted($0) }
     return quoted.count == words.count ? quoted.joined(separator: " ") : nil
   }
 
-  /// Words that begin with a hyphen and are the program's own.
+  /// Options that this type writes itself, and that may therefore begin with a hyphen.
   private static let options: Set<String> = [
     "-f", "-d", "-c", "-i", "-p", "-T", "-U", "--rm", "--no-deps", "--entrypoint", "--tail",
     "--all", "--quiet", "--force-recreate", "--no-recreate", "--build", "--user", "--env-file",

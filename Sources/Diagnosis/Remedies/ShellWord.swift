@@ -1,6 +1,6 @@
-/// Text of the input as one word of a shell command.
+/// Quotes untrusted text as one shell argument.
 package enum ShellWord {
-  /// The word as a shell reads it back unchanged; nil for what no command should hold.
+  /// Returns the quoted argument; nil if the text is unsafe in a command.
   ///
   /// Control characters would end a line or rewrite the screen, and a word that begins with a hyphen
   /// would be taken for an option.
@@ -12,7 +12,7 @@ package enum ShellWord {
       .joined(separator: "'\\''") + "'"
   }
 
-  /// Whether a text may stand in a command at all.
+  /// Whether a text is safe in a command once it is quoted.
   static func isFit(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.count <= 1000 && text.first != "-"
       && !text.unicodeScalars.contains { scalar in
@@ -23,7 +23,7 @@ package enum ShellWord {
       }
   }
 
-  /// Whether a shell, SQL and JSON all read the text as it stands, quoted or not.
+  /// Whether the text needs no escaping in a shell, SQL or JSON.
   static func isPlain(_ text: String) -> Bool {
     !text.isEmpty
       && text.utf8.allSatisfy { byte in
@@ -37,9 +37,9 @@ package enum ShellWord {
   }
 }
 
-/// What a name in a command stands for.
+/// The value of a placeholder in a command.
 enum ShellPiece: Equatable {
-  /// Texts of the input: each is quoted.
+  /// Untrusted values; each is quoted.
   case words([String])
   /// Shell text that was built of quoted words.
   case command(String)

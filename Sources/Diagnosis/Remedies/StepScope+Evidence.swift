@@ -2,9 +2,9 @@ import Findings
 import Health
 
 extension StepScope {
-  /// What the steps about one cause can name: its services, whom they ask, and captured values.
+  /// Collects the placeholder values of one cause: its services, their peer, and captured values.
   ///
-  /// `faulty` is the service where the change is to be made, if the judgement names one.
+  /// `faulty` is the service where the change is to be made, if known.
   init(_ supporting: [String], subjects: [Subject], faulty: String? = nil, _ text: PassageText) {
     let findings = supporting.flatMap { text.observations.current[$0] ?? [] }
     let named = findings.compactMap(\.subject) + subjects
@@ -25,8 +25,8 @@ extension StepScope {
       found["server-setting"] = names.filter { server[$0] != nil }
       found["client-setting"] = names.filter { server[$0] == nil && !$0.hasPrefix("-") }
     }
-    if let asked = found["peer"]?.first, let colon = asked.lastIndex(of: ":") {
-      found["peer-port"] = [String(asked[asked.index(after: colon)...])]
+    if let address = found["peer"]?.first, let colon = address.lastIndex(of: ":") {
+      found["peer-port"] = [String(address[address.index(after: colon)...])]
     }
     if let heap = found["heap"]?.first.flatMap(Int.init), (1 << 20..<1 << 40).contains(heap) {
       found["heap-room"] = ["\((heap + heap / 2) >> 20)m"]
@@ -46,7 +46,7 @@ extension StepScope {
       func claim(_ service: String) -> (Int, Int, Int) {
         (
           serving.contains(service) ? 1 : 0, complaining.contains(service) ? 0 : 1,
-          Self.likeness(service, volume)
+          Self.similarity(service, volume)
         )
       }
       services.sort { claim($0) < claim($1) }
@@ -56,7 +56,7 @@ extension StepScope {
       other: { text.values($0) })
   }
 
-  /// The service that these ask, as the engine or the compose file tells it.
+  /// The service that these services connect to, according to the findings.
   private static func peer(
     _ found: [String: [String]], _ services: [String], _ stack: KnownStack
   ) -> String? {
@@ -66,9 +66,8 @@ extension StepScope {
     return known.first { $0 != services.first } ?? known.first
   }
 
-  /// How well the name of a service fits a volume: what shares one is sorted so that the service
-  /// whose volume it is comes last, and keeps it.
-  private static func likeness(_ service: String, _ volume: String) -> Int {
+  /// How many words of a volume's name occur in a service's name; the best match keeps the volume.
+  private static func similarity(_ service: String, _ volume: String) -> Int {
     let words = volume.split { !$0.isLetter && !$0.isNumber }
     return words.count { word in service.contains(word) }
   }

@@ -1,15 +1,15 @@
-/// What the names in the steps of one remedy stand for.
+/// The placeholder values for the steps of one remedy.
 package struct StepScope {
   package var stack: KnownStack
-  /// The services that the fault is about, the first of them where a step speaks of one.
+  /// The affected services; `{service}` is the first.
   package var services: [String]
-  /// The service that these ask, where they are clients.
+  /// The server, if the affected services are clients.
   package var peer: String?
   /// Captured values by their name (`path`, `port`), the best first.
   package var found: [String: [String]]
-  /// Texts by any other name.
+  /// Looks up any other placeholder.
   package var other: (String) -> [String]?
-  /// The thing that a repeated step is about at the moment.
+  /// The values of the current `for-each` repetition.
   var row: KnownStack.Row = [:]
 
   package init(
@@ -23,7 +23,7 @@ package struct StepScope {
     self.other = other
   }
 
-  /// What a name stands for; nil when that is not known.
+  /// The value of a placeholder; nil if unknown.
   subscript(name: String) -> ShellPiece? {
     if let words = row[name] { return known(words) }
     if name.hasPrefix("found.") {
@@ -62,7 +62,7 @@ package struct StepScope {
     return ServiceCommands(stack: stack, service: service)[name]
   }
 
-  /// Settings that are made of the service's own and of what was found.
+  /// Placeholders that combine the service's settings with captured values.
   private func changed(_ name: String, of service: KnownService) -> String? {
     switch name {
     case "taken-inner-port": service.port(published: found["port"]?.first)?.inner
@@ -126,8 +126,7 @@ package struct StepScope {
     "elasticsearch", "haproxy", "prometheus", "mosquitto",
   ]
 
-  /// The service that plays a part in the fault: nil the one it is about, `peer` whom it asks,
-  /// `client` who asks, else the one that runs a product.
+  /// The service with a role in the fault: nil (the affected one), `peer`, `client` or a product.
   func service(as role: String?) -> KnownService? {
     if let name = row["service"]?.first, role == nil { return stack[name] ?? KnownService(name) }
     let concerned = services.compactMap { stack[$0] }
@@ -148,7 +147,7 @@ package struct StepScope {
 
   // MARK: Repetition
 
-  /// The things that a step is repeated for.
+  /// The rows of a `for-each` list.
   func rows(_ list: String) -> [KnownStack.Row] {
     if let rows = stack.lists[list] { return rows }
     if Self.products.contains(list) {

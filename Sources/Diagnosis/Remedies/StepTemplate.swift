@@ -1,20 +1,20 @@
-/// One step as a cause states it, with names in braces for what differs from stack to stack.
+/// A step as written in a cause file, with placeholders in braces.
 package struct StepTemplate: Sendable {
   package var action: String
   package var why: String?
   package var command: String?
-  /// A command that shows whether it worked, and what it answers then.
+  /// A command that verifies the step, and its expected output.
   package var check: String?
   package var expected: String?
   /// Settings of the compose file that it changes, by their path below the service.
   ///
   /// Those that findings brought are taken first. Nil: the step changes none.
   package var settings: [Setting]?
-  /// Whose settings: the name of a part in the fault, such as `peer` or `postgres`.
+  /// The role of the service whose settings change, such as `peer` or `postgres`.
   package var owner: String?
   /// The list that the step is repeated for.
   package var list: String?
-  /// What stands in its place when a name is not known: the first that can be said.
+  /// Fallbacks for an unknown placeholder; the first that can be filled is used.
   ///
   /// Nil: the action as a plain sentence. An empty list leaves the step out.
   package var otherwise: [StepTemplate]?
@@ -26,7 +26,7 @@ package struct StepTemplate: Sendable {
 
   package struct Setting: Sendable {
     package var path: String
-    /// Nil takes the setting away.
+    /// Nil removes the setting.
     package var value: String?
 
     package init(_ path: String, _ value: String?) {
@@ -62,7 +62,7 @@ package struct StepTemplate: Sendable {
     return isAutomatic || ["up", "recreate", "restart", "start", "start-all"].contains(verb)
   }
 
-  /// Whether it, or what may take its place, says which settings change.
+  /// Whether it or one of its fallbacks changes settings.
   var changesSettings: Bool {
     settings != nil || (otherwise ?? []).contains(where: \.changesSettings)
   }

@@ -1,6 +1,6 @@
-/// A text of a step with names in braces.
+/// A text with placeholders in braces.
 ///
-/// `${VAR}`, `%{http_code}`, `{{.State}}` and braces with blanks in them are no names.
+/// `${VAR}`, `%{http_code}`, `{{.State}}` and braces that contain blanks are no placeholders.
 struct StepText {
   enum Part: Equatable {
     case text(String)
@@ -42,7 +42,7 @@ struct StepText {
 
   // MARK: Prose
 
-  /// The text as a sentence: what is not known is called by what it is (`the service`).
+  /// The text as a sentence; an unknown placeholder becomes a description such as `the service`.
   func prose(_ scope: StepScope) -> String {
     let text = parts.map { part in
       switch part {
@@ -61,10 +61,10 @@ struct StepText {
 
   // MARK: Commands
 
-  /// The text as a command, or the first name that is not known.
+  /// The text as a command, or the first unknown placeholder.
   ///
-  /// A value outside quotes becomes a quoted word. Inside quotes, where it would be read again as
-  /// SQL, JSON or another shell's text, only a plain one may stand; any other counts as not known.
+  /// A value outside quotes is quoted. Inside quotes it may be parsed again as SQL, JSON or shell
+  /// text, so a value that would need escaping counts as unknown.
   func command(_ scope: StepScope) -> Result<String, UnknownName> {
     var result = ""
     var quotes = QuoteState()
@@ -105,7 +105,7 @@ struct StepText {
   }
 }
 
-/// Whether a place in a shell text is inside quotes; `$( )` inside of them begins anew.
+/// Tracks whether a position in shell text is inside quotes; `$( )` starts a new level.
 private struct QuoteState {
   /// The open quotes and brackets, the innermost last.
   private var open: [Character] = []
@@ -138,7 +138,7 @@ private struct QuoteState {
   }
 }
 
-/// A name that nothing in the evidence gives a value to.
+/// A placeholder for which the evidence has no value.
 struct UnknownName: Error, Equatable {
   var name: String
 }

@@ -3,16 +3,15 @@ package import Findings
 /// Writes the steps of a remedy with the stack's own names.
 package struct StepWriter {
   let scope: StepScope
-  /// Says whether a step applies to the run.
+  /// Evaluates the condition of a step.
   let applies: (Cause.Condition) -> Bool
-  /// The changes that findings want.
+  /// The changes that findings propose.
   private let fixes: [SettingChange]
   /// The settings to change: those that findings brought, and those of the steps.
   package private(set) var changes: [SettingChange]
-  /// What is not known, and some step needs.
+  /// The placeholders that steps need and that have no value.
   package private(set) var missing: [String] = []
 
-  /// The most things that one step is repeated for.
   private static let maxRows = 40
 
   package init(
@@ -42,8 +41,8 @@ package struct StepWriter {
         if case .success(let steps) = written(other) { return steps }
       }
       guard let last = others.last else { return [] }
-      let isSayable = StepText(template.action).names.allSatisfy { scope[$0] != nil }
-      return [sentence(for: isSayable ? template : last, unknown)]
+      let canFillAction = StepText(template.action).names.allSatisfy { scope[$0] != nil }
+      return [sentence(for: canFillAction ? template : last, unknown)]
     }
   }
 
@@ -95,7 +94,7 @@ package struct StepWriter {
     return parsed.commands.map { Array($0.dropFirst(prefix.count)) }
   }
 
-  /// The check with the expected answer as the shell's comment, so that both can be pasted.
+  /// The check with its expected output as a shell comment, so that both can be pasted.
   private func verification(_ template: StepTemplate, _ scope: StepScope) -> String? {
     let expected = template.expected.map { StepText($0).prose(scope) }
     guard let check = template.check else { return expected }
@@ -106,7 +105,7 @@ package struct StepWriter {
 
   // MARK: Settings
 
-  /// A step that the remedy's diff carries out; without a compose file it says what to write where.
+  /// An edit step; without a compose file it describes the change in prose.
   private mutating func changing(
     _ template: StepTemplate, _ scope: StepScope
   ) -> Result<Remedy.Step, UnknownName> {
@@ -143,7 +142,7 @@ package struct StepWriter {
     return .success(step)
   }
 
-  /// A text of a setting; nil when a name in it is not known.
+  /// Fills the placeholders of a setting's path or value; nil if one is unknown.
   private static func text(_ template: String, _ scope: StepScope) -> String? {
     let text = StepText(template)
     return text.names.contains { scope[$0] == nil } ? nil : text.prose(scope)

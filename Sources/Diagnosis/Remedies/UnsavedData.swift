@@ -1,16 +1,16 @@
 import Findings
 
-/// Keeps data that lies in a container itself from going with it when a step makes a new one.
+/// Adds backup steps before a container is recreated whose data is on no volume.
 struct UnsavedData {
-  /// A service with such data.
-  private struct Place {
+  /// A data path inside a service's container.
+  private struct DataLocation {
     var service: KnownService
     var path: String
     /// The changes that another way of saving it needs.
     var fixes: [SettingChange]
   }
 
-  private let places: [Place]
+  private let locations: [DataLocation]
   private let stack: KnownStack
   /// Services whose data is on a tmpfs.
   private let inMemory: [String]
@@ -22,55 +22,55 @@ struct UnsavedData {
       "compose/data-path-not-on-volume", "compose/weaviate/data-path-not-on-volume",
       "compose/data-beside-volume",
     ].flatMap { current[$0] ?? [] }
-    var places: [Place] = []
+    var locations: [DataLocation] = []
     for finding in findings {
       guard let path = finding.values["in-container"]?.first,
         let service = finding.subject.flatMap({ text.base.stack[$0.name] }),
-        !places.contains(where: { $0.service.service == service.service })
+        !locations.contains(where: { $0.service.service == service.service })
       else { continue }
-      places.append(Place(service: service, path: path, fixes: finding.fixes))
+      locations.append(DataLocation(service: service, path: path, fixes: finding.fixes))
     }
-    self.places = places
+    self.locations = locations
     inMemory = stack.services.filter(\.keepsDataInMemory).map(\.service)
   }
 
-  /// What has to be known before any step where a stop is enough to lose data; else empty.
+  /// A warning about data on a tmpfs, which a mere stop deletes; empty if there is none.
   var warning: String {
     guard !inMemory.isEmpty else { return "" }
     return "The data of \(inMemory.joined(separator: ", ")) is on a tmpfs: a stop, a restart or a "
       + "new container deletes it. Have a copy before any such step."
   }
 
-  /// The steps with one before the first new container that copies the data out, to be mounted.
+  /// Inserts a step that copies the data out and mounts it, before the first recreation.
   ///
   /// A remedy that moves the data to its volume itself stays as it is.
   func saved(_ steps: [Remedy.Step], _ changes: inout [SettingChange]) -> [Remedy.Step] {
-    let lost = places.filter { place in
-      !place.fixes.contains(where: changes.contains)
-        && steps.contains { Self.makesAnew($0, place.service) }
+    let lost = locations.filter { location in
+      !location.fixes.contains(where: changes.contains)
+        && steps.contains { Self.recreates($0, location.service) }
     }
     guard
       let first = steps.firstIndex(where: { step in
-        lost.contains { Self.makesAnew(step, $0.service) }
+        lost.contains { Self.recreates(step, $0.service) }
       })
     else { return steps }
-    // Nodes that ran have to run again: the next steps may ask them, or replace one at a time.
+    // Running nodes are started again: later steps may query them, or replace one at a time.
     let isStopped = steps[..<first].contains { $0.command?.contains(" stop ") ?? false }
     var names: [String] = []
     var commands: [String] = []
     var checks: [String] = []
-    for place in lost {
-      let service = ServiceCommands(stack: stack, service: place.service)
-      let folder = "\(place.service.service)-data"
-      guard let container = service.container, let from = ShellWord.quoted(place.path),
+    for location in lost {
+      let service = ServiceCommands(stack: stack, service: location.service)
+      let folder = "\(location.service.service)-data"
+      guard let container = service.container, let from = ShellWord.quoted(location.path),
         let to = ShellWord.quoted(folder), case .command(let stop) = service["stop"],
         case .command(let start) = service["start"]
       else { continue }
       changes.append(
         SettingChange(
-          service: place.service.service, path: "volumes.\(place.path)",
-          value: "./\(folder):\(place.path)"))
-      names.append(place.service.service)
+          service: location.service.service, path: "volumes.\(location.path)",
+          value: "./\(folder):\(location.path)"))
+      names.append(location.service.service)
       // Into a folder that exists, the copy would go one level too deep.
       let aside = "{ [ ! -e \(to) ] || mv \(to) \(to).$(date +%s); }"
       let copy =
@@ -97,8 +97,8 @@ struct UnsavedData {
 
   // MARK: New containers
 
-  private static func makesAnew(_ step: Remedy.Step, _ service: KnownService) -> Bool {
-    step.command?.split(separator: "\n").contains { makesAnew($0, service) } ?? false
+  private static func recreates(_ step: Remedy.Step, _ service: KnownService) -> Bool {
+    step.command?.split(separator: "\n").contains { recreates($0, service) } ?? false
   }
 
   /// The `logtriage cluster` commands that recreate nodes, or work on their volumes.
@@ -108,7 +108,7 @@ struct UnsavedData {
   ]
 
   /// Whether a line creates the service again, or looks for its data in another container.
-  private static func makesAnew(_ line: Substring, _ service: KnownService) -> Bool {
+  private static func recreates(_ line: Substring, _ service: KnownService) -> Bool {
     service.product == "weaviate" && !line.contains("--from-container")
       && repairs.contains { line.hasPrefix("logtriage cluster \($0) ") }
       || line.hasPrefix("logtriage cluster writable ") && line.hasSuffix(" \(service.service)")
@@ -120,7 +120,7 @@ struct UnsavedData {
       }
   }
 
-  /// Whether the words up to the end of a command name a service, by a variable too, or none at all.
+  /// Whether a command's arguments cover a service: by its name, by a variable, or by naming none.
   private static func isMeant(_ service: KnownService, in words: Substring) -> Bool {
     let names = words.prefix { !";&|".contains($0) }.split(separator: " ")
       .filter { !$0.hasPrefix("-") }

@@ -1,10 +1,10 @@
 import Findings
 
-/// The known causes, sorted by what the evidence allows before any weighing.
+/// Sorts the known causes into present, past and refuted, before scoring.
 struct CandidateSorting {
   /// Causes that may hold now.
   private(set) var present: [Cause] = []
-  /// Causes that something shows to be over.
+  /// Causes that have ended.
   private(set) var past: [Cause] = []
   /// Causes with support that a finding excludes, with the reason.
   private(set) var refuted: [(cause: Cause, because: String, evidence: [String])] = []

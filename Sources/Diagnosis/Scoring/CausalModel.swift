@@ -1,19 +1,18 @@
 import Findings
 import Platform
 
-/// The candidates of one run with what each makes of each finding.
+/// The probabilistic model of one run's candidates and findings.
 ///
 /// A leaky noisy-OR: P(finding absent | causes) = (1 − leak) · Π (1 − pᵢ). Each finding id is one
-/// observation whatever its count, because repeated lines are no independent witnesses. A cause
-/// also produces, weaker, what the causes that it leads to produce.
+/// observation whatever its count, because repeated lines are not independent. A cause also
+/// produces the findings of its downstream causes, with a lower probability.
 struct CausalModel {
   /// One candidate cause with its links to the present findings.
   struct Candidate {
     var cause: Cause
     /// P(finding | cause) for present findings, by id.
     var effects: [String: Double]
-    /// P(finding | cause) for findings that were not there although they would have been seen,
-    /// sorted by id.
+    /// P(finding | cause) for findings that are observable but absent, sorted by id.
     var expected: [(id: String, probability: Double)]
     var hasDecisive: Bool
     /// Ids of the cause's own present findings, strongest first.
@@ -26,7 +25,6 @@ struct CausalModel {
   /// P(finding | no known cause) of each present finding, sorted by id.
   var leaks: [(id: String, probability: Double)] { score.leaks }
 
-  /// The most candidates that are weighed against each other.
   private static let maxCandidates = 20
 
   init(
@@ -39,8 +37,8 @@ struct CausalModel {
         isStated: link.statedLeak != nil || link.isDecisive
       )
       for id in observations.ids(link.finding) {
-        // How common a finding is belongs to the finding: a file that says it wins over those that
-        // do not, and the most cautious of several statements counts.
+        // A finding has one leak: a stated value wins over a default, and the highest of several
+        // stated values counts.
         guard let known = stated[id], known.isStated || !leak.isStated else {
           stated[id] = leak
           continue
@@ -94,7 +92,7 @@ struct CausalModel {
     return sums.map { $0 / total }
   }
 
-  /// By how much a cause alone explains the evidence better than nothing does (log odds).
+  /// The log odds of a cause alone against no cause.
   func margin(_ candidate: Candidate) -> Double {
     score.value([score.terms(of: candidate)]) - score.value([])
   }
@@ -128,7 +126,7 @@ private struct LinkReader {
 
   private struct Effect {
     var probability: Double
-    /// How much it says: its log likelihood ratio.
+    /// The log likelihood ratio.
     var weight: Double
     var isDecisive: Bool
   }
@@ -147,7 +145,7 @@ private struct LinkReader {
     return result
   }
 
-  /// Findings that the cause should have shown, could have been seen, and are not there.
+  /// The cause's expected findings that are observable but absent.
   private func expected(of cause: Cause) -> [(id: String, probability: Double)] {
     var result: [String: Double] = [:]
     for link in cause.evidence where link.strength != .sometimes && base.applies(link) {

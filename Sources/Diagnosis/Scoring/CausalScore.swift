@@ -1,24 +1,24 @@
 import Findings
 import Platform
 
-/// How well sets of candidates explain what was found: the log of a leaky noisy-OR, up to a constant.
+/// The log probability of a set of candidates under a leaky noisy-OR, up to a constant.
 ///
-/// What a candidate adds is looked up once, not for each of the sets it is in.
+/// The terms of a candidate are computed once, not for each set that contains it.
 struct CausalScore {
-  /// What one candidate adds to the score of a set.
+  /// One candidate's contribution to the score of a set.
   struct Terms {
     /// The log odds of its prior.
     fileprivate let prior: Double
-    /// For each finding, in the order of the leaks, by what the candidate lowers its absence's chance.
+    /// 1 − P(finding | cause) for each finding, in the order of `leaks`.
     fileprivate let absences: [Double]
-    /// What its expected findings that are not there cost.
+    /// The log penalty for each expected finding that is absent.
     fileprivate let expected: [Double]
   }
 
-  /// P(finding | no known cause) of each present finding, sorted by id: sums of fractions depend on
-  /// their order, and the same evidence must give the same answer.
+  /// P(finding | no known cause) of each present finding, sorted by id because floating-point sums
+  /// depend on their order.
   let leaks: [(id: String, probability: Double)]
-  /// What each finding adds that no candidate of a set explains.
+  /// The log probability of each finding if no candidate of a set explains it.
   private let unexplained: [Double]
 
   init(_ leaks: [(id: String, probability: Double)]) {
@@ -38,13 +38,13 @@ struct CausalScore {
   func value(_ set: [Terms]) -> Double {
     var result = 0.0
     for terms in set { result += terms.prior }
-    for place in leaks.indices {
-      var (absence, isExplained) = (1 - leaks[place].probability, false)
-      for terms in set where terms.absences[place] != 1 {
-        absence *= terms.absences[place]
+    for index in leaks.indices {
+      var (absence, isExplained) = (1 - leaks[index].probability, false)
+      for terms in set where terms.absences[index] != 1 {
+        absence *= terms.absences[index]
         isExplained = true
       }
-      result += isExplained ? Self.presence(absence: absence) : unexplained[place]
+      result += isExplained ? Self.presence(absence: absence) : unexplained[index]
     }
     for terms in set {
       for cost in terms.expected { result += cost }
@@ -52,6 +52,6 @@ struct CausalScore {
     return result
   }
 
-  /// The log of the chance that a finding is there, by that of its absence.
+  /// The log probability of a finding, given the probability of its absence.
   private static func presence(absence: Double) -> Double { logarithm(max(1 - absence, 1e-12)) }
 }

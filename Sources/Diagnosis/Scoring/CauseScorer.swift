@@ -5,29 +5,29 @@ struct CauseScorer {
   let library: CauseLibrary
 
   /// The causes that reach at least `possible`, the accepted ones first.
-  func judge(
+  func scores(
     _ causes: [Cause], _ observations: Observations, _ base: EvidenceBase
   ) -> [CauseScore] {
     let model = CausalModel(
       causes: causes, observations: observations, base: base, library: library)
     let posteriors = model.posteriors()
     let text = PassageText(base: base, observations: observations)
-    var judged: [(judgement: CauseScore, margin: Double)] = []
+    var scored: [(score: CauseScore, margin: Double)] = []
     for (candidate, posterior) in zip(model.candidates, posteriors) {
       let findings = candidate.supporting.flatMap { observations.current[$0] ?? [] }
       let lifted = candidate.hasDecisive ? max(posterior, Likelihood.decisiveFloor) : posterior
-      // One kind of evidence may be one mistake; it never stands as more than likely.
+      // Evidence of one kind may share one mistake, so it never confirms a cause.
       let isOfOneKind = Set(findings.map(\.kind)).count < 2
       let probability = isOfOneKind ? min(lifted, Likelihood.maxOfOneKind) : lifted
       guard let confidence = Self.confidence(probability, findings) else { continue }
-      judged.append(
+      scored.append(
         (
-          judgement(candidate, probability, confidence, findings, text, base, model, posteriors),
+          makeScore(candidate, probability, confidence, findings, text, base, model, posteriors),
           model.margin(candidate)
         ))
     }
-    return judged.sorted { left, right in
-      let (one, other) = (left.judgement, right.judgement)
+    return scored.sorted { left, right in
+      let (one, other) = (left.score, right.score)
       if (one.confidence >= .likely) != (other.confidence >= .likely) {
         return one.confidence > other.confidence
       }
@@ -35,7 +35,7 @@ struct CauseScorer {
       if isOfRule[0] != isOfRule[1] { return isOfRule[0] }
       if left.margin != right.margin { return left.margin > right.margin }
       return one.id < other.id
-    }.map(\.judgement)
+    }.map(\.score)
   }
 
   /// The band of a probability; "confirmed" needs two kinds of evidence.
@@ -47,7 +47,7 @@ struct CauseScorer {
     return nil
   }
 
-  private func judgement(
+  private func makeScore(
     _ candidate: CausalModel.Candidate, _ probability: Double, _ confidence: Confidence,
     _ findings: [Finding], _ text: PassageText, _ base: EvidenceBase, _ model: CausalModel,
     _ posteriors: [Double]
@@ -94,21 +94,21 @@ struct CauseScorer {
     Array(Set(findings.compactMap(\.subject)).sorted().prefix(12))
   }
 
-  /// Leaves out what an accepted cause upstream brings about: it is a mechanism, not a root.
+  /// Keeps the root causes: drops those that an accepted cause leads to.
   ///
-  /// A last resort goes as soon as any other cause stands.
-  func withoutConsequences(_ judged: [CauseScore]) -> [CauseScore] {
-    func isLastResort(_ judgement: CauseScore) -> Bool {
-      library.cause(judgement.id)?.isLastResort ?? false
+  /// A last resort is dropped if any other cause is accepted.
+  func withoutConsequences(_ scored: [CauseScore]) -> [CauseScore] {
+    func isLastResort(_ score: CauseScore) -> Bool {
+      library.cause(score.id)?.isLastResort ?? false
     }
-    let accepted = judged.filter { $0.confidence >= .likely }
+    let accepted = scored.filter { $0.confidence >= .likely }
     let hasBetter = accepted.contains { !isLastResort($0) }
-    return judged.filter { judgement in
-      if hasBetter, isLastResort(judgement) { return false }
+    return scored.filter { score in
+      if hasBetter, isLastResort(score) { return false }
       return !accepted.contains { upstream in
-        upstream.id != judgement.id
-          && library.downstream(of: upstream.id).contains { $0.cause.id == judgement.id }
-          && !library.downstream(of: judgement.id).contains { $0.cause.id == upstream.id }
+        upstream.id != score.id
+          && library.downstream(of: upstream.id).contains { $0.cause.id == score.id }
+          && !library.downstream(of: score.id).contains { $0.cause.id == upstream.id }
       }
     }
   }

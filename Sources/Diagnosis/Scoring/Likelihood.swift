@@ -1,7 +1,7 @@
-/// The numbers behind the words of cause files: the one table of the model.
+/// The probabilities for the keywords of cause files.
 ///
-/// They are fixed by what the words mean, not fitted: "always" allows for one lost line in
-/// twenty, "specific" for one false sight in a thousand stacks.
+/// They are chosen, not fitted to data: "always" allows for one lost line in twenty, "specific" for
+/// one false positive in a thousand stacks.
 enum Likelihood {
   /// P(finding | cause).
   static func probability(_ strength: Cause.Strength) -> Double {
@@ -30,17 +30,16 @@ enum Likelihood {
     }
   }
 
-  /// How much of a downstream cause's effect an upstream cause has through it.
+  /// The factor by which a finding's probability falls with each `leads-to` step.
   static let transmission = 0.8
-  /// How much the absence of a log line counts against what the absence of a state counts:
-  /// lines rotate away, levels hide them.
+  /// The weight of a missing log line relative to a missing state; rotation and levels hide lines.
   static let absentLineWeight = 0.4
-  /// The least probability of a cause with a decisive finding that nothing refutes.
+  /// The minimum probability of a cause with a decisive finding that nothing refutes.
   static let decisiveFloor = 0.75
 
-  /// The most that evidence of one kind (logs alone, say) can make of a cause.
+  /// The maximum probability from one kind of evidence, such as logs alone.
   static let maxOfOneKind = 0.89
-  /// Of a cause whose lines are older than a restart, which may have applied its repair.
+  /// The maximum for a cause whose lines precede a restart, which may have applied its repair.
   static let maxAfterRestart = 0.5
 
   static let confirmed = 0.9

@@ -1,12 +1,11 @@
 import Synchronization
 
-/// The quietest levels at which the lines of log findings are written, each found out when it is
-/// first asked for.
+/// A cache of each log finding's level: the lowest in its signature's `where: level` or examples.
 package final class LineLevels: Sendable {
   private let find: @Sendable (String) -> String?
   private let found = Mutex<[String: String?]>([:])
 
-  /// Takes how the level of a finding's line is found out; nil where it is not known.
+  /// Creates a cache over a lookup by finding id, which returns nil for an unknown level.
   package init(_ find: @escaping @Sendable (String) -> String?) { self.find = find }
 
   /// The level of a finding's line, by its id; nil where it is not known.

@@ -1,11 +1,10 @@
 import Findings
 
 extension EvidenceBase {
-  /// How much the absence of a finding counts: nil when it could not have been seen.
+  /// The weight of a finding's absence; nil if it could not have been observed.
   ///
-  /// State (API, compose, inspect) that was read and does not show something is strong; the
-  /// absence of a log line is weak, since lines rotate away, and nothing at all where the log does
-  /// not go down to the level at which the line is written.
+  /// A missing state (API, compose, inspect) counts fully. A missing log line counts less, since
+  /// logs rotate, and not at all if the log level hides it.
   func observability(of finding: String) -> Double? {
     // Any single check may have been refused or too slow, so its absence proves nothing.
     guard !finding.hasPrefix("check/") else { return nil }
@@ -18,23 +17,23 @@ extension EvidenceBase {
     return Likelihood.absentLineWeight
   }
 
-  /// Whether no log of the finding's product shows lines as quiet as the finding's.
+  /// Whether the log level of the finding's product is too high to show its line.
   ///
-  /// Logs without levels hide nothing that is known of; a log counts by the quietest record in it,
-  /// whatever the settings say.
+  /// A log's level is the lowest of its records, whatever the settings are. Logs without levels are
+  /// ignored.
   func isHiddenByLevel(_ finding: String) -> Bool {
     guard let rank = lineLevels[finding].flatMap(Self.rank) else { return false }
     let product = String(finding.prefix { $0 != "/" })
-    let speakers = Set(
+    let writers = Set(
       findings.all.filter { $0.kind == .log && $0.id.hasPrefix(product + "/") }
         .compactMap(\.subject?.name))
-    let own = logs.filter { speakers.contains($0.service) }
+    let own = logs.filter { writers.contains($0.service) }
     let levelled = (own.isEmpty ? logs : own).filter { !$0.levels.isEmpty }
     guard !levelled.isEmpty else { return false }
     return !levelled.contains { log in log.levels.keys.contains { (Self.rank($0) ?? 9) <= rank } }
   }
 
-  /// Which input a finding comes from: a signature's from the logs, others as their front says.
+  /// The input that a finding comes from: the logs for a signature, else by the prefix of its id.
   func kind(of finding: String) -> InputKind {
     if lineIDs.contains(finding) { return .logs }
     if finding.hasPrefix("weaviate/api/") { return .api }
@@ -42,7 +41,7 @@ extension EvidenceBase {
     return ["container/", "check/"].contains(where: finding.hasPrefix) ? .inspect : .logs
   }
 
-  /// From the quietest level, 0, up.
+  /// The index of a log level, from 0 for `trace`.
   private static func rank(_ level: String) -> Int? {
     ["trace", "debug", "info", "warning", "error", "fatal"].firstIndex(of: level)
   }

@@ -2,7 +2,7 @@ import Findings
 
 /// The findings of a run, split by whether they still hold at the end of the evidence.
 struct Observations {
-  /// Findings that hold, or of which nothing says that they ended.
+  /// Findings that are not known to have ended.
   let current: [String: [Finding]]
   /// Findings that the health table shows to be over.
   let ended: [String: [Finding]]

@@ -1,7 +1,6 @@
-/// What follows from a service that does not answer: what its clients write, and what the engine says of
-/// it and of those who wait for it.
+/// The findings that a stopped service produces in its clients' logs and in the engine's state.
 ///
-/// A cause that ends a service says `explains: [a-stopped-service]`.
+/// A cause file refers to them as `explains: [a-stopped-service]`.
 enum OutageSymptoms {
   static let name = "a-stopped-service"
 
@@ -21,7 +20,7 @@ enum OutageSymptoms {
     "python/traceback", "redis/connection-lost",
   ]
 
-  /// A list of a cause's file with the findings in place of the name.
+  /// Expands `a-stopped-service` in a list of finding patterns.
   static func spelledOut(_ patterns: [String]) -> [String] {
     patterns.flatMap { $0 == name ? findings : [$0] }
   }

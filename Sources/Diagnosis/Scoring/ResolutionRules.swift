@@ -1,6 +1,6 @@
 package import Findings
 
-/// Tells which findings are over, by a later line of the same service or by the state of an API.
+/// Decides which findings are over, by a later line of the same service or by an API state.
 package struct ResolutionRules {
   private typealias Resolver = (finding: Finding, ends: [Pattern])
 
@@ -8,7 +8,7 @@ package struct ResolutionRules {
   private var lines: [Subject?: [Resolver]] = [:]
   private var states: [Resolver] = []
 
-  /// The rules give for the id of a finding what it ends: ids, or `prefix/*`.
+  /// Takes rules that map a finding's id to the findings that it ends: ids, or `prefix/*`.
   package init(_ findings: [Finding], rules: [String: [String]]) {
     for finding in findings {
       guard let ends = rules[finding.id]?.map(Pattern.init) else { continue }
@@ -32,7 +32,7 @@ package struct ResolutionRules {
       || Self.isEachNamedLater(finding, in: enders.compactMap(\.mentions))
   }
 
-  /// A line that names nothing may be about anything, so it is never answered.
+  /// Whether every object of the finding recurs in a later line; false if a line names none.
   private static func isEachNamedLater(_ finding: Finding, in later: [Mentions]) -> Bool {
     guard let own = finding.mentions, own.count == finding.count, let things = own.last else {
       return false
@@ -43,7 +43,7 @@ package struct ResolutionRules {
   private static func isLater(_ ender: Finding, than finding: Finding) -> Bool {
     guard let end = ender.last, let last = finding.last else { return false }
     if end != last { return end > last }
-    // Many logs tell whole seconds only; then their lines tell the order.
+    // Many logs have whole seconds only; then line numbers give the order.
     guard let one = ender.samples.last, let other = finding.samples.last, let here = one.line,
       let there = other.line
     else { return false }

@@ -1,16 +1,15 @@
 import Findings
 
-/// What would decide about a cause and was not there to be seen: by kind of evidence, with what
-/// each piece would show.
+/// Describes the missing inputs that would decide about a cause, and what each would show.
 struct UnseenEvidence {
   let base: EvidenceBase
   let observations: Observations
   let text: PassageText
 
-  /// The most signs that are named of one piece.
+  /// The maximum number of findings named for one input.
   private static let maxSigns = 3
 
-  /// One sentence per missing piece, those that the cause's file words itself first.
+  /// One sentence per missing input, those from the cause's file first.
   func pieces(for cause: Cause) -> [String] {
     let worded = cause.missing.filter { !base.inputs.contains($0.coverage) }
     let covered = Set(worded.map(\.coverage))
@@ -22,10 +21,10 @@ struct UnseenEvidence {
       sentence(
         name(kind), unseen.filter { base.kind(of: $0.finding) == kind })
     }
-    return worded.map { text.filled($0.text) } + missing + quieterLines(unseen)
+    return worded.map { text.filled($0.text) } + missing + linesHiddenByLevel(unseen)
   }
 
-  /// Links to findings that are not there and that nobody could have seen.
+  /// Links to findings that are absent and not observable.
   private func links(of cause: Cause) -> [Cause.Link] {
     cause.evidence.filter { link in
       link.strength != .sometimes && !link.finding.hasSuffix("/*") && base.applies(link)
@@ -35,18 +34,18 @@ struct UnseenEvidence {
   }
 
   /// Lines that the level of the logs hides.
-  private func quieterLines(_ links: [Cause.Link]) -> [String] {
+  private func linesHiddenByLevel(_ links: [Cause.Link]) -> [String] {
     guard base.inputs.contains(InputKind.logs.rawValue) else { return [] }
     let hidden = links.filter {
       base.kind(of: $0.finding) == .logs && base.isHiddenByLevel($0.finding)
     }
     let levels = Set(hidden.compactMap { base.lineLevels[$0.finding] }).sorted()
     guard !levels.isEmpty else { return [] }
-    let place = "the same logs at level \(levels.joined(separator: " or "))"
-    return [sentence(place, hidden)].compactMap { $0 }
+    let input = "the same logs at level \(levels.joined(separator: " or "))"
+    return [sentence(input, hidden)].compactMap { $0 }
   }
 
-  private func sentence(_ place: String, _ links: [Cause.Link]) -> String? {
+  private func sentence(_ input: String, _ links: [Cause.Link]) -> String? {
     guard !links.isEmpty else { return nil }
     let ranked = links.sorted { left, right in
       let (one, other) = (Self.rank(left), Self.rank(right))
@@ -62,7 +61,7 @@ struct UnseenEvidence {
     let opposite =
       ranked.contains { $0.strength == .always }
       ? ". If that is missing, this cause is unlikely" : ""
-    return "\(place), to look for \(shown)\(more)\(opposite)"
+    return "\(input), to look for \(shown)\(more)\(opposite)"
   }
 
   private func name(_ kind: InputKind) -> String {

@@ -1,8 +1,7 @@
 import Findings
 import Health
 
-/// What to hand over next where nothing known explains the evidence: the first kind of input that
-/// is not there, in the order in which they decide most.
+/// Suggests the most useful missing input when no cause explains the evidence.
 struct WantedEvidence {
   let base: EvidenceBase
 

@@ -12,7 +12,7 @@ package enum ClusterKey {
       guard let index = index({ settings[$0] }) else { continue }
       return APIKey(
         variable: ClusterShell.variable, service: node.service, setting: keysSetting,
-        place: index + 1)
+        position: index + 1)
     }
     return nil
   }
