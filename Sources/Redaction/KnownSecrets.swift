@@ -1,6 +1,6 @@
-/// Secrets that were recognised before, to find them where nothing marks them.
+/// An index of recognised secrets, to find them again where nothing marks them.
 struct KnownSecrets: Sendable {
-  /// A form in which a secret may stand.
+  /// One encoding of a secret.
   private struct Form: Sendable {
     let bytes: [UInt8]
     let secret: [UInt8]
@@ -8,11 +8,11 @@ struct KnownSecrets: Sendable {
 
   private static let keyLength = 4  // bytes; every form is longer
   private static let maxCutLength = 128  // bytes of a secret that are looked for beside a cut
-  private static let most = 4096  // forms; an input full of secrets must not grow without bound
+  private static let maxForms = 4096  // forms; an input full of secrets must not grow without bound
   private var forms: [UInt32: [Form]] = [:]
   /// The same forms by their last bytes.
   private var byEnd: [UInt32: [Form]] = [:]
-  /// Whether a form begins with some bytes, by a hash of these.
+  /// A prefilter by the hash of a form's first bytes.
   private var mayBegin = [Bool](repeating: false, count: 1 << 12)
   private var count = 0
 
@@ -32,9 +32,9 @@ struct KnownSecrets: Sendable {
     for form in all { add(form, of: secret) }
   }
 
-  /// Remembers one text that stands for a secret.
+  /// Remembers one encoding of a secret.
   mutating func add(_ form: [UInt8], of secret: [UInt8]) {
-    guard form.count > Self.keyLength, count < Self.most else { return }
+    guard form.count > Self.keyLength, count < Self.maxForms else { return }
     let key = Self.key(form, 0)
     forms[key, default: []].append(Form(bytes: form, secret: secret))
     mayBegin[Self.slot(key)] = true
@@ -49,7 +49,7 @@ struct KnownSecrets: Sendable {
     return forms[Self.key(text, 0)]?.first { $0.bytes == text }?.secret
   }
 
-  /// Where known secrets stand and which, whole or up to the `…` of a shortened text.
+  /// The ranges of known secrets, whole or up to the `…` of a shortened text.
   func occurrences(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
     guard !forms.isEmpty, bytes.count > Self.keyLength else { return [] }
     return whole(in: bytes) + cut(in: bytes)

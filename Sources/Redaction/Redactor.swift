@@ -1,13 +1,13 @@
-/// Hides secrets behind stable names: the same secret is `<password-1>` wherever it stands.
+/// Replaces secrets with stable pseudonyms such as `<password-1>`.
 ///
-/// What was recognised once by its name or shape is also hidden where it stands bare, in base64 or
-/// percent-encoded, so that a text is best read twice: `learn` over all, then `redact`.
-/// Time grows linearly with the text; memory with the number of different secrets.
+/// A recognised secret is also hidden where it occurs bare, in base64 or percent-encoded, so call
+/// `learn` on all texts before `redact`. Time is linear in the text; memory grows with the number
+/// of distinct secrets.
 package struct Redactor: Sendable {
-  /// Words that stay wherever they stand: names of services, nodes and collections.
+  /// Names of services, nodes and collections, which are not redacted.
   private var names: Set<String>
   private let hidesAddresses: Bool
-  /// Whether the pseudonyms tell secrets of one kind apart.
+  /// Whether pseudonyms are numbered per kind.
   private let isNumbered: Bool
   /// The kind of every secret that was recognised, whether it was hidden yet or not.
   private var kinds: [[UInt8]: SecretKind] = [:]
@@ -16,15 +16,15 @@ package struct Redactor: Sendable {
   private var numbers: [String: Int] = [:]
   private var known = KnownSecrets()
   private var fragments = SecretFragments()
-  /// The secrets of texts that were read: a report is read twice, and says much more than once.
+  /// A cache of scan results by text; a report is scanned twice and repeats many texts.
   private var spans: [String: [SecretSpan]] = [:]
   private static let maxSpans = 1 << 14
-  /// Longer texts are pieces of a file, which come once.
+  /// Longer texts are chunks of a file, which are not worth caching.
   private static let maxSpanLength = 4096  // bytes
 
   /// - Parameters:
   ///   - names: Names that carry meaning; a password that equals one of them is only hidden
-  ///     where it stands as a password.
+  ///     where it is used as a password.
   ///   - hidesAddresses: Whether public IP addresses are hidden too.
   ///   - isNumbered: Whether pseudonyms have numbers. Texts that are redacted apart and put together
   ///     later have none (`<password>`): a number would mean another secret in each.
@@ -36,13 +36,13 @@ package struct Redactor: Sendable {
     self.isNumbered = isNumbered
   }
 
-  /// Lets more names stay.
+  /// Adds names that are not redacted.
   package mutating func keep(_ more: some Sequence<String>) {
     names.formUnion(more)
     spans.removeAll()
   }
 
-  /// Lets the names of users stay that stand in a text: what somebody typed is no news to them.
+  /// Exempts the user names that occur in a text from redaction.
   package mutating func keepUsers(of text: String) {
     let bytes = Array(text.utf8)
     for span in SecretScanner.spans(in: bytes) where span.kind == .user {
@@ -50,8 +50,8 @@ package struct Redactor: Sendable {
     }
   }
 
-  /// Goes on counting behind the pseudonyms that stand in a text, so that a number is given once.
-  package mutating func goOn(after text: String) {
+  /// Continues the numbering after the pseudonyms in a text, so that no number is reused.
+  package mutating func continueNumbering(after text: String) {
     for part in text.split(separator: "<").dropFirst() {
       guard let end = part.firstIndex(of: ">"), let dash = part[..<end].lastIndex(of: "-"),
         let number = Int(part[part.index(after: dash)..<end]),
@@ -64,10 +64,10 @@ package struct Redactor: Sendable {
   /// How many different secrets of each kind were hidden.
   package var counts: [String: Int] { numbers }
 
-  /// What each pseudonym that was given stands for: the way back from a redacted report.
+  /// The secret for each pseudonym, to reverse a redaction.
   ///
-  /// Holds the secrets themselves: only for a file that its owner alone may read. Bytes that are
-  /// no valid UTF-8 are replaced by U+FFFD. An encoded form maps back to what it encodes.
+  /// Write it only to a file that its owner alone can read. Invalid UTF-8 is replaced by U+FFFD. An
+  /// encoded form maps back to what it encodes.
   package var originals: [String: String] {
     var originals: [String: String] = [:]
     for (secret, name) in pseudonyms { originals[name] = String(decoding: secret, as: UTF8.self) }
@@ -108,10 +108,10 @@ package struct Redactor: Sendable {
     replaced(bytes, spans(in: bytes)) ?? bytes
   }
 
-  /// The bytes with pseudonyms at some places and for known secrets; nil where there are none.
+  /// Replaces the given spans and known secrets with pseudonyms; nil if there are none.
   private mutating func replaced(_ bytes: [UInt8], _ found: [SecretSpan]) -> [UInt8]? {
-    let replacements = places(in: bytes, found).map { place in
-      (place.range, pseudonym(of: place.secret, place.kind))
+    let replacements = matches(in: bytes, found).map { match in
+      (match.range, pseudonym(of: match.secret, match.kind))
     }
     guard !replacements.isEmpty else { return nil }
     var result: [UInt8] = []
@@ -126,32 +126,32 @@ package struct Redactor: Sendable {
     return result
   }
 
-  /// A stretch of a text to replace, and the secret that it stands for.
-  private typealias Place = (range: Range<Int>, secret: ArraySlice<UInt8>, kind: SecretKind)
+  /// A range to replace, and its secret.
+  private typealias Match = (range: Range<Int>, secret: ArraySlice<UInt8>, kind: SecretKind)
 
   /// The spans that were found and the known secrets, in order; those that overlap become one.
-  private func places(in bytes: [UInt8], _ found: [SecretSpan]) -> [Place] {
+  private func matches(in bytes: [UInt8], _ found: [SecretSpan]) -> [Match] {
     let repeated = (known.occurrences(in: bytes) + fragments.occurrences(in: bytes)).map {
-      (range, secret) -> Place in (range, secret[...], kinds[secret] ?? .secret)
+      (range, secret) -> Match in (range, secret[...], kinds[secret] ?? .secret)
     }
-    let all = found.map { span -> Place in (span.range, bytes[span.range], span.kind) } + repeated
-    var places: [Place] = []
-    for place in all.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
-      guard var last = places.last, place.range.lowerBound < last.range.upperBound else {
-        places.append(place)
+    let all = found.map { span -> Match in (span.range, bytes[span.range], span.kind) } + repeated
+    var matches: [Match] = []
+    for match in all.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
+      guard var last = matches.last, match.range.lowerBound < last.range.upperBound else {
+        matches.append(match)
         continue
       }
       // A long random word may be the encoded form of a known secret, which then names it.
-      if last.kind == .secret || place.range.count > last.range.count {
-        (last.secret, last.kind) = (place.secret, place.kind)
+      if last.kind == .secret || match.range.count > last.range.count {
+        (last.secret, last.kind) = (match.secret, match.kind)
       }
-      last.range = last.range.lowerBound..<max(last.range.upperBound, place.range.upperBound)
-      places[places.count - 1] = last
+      last.range = last.range.lowerBound..<max(last.range.upperBound, match.range.upperBound)
+      matches[matches.count - 1] = last
     }
-    return places
+    return matches
   }
 
-  /// Whether a value stands without quotes behind a quoted name: a number, whose pseudonym is a text.
+  /// Whether a value is an unquoted JSON member, such as a number, whose pseudonym needs quotes.
   private static func isBareMember(_ start: Int, of bytes: [UInt8]) -> Bool {
     let isBlank: (UInt8) -> Bool = { $0 == 0x20 || $0 == 0x09 }
     let before = bytes[..<start].suffix(64)
@@ -165,10 +165,10 @@ package struct Redactor: Sendable {
   /// Whether `redact` would change the text.
   package func holdsSecret(_ text: String) -> Bool {
     let bytes = Array(text.utf8)
-    return !places(in: bytes, spans(in: bytes)).isEmpty
+    return !matches(in: bytes, spans(in: bytes)).isEmpty
   }
 
-  /// The same of a text that may come again.
+  /// Scans a text through the cache.
   private mutating func spans(in bytes: [UInt8], of text: String) -> [SecretSpan] {
     guard bytes.count <= Self.maxSpanLength else { return spans(in: bytes) }
     if let known = spans[text] { return known }
@@ -186,7 +186,7 @@ package struct Redactor: Sendable {
     return hidesAddresses ? SecretSpan.merged(secrets + PublicAddress.spans(in: bytes)) : secrets
   }
 
-  /// Whether a text is the line of counts of a collection that is named like a secret: `Token: 12`.
+  /// Whether a text is the object count of a collection that is named like a secret: `Token: 12`.
   private func isCount(_ range: Range<Int>, in bytes: [UInt8]) -> Bool {
     let name = bytes[..<range.lowerBound].dropLast(2)
     guard name.count < 256, let first = name.first, (0x41...0x5a).contains(first),

@@ -1,4 +1,4 @@
-/// Tells which files hold nothing but a secret, and so have no name or shape that marks it.
+/// Recognises files whose whole content is a secret.
 package enum SecretFiles {
   /// Whether a file beside a compose file is a password, a token or a key as a whole.
   ///
@@ -15,7 +15,7 @@ package enum SecretFiles {
       || SecretNames.kind(of: Array(stem.utf8)) != nil
   }
 
-  /// Files whose own names tell which of their values are secrets.
+  /// Extensions of structured files, which are scanned like other text.
   private static let structured: Set<String> = [
     "yaml", "yml", "json", "toml", "ini", "conf", "cfg", "cnf", "env", "properties", "xml", "sh",
     "sql", "py", "js", "ts", "rb", "go", "log", "md", "crt", "cer", "lua", "acl", "template",

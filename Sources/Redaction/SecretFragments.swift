@@ -3,12 +3,12 @@
 /// Warnings about unset variables, from compose and from this program, repeat such a part.
 struct SecretFragments: Sendable {
   private var secrets: [[UInt8]: [UInt8]] = [:]
-  private static let most = 1024
+  private static let maxFragments = 1024
 
   /// Remembers what follows each `$` in a secret.
   mutating func add(_ secret: [UInt8]) {
     let parts = secret.split(separator: UInt8(ascii: "$"), omittingEmptySubsequences: false)
-    for part in parts.dropFirst() where secrets.count < Self.most {
+    for part in parts.dropFirst() where secrets.count < Self.maxFragments {
       let name = Array(part.prefix(while: Self.isNameByte))
       // `prefix$DB_SUFFIX` means a variable.
       let isVariable =
@@ -17,7 +17,7 @@ struct SecretFragments: Sendable {
     }
   }
 
-  /// Where fragments stand as whole words, and of which secrets.
+  /// The ranges of fragments that occur as whole words, with their secrets.
   ///
   /// A short or ordinary word counts only where it is used as the name of a variable.
   func occurrences(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {

@@ -1,6 +1,6 @@
 /// Secrets among the arguments of programs, on a command line or in a list of words.
 extension SecretScanner {
-  /// The secret that the program whose name stands at `start` is given, if it is one that takes some.
+  /// The password argument of a known program whose name begins at `start`.
   func argument(ofProgramAt start: Int) -> SecretSpan? {
     let end = bytes.run(from: start, limit: 18) { $0.isTokenByte }
     if end - start == 4, bytes.has("echo ", at: start) { return piped(after: end) }
@@ -74,15 +74,15 @@ extension SecretScanner {
         guard let pair, let mark = bytes[pair].firstIndex(of: program.separator) else { continue }
         return (mark + 1)..<pair.upperBound
       }
-      for place in program.places where text.elementsEqual(place.after.utf8) {
+      for positional in program.positionals where text.elementsEqual(positional.after.utf8) {
         let others = words[(index + 1)...].filter { bytes[$0.lowerBound] != UInt8(ascii: "-") }
-        if others.count >= place.number { return others[place.number - 1] }
+        if others.count >= positional.number { return others[positional.number - 1] }
       }
     }
     return nil
   }
 
-  /// The word that `echo` hands to a program which reads a password.
+  /// The argument that `echo` pipes to a program which reads a password.
   private func piped(after end: Int) -> SecretSpan? {
     let pipe = bytes.run(from: end, limit: 512) { $0 != UInt8(ascii: "|") && $0 != 0x0a }
     guard bytes.has("|", at: pipe),
@@ -100,8 +100,8 @@ extension SecretScanner {
     }
   }
 
-  /// The words after a name that ends at `end`: of a shell's line up to what ends the command, or
-  /// of a JSON or YAML list, which may go over lines.
+  /// The arguments after a name that ends at `end`: up to the end of a shell command, or the items
+  /// of a JSON or YAML list.
   func words(after end: Int, max: Int = 32) -> [Range<Int>] {
     let close =
       string(at: end) == nil ? end : bytes.run(from: end, limit: 8, while: \.isBackslash) + 1

@@ -17,7 +17,7 @@ extension SecretScanner {
     var quote: UInt8?
     /// The quote before it, as in a list entry `"NAME=value"`.
     var openQuote: UInt8?
-    /// Whether nothing but indentation, a list dash or `export` stands before it on its line.
+    /// Whether only indentation, a list dash or `export` precedes it on its line.
     var startsLine: Bool
     /// Whether it has no lower-case letter, like a variable of the environment.
     var isUppercase: Bool
@@ -25,7 +25,8 @@ extension SecretScanner {
 
   /// The secret values that the `=` or `:` at `separator` assigns; several when they are a list.
   func assignment(at separator: Int) -> [SecretSpan] {
-    guard let name = name(before: separator), let hint = hint(of: name), !isPlace(name, separator),
+    guard let name = name(before: separator), let hint = hint(of: name),
+      !isFileAndLine(name, separator),
       let start = valueStart(after: separator), !isJSONSyntax(at: start, behind: name)
     else { return [] }
     let assignment = Assignment(
@@ -56,8 +57,9 @@ extension SecretScanner {
       && (endsLine || rest.first.map("}]".utf8.contains) == true)
   }
 
-  /// Whether a line is nothing but `NAME=word`, so that the word is the value and says nothing about
-  /// one: `DB_PASSWORD=required`.
+  /// Whether the whole line is `NAME=word`, so that even a plain word is the secret.
+  ///
+  /// Inside a longer line, `DB_PASSWORD=required` reports a missing password instead.
   private func isWord(
     _ range: Range<Int>, ofSettingAt separator: Int, _ name: Name, _ hint: SecretNames.Hint
   ) -> Bool {
@@ -99,7 +101,7 @@ extension SecretScanner {
   ]
 
   /// Whether this is a file with a line number, as in `db-password.yaml:5: …`.
-  private func isPlace(_ name: Name, _ separator: Int) -> Bool {
+  private func isFileAndLine(_ name: Name, _ separator: Int) -> Bool {
     guard bytes[separator] == UInt8(ascii: ":"), name.range.upperBound == separator,
       let dot = bytes[name.range].lastIndex(of: UInt8(ascii: ".")),
       (2...5).contains(separator - dot - 1),
@@ -139,8 +141,8 @@ extension SecretScanner {
     return start >= bytes.count || "/.~".utf8.contains(bytes[start])
   }
 
-  /// What the name in `{"name": "DB_PASSWORD", "value": "…"}` or `<add key="…" value="…"/>` says of
-  /// the value behind it.
+  /// The hint from the name in `{"name": "DB_PASSWORD", "value": "…"}` or
+  /// `<add key="…" value="…"/>`.
   private func labelled(before start: Int) -> SecretNames.Hint? {
     let bound = max(0, start - 200)
     var index = start
@@ -165,7 +167,7 @@ extension SecretScanner {
     return nil
   }
 
-  /// A doubtful hint where the sentence before a `Value:` speaks of a password.
+  /// An uncertain hint if the sentence before a `Value:` mentions a password.
   private func mentioned(before start: Int) -> SecretNames.Hint? {
     let isMentioned = (max(0, start - 120)..<start).contains { bytes.has("password", at: $0) }
     return isMentioned && bytes.at(start - 1) == 0x20

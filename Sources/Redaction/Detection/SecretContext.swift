@@ -9,7 +9,7 @@ extension SecretScanner {
     "pass", "pwd", "secret", "cred", "token", "auth", "crypt", "decrypt", "encrypt", "contrase",
     "密码", "пароль", "Пароль",
   ]
-  /// Starts of words that also stand before ids, so that a value with a name of its own stays.
+  /// Word prefixes that also precede ids, so they do not count for a value with its own name.
   private static let accountCues: [StaticString] = [
     "user", "admin", "root", "login", "logon", "account", "key", "smtp", "licen",
   ]
@@ -42,7 +42,7 @@ extension SecretScanner {
     }
     if SecretValues.isUUID(bytes[word]) || word.count >= 24 && bytes[word].allSatisfy(\.isHexDigit)
     {
-      // Most of these are ids, so the full name of a secret has to stand right before it.
+      // Most of these are ids, so the full name of a secret must directly precede it.
       if let kind = kind(namedRightBefore: word.lowerBound) { return span(word, kind) }
       // Or a sentence about a secret ends with one: `No SECRET_KEY set, generated one: …`.
       let isAnnounced =
@@ -58,7 +58,7 @@ extension SecretScanner {
     if hasCue(Self.secretCues, before: word.lowerBound) { return span(word, .secret) }
     // Few ids are this long and have neither a label nor brackets.
     let labelsItself = word.contains { bytes.has("-id-", at: $0) }
-    if word.count >= 20, !labelsItself, SecretValues.looksDrawn(bytes[word]),
+    if word.count >= 20, !labelsItself, SecretValues.looksGenerated(bytes[word]),
       !bytes.at(word.lowerBound - 1).isOne(of: "/(")
     {
       return span(word, .secret)

@@ -6,7 +6,7 @@
 package enum SecretCut {
   /// Bytes on each side of a cut in which a marker is looked for.
   package static let reach = 192
-  /// Bytes by which that stretch grows to hold whole words; a JWT is one word.
+  /// The maximum bytes by which that range grows to hold whole words; a JWT is one word.
   private static let maxWord = 2048
 
   /// Returns a part of the string that it was sliced from.
@@ -36,7 +36,7 @@ package enum SecretCut {
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// The kept parts of the secrets near a cut that are not found in the same way after it.
+  /// The kept parts of the secrets near a cut that the scanner would miss after it.
   private static func exposed(
     by cut: Int, in bytes: UnsafeRawBufferPointer, keeping range: Range<Int>
   ) -> [SecretSpan] {

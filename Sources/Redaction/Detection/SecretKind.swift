@@ -1,4 +1,4 @@
-/// What sort of secret was hidden; the raw value stands in the pseudonym (`<password-1>`).
+/// The type of a secret; the raw value is used in the pseudonym (`<password-1>`).
 package enum SecretKind: String, CaseIterable, Sendable {
   case password
   case token

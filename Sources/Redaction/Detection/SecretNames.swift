@@ -1,6 +1,6 @@
-/// Tells from the name of a setting, header or field whether its value is a secret.
+/// Classifies the name of a setting, header or field by whether its value is a secret.
 package enum SecretNames {
-  /// What a name says of its value.
+  /// The classification of a name.
   package struct Hint: Equatable, Sendable {
     package var kind: SecretKind
     /// Whether the name alone decides.
@@ -27,7 +27,7 @@ package enum SecretNames {
     hint(of: name).flatMap { $0.isCertain ? $0.kind : nil }
   }
 
-  /// What a name says of its value; nil where nothing points to a secret.
+  /// Classifies a name; nil if nothing points to a secret.
   package static func hint(of name: some Collection<UInt8>) -> Hint? {
     guard mayBeSecret(name) else { return nil }
     let words = words(of: name)
@@ -64,7 +64,7 @@ package enum SecretNames {
     return doubtful
   }
 
-  /// Whether three letters stand in a name with which a word for a secret begins: most names have none.
+  /// A fast prefilter: whether the name contains the first three letters of any secret keyword.
   static func mayBeSecret(_ name: some Collection<UInt8>) -> Bool {
     var (first, second): (UInt8, UInt8) = (0, 0)
     for byte in name {
@@ -74,10 +74,10 @@ package enum SecretNames {
     return beginnings[beginning(first, second, 0)]
   }
 
-  /// By three letters of either case, the first ones of all words for secrets.
+  /// A case-insensitive lookup table of the first three letters of all secret keywords.
   private static let beginnings: [Bool] = {
     var result = [Bool](repeating: false, count: 1 << 15)
-    let all = Array(single.keys) + Array(doubted.keys) + suffixes.map(\.0) + ["key", "pwd"]
+    let all = Array(single.keys) + Array(ambiguous.keys) + suffixes.map(\.0) + ["key", "pwd"]
     for word in all {
       let bytes = Array(word.utf8)
       // A word of two letters may be followed by any.
@@ -126,7 +126,7 @@ package enum SecretNames {
       return words.count > 1 ? Hint(kind: .password, isCertain: true) : nil
     }
     if word == "key" || word == "keys" { return key(at: index, in: words) }
-    if let kind = doubted[word] { return Hint(kind: kind, isCertain: false) }
+    if let kind = ambiguous[word] { return Hint(kind: kind, isCertain: false) }
     if word == "session", words[(index + 1)...].first == "id" {
       return Hint(kind: .cookie, isCertain: false)
     }
@@ -144,17 +144,17 @@ package enum SecretNames {
     if words[(index + 1)...].first == "api" { return Hint(kind: .apiKey, isCertain: true) }
     let isLast = words[(index + 1)...].allSatisfy(encodings.contains)
     guard isLast, words[index] == "key" || index > 0,
-      index == 0 || !placing.contains(words[index - 1])
+      index == 0 || !lookupWords.contains(words[index - 1])
     else {
       return nil
     }
     return Hint(kind: .apiKey, isCertain: false)
   }
 
-  /// Words after `key` that only say how it is written.
+  /// Words after `key` that only name its encoding.
   private static let encodings: Set<String> = ["data", "base", "b", "pem", "hex", "value"]
 
-  /// Words after that for a secret which only say which one it is.
+  /// Words after a secret keyword that only name a variant, as in `TOKEN_PROD`.
   private static let variants: Set<String> = [
     "prod", "production", "dev", "development", "staging", "test", "old", "new", "previous",
     "default", "plain", "raw", "string", "admin", "root", "primary", "secondary",
@@ -173,8 +173,8 @@ package enum SecretNames {
     "secretkey": .apiKey, "accesskey": .apiKey, "dbpwd": .password, "authtoken": .token,
   ]
 
-  /// Words that also stand before values that are no secrets.
-  private static let doubted: [String: SecretKind] = [
+  /// Ambiguous keywords, which also precede harmless values.
+  private static let ambiguous: [String: SecretKind] = [
     "auth": .secret, "basicauth": .secret, "otp": .secret, "pin": .password, "pat": .token,
     "pepper": .secret, "encrypt": .secret, "seed": .secret, "bearer": .token, "sig": .token,
     "sessionid": .cookie, "jsessionid": .cookie, "phpsessid": .cookie, "sessid": .cookie,
@@ -191,7 +191,7 @@ package enum SecretNames {
     ("cookie", .cookie),
   ]
 
-  /// Words that end like one for a secret.
+  /// Ordinary words that end like a secret keyword.
   private static let ordinary: Set<String> = [
     "oldpwd", "basalt", "bypass", "compass", "encompass", "trespass", "surpass", "subpass",
     "multipass",
@@ -205,15 +205,15 @@ package enum SecretNames {
     "recovery", "deploy",
   ]
 
-  /// Words that make a following `key` a place in a table, a queue or a store.
-  private static let placing: Set<String> = [
+  /// Words that make a following `key` a lookup key, as in `SORT_KEY`.
+  private static let lookupWords: Set<String> = [
     "primary", "foreign", "public", "sort", "partition", "shard", "cache", "gpg", "host",
     "lookup", "object", "row", "hash", "range", "unique", "index", "group", "idempotency", "config",
     "label", "tag", "map", "bucket", "event", "message", "record", "document", "metric", "redis",
     "registry", "etcd", "composite", "translation", "metadata", "sharding", "dedup", "s",
   ]
 
-  /// Words after the secret's word that say the value only describes it.
+  /// Words after a secret keyword that make the value metadata, as in `PASSWORD_FILE`.
   private static let describing: Set<String> = [
     "enabled", "enable", "disabled", "file", "files", "path", "dir", "type", "ttl", "expiry",
     "expires", "expiration", "expire", "expired", "length", "len", "size", "count", "max", "min",
@@ -233,7 +233,7 @@ package enum SecretNames {
     "exception",
   ]
 
-  /// Words before the secret's word that say the value counts or bounds something.
+  /// Words before a secret keyword that make the value a count or a flag, as in `max_tokens`.
   private static let counting: Set<String> = [
     "max", "min", "num", "total", "n", "no", "use", "has", "is", "allow", "skip", "unexpected",
     "invalid", "missing", "stop", "existing", "ask", "without", "eos", "bos", "pad", "unk",

@@ -1,5 +1,5 @@
-/// Passwords that show by the account beside them: `auth("root", "…")`, `("admin", "…")`, the arguments
-/// of a call that connects, and the lines of a password file, `host:port:database:user:password`.
+/// Passwords recognised by the account beside them: `auth("root", "…")`, `("admin", "…")`,
+/// connection calls, and `host:port:database:user:password`.
 extension SecretScanner {
   /// The random-looking strings after the first argument of a call that logs in or connects, or
   /// after a well-known account.

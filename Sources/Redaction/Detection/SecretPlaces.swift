@@ -1,4 +1,4 @@
-/// Secrets that show by where they stand: URLs, addresses, paths, PEM blocks.
+/// Secrets recognised by their position: in URLs, addresses, paths and PEM blocks.
 extension SecretScanner {
   /// The password of `scheme://user:password@host` whose `://` is at `colon`.
   func userInfo(at colon: Int) -> SecretSpan? {
@@ -40,7 +40,7 @@ extension SecretScanner {
     return span(password, .password)
   }
 
-  /// Where what may hold a password ends: at a blank, a quote, a comma or the next URL.
+  /// The end of a URL's authority: a blank, a quote, a comma or the next URL.
   private func authorityEnd(from start: Int) -> Int {
     let end = bytes.run(from: start, limit: 512) {
       !$0.isSpace && !$0.isQuote && $0 != UInt8(ascii: "<") && $0 != UInt8(ascii: ">")
@@ -167,7 +167,7 @@ extension SecretScanner {
   /// Accounts of programs, before an `@` that names a host.
   private static let programUsers: Set<String> = ["git", "rabbit", "root", "postgres", "rabbitmq"]
 
-  /// Home folders that images bring along; they say nothing about a person.
+  /// Home folders of common images, which identify no person.
   private static let imageUsers: Set<String> = [
     "node", "app", "appuser", "coder", "abc", "ruby", "rails", "opc", "steam", "minecraft", "user",
     "ubuntu", "runner", "git", "jovyan", "nonroot", "nobody",

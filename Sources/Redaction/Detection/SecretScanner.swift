@@ -1,10 +1,10 @@
-/// Finds secrets in one text by their names, places and shapes.
+/// Finds secrets in one text by their names, positions and formats.
 ///
-/// Every look back or ahead is bounded or skips what it has read, so that the time grows with the
-/// length alone. No regular expression takes part.
+/// Every lookbehind and lookahead is bounded or skips what it has read, so the time is linear. It
+/// uses no regular expressions.
 package struct SecretScanner {
   let bytes: [UInt8]
-  /// Whether the text came out of base64, which is looked into only once.
+  /// Whether the text was decoded from base64; nested base64 is not decoded.
   private let isDecoded: Bool
 
   private init(_ bytes: [UInt8], isDecoded: Bool = false) {
@@ -65,7 +65,7 @@ package struct SecretScanner {
       let text = Array(line)
       guard let view = DecodedView(ambiguousEscapesOf: text) else { continue }
       for span in SecretScanner(view.bytes).scan() {
-        // A quote that was not decoded ends the string that the escapes stand in.
+        // An unescaped quote ends the enclosing string.
         let range = view.written(span.range)
         var end = text[range].firstIndex(of: UInt8(ascii: "\"")) ?? range.upperBound
         while end > range.lowerBound, text[end - 1].isBackslash { end -= 1 }
@@ -120,7 +120,7 @@ package struct SecretScanner {
     meaningful(range).map { SecretSpan(range: $0, kind: kind) }
   }
 
-  /// A whole line of base64: one row of a key whose first line stands in another record.
+  /// A whole line of base64: one row of a key whose header is in another record.
   private func keyMaterialLine() -> SecretSpan? {
     let start = bytes.run(from: 0, while: \.isSpace)
     let body = bytes.run(from: start) { $0.isBase64Byte }

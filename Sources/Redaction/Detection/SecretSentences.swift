@@ -1,10 +1,10 @@
-/// Secrets in what programs say: `Password for user admin: …`, `<password>…</password>`.
+/// Secrets in prose and XML: `Password for user admin: …`, `<password>…</password>`.
 extension SecretScanner {
   private static let maxSentenceLength = 160  // bytes
 
-  /// The secret that a sentence about a password or a token names, or announces for the next line.
+  /// The secret in a sentence about a password or token, or on the line after it.
   ///
-  /// Only a value that looks drawn by a machine counts: `password authentication` is none.
+  /// Only a random-looking value counts: `password authentication` is none.
   func sentence(at start: Int) -> SecretSpan? {
     guard bytes[start].isOne(of: "ptascurlPTASCURL"),
       let (word, kind) = Self.words.first(where: { bytes.has($0.0, at: start) })
@@ -40,7 +40,7 @@ extension SecretScanner {
     ("unseal key", .secret), ("recovery key", .secret), ("license key", .apiKey),
   ]
 
-  /// Words before a value that say that it names something: `for request: a1B2…`.
+  /// Labels that mark the next value as an identifier: `for request: a1B2…`.
   private static let identifiers: [StaticString] = [
     " id: ", " file: ", " user: ", " path: ", " host: ", " request: ", " trace: ",
   ]
@@ -57,7 +57,7 @@ extension SecretScanner {
     SecretValues.isStrong(bytes[range]) && meaningful(range) != nil
   }
 
-  /// The only word of one of the next lines, behind what the engine writes before each.
+  /// A random-looking word alone on one of the next lines, ignoring the engine's prefixes.
   private func nextLine(after end: Int) -> Range<Int>? {
     var start = end
     for _ in 0..<3 where start < bytes.count {
@@ -77,7 +77,7 @@ extension SecretScanner {
     return nil
   }
 
-  /// The text of an XML element whose name, `name` attribute or sibling tells a secret.
+  /// The text of an XML element whose name, `name` attribute or sibling marks a secret.
   func element(at close: Int) -> SecretSpan? {
     let isData = bytes.has("<![CDATA[", at: close + 1)
     let first = close + (isData ? 10 : 1)

@@ -1,4 +1,4 @@
-/// A stretch of UTF-8 bytes that must not be shown.
+/// A range of UTF-8 bytes that holds a secret.
 package struct SecretSpan: Equatable, Sendable {
   package var range: Range<Int>
   package var kind: SecretKind

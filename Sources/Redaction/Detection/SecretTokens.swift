@@ -1,9 +1,9 @@
-/// Secrets that show by their own shape: a known prefix and a body of enough random characters.
+/// Secrets recognised by their format: a known prefix and enough random characters.
 enum SecretTokens {
   private struct Shape: Sendable {
     let prefix: [UInt8]
     let kind: SecretKind
-    /// The fewest characters after the prefix.
+    /// The minimum number of characters after the prefix.
     let body: Int
     /// Whether the body may hold dots (`ya29.`, `SG.`, JWT).
     let dots: Bool
@@ -64,12 +64,12 @@ enum SecretTokens {
 
   /// The secret that begins at `start`, where a word must begin.
   static func span(in bytes: [UInt8], at start: Int) -> SecretSpan? {
-    prefixed(in: bytes, at: start) ?? drawn(in: bytes, at: start) ?? dotted(in: bytes, at: start)
-      ?? placed(in: bytes, at: start)
+    prefixed(in: bytes, at: start) ?? generated(in: bytes, at: start)
+      ?? discordToken(in: bytes, at: start) ?? mailchimpKey(in: bytes, at: start)
   }
 
-  /// 32 hexadecimal digits and the place of a data centre, `-us12`, as Mailchimp's keys are.
-  private static func placed(in bytes: [UInt8], at start: Int) -> SecretSpan? {
+  /// A Mailchimp key: 32 hexadecimal digits and a data centre such as `-us12`.
+  private static func mailchimpKey(in bytes: [UInt8], at start: Int) -> SecretSpan? {
     let body = bytes.run(from: start, limit: 33) { $0.isHexDigit }
     guard body - start == 32, bytes.has("-us", at: body),
       case let end = bytes.run(from: body + 3, limit: 3, while: \.isDigit), end > body + 3,
@@ -78,10 +78,10 @@ enum SecretTokens {
     return SecretSpan(range: start..<end, kind: .apiKey)
   }
 
-  /// A long word that only a machine draws, without a prefix; ids in hexadecimal are none.
-  private static func drawn(in bytes: [UInt8], at start: Int) -> SecretSpan? {
+  /// A long random word without a prefix; hexadecimal ids do not count.
+  private static func generated(in bytes: [UInt8], at start: Int) -> SecretSpan? {
     let end = bytes.run(from: start, limit: 129) { $0.isTokenByte }
-    guard (32...128).contains(end - start), SecretValues.looksDrawn(bytes[start..<end]),
+    guard (32...128).contains(end - start), SecretValues.looksGenerated(bytes[start..<end]),
       !bytes[start..<end].split(whereSeparator: { !$0.isAlphanumeric }).contains(where: { part in
         part.count >= 4 && part.allSatisfy { $0.isLower }
       }),
@@ -95,8 +95,8 @@ enum SecretTokens {
     return SecretSpan(range: start..<end, kind: .secret)
   }
 
-  /// Three drawn words with dots between them, as Discord's tokens are.
-  private static func dotted(in bytes: [UInt8], at start: Int) -> SecretSpan? {
+  /// A Discord token: three random words joined by dots.
+  private static func discordToken(in bytes: [UInt8], at start: Int) -> SecretSpan? {
     let first = bytes.run(from: start, limit: 40) { $0.isTokenByte }
     guard (18...32).contains(first - start), first < bytes.count, bytes[first] == UInt8(ascii: "."),
       case let second = bytes.run(from: first + 1, limit: 8, while: \.isTokenByte),
@@ -104,7 +104,7 @@ enum SecretTokens {
       second < bytes.count, bytes[second] == UInt8(ascii: "."),
       case let end = bytes.run(from: second + 1, limit: 64, while: \.isTokenByte),
       end - second > 26,
-      SecretValues.looksDrawn(bytes[start..<end])
+      SecretValues.looksGenerated(bytes[start..<end])
     else { return nil }
     return SecretSpan(range: start..<end, kind: .token)
   }

@@ -1,6 +1,6 @@
-/// Judges whether a value is worth hiding.
+/// Classifies values by whether they look like secrets.
 package enum SecretValues {
-  /// Whether a value says nothing secret: empty, a switch, a reference, a mask or a pseudonym.
+  /// Whether a value is harmless: empty, a switch, a reference, a mask or a pseudonym.
   static func isTrivial(_ value: ArraySlice<UInt8>) -> Bool {
     guard let first = value.first, let last = value.last else { return true }
     let isBracketed = first.isOne(of: "([") && last.isOne(of: ")]")
@@ -15,7 +15,7 @@ package enum SecretValues {
     switch first {
     case UInt8(ascii: "$"): return isReference(value)
     case UInt8(ascii: "<"):
-      // What follows a pseudonym after a blank was already judged.
+      // Text after a pseudonym and a blank was already scanned.
       let label = value.prefix { $0 != UInt8(ascii: ">") }
       let rest = value.dropFirst(label.count + 1)
       return value.starts(with: "<%".utf8)
@@ -63,7 +63,7 @@ package enum SecretValues {
     return hasNumber && (name.count == inner.count || name.last == UInt8(ascii: "-"))
   }
 
-  /// Whether a text after `password:` is said about a password, and is none: `too short`.
+  /// Whether the text after `password:` is a remark rather than a password: `too short`.
   static func isRemark(_ value: ArraySlice<UInt8>) -> Bool {
     let first = value.prefix { $0.isLetter || $0 == UInt8(ascii: "'") }
     let rest = value.dropFirst(first.count)
@@ -74,8 +74,8 @@ package enum SecretValues {
     return remarks.contains(String(decoding: first, as: UTF8.self).lowercased())
   }
 
-  /// Whether a text of plain words tells how something ended: `password updated`, `expired_token`.
-  static func tellsOutcome(_ value: ArraySlice<UInt8>) -> Bool {
+  /// Whether plain words describe an outcome: `password updated`, `expired_token`.
+  static func describesOutcome(_ value: ArraySlice<UInt8>) -> Bool {
     let words = value.split { $0.isOne(of: " _,:.()") }
     return words.allSatisfy { $0.allSatisfy(\.isLetter) }
       && words.contains { outcomes.contains($0.lowercased) }
@@ -101,13 +101,13 @@ package enum SecretValues {
     return changes(in: value) * 4 >= value.count
   }
 
-  /// Whether a word of a sentence can only be a secret.
+  /// Whether a value is random enough to count as a secret even in prose.
   static func isStrong(_ value: ArraySlice<UInt8>) -> Bool {
     guard value.count >= 8, !value.contains(where: { $0.isQuote || $0.isBackslash || $0.isSpace }),
       !ReadableText.isSourceLocation(value), !ReadableText.isDate(value)
     else { return false }
     if value.contains(UInt8(ascii: "/")) {
-      return value.count >= 20 && looksLikeKey(value) && looksDrawn(value) && !isPath(value)
+      return value.count >= 20 && looksLikeKey(value) && looksGenerated(value) && !isPath(value)
     }
     let hasLower = value.contains(where: \.isLower)
     let digits = value.count(where: \.isDigit)
@@ -137,7 +137,7 @@ package enum SecretValues {
     else { return false }
     let folder = rest.dropFirst().prefix { !$0.isOne(of: "/:") }
     let isLowercase = folder.count >= 2 && folder.allSatisfy { $0.isLower || $0.isOne(of: "._-") }
-    return (isLowercase || rest.count < value.count) && !looksDrawn(value)
+    return (isLowercase || rest.count < value.count) && !looksGenerated(value)
   }
 
   /// Whether a value is a server without a path: `http://backend:8080`, or else `php:9000`.
@@ -158,8 +158,8 @@ package enum SecretValues {
     return (1...4).contains(number.count) && ["", "ms", "s", "m", "h", "d"].contains(unit)
   }
 
-  /// Whether letters of both cases and digits follow each other as only chance lets them.
-  static func looksDrawn(_ value: ArraySlice<UInt8>) -> Bool {
+  /// Whether a value mixes both cases and digits as often as a generated one does.
+  static func looksGenerated(_ value: ArraySlice<UInt8>) -> Bool {
     var (lower, upper, digits) = (0, 0, 0)
     for byte in value {
       switch byte {
@@ -172,7 +172,7 @@ package enum SecretValues {
     return lower >= 3 && upper >= 3 && digits >= 2 && changes(in: value) * 5 >= value.count * 2
   }
 
-  /// How often a letter, a capital or a digit follows another of these.
+  /// The number of transitions between lower case, upper case, digits and other bytes.
   private static func changes(in value: ArraySlice<UInt8>) -> Int {
     var changes = 0
     var previous: UInt8 = 0
@@ -189,7 +189,7 @@ package enum SecretValues {
     return parts.map(\.count) == [8, 4, 4, 4, 12] && parts.joined().allSatisfy(\.isHexDigit)
   }
 
-  /// Whether a value stands for one that a person is to fill in: `NEW_PASSWORD`, `YOUR-TOKEN`.
+  /// Whether a value is a placeholder to fill in: `NEW_PASSWORD`, `YOUR-TOKEN`.
   private static func isPlaceholder(_ value: ArraySlice<UInt8>) -> Bool {
     value.count <= 32
       && value.split(whereSeparator: { $0 == UInt8(ascii: "_") || $0 == UInt8(ascii: "-") })
@@ -227,7 +227,7 @@ package enum SecretValues {
 
   private static let expressions = ["os.environ", "os.getenv", "process.env", "System.getenv"]
 
-  /// Whether a word switches something on or off, or says that there is no value.
+  /// Whether a word is a Boolean, a null or a mask.
   static func isSwitch(_ value: ArraySlice<UInt8>) -> Bool {
     switches.contains(String(decoding: value, as: UTF8.self).lowercased())
       || value.first.map { first in value.allSatisfy { $0 == first } && masks.contains(first) }
@@ -249,7 +249,7 @@ package enum SecretValues {
   /// Bytes that programs write in place of a secret.
   private static let masks = Set("*xX.#_-?".utf8)
 
-  /// First words of what programs say about a password, a key or a token.
+  /// First words of messages about a password, a key or a token.
   private static let remarks: Set<String> = Set(
     """
     a an and are argument at authentication but by cannot can't changed configured could denied did

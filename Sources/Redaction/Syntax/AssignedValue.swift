@@ -1,6 +1,6 @@
 /// Where the value of an assignment begins and ends.
 extension SecretScanner {
-  /// A value, and how surely its notation makes it one.
+  /// A value's range, with the notation that decides how certain it is.
   struct Value {
     enum Form {
       case quoted
@@ -77,7 +77,7 @@ extension SecretScanner {
       return Value(range: first..<(isShellWord ? end : phraseEnd(after: first..<end)), form: .word)
     }
     let text = bytes[first..<end]
-    if SecretValues.isRemark(text) || SecretValues.tellsOutcome(text) { return nil }
+    if SecretValues.isRemark(text) || SecretValues.describesOutcome(text) { return nil }
     let next = bytes.run(from: end, limit: 4, while: \.isBlank)
     let isAlone =
       next == end || bytes.at(next).isLineEnd || bytes.has("(", at: next) || opensSetting(at: next)
@@ -91,7 +91,7 @@ extension SecretScanner {
     return Value(range: first..<last, form: isAssigned ? .word : .prose)
   }
 
-  /// What stands before a variable on a command line, where a blank ends the value.
+  /// Text before a variable on a command line, where a blank ends the value.
   private static let shellLeads: [StaticString] = [
     "-e ", "--env ", "env ", "-arg ", "-", "&& ", "; ", "$ ",
   ]
@@ -218,7 +218,7 @@ extension SecretScanner {
     var range = range
     while let first = bytes[range].first, first.isSpace { range = range.dropFirst() }
     while let last = bytes[range].last, last.isSpace { range = range.dropLast() }
-    // The line break of a line that stands inside a JSON string.
+    // The line break of a line inside a JSON string.
     while range.count > 2, bytes[range].suffix(2).elementsEqual(#"\n"#.utf8) {
       range = range.dropLast(2)
     }

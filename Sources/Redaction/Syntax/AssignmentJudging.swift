@@ -1,5 +1,5 @@
-/// Whether the value after a name such as `password` or `token` is a secret, or only looks like one:
-/// a mount, a port, an image tag, a count, the reason of an error, an expression in a stack trace.
+/// Filters out false positives after a name such as `password` or `token`: mounts, ports, image
+/// tags, counts, error reasons and expressions in stack traces.
 extension SecretScanner {
   func isSecret(_ value: Value, of assignment: Assignment) -> Bool {
     let text = bytes[value.range]
@@ -9,16 +9,16 @@ extension SecretScanner {
     return value.form != .prose || SecretValues.looksRandom(text) && !SecretValues.isCamelCase(text)
   }
 
-  /// Whether a value is plain, and does not call itself a secret as `supersecret` does.
+  /// Whether a value is plain and contains no secret keyword, unlike `supersecret`.
   func isOrdinarySetting(_ text: ArraySlice<UInt8>) -> Bool {
     ReadableText.isPlainSetting(text) && SecretNames.kind(of: text) == nil
   }
 
-  /// Whether the text after `name: ` is said about the name, as in `password: too short` and
+  /// Whether the text after `name: ` is a remark, as in `password: too short` and
   /// `Token: 12 objects`.
   func isRemark(_ range: Range<Int>, of assignment: Assignment) -> Bool {
     if SecretValues.isRemark(bytes[range]) { return true }
-    if SecretValues.tellsOutcome(bytes[range]) { return true }
+    if SecretValues.describesOutcome(bytes[range]) { return true }
     let name = bytes[assignment.name.range]
     let words = bytes[range].split(whereSeparator: { $0.isOne(of: " ,;") })
     if name.elementsEqual("PASS".utf8), bytes.has("Test", at: range.lowerBound) { return true }
@@ -126,15 +126,14 @@ extension SecretScanner {
         && (isSpaced || bytes.at(end).isOne(of: ",)"))
   }
 
-  /// Whether a value is a secret where its name alone does not tell: it looks like a key, or like a
-  /// user with a password.
+  /// Whether the value of an ambiguous name looks like a key, or like a user with a password.
   private func isLikely(_ text: ArraySlice<UInt8>, _ assignment: Assignment) -> Bool {
     let name = assignment.name
     if SecretValues.looksLikeKey(text) {
-      // `key=` before a hash is mostly the place of something in a store.
+      // `key=` before a hash is usually a lookup key.
       let isPlain = bytes[name.range].elementsEqual("key".utf8)
       let isInQuery = bytes.at(name.range.lowerBound - 1).isOne(of: "?&")
-      return !isPlain || isInQuery || SecretValues.looksDrawn(text)
+      return !isPlain || isInQuery || SecretValues.looksGenerated(text)
     }
     if bytes.has("auth", at: name.range.upperBound - 4) {
       guard !text.contains(where: { $0.isOne(of: " (") }) else { return false }

@@ -1,6 +1,6 @@
 /// A text with some of its escapes decoded, which maps its ranges back to the text as written.
 struct DecodedView {
-  /// An escape: how many bytes it has, and what it stands for.
+  /// An escape sequence: its length in bytes and its decoded value.
   typealias Escape = (length: Int, meaning: [UInt8])
 
   private(set) var bytes: [UInt8] = []
@@ -45,7 +45,7 @@ struct DecodedView {
     }
   }
 
-  /// Where a range of the view that is not empty stands in the text as written.
+  /// Maps a non-empty range of the view back to the original text.
   func written(_ range: Range<Int>) -> Range<Int> {
     written(byte: range.lowerBound).lowerBound..<written(byte: range.upperBound - 1).upperBound
   }
@@ -85,7 +85,7 @@ struct DecodedView {
     guard text.has("u00", at: end), let byte = printable(hexIn: text, at: end + 3),
       !byte.isBackslash
     else { return nil }
-    // A quote stays escaped, or it would end the string that it stands in.
+    // A quote stays escaped, or it would end the enclosing string.
     return (end + 5 - index, byte == UInt8(ascii: "\"") ? [UInt8(ascii: "\\"), byte] : [byte])
   }
 

@@ -1,16 +1,16 @@
-/// How known programs are given a password on their command line, where no option's name tells it.
+/// The command-line syntax by which a known program takes a password.
 struct ProgramArguments: Sendable {
   /// Options whose next word is the secret.
   var options: [String] = []
-  /// Options whose own rest is the secret: `-pword`.
+  /// Options with the secret attached: `-pword`.
   var prefixes: [String] = []
-  /// Options whose next word or rest is a user and a password, with this between them.
+  /// Options that take a user and a password, joined by `separator`.
   var pairs: [String] = []
   var separator = UInt8(ascii: ":")
-  /// A word that must stand before all of this: `docker run -p` maps a port.
+  /// A required subcommand, such as `login`: `docker run -p` maps a port.
   var verb: String?
-  /// After which word the secret is which other word, options not counted: `add_user NAME PASSWORD`.
-  var places: [(after: String, number: Int)] = []
+  /// Positional secrets, counted from 1 after a word and without options: `add_user NAME PASSWORD`.
+  var positionals: [(after: String, number: Int)] = []
 
   /// The arguments of a program by its name; nil for others.
   static func of(_ name: ArraySlice<UInt8>) -> ProgramArguments? {
@@ -57,7 +57,7 @@ struct ProgramArguments: Sendable {
         ("valkey-cli", ProgramArguments(options: ["-a"])),
         ("keydb-cli", ProgramArguments(options: ["-a"])),
         ("redis-benchmark", ProgramArguments(options: ["-a"])),
-        ("sentinel", ProgramArguments(places: [("auth-pass", 2)])),
+        ("sentinel", ProgramArguments(positionals: [("auth-pass", 2)])),
         ("rabbitmqadmin", spaced),
         ("influx", ProgramArguments(options: ["-password"])),
         ("ssh-keygen", ProgramArguments(options: ["-N", "-P"])),
@@ -66,17 +66,19 @@ struct ProgramArguments: Sendable {
         ("smbclient", ProgramArguments(pairs: ["-U"], separator: UInt8(ascii: "%"))),
         (
           "rabbitmqctl",
-          ProgramArguments(places: [
+          ProgramArguments(positionals: [
             ("add_user", 2), ("change_password", 2), ("authenticate_user", 2),
           ])
         ),
-        ("mc", ProgramArguments(places: [("set", 4), ("add", 4)])),
-        ("vault", ProgramArguments(places: [("login", 1), ("unseal", 1)])),
-        ("neo4j-admin", ProgramArguments(places: [("set-initial-password", 1)])),
-        ("mosquitto_passwd", ProgramArguments(places: [("-b", 3)])),
+        ("mc", ProgramArguments(positionals: [("set", 4), ("add", 4)])),
+        ("vault", ProgramArguments(positionals: [("login", 1), ("unseal", 1)])),
+        ("neo4j-admin", ProgramArguments(positionals: [("set-initial-password", 1)])),
+        ("mosquitto_passwd", ProgramArguments(positionals: [("-b", 3)])),
         (
           "htpasswd",
-          ProgramArguments(places: [("-b", 3), ("-bc", 3), ("-cb", 3), ("-nb", 2), ("-nbB", 2)])
+          ProgramArguments(positionals: [
+            ("-b", 3), ("-bc", 3), ("-cb", 3), ("-nb", 2), ("-nbB", 2),
+          ])
         ),
       ]
     return Dictionary(

@@ -1,4 +1,4 @@
-/// Finds IP addresses that are reachable from anywhere, and so tell where a stack runs.
+/// Finds public IP addresses, which reveal where a stack runs.
 ///
 /// Private, loopback, link-local, shared, documentation and multicast ranges stay: they are what a
 /// diagnosis of containers needs (RFC 6890 and the IANA special-purpose registries).

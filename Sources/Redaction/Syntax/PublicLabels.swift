@@ -1,4 +1,4 @@
-/// Labels which say that a random-looking value is public: an id, a checksum or a public key.
+/// Labels that mark a random-looking value as public: an id, a checksum or a public key.
 enum PublicLabels {
   private static let labels: Set<String> = [
     "id", "ids", "uid", "uuid", "guid", "etag", "cid", "trace", "span", "request", "correlation",

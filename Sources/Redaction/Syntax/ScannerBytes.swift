@@ -6,9 +6,9 @@ extension UInt8 {
   var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }
   package var isAlphanumeric: Bool { isDigit || isLetter }
   package var isHexDigit: Bool { isDigit || (self | 0x20) &- 0x61 < 6 }
-  /// Letters, digits, `_` and `-`: what keys are made of.
+  /// Whether the byte is a letter, a digit, `_` or `-`, as in keys.
   package var isTokenByte: Bool { isAlphanumeric || self == 0x5f || self == 0x2d }
-  /// The same with `.`: what names of settings and hosts are made of.
+  /// Whether the byte is a token byte or `.`, as in names of settings and hosts.
   var isNameByte: Bool { isTokenByte || self == 0x2e }
   var isBase64Byte: Bool { isTokenByte || self == 0x2b || self == 0x2f }
   var isBlank: Bool { self == 0x20 || self == 0x09 }
@@ -48,7 +48,7 @@ extension [UInt8] {
     return start
   }
 
-  /// Whether a text stands at a position, letters of either case.
+  /// Whether a text occurs at an index, ignoring case.
   package func has(_ text: StaticString, at start: Int) -> Bool {
     guard start >= 0, start + text.utf8CodeUnitCount <= count else { return false }
     var index = 0
@@ -60,7 +60,7 @@ extension [UInt8] {
     return true
   }
 
-  /// Whether one of some texts ends right before a position, letters of either case.
+  /// Whether one of the texts ends right before an index, ignoring case.
   func has(oneOf texts: [StaticString], before end: Int) -> Bool {
     texts.contains { has($0, at: end - $0.utf8CodeUnitCount) }
   }

@@ -53,8 +53,8 @@ extension SecretScanner {
     return QuotedString(content: start..<end, end: end, isClosed: false)
   }
 
-  /// The same, also after what languages write before a string: `b'…'`, `N'…'`, `<<"…">>`,
-  /// `Some("…")`, `string(8) "…"`.
+  /// The string at `start`, also after a language's prefix: `b'…'`, `N'…'`, `<<"…">>`, `Some("…")`,
+  /// `string(8) "…"`.
   func wrappedString(at start: Int) -> QuotedString? {
     var index = start
     for _ in 0..<3 {
@@ -114,7 +114,7 @@ extension SecretScanner {
     }
     // The padding of base64 is no separator.
     return bytes.at(end).isOne(of: separators) && !bytes.has("==", at: end)
-      && !SecretValues.looksDrawn(bytes[start..<end])
+      && !SecretValues.looksGenerated(bytes[start..<end])
   }
 }
 

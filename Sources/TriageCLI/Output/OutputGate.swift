@@ -43,7 +43,7 @@ enum OutputGate {
     _ words: CommandWords, _ text: String, _ files: SeenFiles? = nil
   ) -> Redactor {
     var redactor = Redactor()
-    redactor.goOn(after: text)
+    redactor.continueNumbering(after: text)
     redactor.keepUsers(of: (words.operands + words.options.map(\.value)).joined(separator: "\n"))
     files?.learn(into: &redactor)
     redactor.learn(text)
