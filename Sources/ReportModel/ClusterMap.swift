@@ -1,8 +1,7 @@
-/// Who leads whom in a cluster, and which node holds which shard, as the nodes themselves say.
+/// The leaders and the shard placement of a cluster, as its nodes report them.
 package struct ClusterMap: Equatable, Sendable {
-  /// One node.
   package struct Node: Equatable, Sendable {
-    /// Its own name, or its service where nothing tells the name.
+    /// The node's name, or its service if the name is unknown.
     package var name: String
     package var service: String
     /// `Leader`, `Follower`, `Candidate`; nil where unknown.
@@ -10,7 +9,7 @@ package struct ClusterMap: Equatable, Sendable {
     /// The name of the node that it follows; nil where unknown, empty where it knows none.
     package var leader: String?
     package var version: String?
-    /// Whether it answered.
+    /// Whether its API responded.
     package var isReachable: Bool
 
     package init(
@@ -30,7 +29,7 @@ package struct ClusterMap: Equatable, Sendable {
   package struct Shard: Equatable, Sendable {
     package var collection: String
     package var name: String
-    /// How many nodes should hold it.
+    /// The replication factor.
     package var factor: Int
     /// The names of the nodes on which it was seen.
     package var nodes: [String]

@@ -1,6 +1,6 @@
 package import Findings
 
-/// All findings of one id: what a person reads as one observation about several subjects.
+/// All findings of one id, shown as one observation about several subjects.
 package struct FindingGroup: Equatable, Sendable {
   package var id: String
   /// The findings, in the order of the report; never empty when it was made by `TriageReport`.
@@ -17,7 +17,7 @@ package struct FindingGroup: Equatable, Sendable {
   package var last: Timestamp? { findings.compactMap(\.last).max() }
   package var subjects: [Subject] { Array(Set(findings.compactMap(\.subject))).sorted() }
 
-  /// The places that show it, each once, those of one subject together.
+  /// The evidence without duplicates, grouped by subject.
   package var samples: [Evidence] {
     var seen: Set<Evidence> = []
     return findings.flatMap(\.samples).filter { seen.insert($0).inserted }

@@ -2,13 +2,13 @@
 package struct PatchContext {
   /// The diff, its hunks cut so that no context line holds a secret.
   package private(set) var patch = ""
-  /// How many added or removed lines hold a secret; those cannot be spared.
+  /// The number of added or removed lines that hold a secret, which trimming cannot remove.
   package private(set) var exposed = 0
   private let holdsSecret: (String) -> Bool
 
   /// - Parameters:
   ///   - original: A unified diff.
-  ///   - holdsSecret: Tells whether one line (without its mark) must not be shown.
+  ///   - holdsSecret: Whether one line (without its mark) must not be shown.
   package init(_ original: String, holdsSecret: @escaping (String) -> Bool) {
     self.holdsSecret = holdsSecret
     var hunk: Hunk?
@@ -126,7 +126,7 @@ private struct Hunk {
     return part
   }
 
-  /// A side without lines counts from the line before it.
+  /// Adjusts the header: an empty side starts at the line before it.
   private func numbered() -> Hunk {
     var part = self
     if !lines.contains(where: { $0.utf8.first == 0x20 || $0.utf8.first == UInt8(ascii: "-") }) {
@@ -140,11 +140,11 @@ private struct Hunk {
 
   private static func range(_ text: Substring) -> (Int, Int)? {
     let parts = text.split(separator: ",")
-    let most = 1 << 40  // lines; more would overflow and is no line number
-    guard let start = parts.first.flatMap({ Int($0) }), (0..<most).contains(start) else {
+    let maxLineNumber = 1 << 40  // lines; more would overflow and is no line number
+    guard let start = parts.first.flatMap({ Int($0) }), (0..<maxLineNumber).contains(start) else {
       return nil
     }
     let count = parts.count > 1 ? Int(parts[1]) ?? 1 : 1
-    return (start, min(max(0, count), most))
+    return (start, min(max(0, count), maxLineNumber))
   }
 }

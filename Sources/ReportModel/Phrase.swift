@@ -1,7 +1,7 @@
 import Diagnosis
 package import Findings
 
-/// Phrases that every form of the report uses, so that they all say the same.
+/// Phrases and number formats that all renderers share.
 package enum Phrase {
   /// `log, API and compose agree`; `log only`; empty where nothing was seen.
   package static func agreement(of groups: [FindingGroup]) -> String {
@@ -29,13 +29,13 @@ package enum Phrase {
   }
 
   /// `node1, node2, node3 +2`.
-  package static func names(_ subjects: [Subject], most: Int = 4) -> String {
+  package static func names(_ subjects: [Subject], maxCount: Int = 4) -> String {
     let names = subjects.map(\.name)
-    let shown = names.prefix(most).joined(separator: ", ")
-    return names.count > most ? shown + " +\(names.count - most)" : shown
+    let shown = names.prefix(maxCount).joined(separator: ", ")
+    return names.count > maxCount ? shown + " +\(names.count - maxCount)" : shown
   }
 
-  /// What follows an observation's title in brackets: subjects that it does not name, and the count.
+  /// A title's suffix in brackets: the subjects that it does not name, and the count.
   package static func bracket(_ group: FindingGroup) -> String {
     let title = group.title
     let named = group.subjects.filter { !title.contains($0.name) }

@@ -37,7 +37,7 @@ extension TriageReport {
   }
 }
 
-/// One walk over all texts of a report.
+/// One redaction pass over all texts of a report.
 private struct ReportRedaction {
   var redactor: Redactor
 
@@ -50,8 +50,8 @@ private struct ReportRedaction {
     for index in shown.new.indices {
       hide(&shown.new[index].template)
       hide(&shown.new[index].sample)
-      for place in shown.new[index].contents.indices {
-        hide(&shown.new[index].contents[place])
+      for field in shown.new[index].contents.indices {
+        hide(&shown.new[index].contents[field])
       }
     }
     for index in shown.gone.indices { hide(&shown.gone[index].template) }
@@ -150,7 +150,7 @@ private struct ReportRedaction {
     for index in lines.indices { hide(&lines[index].text) }
   }
 
-  /// Hides a value that the text around it would mark as a secret.
+  /// Redacts a value that only its name would mark as a secret.
   private mutating func hide(_ value: inout String, named name: String) {
     let own = redactor.redact(value)
     guard own == value else {
@@ -174,7 +174,7 @@ private struct ReportRedaction {
     if finding.subject?.kind == .tenant { hide(&finding.subject) }
   }
 
-  /// A tenant is often called by a person's address.
+  /// Redacts a subject's name; tenants are often named by e-mail address.
   private mutating func hide(_ subject: inout Subject?) {
     if let name = subject?.name { subject?.name = redactor.redact(name) }
   }

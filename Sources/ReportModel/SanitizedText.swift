@@ -1,9 +1,9 @@
-/// Makes text from outside harmless: what it returns cannot move a cursor, colour, ring or reorder.
+/// Escapes control and format characters, so that untrusted text cannot control a terminal.
 package enum SanitizedText {
-  /// The most combining marks that one character keeps; more of them only smear over other lines.
+  /// The maximum number of combining marks per character; more would overlap other lines.
   private static let maxMarks = 4
 
-  /// Returns one line: control and format characters stand as `\x1b` or `\u{202e}`, line breaks as blanks.
+  /// Returns one line: control and format characters become `\x1b` or `\u{202e}`, breaks blanks.
   package static func line(_ text: String) -> String {
     if text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7f }) { return text }
     var result = ""
@@ -26,7 +26,7 @@ package enum SanitizedText {
     return result
   }
 
-  /// Returns a text of several lines in which control and format characters stand as `\u001b` or
+  /// Returns a text of several lines in which control and format characters become `\u001b` or
   /// `\u202e`, which is also what JSON wants within a string; line ends and tabs stay.
   package static func lines(_ text: String) -> String {
     if text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7f || $0 == 0x0a || $0 == 0x09 }) { return text }
@@ -42,7 +42,7 @@ package enum SanitizedText {
     return result
   }
 
-  /// Returns the lines of a block, each one inert; tabs stay, because a diff needs them.
+  /// Returns the escaped lines of a block; tabs stay, because a diff needs them.
   package static func block(_ text: String) -> [String] {
     var lines = text.split(omittingEmptySubsequences: false, whereSeparator: isLineEnd).map {
       $0.split(separator: "\t", omittingEmptySubsequences: false)
@@ -57,7 +57,7 @@ package enum SanitizedText {
     character == "\n" || character == "\r\n"
   }
 
-  /// How a scalar that must not reach a terminal is written; nil where it may.
+  /// The escape sequence for an unsafe scalar; nil for a safe one.
   private static func visible(_ scalar: Unicode.Scalar) -> String? {
     switch scalar.value {
     case 0..<0x20, 0x7f: return "\\x" + hex(scalar.value, digits: 2)

@@ -3,7 +3,7 @@ import Diagnosis
 extension TriageReport {
   private static let maxNamedProblems = 3
 
-  /// Names the lost or damaged inputs in a note, and takes back that the stack is well.
+  /// Notes lost or damaged inputs, and lowers a healthy or recovered verdict to unknown.
   ///
   /// - Parameter problems: One message for each, as `path: reason`; advice behind `; ` is left out.
   package mutating func markIncomplete(by problems: [String]) {

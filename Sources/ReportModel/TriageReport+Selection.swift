@@ -2,11 +2,11 @@ import Diagnosis
 package import Findings
 
 extension TriageReport {
-  /// Which log lines were analysed where the user wanted only some, and what was left out by that.
+  /// The user's filter on log lines, and how much it left out.
   package struct Selection: Equatable, Sendable {
     package var since: Timestamp?
     package var until: Timestamp?
-    /// The services and the words that were asked for; empty for any.
+    /// The requested services and search words; empty for any.
     package var services: [String]
     package var words: [String]
     /// Records that were analysed, and others of the same logs.
@@ -39,7 +39,7 @@ extension TriageReport {
       return parts.joined(separator: " ")
     }
 
-    /// Whether lines were left out that may say that a fault is over.
+    /// Whether the filter may have dropped lines that show the end of a fault.
     private var mayHoldEnds: Bool { otherRecords > 0 && (until != nil || !words.isEmpty) }
 
     /// What was analysed and what was not, for all forms of the report.
@@ -59,7 +59,7 @@ extension TriageReport {
 }
 
 extension TriageReport {
-  /// Takes back what cannot be said of a stack of which only some log lines were looked at.
+  /// Records the filter, and sets the verdict to unknown unless a fault was seen.
   package mutating func restrict(to selection: Selection) {
     self.selection = selection
     guard [.healthy, .recovered, .unknown].contains(assessment.verdict), !assessment.isFaultSeen

@@ -1,11 +1,11 @@
 package import Diagnosis
 package import Findings
 
-/// Everything that one run found out, ready to be written in any form.
+/// The result of one run, independent of the output format.
 package struct TriageReport: Sendable {
-  /// One input and what became of it.
+  /// One input file with its statistics.
   package struct Input: Equatable, Sendable {
-    /// A stretch of an input that could not be read as what it should be.
+    /// A byte range of an input that was skipped or damaged.
     package struct Region: Equatable, Sendable {
       /// 0-based byte offset.
       package var offset: Int
@@ -48,7 +48,7 @@ package struct TriageReport: Sendable {
     }
   }
 
-  /// A loud record shape that no signature explains.
+  /// The template of an error or warning that no signature matches.
   package struct Unexplained: Equatable, Sendable {
     package var template: String
     package var count: Int
@@ -63,12 +63,12 @@ package struct TriageReport: Sendable {
     }
   }
 
-  /// How the logs differ from those of a good run.
+  /// The differences between the logs and the baseline.
   package struct Novelty: Equatable, Sendable {
-    /// A template of both, or of the good run only.
+    /// A baseline template that is gone or has a different rate.
     package struct Change: Equatable, Sendable {
       package var template: String
-      /// Records in the good run and in this one.
+      /// Its record counts in the baseline and in this run.
       package var before: Int
       package var now: Int
       /// The same per 1000 records.
@@ -86,13 +86,12 @@ package struct TriageReport: Sendable {
       }
     }
 
-    /// Records of this run and of the good one.
+    /// The total record counts of this run and of the baseline.
     package var messages: Int
     package var baseline: Int
-    /// Templates that the good run has not, and known ones with other contents: the most telling
-    /// first, at most 100.
+    /// New templates and known ones with new field values, the most relevant first; at most 100.
     package var new: [NovelLine]
-    /// How many templates are new, those that are not listed too.
+    /// The number of new templates, including unlisted ones.
     package var newInAll: Int
     /// How many known templates have other contents.
     package var otherContentsInAll: Int
@@ -129,18 +128,18 @@ package struct TriageReport: Sendable {
   package var toolVersion: String
   /// A digest of the patterns that were used.
   package var patternsDigest: String { digest() }
-  /// It reads all pattern files, and only some formats show it.
+  /// Computed on demand: it reads all pattern files, and only some formats show it.
   private let digest: @Sendable () -> String
   package var assessment: Assessment
   package var findings: [Finding]
-  /// What the log of each broken service says went wrong, the most important first.
+  /// The decisive log line of each broken service, the most important first.
   package var decisive: [DecisiveLine] = []
   package var unexplained: [Unexplained]
-  /// What went wrong when, by service; those without a warning or an error are left out.
+  /// The histograms of the services that logged a warning or an error.
   package var troubles: [Troubles] = []
-  /// What of the logs the user chose; nil where all was analysed.
+  /// The filter on log lines; nil if all were analysed.
   package var selection: Selection?
-  /// How the logs differ from those of a good run; nil without a baseline.
+  /// Nil without a baseline.
   package var novelty: Novelty?
   package var topology: [ServiceIdentity]
   package var coverage: [Coverage]
@@ -148,14 +147,14 @@ package struct TriageReport: Sendable {
   /// How many secrets of each kind were hidden; empty when redaction was off.
   package var redacted: [String: Int]
   package var isRedacted: Bool
-  /// What a reader must know about this report itself, such as a secret that a diff cannot spare.
+  /// Caveats about the report itself, such as a diff that redaction left out.
   package var notes: [String]
-  /// The cluster as its nodes describe it; nil where no answers were there.
+  /// The cluster as its nodes describe it; nil without API responses.
   package var cluster: ClusterMap?
   /// When it was made, RFC 3339 in UTC; nil in a report that must come out the same every time.
   package var madeAt: String?
 
-  /// What made it, with what, and when.
+  /// The tool version, the digest of the patterns, and the time.
   package var provenance: String {
     let time = madeAt.map { ", made \($0)" } ?? ""
     return "logtriage \(toolVersion), patterns \(patternsDigest)\(time)"
