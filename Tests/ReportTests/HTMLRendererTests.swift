@@ -58,9 +58,9 @@ import FoundationXML
   }
 
   @Test(arguments: [HTMLPalette.light.pairs, HTMLPalette.dark.pairs])
-  func everyTextCanBeRead(pairs: [(text: String, ground: String)]) {
+  func everyTextCanBeRead(pairs: [(text: String, background: String)]) {
     for pair in pairs {
-      #expect(Self.contrast(pair.text, pair.ground) >= 4.5, "\(pair)")
+      #expect(Self.contrast(pair.text, pair.background) >= 4.5, "\(pair)")
     }
   }
 

@@ -117,7 +117,7 @@ extension WatchSession {
     rates.take(logs.errors, minute: Int(now.nanoseconds / 60_000_000_000))
     var scene = WatchSnapshot()
     scene.services = services
-    let running = scene.services.count { $0.mood != .gone }
+    let running = scene.services.count { $0.status != .gone }
     scene.title =
       (options.choice.project.map { "\($0): " } ?? "")
       + "\(running) of \(scene.services.count) services, \(traffic.rate) lines/s, "
@@ -140,7 +140,7 @@ extension WatchSession {
       let load = own.compactMap { loads[$0.id] ?? loads[String($0.id.prefix(12))] }.first
       let state = statuses[name]?.state ?? .unknown
       return WatchSnapshot.Service(
-        name: name, state: state.rawValue, mood: state.mood,
+        name: name, state: state.rawValue, status: state.mood,
         restarts: own.map(\.restartCount).max() ?? 0, errors: rates.errors(of: name),
         processor: load?.processor ?? "", memory: load?.memory ?? "")
     }

@@ -4,7 +4,7 @@ import ReportModel
 
 /// The short answer with which the terminal report, Markdown and HTML all begin.
 ///
-/// It selects from a report and words it. The renderers only lay it out.
+/// It selects and phrases the content; the renderers only lay it out.
 struct Answer {
   /// One labelled sentence beside the verdict.
   struct Remark: Equatable {
@@ -17,7 +17,7 @@ struct Answer {
   }
 
   let verdict: Assessment.Verdict
-  /// The faults that are going on, the most important first; empty for a stack that works.
+  /// The ongoing faults, the most important first; empty for a working stack.
   let faults: [Fault]
   /// The sentence after the verdict.
   let headline: String
@@ -44,7 +44,7 @@ struct Answer {
   /// `FAULTY`, `RECOVERED`, `HEALTHY` or `UNKNOWN`.
   var verdictWord: String { verdict.rawValue.uppercased() }
 
-  /// The sentences of the summary that no fault's block says, such as that an API refused access.
+  /// The summary's sentences that no fault block repeats, such as that an API refused access.
   private static func restOfSummary(_ report: TriageReport) -> String? {
     let assessment = report.assessment
     let said =

@@ -1,15 +1,15 @@
 import ReportModel
 
-/// Cuts a log line to the clauses that say what went wrong.
+/// Shortens a log line to the clauses that name the failure.
 enum DecidingWords {
-  /// Beginnings of words that give a reason, as in `connection refused`.
+  /// Stems of words that give a reason, as in `connection refused`.
   private static let reasonStems = [
     "refus", "denied", "invalid", "unknown", "missing", "timed", "timeout", "exceed",
     "unreachable", "incompatible", "corrupt", "reject", "unsupported", "required", "wrong",
     "mismatch",
   ]
   private static let negations: Set<String> = ["no", "not", "too"]
-  /// Beginnings of words that only say that something went wrong.
+  /// Stems of generic failure words.
   private static let failureStems = [
     "fail", "cannot", "unable", "fatal", "panic", "unexpected", "error", "exception",
   ]
@@ -45,7 +45,7 @@ enum DecidingWords {
       + objects.map { Hit(word: $0.lowercased(), weight: 3) }).filter { $0.word.count > 1 }
     let clauses = Self.clauses(words.map(shortened), keywords, maxWidth: width / 2)
     var kept = bestRange(of: clauses, width: width - 1)
-    // What follows the last telling clause is detail: `DETAIL: Connection matched line 99`.
+    // Text after the last clause with a hit is detail: `DETAIL: Connection matched line 99`.
     if let last = kept.last(where: { !clauses[$0].hits.isEmpty }) {
       let isLabelNext = clauses[(last + 1)...].first?.words.first.map(isLabel) ?? false
       kept = kept.lowerBound..<min(kept.upperBound, last + (isLabelNext ? 1 : 2))

@@ -6,12 +6,12 @@ struct Fault {
   /// A line of a log, or a message of the engine.
   struct Quote {
     var evidence: Evidence
-    /// Words to keep in sight when the line is cut.
+    /// Words to keep when the line is shortened.
     var keywords: [String]
     /// The names, paths and addresses that the fault is about; they count more than words.
     var objects: [String] = []
 
-    /// The part of the line that decides, in at most `width` cells.
+    /// The most relevant part of the line, in at most `width` cells.
     func text(width: Int) -> String {
       DecidingWords.of(evidence.text, keywords: keywords, objects: objects, width: width)
     }
@@ -19,7 +19,7 @@ struct Fault {
 
   /// Names the service and the fault.
   var headline: String
-  /// The services that the block speaks of.
+  /// The services that the block covers.
   var services: [String]
   /// The cause, if one is at least likely.
   var cause: CauseScore?

@@ -2,7 +2,7 @@ import Diagnosis
 import Findings
 import ReportModel
 
-/// Pairs incidents with their causes and picks the least evidence that shows each.
+/// Pairs incidents with their causes and selects the minimal evidence for each.
 struct FaultSelection {
   private let report: TriageReport
   private let groups: [String: FindingGroup]
@@ -95,7 +95,7 @@ struct FaultSelection {
       cause: cause, remedy: remedy)
     fault.quotes = quotes(for: cause, services, supporting)
     fault.excerpts = FileExcerpt.of(remedy, supporting)
-    // A marked line or the engine's own words need no explanation.
+    // A marked line or the engine's own message needs no explanation.
     let isPlain = !fault.excerpts.isEmpty || fault.quotes.contains { $0.evidence.line == nil }
     let answered = supporting.first { $0.kind == .api }?.title
     let reason = answered ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
@@ -125,12 +125,12 @@ struct FaultSelection {
   }
 
   private func headline(of cause: CauseScore, name: String?) -> String {
-    let isSure = cause.confidence == .confirmed
+    let isConfirmed = cause.confidence == .confirmed
     guard let name else {
-      return isSure ? cause.title : "Probably \(Prose.continuing(cause.title))"
+      return isConfirmed ? cause.title : "Probably \(Prose.continuing(cause.title))"
     }
-    if isSure, cause.title.lowercased().hasPrefix(name + " ") { return cause.title }
-    return "\(name): \(isSure ? "" : "probably ")\(Prose.continuing(cause.title))"
+    if isConfirmed, cause.title.lowercased().hasPrefix(name + " ") { return cause.title }
+    return "\(name): \(isConfirmed ? "" : "probably ")\(Prose.continuing(cause.title))"
   }
 
   /// One or two log lines, and the engine's message where that is the strongest evidence.
@@ -141,18 +141,18 @@ struct FaultSelection {
     let keywords = Prose.words([cause.title] + logs.prefix(1).map(\.title))
     let proofs = Set(logs.flatMap(\.samples).map(\.location))
     let own = report.decisive.filter { services.contains($0.service) }
-    // What a check has seen in the running stack proves more than any line.
+    // The result of a live check is stronger evidence than any log line.
     let check = supporting.first { $0.id.hasPrefix("check/") }
     let engine = (check ?? supporting.first { $0.kind != .compose }).flatMap { group in
       // `nobody` or `exit code 127` says no more than the state of the service.
       group.kind == .container
         ? group.samples.first { $0.text.split(separator: " ").count > 3 } : nil
     }
-    let loud = logs.filter { $0.severity >= .warning }
+    let warningsAndErrors = logs.filter { $0.severity >= .warning }
     var candidates = own.filter { proofs.contains($0.evidence.location) }.map(\.evidence)
     candidates += own.filter { $0.failureClass != nil && $0.failureClass == cause.failureClass }
       .map(\.evidence)
-    candidates += loud.compactMap(\.quotable)
+    candidates += warningsAndErrors.compactMap(\.quotable)
     if let engine, check == nil {
       if engine.line != nil { candidates.append(engine) }
     } else if !supporting.contains(where: { $0.kind == .api }) {
@@ -169,7 +169,7 @@ struct FaultSelection {
       .map { Fault.Quote(evidence: $0, keywords: keywords, objects: cause.objects) }
   }
 
-  /// What the engine says of a container, where no incident tells its state.
+  /// The container's state from the engine, for a cause without an incident.
   private func state(
     of service: String?, in supporting: [FindingGroup], besides quotes: [Fault.Quote]
   ) -> [String] {
@@ -180,7 +180,7 @@ struct FaultSelection {
     }.prefix(1).map { Prose.naming([service].compactMap { $0 }, in: $0.title) }
   }
 
-  /// What a log message means that people take for the cause, where the report quotes it as such.
+  /// A ruled-out log message that is often mistaken for the cause, with its explanation.
   private var misleadingMessage: (message: String, remark: String)? {
     for entry in assessment.ruledOut where entry.because.hasPrefix("\"") {
       let message = String(entry.because.dropFirst().prefix { $0 != "\"" })
@@ -199,7 +199,7 @@ struct FaultSelection {
       headline: status?.sentence ?? "\(incident.root) fails",
       services: [incident.root] + incident.affected)
     let lines = (decisive[incident.root] ?? []).prefix(1)
-    fault.quotes = lines.isEmpty ? loudest(of: incident.root) : quotes(of: Array(lines))
+    fault.quotes = lines.isEmpty ? firstError(of: incident.root) : quotes(of: Array(lines))
     fault.facts =
       lines.flatMap(\.context)
       + [IncidentFacts(incident, name: nil, statuses: statuses).spread].compactMap { $0 }
@@ -207,18 +207,18 @@ struct FaultSelection {
     return fault
   }
 
-  /// Something is wrong, and neither an incident nor an accepted cause says what.
+  /// The fault for a verdict without an incident or an accepted cause.
   private var faultOfSummary: Fault {
     let lines = Array(report.decisive.prefix(3))
     let possible = assessment.causes.prefix(1).flatMap(\.supporting).compactMap { groups[$0] }
     var fault = Fault(headline: assessment.sentence, services: lines.map(\.service))
-    fault.quotes = lines.isEmpty ? loudest(of: nil) : quotes(of: lines)
+    fault.quotes = lines.isEmpty ? firstError(of: nil) : quotes(of: lines)
     fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
     fault.facts = lines.prefix(1).flatMap(\.context) + guess(among: assessment.causes)
     return fault
   }
 
-  /// The decisive lines and, as no cause vouches for the first, the next best line of its log.
+  /// The decisive lines, and the runner-up of the first, since no cause confirms it.
   private func quotes(of lines: [DecisiveLine]) -> [Fault.Quote] {
     lines.enumerated().flatMap { index, line in
       ([line.evidence] + line.also.prefix(index == 0 ? 1 : 0))
@@ -227,7 +227,7 @@ struct FaultSelection {
   }
 
   /// An error line of a service, or of any service for nil, where no decisive line was found.
-  private func loudest(of service: String?) -> [Fault.Quote] {
+  private func firstError(of service: String?) -> [Fault.Quote] {
     let known =
       service == nil ? report.findings.filter { $0.severity == .error } : errors[service] ?? []
     let unknown = report.unexplained.filter { $0.severity == .error }.map(\.sample).filter {
@@ -241,9 +241,7 @@ struct FaultSelection {
       .map { Fault.Quote(evidence: $0, keywords: []) }
   }
 
-  /// The likeliest possible cause.
-  ///
-  /// Mere resemblances are not among the causes.
+  /// A sentence on the likeliest possible cause; similarity guesses are not among the causes.
   private func guess(among causes: [CauseScore]) -> [String] {
     causes.filter { $0.confidence == .possible }.prefix(1).map { cause in
       assessment.incidents.isEmpty && assessment.summary.contains(cause.title)

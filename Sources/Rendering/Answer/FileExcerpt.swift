@@ -30,7 +30,7 @@ struct FileExcerpt: Equatable {
       return byFile(
         edits.enumerated().map { index, edit in
           let change = change(of: edit)
-          // `api listens on 5000` says already what the value should be.
+          // A note such as `api listens on 5000` already has the new value.
           let isSaid = !edit.new.isEmpty && edit.note.hasSuffix(" " + edit.new)
           let note =
             index > 0 || edit.note.isEmpty
@@ -38,7 +38,7 @@ struct FileExcerpt: Equatable {
           return (edit.file, Line(number: edit.line, text: edit.text, marked: edit.old, note: note))
         })
     }
-    // A setting that is right is shown only where no API has answered.
+    // A correct setting is shown only if there is no API finding.
     let isAnswered = findings.contains { $0.kind == .api }
     for group in findings where group.kind == .compose && (group.severity != .info || !isAnswered) {
       let samples = (group.findings.first?.samples ?? []).prefix(maxLines)
@@ -57,7 +57,7 @@ struct FileExcerpt: Equatable {
 
   private static func change(of edit: Remedy.Edit) -> String {
     guard !edit.new.isEmpty else { return "remove this" }
-    // `./data:/data:ro` without its `:ro` is not said as "should be data".
+    // For `./data:/data:ro`, write "remove :ro" instead of "should be data".
     if edit.old.hasPrefix(edit.new + ":") { return "remove " + edit.old.dropFirst(edit.new.count) }
     return "should be \(edit.new)"
   }
@@ -124,7 +124,7 @@ struct FileExcerpt: Equatable {
     }
   }
 
-  /// Cuts a line so that its marked part is in sight, and gives the cells of that part.
+  /// Shortens a line around its marked part, and returns that part's column and width.
   private static func fit(
     _ line: Line, indent: Int, room: Int
   ) -> (text: String, column: Int, length: Int) {

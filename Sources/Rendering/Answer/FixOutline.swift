@@ -1,7 +1,7 @@
 import Diagnosis
 import ReportModel
 
-/// As much of a remedy as fits into a short report and is safe to follow from there.
+/// The part of a remedy that fits into a short report and is safe to follow.
 struct FixOutline {
   /// The steps that the repair needs; empty where they are too long to list.
   let steps: [Remedy.Step]
@@ -9,7 +9,7 @@ struct FixOutline {
   let showsCommands: Bool
   /// The file names and changed lines of the diff; empty where it is long or no steps are listed.
   let diff: [String]
-  /// Whole wherever a step is listed.
+  /// The danger text; complete whenever steps are listed.
   let danger: String?
 
   private static let diffHint = ": apply the diff below"
@@ -62,7 +62,7 @@ struct FixOutline {
     step == steps.first { $0.operation == .edit } ?? steps.last ? diff : []
   }
 
-  /// Whether a diff or a command stands below a step.
+  /// Whether a diff or a command is shown below a step.
   func hasDetails(_ step: Remedy.Step) -> Bool {
     !diff(below: step).isEmpty || showsCommands && step.command != nil
   }

@@ -1,7 +1,7 @@
 import Findings
 import ReportModel
 
-/// The sentences about an incident that stand below the evidence of its cause.
+/// The sentences about an incident that follow the evidence of its cause.
 struct IncidentFacts {
   private let incident: Incident
   private let statuses: [String: ServiceStatus]
@@ -15,7 +15,7 @@ struct IncidentFacts {
     (self.incident, self.statuses, self.name) = (incident, statuses, name ?? incident.root)
   }
 
-  /// The service whose state is told: that of the headline if it fails by itself, or else the root.
+  /// The service to describe: the headline's if it fails by itself, else the root.
   private var subject: String {
     incident.affected.contains(name) && statuses[name]?.state != .blocked ? name : incident.root
   }
@@ -24,7 +24,7 @@ struct IncidentFacts {
   ///
   /// - Parameters:
   ///   - isQuoted: Whether a line is quoted above.
-  ///   - isAnswered: Whether the answer of an API stands above.
+  ///   - isAnswered: Whether an API finding is shown above.
   /// - Returns: One sentence.
   func state(isQuoted: Bool, isAnswered: Bool) -> String? {
     guard let status = statuses[subject], status.rule != "cause-proven",

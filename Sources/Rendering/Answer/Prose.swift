@@ -1,6 +1,6 @@
 import ReportModel
 
-/// Small changes to English text that let titles and explanations stand in other sentences.
+/// Text helpers that fit titles and explanations into other sentences.
 enum Prose {
   /// Words that begin titles and are no names, so that they lose their capital inside a sentence.
   private static let commonWords: Set<Substring> = [
@@ -15,7 +15,7 @@ enum Prose {
     return title.prefix(1).lowercased() + title.dropFirst()
   }
 
-  /// Puts names in the place of a title's `It`, or in front of a title that lacks them.
+  /// Replaces a title's `It` with a name, or prepends the names that it lacks.
   static func naming(_ names: [String], in title: String) -> String {
     let missing = names.filter { !title.contains($0) }
     guard !missing.isEmpty else { return title }

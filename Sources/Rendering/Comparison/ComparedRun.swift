@@ -1,7 +1,7 @@
 package import Findings
 package import ReportModel
 
-/// One of two analysed bundles that are compared: its report, and what a report does not keep.
+/// One side of a comparison: a report with its logs and settings.
 package struct ComparedRun: Sendable {
   /// A setting of a service, as a file states it or as a container runs with it.
   package struct Setting: Hashable, Sendable {
@@ -9,7 +9,7 @@ package struct ComparedRun: Sendable {
     /// `environment.RAFT_JOIN`, `image`, `volumes.0`.
     package var path: String
     package var value: String
-    /// The place in the compose file, or `docker inspect`.
+    /// The location in the compose file, or `docker inspect`.
     package var origin: String
 
     package init(service: String, path: String, value: String, origin: String) {
@@ -20,7 +20,7 @@ package struct ComparedRun: Sendable {
     }
   }
 
-  /// What the user called it.
+  /// The name that the user gave.
   package var name: String
   package var report: TriageReport
   package var logs: [ServiceLog]

@@ -2,13 +2,13 @@ import Findings
 import Diagnosis
 import ReportModel
 
-/// The words of a comparison, the same in every form of it.
+/// The text of a comparison, shared by the terminal and Markdown output.
 struct ComparisonLines {
   /// A line with the sign of what happened: `+` new, `-` gone, `~` changed, `=` as before.
   struct Line {
     var sign: String
     var text: String
-    /// What weakens it; nil for nothing.
+    /// A caveat or a detail, if any.
     var note: String?
     var id: String?
   }
@@ -66,11 +66,11 @@ struct ComparisonLines {
     comparison.settings.map { setting in
       let sign = setting.before == nil ? "+" : setting.after == nil ? "-" : "~"
       let values = [setting.before, setting.after].compactMap { $0 }.map { Self.shown($0) }
-      let place = setting.isRunning ? "as the container runs" : setting.origin
+      let origin = setting.isRunning ? "as the container runs" : setting.origin
       return Line(
         sign: sign,
         text: "\(setting.service).\(setting.path): \(values.joined(separator: " -> "))",
-        note: place)
+        note: origin)
     }
   }
 

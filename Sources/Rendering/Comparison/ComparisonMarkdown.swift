@@ -2,8 +2,7 @@ import ReportModel
 
 /// Writes a comparison as Markdown for a ticket.
 package struct ComparisonMarkdown: Sendable {
-  /// The most lines of one section.
-  private static let most = 60
+  private static let maxLines = 60
 
   package init() {}
 
@@ -28,11 +27,11 @@ package struct ComparisonMarkdown: Sendable {
   private func section(_ heading: String, _ lines: [ComparisonLines.Line]) -> String {
     guard !lines.isEmpty else { return "" }
     var text = "\n### \(heading)\n\n"
-    for line in lines.prefix(Self.most) {
+    for line in lines.prefix(Self.maxLines) {
       let note = line.note.map { " (\(MarkdownText.inline($0)))" } ?? ""
       text += "- \(Self.word(line.sign)): \(MarkdownText.inline(line.text))\(note)\n"
     }
-    if lines.count > Self.most { text += "- and \(lines.count - Self.most) more\n" }
+    if lines.count > Self.maxLines { text += "- and \(lines.count - Self.maxLines) more\n" }
     return text
   }
 

@@ -1,16 +1,16 @@
-/// Writes a comparison for a person at a terminal: the answer first.
+/// Writes a comparison for a terminal, the outcome first.
 package struct ComparisonPage: Sendable {
   package var columns: Int
   package var usesColor: Bool
   package var detail: TerminalRenderer.Detail
 
-  /// The most observations shown of each kind unless everything is asked for.
-  private static let most = 12
+  /// The limit per section without `--verbose`.
+  private static let maxLines = 12
 
   /// - Parameters:
   ///   - columns: The width in cells; less than 40 is taken as 40.
   ///   - usesColor: Whether escape sequences may be written.
-  ///   - detail: How much to tell.
+  ///   - detail: The level of detail.
   package init(columns: Int, usesColor: Bool, detail: TerminalRenderer.Detail = .normal) {
     self.columns = columns
     self.usesColor = usesColor
@@ -23,8 +23,8 @@ package struct ComparisonPage: Sendable {
     let lines = ComparisonLines(comparison: comparison)
     let word = comparison.outcome.rawValue.uppercased()
     page.labelled(
-      word, Self.tone(comparison.outcome), comparison.outcome.sentence, hang: word.count + 2,
-      textTone: .strong)
+      word, Self.style(comparison.outcome), comparison.outcome.sentence, hang: word.count + 2,
+      textStyle: .strong)
     page.blank()
     for verdict in lines.verdicts {
       page.labelled(verdict.name, .note, verdict.run.name, hang: 8)
@@ -48,19 +48,19 @@ package struct ComparisonPage: Sendable {
   ) {
     guard !lines.isEmpty else { return }
     page.line(heading, .strong)
-    let shown = detail == .verbose ? lines : Array(lines.prefix(Self.most))
+    let shown = detail == .verbose ? lines : Array(lines.prefix(Self.maxLines))
     for line in shown {
       page.entry(line.text, at: [], bullet: "\(line.sign) ")
-      if let note = line.note { page.prose(note, indent: 4, tone: .faint) }
-      if detail == .verbose, let id = line.id { page.prose("[\(id)]", indent: 4, tone: .faint) }
+      if let note = line.note { page.prose(note, indent: 4, style: .faint) }
+      if detail == .verbose, let id = line.id { page.prose("[\(id)]", indent: 4, style: .faint) }
     }
     if shown.count < lines.count {
-      page.prose("and \(lines.count - shown.count) more (--verbose)", tone: .faint)
+      page.prose("and \(lines.count - shown.count) more (--verbose)", style: .faint)
     }
     page.blank()
   }
 
-  private static func tone(_ outcome: ReportComparison.Outcome) -> TerminalStyle {
+  private static func style(_ outcome: ReportComparison.Outcome) -> TerminalStyle {
     switch outcome {
     case .fixed, .clean: .good
     case .better, .notShown: .caution

@@ -1,7 +1,7 @@
 import Findings
 import ReportModel
 
-/// How far two bundles can be compared at all.
+/// The gaps in evidence that limit a comparison of two bundles.
 struct EvidenceCaveats {
   let texts: [String]
   /// Whether the second bundle lacks evidence that the first had.

@@ -9,14 +9,14 @@ struct ObservationChanges {
   /// A rate that changes by less than this factor is taken for the same.
   private static let factor = 2.0
   /// Counts below this change by chance.
-  private static let fewest = 5
+  private static let minCount = 5
 
   init(before: ComparedRun, after: ComparedRun) {
     self.before = before
     self.after = after
   }
 
-  /// The loudest first; neutral ones only where they come or go with a louder severity.
+  /// The changes by descending severity; those that are neutral on both sides are left out.
   var all: [ReportComparison.Observation] {
     let old = before.report.groups
     let new = after.report.groups
@@ -42,14 +42,14 @@ struct ObservationChanges {
 
   private func differ(_ old: FindingGroup, _ new: FindingGroup) -> Bool {
     if old.severity != new.severity || Set(old.subjects) != Set(new.subjects) { return true }
-    guard old.kind == .log, max(old.count, new.count) >= Self.fewest else { return false }
-    // Counts are held against the time that the logs cover, where both have times.
+    guard old.kind == .log, max(old.count, new.count) >= Self.minCount else { return false }
+    // Counts are compared as rates over the time that the logs cover.
     let spans = (max(1, before.seconds), max(1, after.seconds))
     let (one, other) = (Double(old.count) / spans.0, Double(new.count) / spans.1)
     return max(one, other) >= min(one, other) * Self.factor
   }
 
-  /// Why a finding that is not there after need not be gone.
+  /// Why a finding's absence from the second bundle does not prove that it is gone.
   private func reservation(_ old: FindingGroup) -> String? {
     let kind: String
     switch old.kind {

@@ -2,12 +2,12 @@ package import Diagnosis
 package import Findings
 package import ReportModel
 
-/// What is new, gone and changed between two analysed bundles: whether the fix helped.
+/// The differences between two analysed bundles, which show whether a fix helped.
 ///
-/// What is not in the second bundle is only called gone where that bundle could have shown it;
-/// ``caveats`` says what it could not show.
+/// A finding counts as gone only if the second bundle could have shown it; ``caveats`` lists the
+/// gaps.
 package struct ReportComparison: Sendable {
-  /// The answer in one word.
+  /// The overall result.
   package enum Outcome: String, CaseIterable, Sendable {
     /// Broken before, not broken after.
     case fixed
@@ -41,7 +41,7 @@ package struct ReportComparison: Sendable {
     package var title: String
     package var before: FindingGroup?
     package var after: FindingGroup?
-    /// Why its absence after says less than it seems; nil if nothing weakens it.
+    /// Why its absence from the second bundle is not conclusive; nil if it is.
     package var reservation: String?
 
     package var severity: Severity {
@@ -64,10 +64,10 @@ package struct ReportComparison: Sendable {
   package let after: ComparedRun
   package let outcome: Outcome
   package let causes: [Cause]
-  /// New, gone and changed observations, the loudest first.
+  /// New, gone and changed observations, by descending severity.
   package let observations: [Observation]
   package let settings: [Setting]
-  /// What the second bundle cannot show or the two do not have in common.
+  /// The gaps in evidence that limit the comparison.
   package let caveats: [String]
 
   package init(before: ComparedRun, after: ComparedRun) {
@@ -118,7 +118,7 @@ package struct ReportComparison: Sendable {
 }
 
 extension ReportComparison.Outcome {
-  /// The answer as a sentence.
+  /// The outcome as a sentence.
   var sentence: String {
     switch self {
     case .fixed: "What was broken before is not broken any more."

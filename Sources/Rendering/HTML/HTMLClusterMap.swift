@@ -31,7 +31,7 @@ struct HTMLClusterMap {
     node.state == "Leader" || node.leader == node.name
   }
 
-  /// Sentences that say what the drawing shows.
+  /// The text alternative of the drawing.
   private var sentences: [String] {
     var texts: [String] = []
     if map.groups.count > 1 {
@@ -72,7 +72,7 @@ struct HTMLClusterMap {
     return hasArrows ? 86 : 18
   }
 
-  private func x(_ place: Int) -> Int { 8 + place * (Self.boxWidth + Self.gap) }
+  private func x(_ index: Int) -> Int { 8 + index * (Self.boxWidth + Self.gap) }
 
   private func drawing(_ text: String) -> String {
     let nodes = nodes
@@ -82,12 +82,12 @@ struct HTMLClusterMap {
       "<defs><marker id=\"head\" markerWidth=\"8\" markerHeight=\"8\" refX=\"7\" refY=\"4\" "
       + "orient=\"auto\"><path class=\"head\" d=\"M0 0L8 4L0 8z\"/></marker></defs>\n"
     svg += outlines(nodes)
-    for (place, node) in nodes.enumerated() { svg += box(node, at: place) }
-    for (place, node) in nodes.enumerated() {
+    for (index, node) in nodes.enumerated() { svg += box(node, at: index) }
+    for (index, node) in nodes.enumerated() {
       guard !isLeader(node), let leader = node.leader,
         let target = nodes.firstIndex(where: { $0.name == leader })
       else { continue }
-      svg += arrow(from: place, to: target)
+      svg += arrow(from: index, to: target)
     }
     return "<div class=\"scroll\"><svg class=\"map\" role=\"img\" "
       + "aria-label=\"Who leads whom: \(HTMLText.escaped(text))\" width=\"\(width)\" "
@@ -98,16 +98,16 @@ struct HTMLClusterMap {
   private func outlines(_ nodes: [ClusterMap.Node]) -> String {
     guard map.groups.count > 1 else { return "" }
     return map.groups.map { group in
-      let places = nodes.indices.filter { group.contains(nodes[$0].name) }
-      guard let first = places.first, let last = places.last else { return "" }
+      let members = nodes.indices.filter { group.contains(nodes[$0].name) }
+      guard let first = members.first, let last = members.last else { return "" }
       let width = x(last) - x(first) + Self.boxWidth + 12
       return "<rect class=\"group\" x=\"\(x(first) - 6)\" y=\"\(top - 10)\" "
         + "width=\"\(width)\" height=\"\(Self.boxHeight + 20)\" rx=\"8\"/>\n"
     }.joined()
   }
 
-  private func box(_ node: ClusterMap.Node, at place: Int) -> String {
-    let (left, top) = (x(place), self.top)
+  private func box(_ node: ClusterMap.Node, at index: Int) -> String {
+    let (left, top) = (x(index), self.top)
     let kind = !node.isReachable ? "silent" : isLeader(node) ? "leads" : "follows"
     let state =
       !node.isReachable ? "no answer" : isLeader(node) ? "leader" : (node.state ?? "state unknown")
@@ -121,9 +121,9 @@ struct HTMLClusterMap {
       + texts.joined() + "</g>\n"
   }
 
-  private func arrow(from place: Int, to target: Int) -> String {
-    let (start, end) = (x(place) + Self.boxWidth / 2, x(target) + Self.boxWidth / 2)
-    let rise = min(top - 8, 24 + abs(place - target) * 14)
+  private func arrow(from index: Int, to target: Int) -> String {
+    let (start, end) = (x(index) + Self.boxWidth / 2, x(target) + Self.boxWidth / 2)
+    let rise = min(top - 8, 24 + abs(index - target) * 14)
     let (y, peak) = (top - 2, top - rise)
     return "<path class=\"arrow\" marker-end=\"url(#head)\" "
       + "d=\"M\(start) \(y)C\(start) \(peak) \(end) \(peak) \(end) \(y)\"/>\n"

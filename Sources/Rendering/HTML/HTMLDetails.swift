@@ -5,7 +5,7 @@ import ReportModel
 extension HTMLPage {
   var novelty: String {
     guard let novelty = report.novelty else { return "" }
-    let words = NoveltyWords(novelty)
+    let words = NoveltyText(novelty)
     let rows = novelty.new.prefix(Self.maxRows).map { line in
       [
         line.severity.rawValue, Phrase.number(line.count),
@@ -14,7 +14,7 @@ extension HTMLPage {
         "<code>\(HTMLText.escaped(line.sample.location))</code>",
       ]
     }
-    let others = words.others(most: 20).map { "<li>\(HTMLText.escaped($0))</li>" }.joined()
+    let others = words.others(maxCount: 20).map { "<li>\(HTMLText.escaped($0))</li>" }.joined()
     return "<p>\(HTMLText.escaped(words.summary))</p>"
       + (rows.isEmpty ? "" : table(["severity", "times", "message", "services", "where"], rows))
       + (others.isEmpty ? "" : "<ul>\(others)</ul>")
@@ -57,12 +57,13 @@ extension HTMLPage {
   }
 
   private func finding(_ group: FindingGroup, isFull: Bool) -> String {
-    let tone = group.severity == .error ? "bad" : group.severity == .warning ? "caution" : "muted"
+    let cssClass =
+      group.severity == .error ? "bad" : group.severity == .warning ? "caution" : "muted"
     let anchor = anchors[group.id] ?? ""
     let times = group.kind == .log ? ["\(Phrase.number(group.count))x"] : []
     let about = [Phrase.names(group.subjects)].filter { !$0.isEmpty } + times
     var html = "<article class=\"finding\" id=\"\(anchor)\"><details><summary>"
-    html += "<span class=\"word \(tone)\">\(group.severity.rawValue)</span> "
+    html += "<span class=\"word \(cssClass)\">\(group.severity.rawValue)</span> "
     html += "\(HTMLText.escaped(Wrapping.cut(group.title, width: 300))) "
     html +=
       "<span class=\"muted\">\(HTMLText.escaped(about.joined(separator: ", ")))</span>"
@@ -84,8 +85,8 @@ extension HTMLPage {
         })
     }
     let anchor = anchors[group.id] ?? ""
-    for (place, sample) in group.samples.prefix(Self.maxSamples).enumerated() {
-      html += "<div class=\"sample\" id=\"\(anchor)-\(place)\">"
+    for (index, sample) in group.samples.prefix(Self.maxSamples).enumerated() {
+      html += "<div class=\"sample\" id=\"\(anchor)-\(index)\">"
       html += "<p><code>\(HTMLText.escaped(sample.location))</code></p>"
       if !sample.text.isEmpty {
         html += quote(sample, sample.text)

@@ -8,7 +8,7 @@ extension HTMLPage {
   }
 
   private func card(_ cause: CauseScore) -> String {
-    let tone =
+    let cssClass =
       switch cause.confidence {
       case .confirmed: "bad"
       case .likely: "caution"
@@ -17,10 +17,10 @@ extension HTMLPage {
     let supporting = groups(cause.supporting)
     let standing = [
       Phrase.agreement(of: supporting),
-      Phrase.names(cause.subjects, most: 12), Phrase.period(cause.first, cause.last) ?? "",
+      Phrase.names(cause.subjects, maxCount: 12), Phrase.period(cause.first, cause.last) ?? "",
     ].filter { !$0.isEmpty }.joined(separator: "; ")
-    var html = "<article class=\"card \(tone)\">\n"
-    html += "<h3><span class=\"word \(tone)\">\(cause.confidence.rawValue.uppercased())</span> "
+    var html = "<article class=\"card \(cssClass)\">\n"
+    html += "<h3><span class=\"word \(cssClass)\">\(cause.confidence.rawValue.uppercased())</span> "
     html += "\(HTMLText.prose(cause.title))</h3>\n\(paragraphs(cause.explanation))"
     html += "<p class=\"muted\">\(HTMLText.escaped(standing)) "
     html += "<code>\(HTMLText.escaped(cause.id))</code></p>\n"
@@ -49,7 +49,7 @@ extension HTMLPage {
   private func observation(_ group: FindingGroup) -> String {
     let sample = group.kind == .log ? group.samples.first { !$0.text.isEmpty } : nil
     let quote = sample.map { self.quote($0, LogExcerpt.of($0.text)) }
-    return link(group) + HTMLText.escaped(Phrase.bracket(group)) + " " + places(group)
+    return link(group) + HTMLText.escaped(Phrase.bracket(group)) + " " + locations(group)
       + (quote ?? "")
   }
 
@@ -133,7 +133,8 @@ extension HTMLPage {
   var ruledOut: String {
     list(
       assessment.ruledOut.prefix(200).map { cause in
-        let seen = groups(cause.evidence).prefix(1).map { " (\(link($0)) \(places($0)))" }.joined()
+        let seen = groups(cause.evidence).prefix(1).map { " (\(link($0)) \(locations($0)))" }
+          .joined()
         return
           "<strong>\(HTMLText.prose(cause.title)):</strong> \(HTMLText.prose(cause.because))\(seen)"
       })
@@ -142,7 +143,8 @@ extension HTMLPage {
   var risks: String {
     list(
       assessment.risks.prefix(200).map { risk in
-        let seen = groups(risk.evidence).prefix(1).map { " (\(link($0)) \(places($0)))" }.joined()
+        let seen = groups(risk.evidence).prefix(1).map { " (\(link($0)) \(locations($0)))" }
+          .joined()
         return
           "\(HTMLText.prose(risk.explanation)) <code>\(HTMLText.escaped(risk.id))</code>\(seen)"
       })

@@ -2,9 +2,10 @@ import Diagnosis
 import Findings
 
 extension HTMLPage {
-  /// The short answer: what the terminal report shows, with a link in the place of the steps.
+  /// The short answer of the terminal report, with a link instead of the steps.
   var header: String {
-    let tone = answer.verdict == .faulty ? "bad" : answer.verdict == .healthy ? "good" : "caution"
+    let cssClass =
+      answer.verdict == .faulty ? "bad" : answer.verdict == .healthy ? "good" : "caution"
     let links = sections.filter { !$0.body.isEmpty }
       .map { "<li><a href=\"#\($0.anchor)\">\(HTMLText.escaped($0.title))</a></li>" }
     let caveats = answer.caveats.map {
@@ -16,7 +17,7 @@ extension HTMLPage {
     }
     return """
       <header>
-      <p class="word \(tone)">\(answer.verdictWord)</p>
+      <p class="word \(cssClass)">\(answer.verdictWord)</p>
       <h1>\(HTMLText.prose(answer.headline))</h1>
       \(caveats.joined())\(faults.joined())<nav aria-label="Sections"><ul>\(links.joined())</ul></nav>
       </header>
@@ -24,18 +25,18 @@ extension HTMLPage {
   }
 
   private func evidence(of fault: Fault) -> String {
-    func place(_ location: String) -> String {
+    func locationLine(_ location: String) -> String {
       "<p class=\"place\"><code>\(HTMLText.escaped(location))</code></p>"
     }
     var html = fault.quotes.map {
-      place($0.evidence.location) + quote($0.evidence, $0.text(width: 240)) + "\n"
+      locationLine($0.evidence.location) + quote($0.evidence, $0.text(width: 240)) + "\n"
     }.joined()
     for excerpt in fault.excerpts {
       let rows = excerpt.rows(width: 80).map { row in
         let text = HTMLText.escaped(row.text)
         return row.gutter + " " + (row.isMark ? "<span class=\"word bad\">\(text)</span>" : text)
       }
-      html += place(excerpt.location) + "<pre>\(rows.joined(separator: "\n"))</pre>\n"
+      html += locationLine(excerpt.location) + "<pre>\(rows.joined(separator: "\n"))</pre>\n"
     }
     html += list(fault.facts.map(HTMLText.prose))
     guard let remedy = fault.remedy else { return html }
@@ -53,7 +54,7 @@ extension HTMLPage {
         guard column == 1, let state = ServiceStatus.State(rawValue: cell) else {
           return HTMLText.escaped(cell)
         }
-        return "<span class=\"word state \(state.tone)\">\(cell)</span>"
+        return "<span class=\"word state \(state.cssClass)\">\(cell)</span>"
       }
     }
     return HTMLServiceMap(services: assessment.services, incidents: assessment.incidents).html

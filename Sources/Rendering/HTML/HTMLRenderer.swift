@@ -2,10 +2,10 @@ import Diagnosis
 import Findings
 package import ReportModel
 
-/// Writes a report as one HTML file that needs nothing else: no request, no script to be readable.
+/// Writes a report as one self-contained HTML file that is readable without scripts.
 ///
-/// The file stays below 2 MB; of more findings, inputs and rows the first ones stand in it, and it
-/// says how many are left out. A policy in the page forbids every request.
+/// The file stays below 2 MB: long lists are truncated, with a count of the rest. A content
+/// security policy forbids all requests.
 package struct HTMLRenderer: Sendable {
   /// The bytes after which no further finding is written in full.
   static let maxFindingsBytes = 1_200_000
@@ -46,7 +46,7 @@ package struct HTMLRenderer: Sendable {
 
 /// The parts of one page.
 struct HTMLPage {
-  /// One section; the link to it stands in the navigation.
+  /// One section, linked from the navigation.
   struct Section {
     var anchor: String
     var title: String
@@ -69,11 +69,11 @@ struct HTMLPage {
   let answer: Answer
   let groups: [FindingGroup]
   let byID: [String: FindingGroup]
-  /// The anchors of findings by id; findings beyond the most that are listed have none.
+  /// The anchors of the listed findings, by id.
   let anchors: [String: String]
   static let maxFindings = 600
   static let maxRows = 400
-  /// The most places of one finding that are written out.
+  /// The maximum number of samples shown per finding.
   static let maxSamples = 9
 
   init(report: TriageReport) {
@@ -121,7 +121,7 @@ struct HTMLPage {
     ]
   }
 
-  /// A line of a log, and those around it where they were asked for.
+  /// A quoted log line, with its context lines if requested.
   func quote(_ evidence: Evidence, _ text: String) -> String {
     let lines = QuotedLines.block(evidence, text).map { line in
       let line = HTMLText.escaped(line)
@@ -142,14 +142,15 @@ struct HTMLPage {
     return "<a href=\"#\(anchor)\">\(title)</a>"
   }
 
-  /// Where an observation was seen, as code.
-  func places(_ group: FindingGroup) -> String {
-    EvidencePlaces.words(group.samples).enumerated().map { index, word in
+  /// The evidence locations of a finding, linked to its samples.
+  func locations(_ group: FindingGroup) -> String {
+    EvidenceLocations.words(group.samples).enumerated().map { index, word in
       let code = "<code>\(HTMLText.escaped(word))</code>"
       guard let anchor = anchors[group.id],
-        let place = EvidencePlaces.sample(ofWord: index, group.samples), place < Self.maxSamples
+        let sampleIndex = EvidenceLocations.sample(ofWord: index, group.samples),
+        sampleIndex < Self.maxSamples
       else { return code }
-      return "<a href=\"#\(anchor)-\(place)\">\(code)</a>"
+      return "<a href=\"#\(anchor)-\(sampleIndex)\">\(code)</a>"
     }.joined(separator: " ")
   }
 
@@ -157,7 +158,7 @@ struct HTMLPage {
     ids.compactMap { byID[$0] }
   }
 
-  /// A table with a header row; rows beyond the most are counted.
+  /// A table with a header row; rows beyond `maxRows` are only counted.
   func table(_ columns: [String], _ rows: [[String]]) -> String {
     guard !columns.isEmpty else { return "" }
     let head = columns.map { "<th scope=\"col\">\($0)</th>" }.joined()
@@ -174,6 +175,6 @@ struct HTMLPage {
 }
 
 extension Severity {
-  /// Its place in an order from 0 (neutral) to 3 (error).
+  /// The rank from 0 (neutral) to 3 (error).
   var order: Int { Severity.allCases.count { $0 < self } }
 }

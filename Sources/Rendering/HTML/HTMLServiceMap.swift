@@ -56,7 +56,7 @@ struct HTMLServiceMap {
     }
   }
 
-  /// The drawing; empty where no service depends on another, as the table then says it all.
+  /// The drawing; empty without dependencies, since the table is enough then.
   var html: String {
     let edges = edges
     guard !edges.isEmpty else { return "" }
@@ -78,7 +78,7 @@ struct HTMLServiceMap {
     guard let (x, y) = corners[service.name] else { return "" }
     let isRoot = roots.contains(service.name)
     let state = service.state.rawValue + (isRoot ? ": begins here" : "")
-    return "<g class=\"is-\(service.state.tone)\(isRoot ? " root" : "")\">"
+    return "<g class=\"is-\(service.state.cssClass)\(isRoot ? " root" : "")\">"
       + "<rect class=\"node\" x=\"\(x)\" y=\"\(y)\" width=\"\(Self.box.width)\" "
       + "height=\"\(Self.box.height)\" rx=\"6\"/><text class=\"name\" x=\"\(x + 10)\" "
       + "y=\"\(y + 20)\">\(HTMLText.escaped(Wrapping.cut(service.name, width: 19)))</text>"
@@ -104,7 +104,7 @@ struct HTMLServiceMap {
 
 extension ServiceStatus.State {
   /// The CSS class of the state's colour.
-  var tone: String {
+  var cssClass: String {
     switch self {
     case .failing, .stopped: "bad"
     case .suspect, .blocked, .starting, .recovering: "caution"

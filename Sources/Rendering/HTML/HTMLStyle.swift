@@ -1,4 +1,4 @@
-/// The style sheet and the script of the page; both stand in the page itself.
+/// The page's inline style sheet and script.
 enum HTMLStyle {
   static let sheet = """
     :root{color-scheme:light dark;\(HTMLPalette.light.properties)}
@@ -71,7 +71,7 @@ enum HTMLStyle {
     pre{white-space:pre-wrap;overflow-wrap:anywhere}.card,tr{break-inside:avoid}}
     """
 
-  /// Opens what a link or the printer needs, and filters the findings; nothing depends on it.
+  /// An optional script that expands sections for links and printing, and filters the findings.
   static let script = """
     (function(){
     var box=document.querySelector('.searching'),input=document.getElementById('search');

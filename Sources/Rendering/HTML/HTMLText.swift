@@ -1,9 +1,9 @@
 import Redaction
 import ReportModel
 
-/// Writes text and elements of an HTML page that is also well-formed XML.
+/// Escapes text for an HTML page that is also well-formed XML.
 enum HTMLText {
-  /// Text in which nothing is markup; control and format characters are shown.
+  /// Escapes markup, and shows control and format characters as escape sequences.
   static func escaped(_ text: String) -> String {
     marked(SanitizedText.line(text))
   }
@@ -11,14 +11,6 @@ enum HTMLText {
   /// The lines of a block for `<pre>`, escaped.
   static func block(_ text: String) -> [String] {
     SanitizedText.block(text).map(marked)
-  }
-
-  /// An element around content that is markup already.
-  static func element(
-    _ name: String, _ attributes: KeyValuePairs<String, String> = [:], _ content: String
-  ) -> String {
-    let list = attributes.map { " \($0.key)=\"\(escaped($0.value))\"" }.joined()
-    return "<\(name)\(list)>\(content)</\(name)>"
   }
 
   /// Prose whose spans between backticks are code.

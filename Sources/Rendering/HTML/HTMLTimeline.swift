@@ -15,7 +15,7 @@ extension HTMLPage {
   private static let maxLanes = 24
   private static let maxEvents = 60
 
-  /// When what was seen, per service: a drawing and a table that says the same.
+  /// The findings over time per service, as a drawing and an equivalent table.
   var timeline: String {
     let cited = report.citedFindings
     var events = groups.flatMap { group in

@@ -4,11 +4,10 @@ import ReportModel
 extension HTMLPage {
   private static let maxLanes = 24
   private static let maxBars = 120
-  /// The height of the highest bar in the drawing's own measure.
+  /// The height of the highest bar in SVG units.
   private static let height = 40
 
-  /// Warnings and errors of each service over time: bars in the colour of the worst thing in them, and
-  /// the numbers beside them.
+  /// A bar chart of each service's warnings and errors, coloured by the highest severity.
   var troubles: String {
     guard let chart = TroubleChart(report.troubles, columns: Self.maxBars) else { return "" }
     let lanes = chart.lanes.prefix(Self.maxLanes)
@@ -29,12 +28,12 @@ extension HTMLPage {
     let text =
       "\(lane.service): \(lane.counts), most of them from \(Phrase.clock(lane.peak)) UTC on"
     var svg = ""
-    for (place, bar) in lane.bars.enumerated() {
+    for (index, bar) in lane.bars.enumerated() {
       guard let bar else { continue }
       // The smallest bar can still be seen.
       let height = max(3, Int(Double(Self.height) * Double(bar.count) / Double(chart.highest)))
       svg +=
-        "<rect class=\"\(bar.worst.rawValue)\" x=\"\(place * 10 + 1)\" "
+        "<rect class=\"\(bar.worst.rawValue)\" x=\"\(index * 10 + 1)\" "
         + "y=\"\(Self.height - height)\" width=\"8\" height=\"\(height)\"/>"
     }
     return

@@ -4,21 +4,21 @@ package import ReportModel
 /// Writes causes and risks as GitHub workflow commands, so that a run shows them beside the file.
 package struct AnnotationRenderer: Sendable {
   /// GitHub shows at most ten annotations of a kind per step.
-  private static let most = 10
+  private static let maxAnnotations = 10
 
   package init() {}
 
   /// Returns one command per line; empty where nothing is wrong.
   package func render(_ report: TriageReport) -> String {
-    let results = ProblemPlaces(report)
-    return results.all.prefix(Self.most).map { problem in
+    let results = ProblemLocations(report)
+    return results.all.prefix(Self.maxAnnotations).map { problem in
       let command = problem.level == "note" ? "notice" : problem.level
-      let places = results.places(of: problem)
-      let place = places.first { $0.isCompose }?.evidence
+      let locations = results.locations(of: problem)
+      let location = locations.first { $0.isCompose }?.evidence
       var properties: [String] = []
-      if let place {
-        properties.append("file=\(Self.property(place.source))")
-        if let line = place.line { properties.append("line=\(line)") }
+      if let location {
+        properties.append("file=\(Self.property(location.source))")
+        if let line = location.line { properties.append("line=\(line)") }
       }
       properties.append(
         "title=\(Self.property("\(problem.id): \(Wrapping.cut(problem.title, width: 120))"))")

@@ -351,7 +351,7 @@ extension JSONRenderer {
     return .object(members + around(evidence))
   }
 
-  /// The lines around a quoted one, where they were asked for.
+  /// The context lines of a quote, if requested.
   private func around(_ evidence: Evidence) -> [(key: String, value: JSONOutput)] {
     guard let around = evidence.around else { return [] }
     func lines(_ lines: [LinesAround.Line]) -> JSONOutput {

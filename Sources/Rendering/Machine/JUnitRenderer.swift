@@ -11,12 +11,12 @@ package struct JUnitRenderer: Sendable {
 
   /// Returns the document, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    let results = ProblemPlaces(report)
+    let results = ProblemLocations(report)
     var cases: [String] = []
     var (failures, skipped) = (0, 0)
     for problem in results.all {
-      let places = results.places(of: problem).prefix(6).map(\.evidence.location)
-      let text = HTMLText.block(([problem.text] + places).joined(separator: "\n"))
+      let locations = results.locations(of: problem).prefix(6).map(\.evidence.location)
+      let text = HTMLText.block(([problem.text] + locations).joined(separator: "\n"))
         .joined(separator: "\n")
       if problem.level == "note" {
         skipped += 1

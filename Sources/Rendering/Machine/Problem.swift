@@ -3,7 +3,7 @@ import Findings
 import JSON
 import ReportModel
 
-/// What a result is made from: a cause, or a risk.
+/// A cause or a risk, as the CI formats list it.
 struct Problem {
   var id: String
   var title: String

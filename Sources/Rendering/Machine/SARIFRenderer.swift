@@ -6,17 +6,17 @@ package import ReportModel
 
 /// Writes causes and risks as SARIF 2.1.0, for code scanning.
 ///
-/// The primary place of a result is the compose line that makes it, where one is known, because that
-/// file lies in the repository; log lines follow as related places. GitHub reads at most 25,000
-/// results, far above what a report has.
+/// A result's primary location is its compose line, if known, because that file is in the
+/// repository; log lines are related locations. GitHub reads at most 25,000 results, far more than
+/// a report has.
 package struct SARIFRenderer: Sendable {
-  private static let maxPlaces = 100
+  private static let maxLocations = 100
 
   package init() {}
 
   /// Returns the log as indented JSON, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    let results = ProblemPlaces(report)
+    let results = ProblemLocations(report)
     return JSONOutput.members([
       "$schema": .string("https://json.schemastore.org/sarif-2.1.0.json"),
       "version": .string("2.1.0"),
@@ -52,22 +52,22 @@ package struct SARIFRenderer: Sendable {
     ])
   }
 
-  private func result(_ problem: Problem, in results: ProblemPlaces) -> JSONOutput {
-    let places = results.places(of: problem)
-    let primary = places.first { $0.isCompose }?.evidence ?? places.first?.evidence
+  private func result(_ problem: Problem, in results: ProblemLocations) -> JSONOutput {
+    let locations = results.locations(of: problem)
+    let primary = locations.first { $0.isCompose }?.evidence ?? locations.first?.evidence
     // SARIF 2.1.0 section 3.27.22: no two related locations are alike.
     var seen: Set<String> = []
-    let related = places.map(\.evidence).filter { evidence in
+    let related = locations.map(\.evidence).filter { evidence in
       evidence != primary && seen.insert("\(evidence.location)\n\(evidence.text)").inserted
-    }.prefix(Self.maxPlaces)
+    }.prefix(Self.maxLocations)
     let index = results.rules.firstIndex { $0.id == problem.id } ?? 0
     return .members([
       "ruleId": .string(problem.id),
       "ruleIndex": .integer(index),
       "level": .string(problem.level),
       "message": message(problem.text),
-      "locations": .array(primary.map { [place($0, problem.subjects)] } ?? []),
-      "relatedLocations": .array(related.map { place($0, []) }),
+      "locations": .array(primary.map { [location($0, problem.subjects)] } ?? []),
+      "relatedLocations": .array(related.map { location($0, []) }),
       "partialFingerprints": .members([
         "logtriage/v1": .string(
           Fingerprint.of([problem.id, primary?.source ?? ""] + problem.subjects.map(\.name)))
@@ -76,7 +76,7 @@ package struct SARIFRenderer: Sendable {
     ])
   }
 
-  private func place(_ evidence: Evidence, _ subjects: [Subject]) -> JSONOutput {
+  private func location(_ evidence: Evidence, _ subjects: [Subject]) -> JSONOutput {
     var members: [(key: String, value: JSONOutput)] = []
     var physical: [(key: String, value: JSONOutput)] = [
       (

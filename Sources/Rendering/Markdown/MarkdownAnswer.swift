@@ -44,7 +44,7 @@ extension MarkdownDocument {
     return (quotes + excerpts + [facts]).filter { !$0.isEmpty }.joined(separator: "\n")
   }
 
-  /// A quoted line in a code block, wrapped so that the deciding words are in sight.
+  /// A quoted line in a code block, wrapped so that it needs no scrolling.
   func block(_ quote: Fault.Quote, indent: Int = 0) -> String {
     let text = quote.text(width: 3 * (Self.codeWidth - 8))
     let lines =

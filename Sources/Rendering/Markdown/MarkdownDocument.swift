@@ -1,7 +1,7 @@
 import Diagnosis
 import ReportModel
 
-/// The sections of one report in the order in which a person reads them.
+/// The Markdown sections of one report, in reading order.
 struct MarkdownDocument {
   let report: TriageReport
   let answer: Answer
@@ -53,7 +53,7 @@ struct MarkdownDocument {
     let parts = [
       MarkdownText.code(cause.id), cause.confidence.rawValue,
       Phrase.agreement(of: groups(cause.supporting)),
-      MarkdownText.prose(Phrase.names(cause.subjects, most: 8)),
+      MarkdownText.prose(Phrase.names(cause.subjects, maxCount: 8)),
       Phrase.period(cause.first, cause.last) ?? "",
     ]
     return parts.filter { !$0.isEmpty }.joined(separator: " · ") + "\n"
@@ -146,7 +146,7 @@ struct MarkdownDocument {
     TerminalPage.paragraphs(text).map { MarkdownText.prose($0) + "\n\n" }.joined()
   }
 
-  /// A list under a heading, folded where the reader's tracker can.
+  /// A section that is folded into `<details>` if `folds` is set.
   func folded(_ heading: String, _ body: String) -> String {
     guard !body.isEmpty else { return "" }
     return folds

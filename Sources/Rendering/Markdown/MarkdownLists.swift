@@ -3,7 +3,7 @@ import Findings
 import ReportModel
 
 extension MarkdownDocument {
-  private static let most = 60  // entries of one list; the JSON report has them all
+  private static let maxEntries = 60  // entries of one list; the JSON report has them all
 
   var effects: MarkdownSection {
     guard !assessment.effects.isEmpty else { return MarkdownSection(.effects, "") }
@@ -27,24 +27,28 @@ extension MarkdownDocument {
         + " |\n"
     }
     var text = row(table.columns) + "|" + String(repeating: " --- |", count: count) + "\n"
-    for cells in table.rows.prefix(Self.most) { text += row(cells) }
-    if table.rows.count > Self.most { text += "\n_… \(table.rows.count - Self.most) more rows_\n" }
+    for cells in table.rows.prefix(Self.maxEntries) { text += row(cells) }
+    if table.rows.count > Self.maxEntries {
+      text += "\n_… \(table.rows.count - Self.maxEntries) more rows_\n"
+    }
     return text
   }
 
   var evidence: MarkdownSection {
-    let full = assessment.causes.map { evidence($0, most: 12, quotes: true) }.joined(
+    let full = assessment.causes.map { evidence($0, maxCount: 12, quotes: true) }.joined(
       separator: "\n")
-    let short = assessment.causes.prefix(3).map { evidence($0, most: 6, quotes: false) }.joined()
-    let least = assessment.causes.prefix(1).map { evidence($0, most: 3, quotes: false) }.joined()
+    let short = assessment.causes.prefix(3).map { evidence($0, maxCount: 6, quotes: false) }
+      .joined()
+    let least = assessment.causes.prefix(1).map { evidence($0, maxCount: 3, quotes: false) }
+      .joined()
     func titled(_ text: String) -> String { folded("Evidence", text) }
     return MarkdownSection(.evidence, titled(full), titled(short), titled(least), "")
   }
 
-  private func evidence(_ cause: CauseScore, most: Int, quotes: Bool) -> String {
+  private func evidence(_ cause: CauseScore, maxCount: Int, quotes: Bool) -> String {
     let supporting = groups(cause.supporting)
     var text = supporting.isEmpty ? "" : "For \(MarkdownText.code(cause.id)):\n\n"
-    for group in supporting.prefix(most) {
+    for group in supporting.prefix(maxCount) {
       text += observation(group)
       guard quotes else { continue }
       var seen: Set<String> = []
@@ -56,7 +60,7 @@ extension MarkdownDocument {
         text += block(Fault.Quote(evidence: sample, keywords: keywords), indent: 2)
       }
     }
-    if supporting.count > most { text += "- _… \(supporting.count - most) more_\n" }
+    if supporting.count > maxCount { text += "- _… \(supporting.count - maxCount) more_\n" }
     for group in groups(cause.opposing) { text += observation(group, mark: "**Against:** ") }
     let absent = cause.absentSigns.map { MarkdownText.code($0) }
     if !absent.isEmpty {
@@ -79,7 +83,7 @@ extension MarkdownDocument {
     return text
   }
 
-  /// The lines around a sample, where they were asked for.
+  /// The context lines of a sample, if requested.
   private func around(_ sample: Evidence?) -> String {
     guard let sample, sample.around != nil else { return "" }
     let lines = QuotedLines.block(sample, LogExcerpt.of(sample.text))
@@ -89,21 +93,25 @@ extension MarkdownDocument {
 
   /// `- title (node1, node2) in `logs/a.log:3``.
   private func observation(_ group: FindingGroup, mark: String = "") -> String {
-    let places = EvidencePlaces.words(group.samples).map(MarkdownText.code).joined(separator: " ")
+    let locations = EvidenceLocations.words(group.samples).map(MarkdownText.code).joined(
+      separator: " ")
     let title = MarkdownText.prose(Wrapping.cut(group.title, width: 300))
     let bracket = Phrase.bracket(group)
     let about =
       bracket.isEmpty ? "" : " " + MarkdownText.prose(bracket.trimmingPrefix(" ").description)
-    return "- \(mark)\(title)\(about)" + (places.isEmpty ? "\n" : ": \(places)\n")
+    return "- \(mark)\(title)\(about)" + (locations.isEmpty ? "\n" : ": \(locations)\n")
   }
 
   var ruledOut: MarkdownSection {
     let list = assessment.ruledOut
     guard !list.isEmpty else { return MarkdownSection(.ruledOut, "") }
-    let full = list.prefix(Self.most).map { cause in
-      let places = groups(cause.evidence).prefix(1).flatMap { EvidencePlaces.words($0.samples) }
+    let full = list.prefix(Self.maxEntries).map { cause in
+      let locations = groups(cause.evidence).prefix(1).flatMap {
+        EvidenceLocations.words($0.samples)
+      }
       let seen =
-        places.isEmpty ? "" : " " + places.prefix(2).map(MarkdownText.code).joined(separator: " ")
+        locations.isEmpty
+        ? "" : " " + locations.prefix(2).map(MarkdownText.code).joined(separator: " ")
       return
         "- **\(MarkdownText.prose(cause.title))**: \(MarkdownText.prose(cause.because))\(seen)\n"
     }.joined()
@@ -114,10 +122,13 @@ extension MarkdownDocument {
 
   var risks: MarkdownSection {
     guard !assessment.risks.isEmpty else { return MarkdownSection(.risks, "") }
-    let full = assessment.risks.prefix(Self.most).map { risk in
-      let places = groups(risk.evidence).prefix(1).flatMap { EvidencePlaces.words($0.samples) }
+    let full = assessment.risks.prefix(Self.maxEntries).map { risk in
+      let locations = groups(risk.evidence).prefix(1).flatMap {
+        EvidenceLocations.words($0.samples)
+      }
       let seen =
-        places.isEmpty ? "" : " " + places.prefix(2).map(MarkdownText.code).joined(separator: " ")
+        locations.isEmpty
+        ? "" : " " + locations.prefix(2).map(MarkdownText.code).joined(separator: " ")
       return "- \(MarkdownText.prose(risk.explanation))\(seen)\n"
     }.joined()
     let ids = assessment.risks.prefix(12).map { MarkdownText.code($0.id) }.joined(separator: ", ")
@@ -126,7 +137,7 @@ extension MarkdownDocument {
 
   var recovered: MarkdownSection {
     guard !assessment.recovered.isEmpty else { return MarkdownSection(.recovered, "") }
-    let full = assessment.recovered.prefix(Self.most).map { episode in
+    let full = assessment.recovered.prefix(Self.maxEntries).map { episode in
       let when = Phrase.period(episode.first, episode.last).map { " (\($0))" } ?? ""
       let seen = groups(episode.evidence).prefix(3).map { "  " + observation($0) }.joined()
       return "- \(MarkdownText.prose(episode.explanation))\(when)\n\(seen)"
@@ -142,38 +153,38 @@ extension MarkdownDocument {
     let others = groups.filter { !cited.contains($0.id) && $0.severity >= .warning }
       .sorted { $0.severity > $1.severity }
     guard !others.isEmpty else { return MarkdownSection(.alsoSeen, "") }
-    let body = { (most: Int) in
-      others.prefix(most).map { observation($0) + around($0.samples.first) }.joined()
+    let body = { (maxCount: Int) in
+      others.prefix(maxCount).map { observation($0) + around($0.samples.first) }.joined()
     }
     let heading = "Other findings: \(others.count)"
     return MarkdownSection(
-      .alsoSeen, folded(heading, body(Self.most)), folded(heading, body(5)), "")
+      .alsoSeen, folded(heading, body(Self.maxEntries)), folded(heading, body(5)), "")
   }
 
   var novelty: MarkdownSection {
     guard let novelty = report.novelty else { return MarkdownSection(.unexplained, "") }
-    let words = NoveltyWords(novelty)
-    let body = { (most: Int) in
-      novelty.new.prefix(most).map { line in
+    let words = NoveltyText(novelty)
+    let body = { (maxCount: Int) in
+      novelty.new.prefix(maxCount).map { line in
         "- " + MarkdownText.prose(words.head(line))
           + MarkdownText.code(words.text(line, width: 240)) + " in "
           + MarkdownText.code(line.sample.location) + "\n"
       }.joined()
-        + words.others(most: most).map {
+        + words.others(maxCount: maxCount).map {
           "- " + MarkdownText.code(Wrapping.cut($0, width: 240)) + "\n"
         }
         .joined()
     }
     let heading = "New since the baseline: " + words.summary
     return MarkdownSection(
-      .unexplained, folded(heading, body(Self.most)), folded(heading, body(5)), "")
+      .unexplained, folded(heading, body(Self.maxEntries)), folded(heading, body(5)), "")
   }
 
   var unexplained: MarkdownSection {
     let items = report.stillUnexplained
     guard !items.isEmpty else { return MarkdownSection(.unexplained, "") }
-    let body = { (most: Int) in
-      items.prefix(most).map { item in
+    let body = { (maxCount: Int) in
+      items.prefix(maxCount).map { item in
         "- \(item.severity.rawValue), \(Phrase.number(item.count))x: "
           + MarkdownText.code(Wrapping.cut(item.example, width: 240)) + " in "
           + MarkdownText.code(item.sample.location) + "\n"
@@ -181,7 +192,7 @@ extension MarkdownDocument {
     }
     let heading = "Not explained: \(Phrase.count(items.count, "message"))"
     return MarkdownSection(
-      .unexplained, folded(heading, body(Self.most)), folded(heading, body(5)), "")
+      .unexplained, folded(heading, body(Self.maxEntries)), folded(heading, body(5)), "")
   }
 
   var lookedAt: MarkdownSection {
@@ -210,14 +221,14 @@ extension MarkdownDocument {
   }
 
   var inputs: MarkdownSection {
-    let lines = report.inputs.prefix(Self.most * 4).map { input in
+    let lines = report.inputs.prefix(Self.maxEntries * 4).map { input in
       let size =
         input.records > 0 ? Phrase.count(input.lines, "line") : Phrase.count(input.bytes, "byte")
       let note = input.note.map { ": " + MarkdownText.prose(Wrapping.cut($0, width: 200)) } ?? ""
       return "- \(MarkdownText.code(input.path)) (\(MarkdownText.prose(input.format)), \(size)"
         + (input.used ? ")" : ", not used)") + "\(note)\n"
     }.joined()
-    let unseen = LookedAt(report).unseen.prefix(Self.most).map { coverage in
+    let unseen = LookedAt(report).unseen.prefix(Self.maxEntries).map { coverage in
       let why = coverage.state.reason.map { ": " + MarkdownText.prose($0) } ?? ""
       return "- \(MarkdownText.code(coverage.what)) \(coverage.state.name)\(why)\n"
     }.joined()

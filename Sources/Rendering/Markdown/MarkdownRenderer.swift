@@ -2,9 +2,9 @@ package import ReportModel
 
 /// Writes a report for a ticket: GitHub-flavoured Markdown of a bounded size.
 ///
-/// Where everything does not fit, sections give way in the order of `MarkdownSection.Part`: inputs
-/// first, then what was also seen, ruled out and so on. The verdict with its cause, the danger
-/// and the diff always stay. Text of the input is inert: it links, mentions and formats nothing.
+/// Over the budget, sections shrink in the order of `MarkdownSection.Part`. The verdict with its
+/// cause, the danger and the diff always stay. Input text is escaped, so it cannot link, mention or
+/// format.
 package struct MarkdownRenderer: Sendable {
   /// The most bytes of UTF-8 that the text may have.
   package var budget: Int
@@ -13,7 +13,7 @@ package struct MarkdownRenderer: Sendable {
 
   /// Below GitHub's 65,536 characters with room for what people write around it.
   package static let defaultBudget = 58_000
-  /// Too little for a verdict, a cause and a small diff.
+  /// The minimum size for a verdict, a cause and a small diff.
   static let minBudget = 2_000
 
   package init(budget: Int = defaultBudget, folds: Bool = true) {

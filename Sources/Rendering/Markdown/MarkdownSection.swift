@@ -1,6 +1,6 @@
-/// A part of a document in several forms, the fullest first, so that it can give way.
+/// A section with alternative texts of decreasing length.
 struct MarkdownSection {
-  /// What a section is; the raw value is the order in which sections give way, the first ones first.
+  /// The kind of a section; sections shrink in the order of the cases.
   enum Part: Int, CaseIterable {
     case inputs, alsoSeen, unexplained, lookedAt, recovered, timeline, risks, ruledOut, effects
     case evidence, explanation, services

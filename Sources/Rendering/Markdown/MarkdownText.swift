@@ -1,12 +1,10 @@
 import Redaction
 import ReportModel
 
-/// Writes text into Markdown so that it says what it says and does nothing.
+/// Escapes text for Markdown, so that it creates no markup, link or mention.
 ///
-/// Nobody is mentioned, nothing is linked, and no markup begins: words that a tracker would turn
-/// into something (`@name`, `#1`, a URL, a commit) become code, everything else is escaped. All of
-/// it looks at Unicode scalars: a mark that combines with a `<` does not make it another character
-/// for a Markdown reader.
+/// Words that a tracker would link (`@name`, `#1`, a URL, a commit) become code. It works on
+/// Unicode scalars, since Markdown reads a `<` with a combining mark as a `<`.
 enum MarkdownText {
   private typealias Scalars = Substring.UnicodeScalarView
 
@@ -29,7 +27,7 @@ enum MarkdownText {
     return result + words(rest)
   }
 
-  /// One code span, whatever backticks stand in the text.
+  /// One code span, whatever backticks the text contains.
   static func code(_ text: String) -> String {
     let text = SanitizedText.line(text)
     guard text.utf8.contains(where: { $0 != 0x20 }) else { return "" }
@@ -61,7 +59,7 @@ enum MarkdownText {
       case "<": "&lt;"
       case ">": "&gt;"
       case "\"": "&quot;"
-      // A blank of no width ends what a tracker would link.
+      // A zero-width space stops a tracker from linking.
       case "@": "@&#8203;"
       case "#": "#&#8203;"
       default: nil

@@ -4,14 +4,14 @@ import ReportModel
 extension MarkdownDocument {
   private static let maxSteps = 40
 
-  /// How the incident went, as a list by the clock.
+  /// The incident's timeline as a list.
   var timeline: MarkdownSection {
     let all = IncidentSteps(assessment.timeline)
     guard assessment.verdict != .healthy, all.steps.count > 1 else {
       return MarkdownSection(.timeline, "")
     }
-    func body(_ most: Int) -> String {
-      let shown = all.shown(most)
+    func body(_ maxCount: Int) -> String {
+      let shown = all.shown(maxCount)
       let lines = shown.map { step in
         "- \(Phrase.clock(step.first)) "
           + MarkdownText.prose(Wrapping.cut(step.sentence, width: 240))

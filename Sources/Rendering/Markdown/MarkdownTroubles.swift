@@ -5,13 +5,13 @@ import ReportModel
 extension MarkdownDocument {
   private static let maxLanes = 24
 
-  /// When which service wrote warnings and errors, as bars of letters.
+  /// A text chart of each service's warnings and errors over time.
   var troubles: MarkdownSection {
     guard assessment.verdict != .healthy,
       let chart = TroubleChart(report.troubles, columns: 60), chart.highest > 1
     else { return MarkdownSection(.timeline, "") }
-    func body(_ most: Int) -> String {
-      let lanes = chart.lanes.prefix(most)
+    func body(_ maxCount: Int) -> String {
+      let lanes = chart.lanes.prefix(maxCount)
       let width = min(24, lanes.map { DisplayWidth.of($0.service) }.max() ?? 0)
       let lines = lanes.map { lane in
         let service = Wrapping.cut(lane.service, width: width)

@@ -18,7 +18,7 @@ package struct ExplanationPage: Sendable {
   /// Returns the page for a terminal, ending with a line break.
   package func text(columns: Int, usesColor: Bool) -> String {
     var page = TerminalPage(columns: columns, usesColor: usesColor)
-    page.prose("\(title) [\(id)]", indent: 0, tone: .strong)
+    page.prose("\(title) [\(id)]", indent: 0, style: .strong)
     for paragraph in paragraphs {
       page.blank()
       page.prose(paragraph, indent: 0)

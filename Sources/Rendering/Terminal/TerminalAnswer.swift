@@ -5,7 +5,7 @@ import ReportModel
 /// Lays out the short answer: one block for each fault, as a compiler prints its errors.
 struct TerminalAnswer {
   let answer: Answer
-  /// The command that prints every step of a fix; nil where `--verbose` has to.
+  /// The command that prints every step of a fix; nil to refer to `--verbose` instead.
   let fixCommand: String?
   /// Whether that command can also apply a fix.
   let canApply: Bool
@@ -39,7 +39,7 @@ struct TerminalAnswer {
 
   private func headline(_ text: String, id: String?, on page: inout TerminalPage) {
     let word = answer.verdictWord
-    page.labelled(word, answer.verdict.tone, text, hang: word.count + 2, textTone: .strong)
+    page.labelled(word, answer.verdict.style, text, hang: word.count + 2, textStyle: .strong)
     if let id { page.tag("[\(id)]") }
   }
 
@@ -73,7 +73,7 @@ struct TerminalAnswer {
     if let danger = outline.danger { page.remark("danger", .bad, danger) }
     if let fixCommand, canApply, remedy.isAutomatic {
       page.remark("fix", .good, remedy.title)
-      page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, tone: TerminalStyle.ofDiff)
+      page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, style: TerminalStyle.ofDiff)
       return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
     }
     // The title is often the first step.
@@ -95,7 +95,7 @@ struct TerminalAnswer {
     }
   }
 
-  /// Writes one change and what brings it into effect, in one sentence where nothing stands between.
+  /// Writes a change and its restart, as one sentence unless a diff or command separates them.
   private func change(_ outline: FixOutline, on page: inout TerminalPage) {
     var (label, actions) = ("fix", [String]())
     for step in outline.steps {
@@ -114,7 +114,7 @@ struct TerminalAnswer {
 
   private func details(of step: Remedy.Step, _ outline: FixOutline, on page: inout TerminalPage) {
     page.verbatim(
-      outline.diff(below: step).joined(separator: "\n"), indent: 2, tone: TerminalStyle.ofDiff)
+      outline.diff(below: step).joined(separator: "\n"), indent: 2, style: TerminalStyle.ofDiff)
     if outline.showsCommands, let command = step.command {
       page.verbatim(command, indent: 7) { _ in .note }
     }
@@ -123,11 +123,11 @@ struct TerminalAnswer {
 
 extension TerminalPage {
   /// Writes `label: text`, the following lines aligned with the text.
-  mutating func remark(_ label: String, _ tone: TerminalStyle, _ text: String) {
-    labelled(label + ":", tone, text, hang: label.count + 2, gap: 1)
+  mutating func remark(_ label: String, _ style: TerminalStyle, _ text: String) {
+    labelled(label + ":", style, text, hang: label.count + 2, gap: 1)
   }
 
-  /// Writes a quoted line behind a bar, with the lines around it where they were asked for.
+  /// Writes a quoted line behind a bar, with its context lines if requested.
   mutating func quote(_ text: String, around: LinesAround?) {
     func write(_ lines: [LinesAround.Line]?) {
       for neighbour in lines ?? [] {
@@ -150,7 +150,7 @@ extension TerminalPage {
       let laidOut = TerminalTable(table: table, width: columns - 2).lines()
       for text in laidOut.header { line(text, .faint, indent: 2) }
       for text in laidOut.rows { line(text, indent: 2) }
-      if more > 0 { prose("and \(more) more", tone: .faint) }
+      if more > 0 { prose("and \(more) more", style: .faint) }
     }
     if !effect.text.isEmpty { prose(effect.text) }
   }

@@ -26,15 +26,15 @@ struct TerminalBrief {
   private func headline(_ text: String, on page: inout TerminalPage) {
     let word = answer.verdictWord
     let fitting = Wrapping.cut(text, width: page.columns - word.count - 2)
-    page.line([(word, answer.verdict.tone), ("  " + fitting, .strong)], indent: 0)
+    page.line([(word, answer.verdict.style), ("  " + fitting, .strong)], indent: 0)
   }
 
   private func evidence(of fault: Fault, on page: inout TerminalPage) {
     func write(_ location: String, _ text: (_ width: Int) -> String) {
       let name = location.split(separator: "/").last.map(String.init) ?? location
-      let place = Wrapping.cut(name, width: page.columns / 2) + " | "
+      let label = Wrapping.cut(name, width: page.columns / 2) + " | "
       page.line(
-        [(place, .faint), (text(page.columns - 2 - DisplayWidth.of(place)), .plain)], indent: 2)
+        [(label, .faint), (text(page.columns - 2 - DisplayWidth.of(label)), .plain)], indent: 2)
     }
     if let quote = fault.quotes.first {
       write(quote.evidence.location, quote.text)
@@ -50,12 +50,12 @@ struct TerminalBrief {
   private func advice(for fault: Fault, on page: inout TerminalPage) {
     guard let cause = fault.cause else { return }
     guard let remedy = fault.remedy else { return page.line("[\(cause.id)]", .faint, indent: 2) }
-    // The danger stands in front, so that a narrow terminal cannot cut it off.
+    // The warning comes first, so that a narrow terminal cannot cut it off.
     let isDangerous = remedy.danger?.isEmpty == false
     let text = (isDangerous ? "(danger: read the full report) " : "") + remedy.title
     let id = " [\(SanitizedText.line(cause.id))]"
     let room = page.columns - 5 - DisplayWidth.of(id)
-    let parts: [(text: String, tone: TerminalStyle)] =
+    let parts: [(text: String, style: TerminalStyle)] =
       room > 32
       ? [(Wrapping.cut(text, width: room), .plain), (id, .faint)]
       : [(Wrapping.cut(text, width: page.columns - 5), .plain)]

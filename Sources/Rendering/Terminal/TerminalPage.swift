@@ -1,13 +1,13 @@
 import ReportModel
 
-/// Lines of text under construction, none wider than the terminal but what must be copied whole.
+/// Builds terminal output, wrapped to the width except for commands and diffs.
 struct TerminalPage {
   let columns: Int
   let usesColor: Bool
   private var lines: [String] = []
   /// The cell at which the last labelled text ends.
   private var labelledEnd = 0
-  /// The number of lines just after the last tag that stands alone.
+  /// The line count after the last tag that is on its own line.
   private var loneTagEnd = 0
 
   /// - Parameters:
@@ -30,16 +30,16 @@ struct TerminalPage {
 
   /// Writes a label and prose beside it; the following lines start at `hang`.
   mutating func labelled(
-    _ label: String, _ tone: TerminalStyle, _ text: String, indent: Int = 0, hang: Int = 2,
-    textTone: TerminalStyle = .plain, gap: Int = 2
+    _ label: String, _ style: TerminalStyle, _ text: String, indent: Int = 0, hang: Int = 2,
+    textStyle: TerminalStyle = .plain, gap: Int = 2
   ) {
     let label = SanitizedText.line(label)
     let used = indent + DisplayWidth.of(label) + gap
     let wrapped = Wrapping.lines(text, width: columns - hang, first: columns - used)
-    let start = blanks(indent) + paint(label, tone)
+    let start = blanks(indent) + paint(label, style)
     let first = wrapped.first ?? ""
-    lines.append(first.isEmpty ? start : start + blanks(gap) + paint(first, textTone))
-    lines += wrapped.dropFirst().map { blanks(hang) + paint($0, textTone) }
+    lines.append(first.isEmpty ? start : start + blanks(gap) + paint(first, textStyle))
+    lines += wrapped.dropFirst().map { blanks(hang) + paint($0, textStyle) }
     labelledEnd = (wrapped.count > 1 ? hang : used) + DisplayWidth.of(wrapped.last ?? "")
   }
 
@@ -70,19 +70,20 @@ struct TerminalPage {
 
   /// Writes prose, one paragraph per block of text between empty lines.
   mutating func prose(
-    _ text: String, indent: Int = 2, hang: Int? = nil, tone: TerminalStyle = .plain
+    _ text: String, indent: Int = 2, hang: Int? = nil, style: TerminalStyle = .plain
   ) {
     for paragraph in Self.paragraphs(text) {
       let hang = hang ?? indent
       let wrapped = Wrapping.lines(paragraph, width: columns - hang, first: columns - indent)
       for (index, line) in wrapped.enumerated() where !line.isEmpty {
-        lines.append(blanks(index == 0 ? indent : hang) + paint(line, tone))
+        lines.append(blanks(index == 0 ? indent : hang) + paint(line, style))
       }
     }
   }
 
-  /// Writes prose with places at the right edge: beside its last line, or below where it is full.
-  mutating func entry(_ text: String, at places: [String], indent: Int = 2, bullet: String = "") {
+  /// Writes prose with right-aligned locations: on its last line, or below if that is full.
+  mutating func entry(_ text: String, at locations: [String], indent: Int = 2, bullet: String = "")
+  {
     let start = blanks(indent) + bullet
     let inner = DisplayWidth.of(start)
     var wrapped = Wrapping.lines(text, width: columns - inner)
@@ -91,50 +92,50 @@ struct TerminalPage {
       lines.append((index == 0 ? start : blanks(inner)) + line)
     }
     let lead = wrapped.isEmpty ? start : blanks(inner)
-    let place = SanitizedText.line(places.joined(separator: "  "))
+    let location = SanitizedText.line(locations.joined(separator: "  "))
     let used = inner + DisplayWidth.of(last)
-    let gap = columns - used - DisplayWidth.of(place)
-    guard gap < 2 || place.isEmpty else {
-      lines.append(lead + last + blanks(gap) + paint(place, .faint))
+    let gap = columns - used - DisplayWidth.of(location)
+    guard gap < 2 || location.isEmpty else {
+      lines.append(lead + last + blanks(gap) + paint(location, .faint))
       return
     }
     lines.append(lead + last)
-    flushRight(places, indent: inner + 2)
+    flushRight(locations, indent: inner + 2)
   }
 
   /// Writes text that must stay as it is (a command, a diff), however wide.
   mutating func verbatim(
-    _ text: String, indent: Int, tone: (String) -> TerminalStyle = { _ in .plain }
+    _ text: String, indent: Int, style: (String) -> TerminalStyle = { _ in .plain }
   ) {
     for line in SanitizedText.block(text) {
-      lines.append(line.isEmpty ? "" : blanks(indent) + paint(line, tone(line)))
+      lines.append(line.isEmpty ? "" : blanks(indent) + paint(line, style(line)))
     }
   }
 
   /// Writes one line that is already laid out and known to fit.
-  mutating func line(_ text: String, _ tone: TerminalStyle = .plain, indent: Int = 0) {
-    lines.append(blanks(indent) + paint(Wrapping.cut(text, width: columns - indent), tone))
+  mutating func line(_ text: String, _ style: TerminalStyle = .plain, indent: Int = 0) {
+    lines.append(blanks(indent) + paint(Wrapping.cut(text, width: columns - indent), style))
   }
 
-  /// Writes one line of parts in tones of their own, which is known to fit.
-  mutating func line(_ parts: [(text: String, tone: TerminalStyle)], indent: Int) {
-    lines.append(blanks(indent) + parts.map { paint($0.text, $0.tone) }.joined())
+  /// Writes one line of separately styled parts, which is known to fit.
+  mutating func line(_ parts: [(text: String, style: TerminalStyle)], indent: Int) {
+    lines.append(blanks(indent) + parts.map { paint($0.text, $0.style) }.joined())
   }
 
-  private mutating func flushRight(_ places: [String], indent: Int) {
+  private mutating func flushRight(_ locations: [String], indent: Int) {
     var line = ""
     func placed(_ line: String) -> [String] {
       Wrapping.lines(line, width: columns - indent).map {
         blanks(max(0, columns - DisplayWidth.of($0))) + paint($0, .faint)
       }
     }
-    for place in places.map(SanitizedText.line) {
-      let joined = line.isEmpty ? place : line + "  " + place
+    for location in locations.map(SanitizedText.line) {
+      let joined = line.isEmpty ? location : line + "  " + location
       if line.isEmpty || DisplayWidth.of(joined) <= columns - indent {
         line = joined
       } else {
         lines += placed(line)
-        line = place
+        line = location
       }
     }
     if DisplayWidth.of(line) <= columns - indent, !line.isEmpty {
@@ -144,8 +145,8 @@ struct TerminalPage {
     }
   }
 
-  private func paint(_ text: String, _ tone: TerminalStyle) -> String {
-    tone.paint(text, usesColor: usesColor)
+  private func paint(_ text: String, _ style: TerminalStyle) -> String {
+    style.paint(text, usesColor: usesColor)
   }
 
   /// The parts of a text between empty lines, each on one line.
@@ -164,7 +165,7 @@ struct TerminalPage {
   }
 }
 
-/// That many blanks.
+/// A string of `count` spaces.
 func blanks(_ count: Int) -> String {
   String(repeating: " ", count: max(0, count))
 }

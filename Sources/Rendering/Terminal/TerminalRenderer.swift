@@ -2,12 +2,12 @@ import Diagnosis
 import Findings
 package import ReportModel
 
-/// Writes a report for a person at a terminal.
+/// Writes a report for a terminal.
 ///
-/// No line is wider than `columns` but commands and diff lines, which must be copied whole. Text
-/// from the input is inert: control and format characters are shown, never sent.
+/// Only commands and diff lines, which users copy, may be wider than `columns`. Control and format
+/// characters from the input are escaped.
 package struct TerminalRenderer: Sendable {
-  /// How much to tell.
+  /// The level of detail.
   package enum Detail: String, CaseIterable, Sendable {
     /// Three lines for each fault.
     case brief
@@ -20,7 +20,7 @@ package struct TerminalRenderer: Sendable {
   package var columns: Int
   package var usesColor: Bool
   package var detail: Detail
-  /// The command that prints every step of a fix; nil where `--verbose` has to.
+  /// The command that prints every step of a fix; nil to refer to `--verbose` instead.
   package var fixCommand: String?
   /// Whether the input is a running stack, to which that command can apply a fix.
   package var canApply = false
@@ -30,7 +30,7 @@ package struct TerminalRenderer: Sendable {
   /// - Parameters:
   ///   - columns: The width in cells; less than 40 is taken as 40.
   ///   - usesColor: Whether escape sequences may be written.
-  ///   - detail: How much to tell.
+  ///   - detail: The level of detail.
   package init(columns: Int = 80, usesColor: Bool = false, detail: Detail = .normal) {
     self.columns = columns
     self.usesColor = usesColor
@@ -56,9 +56,9 @@ package struct TerminalRenderer: Sendable {
 }
 
 extension TerminalPage {
-  /// Writes what a good run did not log, and what it logged that is missing now.
+  /// Writes the differences from the baseline.
   mutating func novelty(_ novelty: TriageReport.Novelty, maxNew: Int, maxOthers: Int) {
-    let words = NoveltyWords(novelty)
+    let words = NoveltyText(novelty)
     blank()
     line("NEW SINCE THE BASELINE", .strong)
     prose(words.summary)
@@ -67,7 +67,7 @@ extension TerminalPage {
         words.head(line) + words.text(line, width: columns * 2 - 40), at: [line.sample.location],
         bullet: "- ")
     }
-    for text in words.others(most: maxOthers) {
+    for text in words.others(maxCount: maxOthers) {
       entry(Wrapping.cut(text, width: columns * 2 - 10), at: [], bullet: "- ")
     }
     blank()

@@ -1,6 +1,6 @@
 import Diagnosis
 
-/// What a stretch of terminal text means; colour only adds to words that say the same.
+/// The semantic style of terminal text; colour never carries meaning alone.
 enum TerminalStyle {
   case plain, strong, faint, bad, caution, good, note, added, removed
 
@@ -21,7 +21,7 @@ enum TerminalStyle {
     }
   }
 
-  /// The tone of a line of a diff.
+  /// The style of a diff line.
   static func ofDiff(_ line: String) -> TerminalStyle {
     switch line.first {
     case "+": .added
@@ -31,7 +31,7 @@ enum TerminalStyle {
     }
   }
 
-  /// Returns the text between the escape sequences of the tone.
+  /// Wraps the text in the style's escape sequences.
   func paint(_ text: String, usesColor: Bool) -> String {
     guard usesColor, !text.isEmpty, let parameters else { return text }
     return "\u{1b}[\(parameters)m\(text)\u{1b}[0m"
@@ -39,7 +39,7 @@ enum TerminalStyle {
 }
 
 extension Assessment.Verdict {
-  var tone: TerminalStyle {
+  var style: TerminalStyle {
     switch self {
     case .faulty: .bad
     case .recovered, .unknown: .caution

@@ -1,7 +1,7 @@
 package import Diagnosis
 import ReportModel
 
-/// Lays a small table out in a number of cells.
+/// Lays out a small table within a given width.
 package struct TerminalTable {
   let table: Effect.Table
   /// The cells that the table may take.
@@ -23,7 +23,7 @@ package struct TerminalTable {
     )
   }
 
-  /// Widths that fit, the widest columns giving way first; nil where not even narrow ones fit.
+  /// Column widths that fit, shrinking the widest first; nil if even narrow ones do not fit.
   private func columnWidths() -> [Int]? {
     let count = table.columns.count
     var widths = table.columns.map { DisplayWidth.of(SanitizedText.line($0)) }

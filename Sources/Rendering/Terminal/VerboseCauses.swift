@@ -3,13 +3,13 @@ import Findings
 import ReportModel
 
 extension VerboseReport {
-  /// Every present cause: what, why, how sure, and where it was seen.
+  /// Writes each cause with its confidence, explanation and evidence.
   func causes(on page: inout TerminalPage) {
     for cause in assessment.causes {
       let supporting = groups(cause.supporting)
       page.labelled(
-        cause.confidence.rawValue.uppercased(), tone(cause.confidence), cause.title,
-        textTone: .strong)
+        cause.confidence.rawValue.uppercased(), style(cause.confidence), cause.title,
+        textStyle: .strong)
       page.entry(standing(cause, supporting), at: [])
       page.prose(cause.explanation)
       page.blank()
@@ -34,20 +34,20 @@ extension VerboseReport {
     page.entry(prefix + group.title + Phrase.bracket(group), at: ["[\(group.id)]"], bullet: "- ")
     if !group.proves.isEmpty { page.prose(group.proves, indent: 4) }
     for (name, values) in group.values.sorted(by: { $0.key < $1.key }) where !values.isEmpty {
-      page.prose("\(name): " + values.joined(separator: ", "), indent: 4, hang: 6, tone: .faint)
+      page.prose("\(name): " + values.joined(separator: ", "), indent: 4, hang: 6, style: .faint)
     }
     for sample in group.samples {
-      page.prose(sample.location, indent: 4, tone: .faint)
+      page.prose(sample.location, indent: 4, style: .faint)
       if !sample.text.isEmpty { page.quote(sample.text, around: sample.around) }
     }
   }
 
-  /// What speaks against a cause, what is missing, what else it could be and what follows from it.
+  /// Writes a cause's opposing and missing evidence, its rivals and its consequences.
   private func reservations(_ cause: CauseScore, on page: inout TerminalPage) {
     for group in groups(cause.opposing) {
       page.entry(
         "Against it: " + group.title + Phrase.bracket(group),
-        at: EvidencePlaces.words(group.samples), bullet: "- ")
+        at: EvidenceLocations.words(group.samples), bullet: "- ")
     }
     let absent = cause.absentSigns.map { "[\($0)]" }
     if !absent.isEmpty {
@@ -62,7 +62,6 @@ extension VerboseReport {
     }
   }
 
-  /// What the faults do to somebody who uses the stack.
   func effects(on page: inout TerminalPage) {
     guard !assessment.effects.isEmpty else { return }
     page.line("EFFECTS", .strong)
@@ -70,23 +69,25 @@ extension VerboseReport {
     page.blank()
   }
 
-  /// What looks like a cause here and is none.
   func ruledOut(on page: inout TerminalPage) {
     guard !assessment.ruledOut.isEmpty else { return }
     page.line("RULED OUT", .strong)
     var shown: [String] = []
     for cause in assessment.ruledOut {
-      let places = groups(cause.evidence).prefix(1).flatMap { EvidencePlaces.words($0.samples) }
-      // The same place below every entry would only be noise.
+      let locations = groups(cause.evidence).prefix(1).flatMap {
+        EvidenceLocations.words($0.samples)
+      }
+      // A location is not repeated for consecutive entries.
       page.entry(
-        "\(cause.title): \(cause.because)", at: places == shown ? [] : Array(places.prefix(2)),
+        "\(cause.title): \(cause.because)",
+        at: locations == shown ? [] : Array(locations.prefix(2)),
         bullet: "- ")
-      shown = places
+      shown = locations
     }
     page.blank()
   }
 
-  private func tone(_ confidence: Confidence) -> TerminalStyle {
+  private func style(_ confidence: Confidence) -> TerminalStyle {
     switch confidence {
     case .confirmed: .bad
     case .likely: .caution

@@ -2,7 +2,7 @@ import Findings
 import ReportModel
 
 extension VerboseReport {
-  /// When which service wrote warnings and errors, a line each.
+  /// Writes a chart of warnings and errors over time, one line per service.
   func troubles(on page: inout TerminalPage) {
     let width = min(
       20, page.columns / 4, report.troubles.map { DisplayWidth.of($0.service) }.max() ?? 0)
@@ -23,19 +23,19 @@ extension VerboseReport {
     page.blank()
   }
 
-  /// The bars in the colour of the worst thing in each.
+  /// The bars, each coloured by its highest severity.
   private func bars(
     _ lane: TroubleChart.Lane, _ chart: TroubleChart
-  ) -> [(text: String, tone: TerminalStyle)] {
-    var parts: [(text: String, tone: TerminalStyle)] = []
+  ) -> [(text: String, style: TerminalStyle)] {
+    var parts: [(text: String, style: TerminalStyle)] = []
     for bar in lane.bars {
-      let tone: TerminalStyle =
-        bar.map { $0.worst == .error ? .bad : .caution } ?? parts.last?.tone ?? .plain
+      let style: TerminalStyle =
+        bar.map { $0.worst == .error ? .bad : .caution } ?? parts.last?.style ?? .plain
       let text = String(WatchTable.bar(bar?.count ?? 0, of: chart.highest))
-      if parts.last?.tone == tone {
+      if parts.last?.style == style {
         parts[parts.count - 1].text += text
       } else {
-        parts.append((text, tone))
+        parts.append((text, style))
       }
     }
     return parts

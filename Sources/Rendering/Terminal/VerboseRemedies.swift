@@ -9,7 +9,7 @@ extension VerboseReport {
         page.blank()
       }
       let label = assessment.remedies.count > 1 ? "FIX \(index + 1)" : "FIX"
-      page.labelled(label, .good, remedy.title, textTone: .strong)
+      page.labelled(label, .good, remedy.title, textStyle: .strong)
       steps(remedy.steps, on: &page)
       diff(remedy.patch, on: &page)
       page.blank()
@@ -26,7 +26,7 @@ extension VerboseReport {
       if let command = step.command, !command.isEmpty {
         page.verbatim(command, indent: indent) { _ in .note }
       }
-      if let why = step.why, !why.isEmpty { page.prose(why, indent: indent, tone: .faint) }
+      if let why = step.why, !why.isEmpty { page.prose(why, indent: indent, style: .faint) }
       if let verify = step.verify, !verify.isEmpty { check(verify, indent: indent, on: &page) }
     }
   }
@@ -46,10 +46,9 @@ extension VerboseReport {
   private func diff(_ patch: String?, on page: inout TerminalPage) {
     guard let patch, !patch.isEmpty else { return }
     page.blank()
-    page.verbatim(patch, indent: 2, tone: TerminalStyle.ofDiff)
+    page.verbatim(patch, indent: 2, style: TerminalStyle.ofDiff)
   }
 
-  /// The one command that tells most about what is still open.
   func nextCheck(on page: inout TerminalPage) {
     guard let check = report.openCheck else { return }
     page.labelled("NEXT CHECK", .note, check.why)

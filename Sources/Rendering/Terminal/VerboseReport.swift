@@ -49,7 +49,7 @@ struct VerboseReport {
     let answer = Answer(report)
     let word = answer.verdictWord
     for headline in [answer.headline] + answer.faults.dropFirst().map(\.headline) {
-      page.labelled(word, answer.verdict.tone, headline, hang: word.count + 2, textTone: .strong)
+      page.labelled(word, answer.verdict.style, headline, hang: word.count + 2, textStyle: .strong)
     }
     for caveat in answer.caveats { page.remark("note", .caution, caveat) }
     page.blank()
@@ -62,7 +62,7 @@ struct VerboseReport {
     page.blank()
   }
 
-  /// What broken services say themselves, with the place of each line.
+  /// Writes the decisive line of each broken service, with its location.
   private func decisiveLines(on page: inout TerminalPage) {
     for (index, line) in report.decisive.enumerated() {
       let follows = line.follows.map { ", because of \($0)" } ?? ""

@@ -3,26 +3,26 @@ import Findings
 import ReportModel
 
 extension VerboseReport {
-  /// What is wrong or fragile while nothing fails by it.
   func risks(on page: inout TerminalPage) {
     guard !assessment.risks.isEmpty else { return }
     page.line("RISKS", .caution)
     for risk in assessment.risks {
-      let places = groups(risk.evidence).prefix(1).flatMap { EvidencePlaces.words($0.samples) }
-      page.entry(risk.explanation, at: Array(places.prefix(2)), bullet: "- ")
-      page.prose("[\(risk.id)]", indent: 4, tone: .faint)
+      let locations = groups(risk.evidence).prefix(1).flatMap {
+        EvidenceLocations.words($0.samples)
+      }
+      page.entry(risk.explanation, at: Array(locations.prefix(2)), bullet: "- ")
+      page.prose("[\(risk.id)]", indent: 4, style: .faint)
     }
     page.blank()
   }
 
-  /// Faults that ended before the evidence does.
   func recovered(on page: inout TerminalPage) {
     guard !assessment.recovered.isEmpty else { return }
     page.line("PAST FAULTS", .strong)
     for episode in assessment.recovered {
       let when = Phrase.period(episode.first, episode.last).map { [$0] } ?? []
       page.entry(episode.explanation, at: when, bullet: "- ")
-      page.prose("[\(episode.id)]", indent: 4, tone: .faint)
+      page.prose("[\(episode.id)]", indent: 4, style: .faint)
       for group in groups(episode.evidence) { observation(group, on: &page) }
     }
     page.blank()
@@ -38,7 +38,7 @@ extension VerboseReport {
     page.blank()
   }
 
-  /// Warnings and errors that no signature knows.
+  /// Writes the warnings and errors that no signature matches.
   func unexplained(on page: inout TerminalPage) {
     let items = report.stillUnexplained
     guard !items.isEmpty else { return }
@@ -52,7 +52,7 @@ extension VerboseReport {
     page.blank()
   }
 
-  /// What was read, what was not, and what was hidden.
+  /// Writes the inputs, the coverage and the redaction counts.
   func lookedAt(on page: inout TerminalPage) {
     let seen = LookedAt(report)
     let read = seen.read.isEmpty ? "nothing that could be used" : seen.read.joined(separator: ", ")

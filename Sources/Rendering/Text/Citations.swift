@@ -3,7 +3,7 @@ import Findings
 import ReportModel
 
 extension TriageReport {
-  /// The ids of all findings that the assessment already speaks of.
+  /// The ids of the findings that the assessment cites.
   var citedFindings: Set<String> {
     var ids: Set<String> = []
     for cause in assessment.causes {
@@ -20,10 +20,10 @@ extension TriageReport {
     let supporting = Set(assessment.causes.flatMap(\.supporting))
     let shown =
       decisive.map(\.evidence) + findings.filter { supporting.contains($0.id) }.flatMap(\.samples)
-    let places = Set(shown.map(\.location))
+    let locations = Set(shown.map(\.location))
     let messages = Set(shown.map { Prose.letters($0.text) })
     return unexplained.filter {
-      !places.contains($0.sample.location) && !messages.contains(Prose.letters($0.sample.text))
+      !locations.contains($0.sample.location) && !messages.contains(Prose.letters($0.sample.text))
     }
   }
 

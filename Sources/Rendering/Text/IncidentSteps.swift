@@ -2,7 +2,7 @@ import Diagnosis
 import Findings
 import ReportModel
 
-/// The timeline of a report with the sights of one observation in several services as one step.
+/// The timeline, with one finding's entries for several services merged into one step.
 struct IncidentSteps {
   struct Step {
     var first: Timestamp
@@ -23,17 +23,17 @@ struct IncidentSteps {
 
   init(_ timeline: [TimelineEntry]) {
     var steps: [Step] = []
-    var places: [String: Int] = [:]
+    var indexByKey: [String: Int] = [:]
     for entry in timeline {
       let key = "\(entry.finding) \(entry.role)"
-      if let place = places[key] {
-        let (sum, isTooMuch) = steps[place].count.addingReportingOverflow(entry.count)
-        steps[place].count = isTooMuch ? .max : sum
-        if let subject = entry.subject, !steps[place].subjects.contains(subject) {
-          steps[place].subjects.append(subject)
+      if let index = indexByKey[key] {
+        let (sum, isTooMuch) = steps[index].count.addingReportingOverflow(entry.count)
+        steps[index].count = isTooMuch ? .max : sum
+        if let subject = entry.subject, !steps[index].subjects.contains(subject) {
+          steps[index].subjects.append(subject)
         }
       } else {
-        places[key] = steps.count
+        indexByKey[key] = steps.count
         steps.append(
           Step(
             first: entry.first, title: entry.title, subjects: [entry.subject].compactMap { $0 },
@@ -43,16 +43,16 @@ struct IncidentSteps {
     self.steps = steps
   }
 
-  /// The first steps; of those that a named cause accounts for where there are any.
-  func shown(_ most: Int) -> [Step] {
-    guard steps.count > most else { return steps }
+  /// The first steps up to a limit, preferring those that a cause explains.
+  func shown(_ maxCount: Int) -> [Step] {
+    guard steps.count > maxCount else { return steps }
     let accounted = steps.filter { $0.role != .other }
-    return Array((accounted.isEmpty ? steps : accounted).prefix(most))
+    return Array((accounted.isEmpty ? steps : accounted).prefix(maxCount))
   }
 }
 
 extension CauseScore {
-  /// The ids of what should have been seen and is not there, of what speaks against it.
+  /// The ids of the findings that were expected but absent.
   var absentSigns: [String] {
     opposing.compactMap { id in
       id.hasPrefix("absent: ") ? String(id.dropFirst("absent: ".count)) : nil

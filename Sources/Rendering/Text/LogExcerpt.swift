@@ -2,10 +2,10 @@ import Findings
 import Redaction
 import ReportModel
 
-/// What a person wants to see of a log line in few cells.
+/// Formats a JSON log record for display; other lines are unchanged.
 ///
-/// Of a JSON record: its level and message, then the other fields as `name=value`, without those
-/// that every line of a program repeats. Other lines stay as they are.
+/// It gives the level and the message, then the other fields as `name=value`, except routine ones
+/// such as `time` and `pid`.
 enum LogExcerpt {
   private static let messages: Set<String> = ["msg", "message"]
   private static let levels: Set<String> = ["level", "lvl", "severity"]
@@ -69,7 +69,7 @@ enum LogExcerpt {
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// Reads a number, literal, list or object as it stands, up to the comma behind it.
+  /// Reads a number, literal, list or object verbatim, up to the next comma.
   private static func raw(in bytes: [UInt8], from index: inout Int) -> String {
     let start = index
     var depth = 0

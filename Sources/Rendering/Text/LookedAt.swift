@@ -1,17 +1,17 @@
 import Findings
 import ReportModel
 
-/// What a run looked at and what it could not see, counted for one paragraph.
+/// A summary of the inputs that a run read, skipped or lacked.
 struct LookedAt {
   /// Phrases such as `3 logs (2,406 lines)` and `the API of 3 nodes`.
   let read: [String]
-  /// Whether logs were all that there was, so that much could not be seen.
+  /// Whether logs were the only input.
   let isLogsOnly: Bool
   /// Inputs that were not used, each with its reason.
   let unused: [TriageReport.Input]
   /// Inputs with parts that could not be read.
   let damaged: [TriageReport.Input]
-  /// What would have been looked at and was not there or could not be read.
+  /// The expected evidence that was absent or unreadable.
   let unseen: [Coverage]
 
   init(_ report: TriageReport) {

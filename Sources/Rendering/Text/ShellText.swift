@@ -1,4 +1,4 @@
-/// Tells a command from a sentence where a text may be either.
+/// Heuristics that distinguish shell commands from prose.
 enum ShellText {
   /// Whether a text is to be copied into a shell.
   static func isCommand(_ text: String) -> Bool {
@@ -18,7 +18,7 @@ enum ShellText {
 
   private static let scripting: Set<Substring> = ["do", "done", "then", "esac", "sed", "awk"]
 
-  /// Words of the shell that also begin sentences, with what follows them in a command.
+  /// Shell keywords that also begin sentences, each with the keyword that a command needs too.
   private static let words = ["for": "do ", "while": "do ", "if": "then", "until": "do "]
 
   /// Programs whose names are words of everyday language: a sentence has no options or paths.

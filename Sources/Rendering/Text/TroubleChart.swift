@@ -1,7 +1,7 @@
 import Findings
 import ReportModel
 
-/// The warnings and errors of all services side by side, in columns that stand for the same time.
+/// The warning and error histograms of all services on one time axis.
 struct TroubleChart {
   /// One service.
   struct Lane {
@@ -10,7 +10,7 @@ struct TroubleChart {
     var bars: [TroubleHistogram.Bar?]
     var warnings: Int
     var errors: Int
-    /// When its highest bar begins.
+    /// The start of its highest bar.
     var peak: Timestamp
 
     /// `412 errors, 3 warnings`.
@@ -29,7 +29,7 @@ struct TroubleChart {
   let highest: Int
   private let seconds: Int64
 
-  /// Lays out at most so many columns; nil where all stands in one, since that is no course.
+  /// Lays out at most `columns` bars; nil if everything falls into one.
   init?(_ troubles: [TriageReport.Troubles], columns: Int) {
     guard
       let longest = troubles.map(\.histogram.length).max(),
@@ -57,16 +57,16 @@ struct TroubleChart {
     last = Self.time(span.upperBound, seconds)
   }
 
-  /// The places of all bars of a length.
+  /// The range of bar indices for a bar length.
   private static func span(_ troubles: [TriageReport.Troubles], _ length: Int64) -> Range<Int64>? {
     let places = troubles.flatMap { $0.histogram.inBars(of: length).bars.map(\.index) }
     guard let first = places.min(), let last = places.max() else { return nil }
     return first..<(last + 1)
   }
 
-  private static func time(_ place: Int64, _ seconds: Int64) -> Timestamp {
-    let (nanoseconds, isTooMuch) = place.multipliedReportingOverflow(by: seconds * 1_000_000_000)
-    return Timestamp(nanoseconds: isTooMuch ? (place < 0 ? .min : .max) : nanoseconds)
+  private static func time(_ index: Int64, _ seconds: Int64) -> Timestamp {
+    let (nanoseconds, isTooMuch) = index.multipliedReportingOverflow(by: seconds * 1_000_000_000)
+    return Timestamp(nanoseconds: isTooMuch ? (index < 0 ? .min : .max) : nanoseconds)
   }
 
   /// `2026-11-23 01:00:00 to 01:12:00 UTC, a bar is 15 seconds`.

@@ -7,7 +7,7 @@ package enum Wrapping {
   /// - Parameters:
   ///   - text: Any text; it is made inert first, and line breaks count as blanks.
   ///   - width: The cells of a line, at least 1.
-  ///   - first: The cells of the first line, when something stands before it.
+  ///   - first: The cells of the first line, if a label precedes it.
   /// - Returns: At least one line, none wider than `width` unless one character is.
   package static func lines(_ text: String, width: Int, first: Int? = nil) -> [String] {
     let width = max(1, width)

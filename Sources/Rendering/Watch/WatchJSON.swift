@@ -2,7 +2,7 @@ import Diagnosis
 import Findings
 import JSON
 
-/// Writes what a watch finds for programs: one JSON object a line, each with its `type`.
+/// Writes watch events as JSON Lines, each with its `type`.
 package enum WatchJSON {
   package static func line(_ finding: WatchFinding) -> String {
     JSONOutput.members([
@@ -42,7 +42,7 @@ package enum WatchJSON {
     ]).line
   }
 
-  /// Something about the watch itself.
+  /// A notice about the watch itself.
   package static func line(note: String) -> String {
     JSONOutput.members(["type": "note", "text": .string(note)]).line
   }

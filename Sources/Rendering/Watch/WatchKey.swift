@@ -1,4 +1,4 @@
-/// A key that the screen of a watch knows.
+/// A key binding of the watch screen.
 package enum WatchKey: Equatable, Sendable {
   case up, down, pageUp, pageDown, home, end, open, back, next, previous, report, help, quit
 

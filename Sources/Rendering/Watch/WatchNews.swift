@@ -2,7 +2,7 @@ package import Diagnosis
 package import Findings
 package import Redaction
 
-/// A finding as a watch tells it, without secrets.
+/// A redacted finding for watch output.
 package struct WatchFinding: Equatable, Sendable {
   package var id: String
   package var kind: Finding.Kind
@@ -30,11 +30,11 @@ package struct WatchFinding: Equatable, Sendable {
     source = sample?.source ?? ""
   }
 
-  /// Whom it is about.
+  /// The name of its subject, or `stack`.
   var about: String { subject?.name ?? "stack" }
 }
 
-/// What holds now, as a watch tells it, without secrets.
+/// The current diagnosis of a watch, redacted.
 package struct WatchDiagnosis: Equatable, Sendable {
   package struct Cause: Equatable, Sendable {
     package var id: String
@@ -44,15 +44,15 @@ package struct WatchDiagnosis: Equatable, Sendable {
   }
 
   package var verdict: Assessment.Verdict
-  /// Whether nothing is wrong but that somebody took services down.
+  /// Whether the only problem is that services were stopped on purpose.
   package var isTakenDown: Bool
-  /// Whether anything speaks of a fault: where nothing is known, nothing may be wrong.
+  /// Whether there is a sign of a fault; an unknown verdict alone is none.
   package var isFault: Bool
   package var summary: String
   package var causes: [Cause]
-  /// What the engine knows of services in trouble, a sentence each.
+  /// The engine's state of each failing service, a sentence each.
   package var complaints: [String]
-  /// What to do, a title each; one with a danger says so.
+  /// The titles of the remedies, marked if they have a danger.
   package var remedies: [String]
   /// When it was made, and since when it holds.
   package var time: Timestamp?
@@ -83,7 +83,7 @@ package struct WatchDiagnosis: Equatable, Sendable {
   /// The verdict in one word.
   package var word: String { isTakenDown ? "STOPPED" : verdict.rawValue.uppercased() }
 
-  var tone: TerminalStyle {
+  var style: TerminalStyle {
     switch verdict {
     case .faulty: .bad
     case .healthy: .good
@@ -111,7 +111,7 @@ package struct WatchEpisode: Equatable, Sendable {
   }
 }
 
-/// A change in what a service does.
+/// A state change of a service.
 package struct WatchChange: Equatable, Sendable {
   package var time: Timestamp?
   package var service: String
@@ -119,9 +119,9 @@ package struct WatchChange: Equatable, Sendable {
   /// `started`, `ended`, `stopped`, `removed`, `healthy` and so on.
   package var change: String
   package var exitCode: Int?
-  /// How often it was started again by the engine.
+  /// How often the engine restarted it.
   package var restarts: Int?
-  /// The same for a reader.
+  /// The change as a sentence.
   package var text: String
 
   package init(

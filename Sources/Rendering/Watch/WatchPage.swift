@@ -2,7 +2,7 @@ import Diagnosis
 package import Findings
 import ReportModel
 
-/// Writes what a watch finds as lines, as it finds it.
+/// Writes watch events as lines of text.
 package struct WatchPage: Sendable {
   let columns: Int
   let usesColor: Bool
@@ -27,19 +27,19 @@ package struct WatchPage: Sendable {
   package func finding(_ finding: WatchFinding) -> String {
     var page = TerminalPage(columns: columns, usesColor: usesColor)
     page.labelled(
-      "\(Self.clock(finding.first))  \(finding.severity.rawValue)", finding.severity.tone,
+      "\(Self.clock(finding.first))  \(finding.severity.rawValue)", finding.severity.style,
       "\(SanitizedText.line(finding.about)): \(SanitizedText.line(finding.title))", hang: 10)
     if !finding.text.isEmpty, finding.kind == .log {
-      page.prose(LogExcerpt.of(finding.text), indent: 10, hang: 12, tone: .faint)
+      page.prose(LogExcerpt.of(finding.text), indent: 10, hang: 12, style: .faint)
     }
     return page.text
   }
 
-  /// A diagnosis that is another than the one before.
+  /// Formats a changed diagnosis.
   package func diagnosis(_ diagnosis: WatchDiagnosis) -> String {
     var page = TerminalPage(columns: columns, usesColor: usesColor)
     page.labelled(
-      "==> \(diagnosis.word)", diagnosis.tone, diagnosis.summary, hang: 6, textTone: .strong)
+      "==> \(diagnosis.word)", diagnosis.style, diagnosis.summary, hang: 6, textStyle: .strong)
     for cause in diagnosis.causes { page.prose(cause.line, indent: 6, hang: 8) }
     for complaint in diagnosis.complaints.prefix(5) { page.prose(complaint, indent: 6, hang: 8) }
     if diagnosis.complaints.count > 5 {
@@ -48,14 +48,14 @@ package struct WatchPage: Sendable {
     return page.text
   }
 
-  /// Something about the watch itself, or a change of a service.
+  /// Formats a notice about the watch or a service's state.
   package func note(_ text: String) -> String {
     var page = TerminalPage(columns: columns, usesColor: usesColor)
     page.labelled("--", .note, text, hang: 4)
     return page.text
   }
 
-  /// What held before, the oldest first; empty where nothing did.
+  /// Formats the earlier diagnoses, the oldest first; empty without any.
   package func history(_ episodes: [WatchEpisode]) -> String {
     guard !episodes.isEmpty else { return "" }
     var page = TerminalPage(columns: columns, usesColor: usesColor)
@@ -71,7 +71,7 @@ package struct WatchPage: Sendable {
     return Self.erase + Wrapping.cut(text, width: columns - 1)
   }
 
-  /// What wipes the status line before something else is printed.
+  /// The escape sequence that erases the status line, if one is shown.
   package mutating func clearing() -> String {
     defer { hasStatus = false }
     return hasStatus ? Self.erase : ""
@@ -83,7 +83,7 @@ extension WatchDiagnosis.Cause {
 }
 
 extension Severity {
-  var tone: TerminalStyle {
+  var style: TerminalStyle {
     switch self {
     case .error: .bad
     case .warning: .caution

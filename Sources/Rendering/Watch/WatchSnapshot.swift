@@ -6,21 +6,21 @@ package struct WatchSnapshot: Sendable {
 
     package var name: String
     package var state: String
-    package var mood: Status
+    package var status: Status
     package var restarts: Int
     /// Errors in each of the last minutes, the present one last.
     package var errors: [Int]
-    /// Of one processor, as the engine writes it; empty where it does not tell.
+    /// The CPU usage as the engine prints it; empty if unknown.
     package var processor: String
     package var memory: String
 
     package init(
-      name: String, state: String, mood: Status, restarts: Int = 0, errors: [Int] = [],
+      name: String, state: String, status: Status, restarts: Int = 0, errors: [Int] = [],
       processor: String = "", memory: String = ""
     ) {
       self.name = name
       self.state = state
-      self.mood = mood
+      self.status = status
       self.restarts = restarts
       self.errors = errors
       self.processor = processor
@@ -37,9 +37,9 @@ package struct WatchSnapshot: Sendable {
   package var history: [WatchEpisode] = []
   /// The newest first.
   package var findings: [WatchFinding] = []
-  /// The last lines of the service that is looked at, the oldest first.
+  /// The last lines of the selected service, the oldest first.
   package var lines: [String] = []
-  /// Something about the watch itself; stands above the keys for a while.
+  /// A temporary notice, shown above the key hints.
   package var notice = ""
 
   package init() {}

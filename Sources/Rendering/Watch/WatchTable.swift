@@ -1,6 +1,6 @@
 import ReportModel
 
-/// The services of a watch, one line each, within the columns that there are.
+/// The service table of the watch screen, fitted to the terminal's width.
 struct WatchTable {
   let services: [WatchSnapshot.Service]
   let columns: Int
@@ -11,19 +11,19 @@ struct WatchTable {
   /// Minutes that the bar of errors shows.
   static let minutes = 10
 
-  /// A title and as many services as fit, those around the picked one.
-  func lines(picked: String?, most: Int) -> [String] {
+  /// The header and the rows that fit, centred on the selected service.
+  func lines(picked: String?, maxRows: Int) -> [String] {
     let widths = Widths(services, columns)
     let title = widths.row(
       name: "SERVICE", state: "STATE", restarts: "RESTARTS", errors: "ERRORS/MIN", cpu: "CPU",
       memory: "MEMORY")
     var lines = [TerminalStyle.faint.paint("  " + title, usesColor: usesColor)]
     guard !services.isEmpty else { return lines + ["  no containers yet"] }
-    let room = max(1, most - 1)
-    let place = services.firstIndex { $0.name == picked } ?? 0
+    let room = max(1, maxRows - 1)
+    let index = services.firstIndex { $0.name == picked } ?? 0
     let isCut = services.count > room
     let shown = isCut ? max(1, room - 1) : room
-    let start = min(max(0, place - shown / 2), max(0, services.count - shown))
+    let start = min(max(0, index - shown / 2), max(0, services.count - shown))
     let highest = services.flatMap(\.errors).max() ?? 0
     for service in services.dropFirst(start).prefix(shown) {
       lines.append(line(service, widths, highest, isPicked: service.name == picked))
@@ -47,7 +47,7 @@ struct WatchTable {
       restarts: service.restarts > 0 ? Phrase.number(service.restarts) : "", errors: errors,
       cpu: SanitizedText.line(service.processor), memory: SanitizedText.line(service.memory))
     let mark = isPicked ? "> " : "  "
-    return mark + service.mood.tone.paint(text, usesColor: usesColor)
+    return mark + service.status.style.paint(text, usesColor: usesColor)
   }
 
   static func bar(_ count: Int, of highest: Int) -> Character {
@@ -55,7 +55,7 @@ struct WatchTable {
     return bars[min(bars.count - 1, (count * bars.count - 1) / highest)]
   }
 
-  /// The widths of the table's columns; those without a value give way.
+  /// The column widths; CPU, memory and errors are dropped in a narrow window.
   private struct Widths {
     private var name: Int
     private var state: Int
@@ -65,8 +65,8 @@ struct WatchTable {
     private let room: Int
 
     init(_ services: [WatchSnapshot.Service], _ columns: Int) {
-      func widest(_ texts: [String], _ least: Int) -> Int {
-        max(least, texts.map { DisplayWidth.of($0) }.max() ?? 0)
+      func widest(_ texts: [String], _ minWidth: Int) -> Int {
+        max(minWidth, texts.map { DisplayWidth.of($0) }.max() ?? 0)
       }
       room = max(1, columns - 2)
       name = min(widest(services.map(\.name), 7), max(10, room / 3))
@@ -90,7 +90,7 @@ struct WatchTable {
       var text = left(name, self.name) + " " + left(state, self.state) + " " + right(restarts, 8)
       if self.errors > 0 { text += " " + left(errors, self.errors) }
       if self.cpu > 0 { text += " " + right(cpu, self.cpu) + " " + right(memory, self.memory) }
-      // Below some width nothing more can give way.
+      // A very narrow row is truncated.
       return Wrapping.cut(text, width: room)
     }
 
@@ -109,7 +109,7 @@ struct WatchTable {
 }
 
 extension WatchSnapshot.Service.Status {
-  var tone: TerminalStyle {
+  var style: TerminalStyle {
     switch self {
     case .well: .plain
     case .odd: .caution

@@ -1,14 +1,14 @@
 import Findings
 
-/// Says where something was seen, shortly: `logs/node1.log:58`, `node2:57`, `compose.yaml:11, 28`.
-enum EvidencePlaces {
-  /// Returns the places as words that belong on one line, the first one in full.
+/// Abbreviates evidence locations: `logs/node1.log:58`, `node2:57`, `compose.yaml:11, 28`.
+enum EvidenceLocations {
+  /// Returns the locations for one line, the first one in full.
   ///
   /// - Parameters:
   ///   - samples: The evidence, the best first.
-  ///   - most: The most sources to name; the others are counted.
+  ///   - maxCount: The maximum number of sources to name; the others are counted.
   /// - Returns: The words, for two blanks between them; none without evidence.
-  static func words(_ samples: [Evidence], most: Int = 4) -> [String] {
+  static func words(_ samples: [Evidence], maxCount: Int = 4) -> [String] {
     var sources: [String] = []
     var lines: [String: [Int]] = [:]
     for sample in samples {
@@ -18,9 +18,9 @@ enum EvidencePlaces {
       }
     }
     guard let first = sources.first else { return [] }
-    if sources.count == 1 { return [place(first, lines[first] ?? [])] }
-    let shown = Array(sources.prefix(most))
-    let rest = sources.count > most ? ["+\(sources.count - most)"] : []
+    if sources.count == 1 { return [location(first, lines[first] ?? [])] }
+    let shown = Array(sources.prefix(maxCount))
+    let rest = sources.count > maxCount ? ["+\(sources.count - maxCount)"] : []
     let common = affixes(shown)
     if lines.isEmpty, let common {
       let names = shown.map { middle($0, common) } + rest
@@ -30,11 +30,11 @@ enum EvidencePlaces {
     }
     return shown.enumerated().map { index, source in
       let name = index > 0 ? common.map { middle(source, $0) } ?? source : source
-      return place(name, Array((lines[source] ?? []).prefix(1)))
+      return location(name, Array((lines[source] ?? []).prefix(1)))
     } + rest
   }
 
-  /// The sample that a word of ``words(_:most:)`` stands for, from 0; nil for a word that counts.
+  /// The index of the sample for an entry of ``words(_:maxCount:)``; nil for the `+N` entry.
   static func sample(ofWord index: Int, _ samples: [Evidence]) -> Int? {
     var sources: [String] = []
     for sample in samples where !sources.contains(sample.source) { sources.append(sample.source) }
@@ -42,7 +42,7 @@ enum EvidencePlaces {
     return samples.firstIndex { $0.source == sources[index] }
   }
 
-  private static func place(_ name: String, _ lines: [Int]) -> String {
+  private static func location(_ name: String, _ lines: [Int]) -> String {
     guard !lines.isEmpty else { return name }
     return name + ":" + lines.sorted().prefix(4).map(String.init).joined(separator: ", ")
   }

@@ -2,7 +2,7 @@ import Findings
 @testable import Rendering
 import Testing
 
-@Suite struct EvidencePlacesTests {
+@Suite struct EvidenceLocationsTests {
   @Test(
     arguments: [
       ([("a.log", 3), ("a.log", 1), ("a.log", 3)], ["a.log:1, 3"]),
@@ -21,6 +21,6 @@ import Testing
     ] as [([(String, Int?)], [String])])
   func placesAreShort(samples: [(String, Int?)], words: [String]) {
     let evidence = samples.map { Evidence(source: $0.0, line: $0.1) }
-    #expect(EvidencePlaces.words(evidence) == words)
+    #expect(EvidenceLocations.words(evidence) == words)
   }
 }

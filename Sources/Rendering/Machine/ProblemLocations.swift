@@ -1,8 +1,8 @@
 import Findings
 import ReportModel
 
-/// The results of one run and the places that show them.
-struct ProblemPlaces {
+/// The problems of one run and their evidence locations.
+struct ProblemLocations {
   let all: [Problem]
   /// One problem per id, in the order of the results.
   let rules: [Problem]
@@ -16,7 +16,7 @@ struct ProblemPlaces {
   }
 
   /// Where a problem was seen, the strongest evidence first.
-  func places(of problem: Problem) -> [(evidence: Evidence, isCompose: Bool)] {
+  func locations(of problem: Problem) -> [(evidence: Evidence, isCompose: Bool)] {
     problem.evidence.compactMap { byID[$0] }.flatMap { group in
       group.samples.map { ($0, group.kind == .compose) }
     }

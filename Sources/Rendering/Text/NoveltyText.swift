@@ -2,8 +2,8 @@ import Diagnosis
 import Findings
 import ReportModel
 
-/// What all forms of a report say about the difference from a good run.
-struct NoveltyWords {
+/// The text about differences from the baseline, shared by all renderers.
+struct NoveltyText {
   let novelty: TriageReport.Novelty
 
   init(_ novelty: TriageReport.Novelty) {
@@ -21,13 +21,13 @@ struct NoveltyWords {
       + "beside \(Phrase.count(novelty.baseline, "record")) of the baseline"
   }
 
-  /// What stands in front of a new line: `error, 12x since 14:03:07 only in node2: `.
+  /// The prefix of a new line: its severity, count, first time and services.
   func head(_ line: NovelLine) -> String {
     let since = line.sample.time.map { " since \(Phrase.clock($0))" } ?? ""
     let services = line.services.prefix(3).joined(separator: ", ")
     let more = line.services.count > 3 ? " and \(line.services.count - 3) more" : ""
-    let place = line.services.isEmpty ? "" : " in \(services)\(more)"
-    return "\(line.severity.rawValue), \(Phrase.number(line.count))x\(since)\(place): "
+    let scope = line.services.isEmpty ? "" : " in \(services)\(more)"
+    return "\(line.severity.rawValue), \(Phrase.number(line.count))x\(since)\(scope): "
   }
 
   /// The line, and what is different in a known one: `listening (tls: false, before true)`.
@@ -44,10 +44,12 @@ struct NoveltyWords {
     forms.map { Wrapping.cut($0, width: 80) }.joined(separator: " or ")
   }
 
-  /// What is missing and what changed, at most so many of each.
-  func others(most: Int) -> [String] {
-    novelty.gone.prefix(most).map { "gone (\(Phrase.number($0.before))x before): \($0.template)" }
-      + novelty.changed.prefix(most).map { change in
+  /// The gone and the changed templates, each list up to a limit.
+  func others(maxCount: Int) -> [String] {
+    novelty.gone.prefix(maxCount).map {
+      "gone (\(Phrase.number($0.before))x before): \($0.template)"
+    }
+      + novelty.changed.prefix(maxCount).map { change in
         "\(Self.rate(change.rateBefore)) -> \(Self.rate(change.rateNow)) per 1000: "
           + change.template
       }
