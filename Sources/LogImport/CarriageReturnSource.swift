@@ -1,6 +1,6 @@
 import LogStream
 
-/// A text whose lines end with a carriage return alone, with line feeds in their place.
+/// A source that converts lone carriage returns to line feeds.
 final class CarriageReturnSource: ByteSource {
   private let base: any ByteSource
 

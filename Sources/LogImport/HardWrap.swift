@@ -1,8 +1,8 @@
 import LogStream
 
-/// Where lines were broken that were too long for a terminal or a mail.
+/// The width at which a terminal or mail program wrapped a log's lines.
 struct HardWrap: Sendable, Equatable {
-  /// The most characters of a line.
+  /// The maximum line length in characters.
   var width: Int
   /// Whether lines were broken at the very edge, as terminals do, and not between words.
   var isAtEdge: Bool
@@ -10,7 +10,7 @@ struct HardWrap: Sendable, Equatable {
   private static let usualWidth = 80
   private static let widths = [72, 76, 78, usualWidth, 100, 120, 132, 160]
 
-  /// Nil for lines that are whole.
+  /// Detects wrapping; nil for unwrapped lines.
   init?(of lines: [ByteText]) {
     let longest = lines.map(\.characters).max() ?? 0
     guard (40...400).contains(longest), lines.contains(where: { LogStart.isOne($0) }) else {
@@ -26,7 +26,7 @@ struct HardWrap: Sendable, Equatable {
     return nil
   }
 
-  /// Nil unless most lines that begin nothing are there because of the width.
+  /// Nil unless wrapping at this width explains most lines that start no record.
   private init?(_ width: Int, of lines: [ByteText]) {
     var (broken, others, atEdge) = (0, 0, 0)
     var goesOnSmall = false

@@ -1,9 +1,9 @@
 import LogStream
 
 extension LinePrefix {
-  /// The prefix that the first lines of a file have; nil where programs' own lines begin at once.
+  /// Detects a prefix in the first lines of a file; nil if there is none.
   ///
-  /// A prefix is only one where something surely begins behind it that does not begin before it.
+  /// A prefix counts only if more lines start like a log record without it than with it.
   static func find(in lines: [ByteText]) -> LinePrefix? {
     guard !lines.isEmpty else { return nil }
     if lines.count(where: { LinePrefix.time.end(in: $0) != nil }) * 10 >= lines.count * 8 {
@@ -20,7 +20,7 @@ extension LinePrefix {
     return share(.name, lines, begun) >= 8 ? .name : nil
   }
 
-  /// How many tenths of the lines have the prefix; 0 where it hides nothing.
+  /// The tenths of the lines that have the prefix; 0 if removing it reveals no record.
   private static func share(_ prefix: LinePrefix, _ lines: [ByteText], _ begun: Int) -> Int {
     var (having, found) = (0, 0)
     for line in lines {
@@ -33,33 +33,33 @@ extension LinePrefix {
     return found > begun ? having * 10 / lines.count : 0
   }
 
-  /// Whether each line has the number that follows the last line's.
+  /// Whether the lines begin with ascending line numbers.
   private static func isNumbered(_ lines: [ByteText]) -> Bool {
     guard lines.count >= 3, var last = number(of: lines[0]) else { return false }
     for line in lines.dropFirst() {
-      // Blank lines are not among those that are looked at.
+      // Blank lines were filtered out, so numbers may be skipped.
       guard let next = number(of: line), next > last, next <= last + 3 else { return false }
       last = next
     }
     return true
   }
 
-  /// The bytes that most often stand before the start of something.
+  /// The most frequent literal prefix before the start of a record.
   private static func same(_ lines: [ByteText]) -> LinePrefix? {
     var counts: [[UInt8]: Int] = [:]
     for line in lines.prefix(100) where !LogStart.isOne(line) {
       guard let end = leadEnd(line) else { continue }
       counts[line[0..<end].withBytes { Array($0) }, default: 0] += 1
     }
-    let most = counts.max { ($0.value, $1.key.count) < ($1.value, $0.key.count) }
-    return most.map { .same($0.key) }
+    let commonest = counts.max { ($0.value, $1.key.count) < ($1.value, $0.key.count) }
+    return commonest.map { .same($0.key) }
   }
 
   private static let maxLead = 48
 
-  /// Where something begins behind marks and blanks, or behind one word.
+  /// The offset of a record that follows punctuation, blanks or one word.
   private static func leadEnd(_ line: ByteText) -> Int? {
-    // A list of JSON is no line.
+    // A JSON array is no prefixed line.
     if line.byte(0) == UInt8(ascii: "["), line.byte(1) == UInt8(ascii: "{") { return nil }
     var words = 0
     for at in 0..<min(maxLead, line.count) {

@@ -1,6 +1,6 @@
 import LogStream
 
-/// Something short that was put before the lines of a log when they were shown, quoted or searched.
+/// A prefix that a tool added to each line when the log was shown, quoted or searched.
 enum LinePrefix: Sendable, Equatable {
   /// The same few bytes before each line: `> `, blanks, `web: `.
   case same([UInt8])
@@ -43,7 +43,7 @@ enum LinePrefix: Sendable, Equatable {
     }
   }
 
-  /// The number that the prefix is.
+  /// The line number in a `number` prefix.
   static func number(of line: ByteText) -> Int? {
     guard numberEnd(line, from: 0) != nil else { return nil }
     var value = 0
@@ -66,7 +66,7 @@ enum LinePrefix: Sendable, Equatable {
       at += 1
     }
     if line.byte(at) != UInt8(ascii: ":") {
-      // Names and numbers may hold dashes: the file's ending ends at the first behind its point.
+      // Names may contain dashes, so the extension ends at the first dash after the dot.
       at = line.firstIndex(of: UInt8(ascii: "-"), from: point) ?? line.count
     }
     let mark = line.byte(at)

@@ -1,8 +1,8 @@
 import LogStream
 
-/// Whether a program's own output surely begins at a place of a line.
+/// Detects the start of a log record at an offset in a line.
 enum LogStart {
-  /// A time with its date, a level, an object of JSON, or compose's prefix.
+  /// Whether a date and time, a level, a JSON object or compose's prefix starts there.
   static func isOne(_ line: ByteText, at start: Int = 0) -> Bool {
     let text = line.dropping(start)
     let first = text.byte(0)

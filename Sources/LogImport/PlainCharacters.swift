@@ -1,11 +1,11 @@
 import LogStream
 
-/// What word processors, browsers and terminals put in place of plain characters: blanks that do not
-/// break, typographic quotes, and colour codes that lost their escape byte.
+/// Undoes the damage of copying: non-breaking spaces, typographic quotes, and colour codes without
+/// their escape byte.
 struct PlainCharacters: LineRewriter, Sendable, Equatable {
-  /// Blanks and quotes are there.
+  /// Whether the text has non-breaking spaces or typographic quotes.
   var hasTypography = false
-  /// `[36m` is there without its escape byte.
+  /// Whether it has codes such as `[36m` without their escape byte.
   var hasBareColours = false
   /// Nil for a text of plain characters.
   init?(of text: ByteText) {
@@ -28,7 +28,7 @@ struct PlainCharacters: LineRewriter, Sendable, Equatable {
     guard hasTypography || hasBareColours else { return nil }
   }
 
-  /// Whether only characters of words are other ones, with which most of a log is still understood.
+  /// Whether only typography changed, which leaves most of a log parsable.
   var isSlight: Bool { !hasBareColours }
 
   func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
@@ -76,7 +76,7 @@ struct PlainCharacters: LineRewriter, Sendable, Equatable {
     return at + 1
   }
 
-  /// Where that begins which programs write in place of the escape byte.
+  /// The start of a spelled-out escape byte such as `^[` or `\033` before `end`, else `end`.
   private static func escapeStart(_ line: ByteText, before end: Int, from start: Int) -> Int {
     let front = line[start..<end]
     for mark: StaticString in [
@@ -89,7 +89,7 @@ struct PlainCharacters: LineRewriter, Sendable, Equatable {
   }
 }
 
-/// Removes colours, behind which a prefix is hard to see.
+/// Removes colour codes, which hide a prefix.
 struct UncolouredLines: LineRewriter {
   func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
     TerminalCodes.append(line, without: output.bytes)

@@ -1,10 +1,10 @@
 import LogStream
 
-/// Turns the lines of a file into others, one after the other.
+/// Transforms the lines of a file one at a time.
 protocol LineRewriter {
   /// Takes the next line of the file, without its newline, and its 1-based number.
   mutating func take(_ line: ByteText, _ number: Int, to output: RewrittenLines)
-  /// Gives what is still held at the end of the file.
+  /// Flushes buffered lines at the end of the file.
   mutating func finish(to output: RewrittenLines)
 }
 
@@ -12,7 +12,7 @@ extension LineRewriter {
   mutating func finish(to output: RewrittenLines) {}
 }
 
-/// The lines that a rewriter gave and that nobody has read yet.
+/// The output buffer of a rewriter, with the original line numbers.
 final class RewrittenLines {
   let bytes = ByteStore(capacity: 1 << 16)
   private(set) var numbers = LineNumbers()
@@ -30,7 +30,7 @@ final class RewrittenLines {
   }
 }
 
-/// A source of which every line is rewritten.
+/// A source that passes each line through a rewriter.
 final class RewrittenSource: ByteSource, RewrittenText {
   private let base: any ByteSource
   private var rewriter: any LineRewriter
@@ -40,7 +40,7 @@ final class RewrittenSource: ByteSource, RewrittenText {
   private var position = 0
   private var isAtEnd = false
   private var taken = 0
-  /// Why the base ended early; thrown when the lines before that are read.
+  /// The error of the base source; thrown after the preceding lines are read.
   private var failure: LogStreamError?
 
   private static let chunk = 1 << 16

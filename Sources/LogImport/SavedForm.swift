@@ -1,11 +1,10 @@
 package import LogStream
 
-/// How a log was saved, where that is not line by line as the program and the engine wrote it: quoted,
-/// numbered, wrapped, copied through a word processor, or exported by a log server.
+/// The changes made to a log when it was saved: quoted, numbered, wrapped, copied or exported.
 ///
-/// It is told by the first 64 KiB; `lines(of:)` then gives the log's own lines.
+/// They are detected from the first 64 KiB; `lines(of:)` undoes them.
 package struct SavedForm: Sendable, Equatable {
-  /// What was done to the lines, the last first.
+  /// One change that can be undone.
   enum Change: Sendable, Equatable {
     case characters(PlainCharacters)
     case colours
@@ -25,12 +24,12 @@ package struct SavedForm: Sendable, Equatable {
   let changes: [Change]
 
   private static let maxChanges = 6
-  /// So many lines show what was done to all.
+  /// The number of lines sampled for detection.
   private static let maxLines = 200
-  /// Words of a longer log are left as they are: whole logs are not copied through word processors.
+  /// Larger logs keep their typography: they were not copied through a word processor.
   private static let maxCopyBytes = 4 << 20
 
-  /// Nil for a log that stands there as it was written, which most do.
+  /// Detects the changes; nil for an unchanged log, which most are.
   ///
   /// - Parameters:
   ///   - head: The first 64 KiB, or all there is.
@@ -86,7 +85,7 @@ package struct SavedForm: Sendable, Equatable {
   /// Whether a log server exported it, whatever the file is called.
   package var isExport: Bool { changes.contains(.export) }
 
-  /// The log's own lines of a source that has this form.
+  /// Wraps a source so that it yields the original lines.
   package func lines(of source: any ByteSource) -> any ByteSource {
     changes.reduce(source) { Self.source($0, $1) }
   }
@@ -107,7 +106,7 @@ package struct SavedForm: Sendable, Equatable {
     }
   }
 
-  /// What was done to a text last, beside what was undone already.
+  /// Detects the outermost change that is not yet undone.
   private static func lastChange(
     _ head: [UInt8], _ format: SniffedFormat, _ undone: [Change]
   ) -> Change? {
@@ -140,7 +139,7 @@ package struct SavedForm: Sendable, Equatable {
     var at = text.hasPrefix("\u{FEFF}") ? 3 : 0
     while at < text.count, lines.count < maxLines {
       let newline = text.firstIndex(of: UInt8(ascii: "\n"), from: at)
-      // What the window cuts off is no line.
+      // A line that the window truncates is dropped.
       if newline == nil, text.count >= FormatSniffer.window, !lines.isEmpty { break }
       let end = newline ?? text.count
       let line =

@@ -1,6 +1,6 @@
 import LogStream
 
-/// Takes a prefix off; names and times in it are written as compose and the engine write them.
+/// Removes a prefix, and rewrites its name and time in the format of compose and the engine.
 struct UnprefixedLines: LineRewriter {
   let prefix: LinePrefix
 

@@ -2,18 +2,18 @@ import LogStream
 
 /// Joins lines that a terminal or a mail program broke at its width.
 struct UnwrappedLines: LineRewriter {
-  /// The most characters of a line.
+  /// The maximum line length in characters.
   let width: Int
   /// Whether lines were broken at the very edge, as terminals do, and not between words.
   let isAtEdge: Bool
 
   private let held = ByteStore()
-  /// The file's line where the held one begins, and the length of the last part of it.
+  /// The original number of the buffered line, and the length of its last part.
   private var number = 0
   private var lastLength = 0
 
-  /// A line of so many bytes has no end that was cut off.
-  private static let longest = 1 << 18
+  /// The maximum size of a joined line in bytes.
+  private static let maxLineBytes = 1 << 18
 
   init(_ wrapping: HardWrap) {
     width = wrapping.width
@@ -21,7 +21,7 @@ struct UnwrappedLines: LineRewriter {
   }
 
   mutating func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
-    if !held.isEmpty, goesOn(line) {
+    if !held.isEmpty, isContinuation(line) {
       if !isWithinWord(line), !held.text.hasSuffix(" ") { held.append(UInt8(ascii: " ")) }
       held.append(line)
     } else {
@@ -38,16 +38,15 @@ struct UnwrappedLines: LineRewriter {
     held.removeAll()
   }
 
-  private func goesOn(_ line: ByteText) -> Bool {
-    guard held.count < Self.longest, !line.isEmpty,
+  private func isContinuation(_ line: ByteText) -> Bool {
+    guard held.count < Self.maxLineBytes, !line.isEmpty,
       Self.isBroken(after: lastLength, line, width)
     else { return false }
     // Within an object a time may begin a line.
     return isInsideObject ? !LogStart.beginsObject(line) : !LogStart.isOne(line)
   }
 
-  /// Whether no blank stood where the line was broken: at the edge, or in a word that is longer than
-  /// a line.
+  /// Whether the break was inside a word: at the edge, or in a word longer than a line.
   private func isWithinWord(_ line: ByteText) -> Bool {
     guard lastLength == width else { return false }
     let last = held.text.byte(held.count - 1)

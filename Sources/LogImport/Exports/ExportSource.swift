@@ -7,12 +7,12 @@ final class ExportSource: ByteSource, RewrittenText {
   private let base: any ByteSource
   private var output: RewrittenLines?
   private var position = 0
-  /// Why the export ended early; thrown when its entries are read.
+  /// The error that ended the export early; thrown after its entries are read.
   private var failure: LogStreamError?
   private var taken = 0
 
-  /// A server gives far less at once.
-  private static let longest = 64 << 20
+  /// The size limit in bytes; log servers export far less at once.
+  private static let maxBytes = 64 << 20
 
   init(_ base: any ByteSource) { self.base = base }
 
@@ -36,12 +36,12 @@ final class ExportSource: ByteSource, RewrittenText {
   }
 
   private func rewrite() throws(LogStreamError) -> RewrittenLines {
-    let (bytes, damage) = base.readableBytes(limit: Self.longest + 1)
+    let (bytes, damage) = base.readableBytes(limit: Self.maxBytes + 1)
     taken = bytes.count
-    guard bytes.count <= Self.longest else {
+    guard bytes.count <= Self.maxBytes else {
       throw .refused(
         path: "export",
-        reason: "an export of more than \(Self.longest >> 20) MiB: export a shorter time")
+        reason: "an export of more than \(Self.maxBytes >> 20) MiB: export a shorter time")
     }
     let output = RewrittenLines()
     let found = bytes.withUnsafeBytes { Self.entries(ByteText($0)) }
@@ -57,20 +57,20 @@ final class ExportSource: ByteSource, RewrittenText {
   static func isOne(_ head: ByteText) -> Bool {
     let start = head.afterSpace(from: head.hasPrefix("\u{FEFF}") ? 3 : 0)
     if head.byte(start) == UInt8(ascii: "{"), isRecord(head, at: start) { return false }
-    guard let found = entries(head, most: 3), !found.entries.isEmpty else { return false }
-    // What is neither timed nor loud may be any list.
+    guard let found = entries(head, maxEntries: 3), !found.entries.isEmpty else { return false }
+    // A list without timestamps or log-like lines may be any data.
     return found.entries.contains { entry in
       entry.time != nil && !entry.text.isEmpty
         || entry.text.withUnsafeBytes { LogStart.isOne(ByteText($0)) }
     }
   }
 
-  /// Whether a program's own record stands on one line, so that the text is a log as it is.
+  /// Whether the first line is a program's own JSON record, so that the text is a plain log.
   private static func isRecord(_ head: ByteText, at start: Int) -> Bool {
     let line = head[start..<(head.firstIndex(of: UInt8(ascii: "\n"), from: start) ?? head.count)]
     var fields: [FieldRange] = []
     guard JSONObjectScanner.scan(line, into: &fields) else {
-      // A spread object has its brace alone; an answer in one line is longer than what is looked at.
+      // Pretty-printed JSON has its brace alone; a one-line response may exceed the head.
       return line.skippingBlanks(from: 1) < line.count && line.count < head.count - start
     }
     return JSONExport.lists(of: line, fields).isEmpty
@@ -79,7 +79,7 @@ final class ExportSource: ByteSource, RewrittenText {
 
   private typealias Found = (entries: [ExportedEntry], isCut: Bool)
 
-  private static func entries(_ text: ByteText, most: Int = .max) -> Found? {
+  private static func entries(_ text: ByteText, maxEntries: Int = .max) -> Found? {
     let start = text.hasPrefix("\u{FEFF}") ? 3 : 0
     let open = text.afterSpace(from: start)
     let first = text.byte(open)
@@ -87,11 +87,11 @@ final class ExportSource: ByteSource, RewrittenText {
     if first == UInt8(ascii: "{")
       || first == UInt8(ascii: "[") && (second == 0x7B || second == 0x5B)
     {
-      let export = JSONExport(text.dropping(start), most: most)
+      let export = JSONExport(text.dropping(start), maxEntries: maxEntries)
       return (export.entries, export.isCut)
     }
-    if let table = TableExport(text, most: most) { return (table.entries, false) }
-    return TextExport(text, most: most).map { ($0.entries, false) }
+    if let table = TableExport(text, maxEntries: maxEntries) { return (table.entries, false) }
+    return TextExport(text, maxEntries: maxEntries).map { ($0.entries, false) }
   }
 
   /// The entries from the oldest to the newest; those without a time stay where they are.
@@ -100,7 +100,7 @@ final class ExportSource: ByteSource, RewrittenText {
     guard times.count == entries.count, let first = times.first, let last = times.last else {
       return entries
     }
-    // Of entries of one moment, too, the first was written first.
+    // Reversing keeps entries with equal timestamps in their written order.
     let forward = first > last ? entries.reversed() : entries
     return forward.enumerated().sorted {
       ($0.element.time ?? 0, $0.offset) < ($1.element.time ?? 0, $1.offset)

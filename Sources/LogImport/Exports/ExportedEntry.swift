@@ -1,11 +1,11 @@
 import LogStream
 
-/// One entry of an export: what the program wrote, and what the log server knows of it.
+/// One entry of an export: the log line and the log server's metadata.
 struct ExportedEntry {
   /// Nanoseconds since 1970.
   var time: Int64?
   var container: String?
-  /// Whether the time stands in the text, too.
+  /// Whether the text contains the timestamp, too.
   var isTimed = false
   /// One line or several, as the program wrote them.
   var text: [UInt8] = []
@@ -13,9 +13,9 @@ struct ExportedEntry {
   var line = 1
 }
 
-/// The named values of an entry, whatever depth or column they stand in.
+/// The flattened fields of an entry, from nested JSON or table columns.
 struct ExportedFields {
-  /// Names in small letters, those of nested values joined by points.
+  /// The fields with lower-case names; nested names are joined by dots.
   private(set) var values: [(name: String, value: String)] = []
 
   private static let maxFields = 400
@@ -45,7 +45,7 @@ struct ExportedFields {
     }
   }
 
-  /// The value of the first of some names that is there; the least deep one, where there are several.
+  /// The value of the first name that is present, preferring the least nested field.
   func first(_ names: [String]) -> String? {
     for name in names {
       let found = values.filter { field in
@@ -56,7 +56,7 @@ struct ExportedFields {
     return nil
   }
 
-  /// What log servers call the line that the program wrote.
+  /// The field names that log servers use for the log line.
   static let textNames = [
     "line", "@message", "textpayload", "_raw", "logmessage", "logentry", "content", "message",
     "log", "msg", "body",
@@ -70,7 +70,7 @@ struct ExportedFields {
     "containername", "container", "service_name", "service", "pod",
   ]
 
-  /// The line that the program wrote; names deeper down are of its own fields.
+  /// The log line; more deeply nested fields belong to the program's own record.
   var text: String? {
     for name in Self.textNames {
       let names = [name, "attributes." + name, "result." + name, "_source." + name]

@@ -1,40 +1,40 @@
 import LogStream
 
-/// Finds the entries of a log server's export in JSON, and the records that `jq` spread over lines.
+/// Parses the entries of a log server's JSON export, and records pretty-printed by `jq`.
 struct JSONExport {
   private(set) var entries: [ExportedEntry] = []
   /// Whether the text ends within a value.
   private(set) var isCut = false
 
   private let text: ByteText
-  private let most: Int
-  /// Up to where lines were counted.
+  private let maxEntries: Int
+  /// The position up to which lines were counted.
   private var counted = (offset: 0, line: 1)
   private var labels = ExportedFields()
 
-  /// Names below which answers of log servers list their entries.
+  /// The keys under which log servers list their entries.
   private static let lists: Set<String> = [
     "events", "data", "result", "results", "hits", "entries", "logs", "items", "values", "records",
     "streams",
   ]
   private static let maxDepth = 6
 
-  /// Reads at most so many entries.
-  init(_ text: ByteText, most: Int = .max) {
+  /// Parses entries up to a limit.
+  init(_ text: ByteText, maxEntries: Int = .max) {
     self.text = text
-    self.most = most
+    self.maxEntries = maxEntries
     var at = 0
-    while entries.count < most, let value = JSONText.value(text, from: at) {
+    while entries.count < maxEntries, let value = JSONText.value(text, from: at) {
       take(value, depth: 0)
       at = value.upperBound
     }
     let rest = text.skippingBlanks(from: at)
-    guard entries.count < most, text.dropping(rest).contains("{") else { return }
+    guard entries.count < maxEntries, text.dropping(rest).contains("{") else { return }
     isCut = true
     takeList(from: at)
   }
 
-  /// Takes what is there of a list that is not whole.
+  /// Parses the complete elements of a truncated list.
   private mutating func takeList(from start: Int) {
     var open = text.firstIndex(of: UInt8(ascii: "["), from: start)
     while let at = open, at - start < 4096 {
@@ -50,7 +50,7 @@ struct JSONExport {
 
   private mutating func takeElements(of start: Int, depth: Int) {
     var at = start + 1
-    while entries.count < most, let element = JSONText.value(text, from: at) {
+    while entries.count < maxEntries, let element = JSONText.value(text, from: at) {
       take(element, depth: depth)
       at = element.upperBound
     }
@@ -67,7 +67,7 @@ struct JSONExport {
     guard JSONObjectScanner.scan(object, into: &fields) else { return }
     let inner = Self.lists(of: object, fields)
     guard !inner.isEmpty else { return add(object, fields, at: value.lowerBound) }
-    // Loki's labels stand beside the values that they are for.
+    // Loki's labels are a sibling of the values that they apply to.
     labels = ExportedFields()
     for field in fields where field.name(in: object).equals("stream") {
       labels.add(field.value(in: object))
@@ -78,7 +78,7 @@ struct JSONExport {
     }
   }
 
-  /// The fields of an answer that list its entries; none for an object that is an entry itself.
+  /// The fields of a response that list its entries; none for an object that is an entry itself.
   static func lists(of object: ByteText, _ fields: [FieldRange]) -> [FieldRange] {
     let isEntry = fields.contains { field in
       field.kind == .string && FieldRole(field.name(in: object)) == .message

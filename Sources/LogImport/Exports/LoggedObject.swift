@@ -1,12 +1,12 @@
 import LogStream
 
-/// An object of JSON that is either a program's own record or what a log server wrapped around one.
+/// Classifies a JSON object as a program's own record or a log server's envelope.
 struct LoggedObject {
-  /// Whether the program's own words stand within it.
+  /// Whether it wraps a program's output.
   let isEnvelope: Bool
-  /// Whether only a log server names its fields so.
+  /// Whether it has a field name that only log servers use.
   let isMarked: Bool
-  /// Whether it is a program's own record, or one that a reader of lines unwraps.
+  /// Whether it is a program's own record, or a wrapper that `LogReader` unwraps.
   let isRecord: Bool
   /// The record within it, where the server keeps that as an object.
   private(set) var payload: [UInt8]?
@@ -18,7 +18,7 @@ struct LoggedObject {
     "line", "textPayload", "jsonPayload", "attributes", "@message", "_source", "_raw", "eventId",
     "ingestionTime", "logStreamName", "LogMessage", "LogEntry", "Content",
   ]
-  /// What may stand beside a line without being a part of a program's record.
+  /// Metadata fields that an envelope may have beside the message.
   private static let plain: Set<String> = [
     "container", "container_name", "service", "host", "stream", "source", "id",
   ]
@@ -74,12 +74,12 @@ struct LoggedObject {
     return merged([("msg", message), ("level", value("status", parts, outer))], inner)
   }
 
-  /// Whether a text is a program's whole line, as it stands in a string of JSON.
+  /// Whether the content of a JSON string is a whole log line.
   private static func isLine(_ text: ByteText) -> Bool {
     text.hasPrefix("{\\\"") || LogStart.isOne(text)
   }
 
-  /// An object with texts in front that it does not hold itself.
+  /// The object with string fields prepended, except those whose role it already has.
   private static func merged(_ front: [(StaticString, ByteText?)], _ object: ByteText) -> [UInt8] {
     var fields: [FieldRange] = []
     _ = JSONObjectScanner.scan(object, into: &fields)

@@ -1,8 +1,7 @@
 import Basics
 import LogStream
 
-/// Reads the entries of a table: CSV with a header as log servers export it, cells in quotes or not,
-/// and Grafana's text, of which each line begins with two times.
+/// Parses a CSV export with a header row, separated by commas, semicolons or tabs.
 struct TableExport {
   private(set) var entries: [ExportedEntry] = []
 
@@ -11,8 +10,8 @@ struct TableExport {
   private var line = 1
   private let separator: UInt8
 
-  /// Nil for a text without a header that names a line and its time or its container.
-  init?(_ text: ByteText, most: Int = .max) {
+  /// Nil unless the header has a column for the log line and one for the time.
+  init?(_ text: ByteText, maxEntries: Int = .max) {
     self.text = text
     let start = text.hasPrefix("\u{FEFF}") ? 3 : 0
     let end = text.firstIndex(of: UInt8(ascii: "\n")) ?? text.count
@@ -27,7 +26,7 @@ struct TableExport {
     let isText = names.contains { ExportedFields.textNames.contains($0) }
     let isTimed = names.contains { ExportedFields.timeNames.contains($0) }
     guard isText, isTimed else { return nil }
-    while at < text.count, entries.count < most {
+    while at < text.count, entries.count < maxEntries {
       let first = line
       let cells = row()
       var fields = ExportedFields()
@@ -72,7 +71,7 @@ struct TableExport {
       bytes.append(byte)
       at += 1
     }
-    // Behind the closing quote only a carriage return may stand.
+    // Skips what follows the closing quote, usually a carriage return.
     while at < text.count, text.byte(at) != separator, text.byte(at) != UInt8(ascii: "\n") {
       at += 1
     }

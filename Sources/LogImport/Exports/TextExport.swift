@@ -1,13 +1,13 @@
 import LogStream
 
-/// Reads Grafana's text: milliseconds, the same time in words, and the line, with tabs between them.
+/// Parses Grafana's text export: epoch milliseconds, a date and the line, separated by tabs.
 struct TextExport {
   private(set) var entries: [ExportedEntry] = []
 
   /// Nil where no line has this form.
-  init?(_ text: ByteText, most: Int = .max) {
+  init?(_ text: ByteText, maxEntries: Int = .max) {
     var (at, number) = (0, 0)
-    while at < text.count, entries.count < most {
+    while at < text.count, entries.count < maxEntries {
       let end = text.firstIndex(of: UInt8(ascii: "\n"), from: at) ?? text.count
       let line = text[at..<end]
       (at, number) = (end + 1, number + 1)
@@ -16,7 +16,7 @@ struct TextExport {
         let words = InstantParser.dateTime(line, at: tab + 1),
         line.byte(words.end) == UInt8(ascii: "\t")
       else {
-        // A line of an entry that has several, behind the labels that stand in front.
+        // A continuation line; the labels before the first entry are skipped.
         if !entries.isEmpty {
           entries[entries.count - 1].text.append(UInt8(ascii: "\n"))
           line.withBytes { entries[entries.count - 1].text.append(contentsOf: $0) }

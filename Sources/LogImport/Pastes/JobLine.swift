@@ -1,9 +1,8 @@
 import LogStream
 
-/// A line in the log of a CI job (GitHub Actions, Azure Pipelines, GitLab), without the runner's
-/// timestamp.
+/// A line in the log of a CI job (GitHub Actions, Azure Pipelines, GitLab), without its timestamp.
 ///
-/// The timestamp is dropped because it tells when `docker logs` ran, not when the container wrote.
+/// The runner's timestamp is the time of `docker logs`, not that of the container's output.
 enum JobLine {
   /// What a command printed.
   case output(ByteText)
@@ -12,7 +11,7 @@ enum JobLine {
   /// GitHub's header of a step; its script and variables follow, up to `groupEnd`.
   case scriptStart
   case groupEnd
-  /// The runner itself speaks from here on.
+  /// The end of a step; the runner's own output follows.
   case stepEnd
   /// Any other line of the runner.
   case marker

@@ -1,13 +1,13 @@
 import LogStream
 
-/// A terminal session, an issue or the log of a CI job, taken apart into its pieces.
+/// A terminal session, an issue or the log of a CI job, split into its pieces.
 package struct Paste {
   /// In the order of the text; the messages of compose come last, as one piece.
   package private(set) var pieces: [PastePiece] = []
   /// Whether there were more pieces than are kept.
   package private(set) var isOverfull = false
 
-  /// The bytes of a paste that are taken apart in memory.
+  /// The maximum size of a paste that is split in memory.
   package static let maxBytes = 8 << 20
   private static let maxPieces = 200
 
@@ -21,7 +21,7 @@ package struct Paste {
   private var hasFailedBuild = false
   private var text = PastePiece(.log(container: nil))
 
-  /// Takes a text apart; the cost is linear in its size.
+  /// Splits a text in linear time.
   package init(_ bytes: [UInt8], style: PasteStyle) {
     var splitter = PasteSplitter(style)
     var sectionNumber = splitter.sectionNumber
@@ -38,9 +38,9 @@ package struct Paste {
       }
     }
     endSection()
-    let told = hasFailedBuild ? messagesWithBuilds : messages
-    if !told.isBlank { pieces.append(told) }
-    // The output of an unknown program is all the log there is.
+    let reported = hasFailedBuild ? messagesWithBuilds : messages
+    if !reported.isBlank { pieces.append(reported) }
+    // Without any other log, the output of an unknown program counts as the log.
     if !style.isMarkdown, pieces.allSatisfy({ $0.content == .document }) { keep(text) }
   }
 

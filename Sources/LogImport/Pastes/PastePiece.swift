@@ -8,7 +8,7 @@ package struct PastePiece: Equatable, Sendable {
     case log(container: String?)
     /// Lines with compose's prefixes.
     case combinedLog
-    /// What compose or the engine said themselves.
+    /// Messages of compose or the engine.
     case messages
     /// An engine response, a compose file, or something of no use.
     case document
@@ -23,7 +23,7 @@ package struct PastePiece: Equatable, Sendable {
   private var numbers = LineNumbers()
   private var lineCount = 0
 
-  /// Lines before a piece that are still restored as empty ones.
+  /// The maximum number of empty lines that `padded` inserts.
   private static let maxPadding = 100_000
 
   init(_ content: Content) { self.content = content }

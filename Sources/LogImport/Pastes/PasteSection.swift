@@ -1,15 +1,15 @@
-/// What is expected of the lines of a paste up to its next command or fence.
+/// The expected content of a paste up to its next command or fence.
 struct PasteSection: Equatable, Sendable {
-  /// What a line is that has no form of its own.
+  /// The default for lines that match no specific format.
   enum Content: Equatable, Sendable {
     case log
-    /// What compose or the engine say themselves.
+    /// Messages of compose or the engine.
     case messages
     /// An engine response or a file; no log.
     case document
     /// Fenced source code, unless a line shows that it is a mislabelled log.
     case code
-    /// Sentences, between which paragraphs of a log may stand.
+    /// Prose, which may contain paragraphs of a log.
     case prose
     /// The output of a CI step that is no command of the engine.
     case step

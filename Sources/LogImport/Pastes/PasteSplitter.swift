@@ -1,14 +1,14 @@
 import LogStream
 
-/// Tells, line by line and without looking ahead, what each line of a paste is.
+/// Classifies each line of a paste, without lookahead.
 struct PasteSplitter {
-  /// What a line is.
+  /// The class of a line.
   enum Role {
     /// A line with compose's prefix, or one that belongs between such lines.
     case prefixed
     /// A line of the section's log.
     case log
-    /// What compose or the engine say of a failure.
+    /// An error message of compose or the engine.
     case message
     case build
     /// A row of `docker ps`.
@@ -21,7 +21,7 @@ struct PasteSplitter {
     case skipped
   }
 
-  /// A line without what the paste put around it; lent until the next line is taken.
+  /// A line without the paste's markup; valid until the next call of `take`.
   typealias Line = (role: Role, text: ByteText)
 
   private(set) var section: PasteSection
@@ -32,7 +32,7 @@ struct PasteSplitter {
   private var fence: MarkdownFence?
   /// Whether the previous line closed a fence; it may have had text of that section.
   private var isFenceClosing = false
-  /// A command whose lines are still coming: behind a backslash, or in the header of a CI step.
+  /// An unfinished command: continued by a backslash, or in the header of a CI step.
   private var pending: String?
   private var isInScript = false
   /// Whether the session's prompts are distinct; nil before the first one.
@@ -148,7 +148,7 @@ struct PasteSplitter {
     guard let name else {
       if PasteLine.isExit(text) { return (.prefixed, text) }
       if let role = status(text) { return (role, text) }
-      // What systemd says of units is about no service of the stack.
+      // systemd's messages about units concern no service of the stack.
       return (line[tag.name].equals("systemd") ? .skipped : .log, line)
     }
     rewritten.removeAll()
@@ -260,7 +260,7 @@ struct PasteSplitter {
     case .step: return .text
     case .prose:
       let isLog = previous == .log && !PasteLine.isBlank(line) || PasteLine.isLog(line)
-      // Behind the pull of `docker run` or the progress of `compose run`, the program speaks.
+      // After the pull of `docker run` or the progress of `compose run` comes program output.
       return isLog || section.expectsStatus && style.kind == .compose ? .log : .text
     case .code, .messages:
       let isOfCompose = line.hasPrefix("ERROR: ") || line.hasPrefix("WARNING: ")

@@ -1,8 +1,8 @@
 package import LogStream
 
-/// Takes a stream apart as it arrives: the output of `docker compose up`, a paste, or a plain log.
+/// Splits a live stream: the output of `docker compose up`, a paste, or a plain log.
 ///
-/// The lines of containers go on to a ``LogReader``; what compose says of failures is kept.
+/// Container lines are returned for a ``LogReader``; compose's errors are kept in `messages`.
 package struct PasteStream {
   /// The newest messages of compose and the engine, one a line.
   package private(set) var messages: [UInt8] = []

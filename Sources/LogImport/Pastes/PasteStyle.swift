@@ -1,6 +1,6 @@
 import LogStream
 
-/// What surrounds the logs in a text that is more than one log.
+/// The format of a paste, which is a text with more in it than one log.
 package struct PasteStyle: Equatable, Sendable {
   enum Kind: Equatable, Sendable {
     /// Commands with their output.
@@ -27,7 +27,7 @@ package struct PasteStyle: Equatable, Sendable {
   /// Whether it is the output of compose alone.
   package var isComposeOutput: Bool { kind == .compose && !isQuoted }
 
-  /// This many lines in a row with compose's prefix are compose's, whatever stands before them.
+  /// The number of prefixed lines that marks compose output even after a log-like preamble.
   private static let minRun = 8
 
   init(_ kind: Kind) { self.kind = kind }
@@ -36,7 +36,7 @@ package struct PasteStyle: Equatable, Sendable {
   package init?(head: [UInt8], path: String = "") {
     let found = head.withUnsafeBytes { bytes -> PasteStyle? in
       let text = ByteText(bytes)[0..<FormatSniffer.window]
-      // What the engine recorded is one container's, whatever that printed.
+      // A log with the engine's timestamps is one container's, whatever it contains.
       guard EngineStamp.parse(text, at: 0) == nil, !JSONFileLine.looksLikeOne(text) else {
         return nil
       }
@@ -61,7 +61,7 @@ package struct PasteStyle: Equatable, Sendable {
     self = found
   }
 
-  /// The cleaned lines that are not blank, lent by `store`.
+  /// The cleaned lines that are not blank; they point into `store`.
   private static func lines(of text: ByteText, in store: ByteStore) -> [ByteText] {
     let scratch = ByteStore()
     var ranges: [Range<Int>] = []
@@ -146,7 +146,7 @@ package struct PasteStyle: Equatable, Sendable {
     return preamble.contains(where: PasteLine.isLog) ? count >= minRun && !isNearlyAll : true
   }
 
-  /// The journal is a paste if compose ran as a unit, or containers stand between the host's lines.
+  /// The journal is a paste if compose ran as a unit, or container lines are mixed with the host's.
   private static func journal(_ lines: [ByteText]) -> Kind? {
     var (hasHost, hasContainer) = (false, false)
     for line in lines {

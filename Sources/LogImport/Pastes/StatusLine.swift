@@ -2,7 +2,7 @@ import LogStream
 
 /// A line that compose or the engine's client prints between the lines of containers.
 enum StatusLine {
-  /// What is being created, pulled, started or stopped; it says nothing about a fault.
+  /// Progress of creating, pulling, starting or stopping; no sign of a fault.
   case progress
   /// An error or a warning that may say why a container does not start.
   case message
@@ -44,7 +44,7 @@ enum StatusLine {
     guard line.count <= Self.maxLineBytes, line.byte(0) != UInt8(ascii: "{"),
       InstantParser.dateTime(line, at: 0) == nil
     else { return nil }
-    // Spinners and check marks stand before the words.
+    // Spinners and check marks precede the text.
     let text = line.string.drop { $0 == " " || !$0.isASCII }
     let words = text.split(separator: " ", maxSplits: 4)
     guard let status = Self.sure(text, words) ?? (isExpected ? Self.likely(text, words) : nil)
