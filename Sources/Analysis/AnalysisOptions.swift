@@ -1,16 +1,16 @@
 package import Templates
 
-/// What one analysis is asked for beside its inputs.
+/// The options of one analysis.
 package struct AnalysisOptions {
-  /// The cause or service whose evaluation `--explain` asks for.
+  /// The cause or service that `--explain` names.
   package var explained: String?
   /// The templates of a healthy run, to compare with.
   package var baseline: TemplateBaseline?
   /// How many threads read logs.
   package var threads: Int = LogReading.processors
-  /// Which lines of the logs are wanted; nil for all.
+  /// The line filter; nil for all lines.
   package var selection: LineSelection?
-  /// How many lines are shown around those that the report quotes.
+  /// The number of context lines around each quoted line.
   package var linesAround: Int = 0
   /// Logs of the input that were read while they arrived; they are not read again.
   package var streamedLogs: [LogPart] = []

@@ -3,7 +3,7 @@ import EvidenceFiles
 package import Redaction
 import ReportModel
 
-/// One analysed bundle: its files and what came out, secrets still in it.
+/// An analysed bundle: its files and the outcome, not yet redacted.
 package struct BundleReading {
   package let intake: EvidenceIntake
   package var outcome: TriageRun.Outcome
@@ -13,15 +13,15 @@ package struct BundleReading {
     self.outcome = outcome
   }
 
-  /// A redactor that knows the secrets of the bundle's settings: a log may repeat bare what only
-  /// they mark as a password.
+  /// Adds the secrets of the bundle's settings to a redactor, since a log may print them
+  /// unlabelled.
   package func learn(into redactor: inout Redactor) {
     intake.learn(into: &redactor)
   }
 }
 
 extension EvidenceIntake {
-  /// Tells a redactor the secrets of all settings and password files.
+  /// Adds the secrets of all settings and password files to a redactor.
   func learn(into redactor: inout Redactor) {
     let settings = [EvidenceKind.composeFile, .environmentFile, .inspect].flatMap(files)
     let secret = files.filter { $0.entry.size <= 64 << 10 && SecretFiles.isSecret($0.path) }

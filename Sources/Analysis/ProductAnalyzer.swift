@@ -15,7 +15,7 @@ package protocol ProductAnalyzer {
   /// For each finding of the API, the ids of the log findings that it resolves.
   var resolutionRules: [String: [String]] { get }
 
-  /// Parses saved responses; `service` gives the service of a name that stands in a path.
+  /// Parses saved responses; `service` resolves a name found in a path.
   mutating func read(
     responses: [(path: String, bytes: [UInt8])],
     service: (_ name: String, _ path: String) -> String?

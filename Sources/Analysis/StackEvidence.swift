@@ -3,26 +3,26 @@ package import Docker
 package import Findings
 package import ReportModel
 
-/// Everything of a stack but its logs: what was read of files, or asked of a running engine.
+/// All evidence on a stack except its logs, from files or from a running engine.
 package struct StackEvidence {
   package var inputs: [TriageReport.Input] = []
-  /// Missing, unreadable or damaged input: the answer may be incomplete.
+  /// Messages on missing, unreadable or damaged input, which may make the report incomplete.
   package var problems: [String] = []
-  /// Worth knowing, without harm to the answer.
+  /// Informational messages that do not affect the result.
   package var notices: [String] = []
   package var engine = EngineRecords()
   package var project: ComposeProject?
-  /// What the product with an analyzer of its own has said through its API.
+  /// The product analyzer, with the API responses that it has read.
   package var product: any ProductAnalyzer
-  /// What compose itself printed, by the file it stands in.
+  /// Compose's own output, by file.
   var composeOutput: [(path: String, bytes: [UInt8])] = []
   /// Reads files beside the compose file.
   package var readFile: ComposeProject.FileReader = { _ in nil }
   /// The paths of all files of the input.
   var paths: [String] = []
-  /// The engine's time, where it is asked while things happen.
+  /// The engine's current time, for a running stack.
   package var now: Timestamp?
-  /// What of the logs was chosen; nil where all of them count.
+  /// The line selection; nil if all lines are analysed.
   package var selection: TriageReport.Selection?
   /// Whether a stopped service that blocks no other is no fault: a watch sees people stop stacks.
   package var isStopExpected = false

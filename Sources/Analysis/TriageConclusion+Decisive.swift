@@ -4,7 +4,7 @@ import Findings
 import Health
 
 extension TriageConclusion {
-  /// The lines to show first, in the order of the incidents, with what the compose file says of them.
+  /// The decisive lines in incident order, with the related compose settings.
   static func decisive(
     _ judged: JudgedFindings, for assessment: Assessment, _ project: ComposeProject?
   ) -> [DecisiveLine] {
@@ -24,14 +24,14 @@ extension TriageConclusion {
     let context = FailureContext(project: project)
     return lines.map { line in
       var line = line
-      // Other lines are for whoever has to judge himself.
+      // Further lines help only when the cause is unconfirmed.
       if assessment.causes.first?.confidence == .confirmed { line.also = [] }
       line.context = context.sentences(for: line)
       return line
     }
   }
 
-  /// The line that proves a cause says more than a complaint about peers, or a line of no class.
+  /// Prefers the line that proves a cause to a connection error or an unclassified line.
   private static func withProof(
     of cause: CauseScore?, _ lines: [DecisiveLine], _ judged: JudgedFindings
   ) -> [DecisiveLine] {
@@ -50,7 +50,7 @@ extension TriageConclusion {
     return [proof] + lines.filter { $0.service != proof.service }
   }
 
-  /// The strongest warning or error in the log of one service that speaks for a cause.
+  /// The strongest warning or error in one service's log that supports a cause.
   private static func proof(of cause: CauseScore, _ judged: JudgedFindings) -> DecisiveLine? {
     let findings = cause.supporting.lazy.flatMap { judged.all.all($0) }
     let finding = findings.first { finding in

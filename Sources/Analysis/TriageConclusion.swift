@@ -10,7 +10,7 @@ import Rules
 import Templates
 import YAML
 
-/// From evidence to a report: everything that is decided, nothing that is read.
+/// Turns evidence into a report, without reading any input.
 package struct TriageConclusion {
   private let knowledge: TriageKnowledge
   /// The cause or service whose judgement `--explain` asks for.
@@ -23,9 +23,9 @@ package struct TriageConclusion {
     self.explained = explained
   }
 
-  /// Concludes from a stack's evidence and its logs so far.
+  /// Diagnoses a stack from its evidence and its logs so far.
   ///
-  /// The novelty is what the logs say that a good run did not, where one is known.
+  /// The novelty is the difference from a baseline, if there is one.
   package func outcome(
     of evidence: StackEvidence, _ pass: LogPass, _ novelty: LogNovelty? = nil
   ) -> TriageRun.Outcome {
@@ -121,7 +121,7 @@ package struct TriageConclusion {
     return judged
   }
 
-  /// What the engine and the compose file say.
+  /// The findings from engine data and the compose file.
   private func stateFindings(_ evidence: StackEvidence) -> FindingSet {
     let engine = evidence.engine
     var findings = FindingSet(engine.findings())
@@ -154,7 +154,7 @@ package struct TriageConclusion {
       lineLevels: lineLevels(findings))
   }
 
-  // MARK: What was there
+  // MARK: Available evidence
 
   /// The levels of the lines that causes look for and that are not there.
   private func lineLevels(_ findings: FindingSet) -> LineLevels {

@@ -31,19 +31,19 @@ package struct TriageRun {
     self.product = product
   }
 
-  /// What a run gives: the report, and messages for standard error.
+  /// The result of a run: the report, and messages for standard error.
   package struct Outcome {
     package var report: TriageReport
-    /// Missing, unreadable or damaged input: the answer may be incomplete.
+    /// Messages on missing, unreadable or damaged input, which may make the report incomplete.
     package var problems: [String]
-    /// Worth knowing, without harm to the answer.
+    /// Informational messages that do not affect the result.
     package var notices: [String]
-    /// The arithmetic of the cause that was asked for, as lines.
+    /// The score breakdown for `--explain`, as lines.
     package var explanation: [String] = []
-    /// Why the lines that were asked for are none.
+    /// The error for an invalid or empty line selection.
     var error: AnalysisError?
     package var logs: [ServiceLog] = []
-    /// The findings that are over.
+    /// The resolved findings.
     package var ended = FindingSet()
     /// The kinds of evidence that were there.
     package var kinds: Set<String> = []
@@ -53,8 +53,7 @@ package struct TriageRun {
     package var runningSettings: [ComparedRun.Setting]?
   }
 
-  /// Reads and concludes; where the logs were read before, their parts are given and the logs of the
-  /// intake are left alone.
+  /// Reads the logs and diagnoses; if `parts` are given, they replace the logs of the intake.
   package func run(_ parts: [LogPart]? = nil) -> Outcome {
     var (evidence, folders) = EvidenceReader(intake).evidence(product: product)
     let inspections = evidence.engine.inspections.values
@@ -106,7 +105,7 @@ package struct TriageRun {
     return (pass, selected)
   }
 
-  /// What compose file and inspect tell of the names and images of services.
+  /// The names and images of services, from the compose file and inspect.
   static func names(
     _ inspections: [ContainerInspection], _ project: ComposeProject?
   ) -> LogPass.Names {

@@ -1,24 +1,22 @@
-/// How support tools lay out what they collect: which files of a bundle are logs, and of which
-/// containers, and which are not about containers at all.
+/// Classifies the paths of a support bundle as container logs, engine responses or other files.
 ///
-/// A layout is known by the names that its tool always writes, wherever they lie below what the
-/// user named; only what lies beside them is judged by it. What the layouts do not know is judged
-/// by name and contents, as in a folder that somebody filled by hand.
+/// A layout is recognised by the file names that its tool always writes, at any depth, and applies
+/// only to that folder. Other files are classified by name and content.
 package struct BundleLayout {
-  /// What a path holds.
+  /// The role of a path in a bundle.
   package enum Place: Equatable {
     /// The log of a container, as the path names it: by its name, its id, or a pod's.
     case log(container: String)
     case events
-    /// An answer of the engine, if its contents are one.
+    /// An engine response, if its content parses as one.
     case engineResponse
-    /// What a folder that somebody filled by hand could hold as well.
+    /// A file that is classified by name and content.
     case anything
-    /// Nothing that is read, with why.
+    /// A file that is skipped, with the reason.
     case foreign(String)
   }
 
-  /// The folders that a tool's files lie in, each with a slash at its end or empty, longest first.
+  /// The root folder of each bundle, empty or with a trailing slash, longest first.
   private var roots: [(folder: String, tool: BundleTool)] = []
 
   package init(paths: [String]) {
@@ -48,7 +46,7 @@ package struct BundleLayout {
   /// Whether no tool's layout was recognised.
   var isPlain: Bool { roots.isEmpty }
 
-  /// What a path holds; nil for what only its name and its contents tell.
+  /// The role of a path; nil if it depends on name and content.
   package func place(of path: String) -> Place? {
     let parts = path.split(separator: "/").map(String.init)
     if let container = EngineFolder.container(parts) { return .log(container: container) }
@@ -60,7 +58,7 @@ package struct BundleLayout {
   }
 }
 
-/// Files of container engines as they lie on their host.
+/// The paths in a container engine's data folder.
 enum EngineFolder {
   /// The container whose log lies at a path, by its id or its pod.
   static func container(_ parts: [String]) -> String? {
@@ -78,16 +76,16 @@ enum EngineFolder {
     return KubernetesPlace.onHost(parts)
   }
 
-  /// Whether a name is the whole id of a container.
+  /// Whether a name is a full container id.
   static func isID(_ name: String) -> Bool {
     name.utf8.count == 64
       && name.utf8.allSatisfy { (0x30...0x39).contains($0) || (0x61...0x66).contains($0) }
   }
 }
 
-/// Where Kubernetes and its tools put the logs of pods.
+/// The paths of pod logs in Kubernetes and its tools.
 enum KubernetesPlace {
-  /// The name of a pod's container: the pod's own for the container that the pod is called after.
+  /// The name for a pod's container; the pod's name for its main container.
   static func container(_ name: String, ofPod pod: String) -> String {
     pod == name || pod.hasPrefix(name + "-") ? pod : pod + "/" + name
   }

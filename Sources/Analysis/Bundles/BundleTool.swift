@@ -1,6 +1,6 @@
-/// A tool that collects what support asks for, by what it writes.
+/// A tool that collects support bundles.
 ///
-/// The order decides where one folder has the marks of two.
+/// The order of the cases decides if a folder has the markers of two tools.
 enum BundleTool: Int, CaseIterable {
   case sos, troubleshoot, rancher, elastic
 
@@ -14,7 +14,7 @@ enum BundleTool: Int, CaseIterable {
     }
   }
 
-  /// What a path below the top of a bundle holds.
+  /// The role of a path relative to the bundle's root.
   func place(_ parts: [String]) -> BundleLayout.Place {
     switch self {
     case .sos: Self.sos(parts)
@@ -59,7 +59,7 @@ enum BundleTool: Int, CaseIterable {
     return .foreign("the output of a command, collected by sos")
   }
 
-  /// The container behind a command and its options: `docker_logs_-t_web_1` is of `web_1`.
+  /// The container in a command's file name: `web_1` in `docker_logs_-t_web_1`.
   private static func container(ofCommand name: String, _ command: String) -> String? {
     guard name.hasPrefix(command + "_") else { return nil }
     var rest = name.dropFirst(command.count)

@@ -1,7 +1,7 @@
 import Docker
 import EvidenceFiles
 
-/// The names of the containers whose folders were copied from an engine's data, by their ids.
+/// Container names by id, for folders copied from an engine's data folder.
 ///
 /// The engine keeps a container's settings in `ID/config.v2.json` beside its log (moby
 /// `daemon/container/container.go`); `docker inspect` would tell the same.
@@ -23,6 +23,6 @@ struct EngineContainers {
     }
   }
 
-  /// What a container is called, where its settings lie there.
+  /// The name of a container, if its settings file is present.
   func name(of id: String) -> String? { names[id] }
 }

@@ -3,11 +3,11 @@ import Failures
 import Findings
 import Health
 
-/// Adds what signatures know to the symptoms of a log, so that the health table judges findings too.
+/// Adds signature findings to the symptoms of a log, so that the health table covers them.
 struct FindingSymptoms {
   let ignored: IgnoreList
   private let endings: ResolutionRules
-  /// The findings that some later line ends.
+  /// The findings that a later line can resolve.
   private let endable: Set<String>
   private let classes: [String: Set<FailureClass>]
 
@@ -27,7 +27,7 @@ struct FindingSymptoms {
   /// The longest persistence among the causes that a finding supports.
   private func persistence(of finding: Finding) -> Symptom.Persistence {
     let all = (classes[finding.id] ?? []).map(\.persistence)
-    // A plain complaint about a peer is evidence for very many causes.
+    // A plain connection error supports very many causes.
     if Self.namesPeer(finding), finding.severity < .warning { return .attempt }
     if all.contains(.stored) { return .stored }
     if finding.severity >= .warning, endable.contains(finding.id) { return .state }
@@ -46,16 +46,16 @@ struct FindingSymptoms {
   func add(_ finding: Finding, to timeline: inout ServiceTimeline, _ log: LogAnalysis) -> Int? {
     let indexes = log.symptoms(matchedBy: finding.id)
     let lines = indexes.map { timeline.symptoms[$0] }
-    let loudest = lines.map(\.level).max() ?? .note
+    let maxLevel = lines.map(\.level).max() ?? .note
     let isTrouble = finding.severity >= .warning
-    let isComplaint = loudest >= .error || Self.namesPeer(finding) || finding.id.hasPrefix("http/")
+    let isComplaint = maxLevel >= .error || Self.namesPeer(finding) || finding.id.hasPrefix("http/")
     guard isTrouble || finding.severity == .neutral && isComplaint,
       let first = moment(finding.first, lines.map(\.first).min { $0.record < $1.record }, timeline),
       let last = moment(finding.last, lines.map(\.last).max { $0.record < $1.record }, timeline)
     else { return nil }
     let level: Symptom.Level = finding.severity == .error ? .error : isTrouble ? .warning : .note
     var symptom = Symptom(
-      max(level, loudest), lines.first?.text ?? finding.samples.last?.text ?? finding.title,
+      max(level, maxLevel), lines.first?.text ?? finding.samples.last?.text ?? finding.title,
       count: finding.count, first: first, last: last,
       recent: lines.flatMap(\.recent).sorted { $0.record < $1.record })
     let known = classes[finding.id] ?? []

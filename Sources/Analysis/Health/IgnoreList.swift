@@ -54,7 +54,7 @@ struct IgnoreList {
     return !symptom.isSummary && covers(id, of: service)
   }
 
-  /// Whether the container is in trouble, and the finding for that trouble is ignored.
+  /// Whether the container is failing and that finding is ignored.
   func acceptsState(of timeline: ServiceTimeline, at now: Timestamp?) -> Bool {
     guard let container = timeline.container else { return false }
     let ids: [String] =
@@ -74,7 +74,7 @@ struct IgnoreList {
     return CauseLibrary(library.causes.filter { causes[$0.id]?.contains(nil) != true })
   }
 
-  /// The sentence for the report; nil where nothing was asked to be ignored.
+  /// The note for the report; nil if the ignore list is empty.
   func note(findings: Int, lines: Int) -> String? {
     guard !written.isEmpty else { return nil }
     let counts = [(findings, "finding"), (lines, "log line")].filter { $0.0 > 0 }

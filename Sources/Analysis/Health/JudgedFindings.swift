@@ -4,10 +4,10 @@ import Failures
 import Findings
 import Health
 
-/// The findings of a stack, sorted by what the health table says about them.
+/// The findings of a stack, grouped by their status in the health table.
 struct JudgedFindings {
   let health: StackHealth
-  /// All that the report lists.
+  /// All findings that the report lists.
   private(set) var all: FindingSet
   private(set) var ended = FindingSet()
   private(set) var background = FindingSet()
@@ -39,12 +39,12 @@ struct JudgedFindings {
     addFailures()
   }
 
-  /// What the diagnosis weighs: all but the background and what the user accepts.
+  /// The findings that the diagnosis scores: all but background and ignored ones.
   var weighed: FindingSet {
     FindingSet(all.all.filter { !background.contains($0) && !isIgnored($0) })
   }
 
-  /// What still holds.
+  /// The findings that are not resolved.
   var current: [Finding] { weighed.all.filter { !ended.contains($0) } }
 
   private func isIgnored(_ finding: Finding) -> Bool {
@@ -52,14 +52,14 @@ struct JudgedFindings {
     return service && finding.severity >= .warning || ignored.covers(finding)
   }
 
-  /// A sentence that counts what was ignored; nil where nothing was asked to be.
+  /// A sentence that counts ignored findings; nil if the ignore list is empty.
   var ignoredNote: String? {
     let lines = timelines.timelines.flatMap(\.symptoms).filter { $0.isIgnored && !$0.isSummary }
     return ignored.note(
       findings: all.all.count(where: isIgnored), lines: lines.reduce(0) { $0 + $1.count })
   }
 
-  /// The engine remembers a kill for memory while the container runs well again.
+  /// Whether a finding is about an earlier run, such as an OOM kill of a container that runs again.
   private func isOfPastRun(_ finding: Finding) -> Bool {
     guard finding.kind == .container, finding.severity == .error,
       let service = finding.service.flatMap({ health.services[$0] })
@@ -67,7 +67,7 @@ struct JudgedFindings {
     return service.incident == nil && service.pastTrouble?.wasCrash == true
   }
 
-  /// Adds what the engine makes of the hosts and paths in log findings.
+  /// Adds findings derived from engine data on the hosts and paths in log findings.
   ///
   /// Each result has the status of the findings that it comes from.
   mutating func addDerived(_ derive: ([Finding]) -> [Finding]) {
@@ -104,7 +104,7 @@ struct JudgedFindings {
       decisive[timeline.name] = failures[timeline.name]?.decisive ?? log.failedRequest(statuses)
       if service.status.state == .blocked { decisive[timeline.name]?.follows = service.incident }
     }
-    // One line speaks for an incident: the root's, or else one that repeats its reason more clearly.
+    // One line represents an incident: the root's, or one that states its reason more clearly.
     let groups = Dictionary(grouping: failures.keys.sorted()) {
       health.services[$0]?.incident ?? $0
     }
@@ -136,7 +136,7 @@ struct JudgedFindings {
       ])
   }
 
-  /// What `--explain SERVICE` prints: the rows that decided.
+  /// The output of `--explain SERVICE`: the deciding rows of the health table.
   ///
   /// Nil for a name that is no service.
   func explanation(of name: String, in assessment: Assessment) -> [String]? {

@@ -20,7 +20,7 @@ struct ServiceAddresses {
     for name in names { services[name.lowercased()] = name }
   }
 
-  /// The services that stand as a host in a text: `db:5432`, `http://api/`, `user@db`.
+  /// The services used as a host in a text: `db:5432`, `http://api/`, `user@db`.
   ///
   /// - Parameters:
   ///   - text: A message, or the value of a setting.

@@ -42,7 +42,7 @@ struct StackTimelines {
     if !own.isEmpty, containers["unknown"] == nil { tallies["unknown"] = nil }
     let answering = Set(evidence.product.readyServices)
     let reported = findings.all.filter { Self.isFault($0, containers) }.compactMap(\.service)
-    // Compose's output is over where the containers are there, and is about the service it names.
+    // Compose's output is resolved once the containers exist, and belongs to the service it names.
     let started = reported.min() ?? ServiceTimeline.composeName
     if own.isEmpty, tallies[started] == nil {
       tallies[started] = Self.tally(of: evidence.composeOutput)
@@ -70,7 +70,7 @@ struct StackTimelines {
       timeline.dependencies = dependencies(of: name, addresses)
       if let tally = tallies[name] {
         addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
-        // Where the present run has written nothing, the earlier one is all that is known.
+        // If the current run has no output, use the earlier run.
         timeline.log.earlierRunEnd = pass.earlierRunEnds[name].flatMap {
           $0 < tally.records ? $0 : nil
         }
@@ -196,7 +196,7 @@ struct StackTimelines {
     return result
   }
 
-  /// Compose's own output, of which every line may say why nothing runs; nil without any.
+  /// The failure tally of compose's own output, with every line as a candidate; nil without output.
   private static func tally(of outputs: [(path: String, bytes: [UInt8])]) -> FailureTally? {
     var tally = FailureTally()
     for output in outputs {

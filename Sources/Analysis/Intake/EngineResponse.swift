@@ -1,4 +1,4 @@
-/// A saved response of the engine, without the comments and error lines that stand beside its JSON.
+/// A saved engine response, without the comments and error lines around its JSON.
 ///
 /// `docker inspect a b > file 2>&1` puts `Error: No such object: b` there.
 struct EngineResponse {

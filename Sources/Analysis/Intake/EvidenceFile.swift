@@ -6,11 +6,11 @@ package struct EvidenceFile {
   let tree: EvidenceTree
   let entry: EvidenceEntry
   let kind: EvidenceKind
-  /// The container that the place of a log in a bundle names.
+  /// The container that the log's path in a bundle names.
   var container: String?
   /// The position of a log among the pieces of a paste, which share one path.
   var piece: Int?
-  /// Relative to what the user named; what evidence and diffs show.
+  /// The path relative to the user's argument, as shown in evidence and diffs.
   package var path: String { entry.path }
 
   /// Reads the file whole, up to a bound.
@@ -27,7 +27,7 @@ package struct EvidenceFile {
     return (Array(bytes.prefix(limit)), bytes.count > limit)
   }
 
-  /// All that is read of a source until there are so many bytes or more, or it ends.
+  /// Reads a source until it has at least `wanted` bytes or ends.
   static func start(of source: any ByteSource, _ wanted: Int) throws(LogStreamError) -> [UInt8] {
     var bytes: [UInt8] = []
     var chunk = [UInt8](repeating: 0, count: min(wanted, 1 << 16))

@@ -3,12 +3,12 @@ import LogImport
 package import LogStream
 package import ReportModel
 
-/// Everything that the user named, listed and recognised, before any of it is analysed.
+/// The listed and classified inputs, before analysis.
 package struct EvidenceIntake {
   package private(set) var files: [EvidenceFile] = []
-  /// Inputs that are not used, with why.
+  /// Unused inputs, with the reason.
   package private(set) var refused: [TriageReport.Input] = []
-  /// What went wrong, one message each, for standard error.
+  /// Error messages for standard error.
   package private(set) var problems: [String] = []
   /// The bytes of each paste that are in none of its pieces, by path.
   private(set) var skippedBytes: [String: Int] = [:]
@@ -16,7 +16,7 @@ package struct EvidenceIntake {
   private let takesPastesApart: Bool
   private var limits = EvidenceTree.Limits()
 
-  /// Lists and recognises what stands at each path; `-` is standard input.
+  /// Lists and classifies the files at each path; `-` is standard input.
   ///
   /// Names are relative to `root`; without one each path is its own. `input` is standard input where it
   /// is read more than once.
@@ -42,11 +42,11 @@ package struct EvidenceIntake {
           })
       }
     }
-    // Two folders may hold files of the same name; evidence must tell them apart.
+    // Two folders may hold files of the same name; evidence needs unique names.
     let names =
       root.map { root in found.map { UniqueFileNames.below(root, $0.root, $0.entry.path) } }
       ?? UniqueFileNames.of(found.map { ($0.root, $0.entry.path) })
-    // A single log of a bundle, read apart, is known by its place below the bundle's root.
+    // A single log of a bundle is identified by its path below the bundle's root.
     let layout = root.map { _ in BundleLayout(paths: names) }
     for (file, name) in zip(found, names) {
       var file = file
@@ -108,7 +108,7 @@ package struct EvidenceIntake {
     }
   }
 
-  /// What a file is; nil for a paste, whose pieces are added instead.
+  /// Classifies a file; nil for a paste, whose pieces are added instead.
   private mutating func recognise(
     _ found: Found
   ) throws(LogStreamError) -> (entry: EvidenceEntry, kind: EvidenceKind)? {
@@ -132,9 +132,9 @@ package struct EvidenceIntake {
       }
       return nil
     }
-    // Lines before the damage are of use; half a document is not.
+    // A truncated log is usable; a truncated document is not.
     if let failure = start.failure, !known.kind.isLog, known.kind != .events { throw failure }
-    // Standard input has no name to go by, and its reader says why it is no log.
+    // Standard input has no file name, and its reader reports why it is not a log.
     let isKnown = known.kind.isLog || known.kind.isEngineResponse && start.isComplete
     return (known.entry, found.entry.path == "-" && !isKnown ? .log : known.kind)
   }

@@ -1,7 +1,7 @@
 import Docker
 import LogStream
 
-/// What an input is, as far as its name and its first bytes tell.
+/// The type of an input, detected from its name and first bytes.
 package enum EvidenceKind: Equatable {
   case log
   /// The log of several services, each line with its service in front.
@@ -72,7 +72,7 @@ package enum EvidenceKind: Equatable {
     }
   }
 
-  /// The kind of a file whose place in a bundle says what it is.
+  /// The kind of a file that its path in a bundle determines.
   private static func inBundle(_ head: [UInt8], _ place: BundleLayout.Place?) -> EvidenceKind? {
     switch place {
     case nil, .anything: nil
@@ -132,7 +132,7 @@ package enum EvidenceKind: Equatable {
       || (folders.count >= 2 && folders[folders.count - 2] == "api")
   }
 
-  /// What this program wrote itself: its reports quote the lines of logs.
+  /// Detects logtriage's own output, whose reports quote log lines.
   private static func ownOutput(_ text: String) -> EvidenceKind? {
     let start = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }.prefix(200)
     guard start.first == "{" else { return nil }
@@ -145,7 +145,7 @@ package enum EvidenceKind: Equatable {
   private static func engineResponse(_ text: String) -> EvidenceKind? {
     let whole = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }
     let start = EngineResponse.start(of: whole)
-    // Behind an error line may as well stand a log in JSON; every response names an image.
+    // A JSON log may also follow an error line; every response names an image.
     guard
       start.startIndex == whole.startIndex
         || ["\"Image\"", "\"Actor\"", " IMAGE ", "image="].contains(where: start.contains)
@@ -164,7 +164,7 @@ package enum EvidenceKind: Equatable {
       return .containerList
     }
     let firstLine = start.prefix { !$0.isNewline }
-    // One list of events, or events that `jq` spread.
+    // One list of events, or events that `jq` pretty-printed.
     if first == "[" || firstLine == "{", isSpreadEvent(start.prefix(4000)) { return .events }
     if firstLine.hasPrefix("{"), !firstLine.contains("\"Names\""),
       ["\"Action\"", "\"status\"", "\"Status\""].contains(where: firstLine.contains),
@@ -191,8 +191,9 @@ package enum EvidenceKind: Equatable {
         && ["\"Type\": \"container\"", "\"Type\":\"container\""].contains(where: text.contains)
   }
 
-  /// Whether these are lines as `docker events` and `podman events` print them:
-  /// `TIME container die ID (image=…, name=…)`.
+  /// Whether the lines are output of `docker events` or `podman events`.
+  ///
+  /// `2026-11-22T20:22:58.5Z container die abc (exitCode=3, image=bb:2, name=e1)`
   private static func areEvents(_ text: Substring) -> Bool {
     let lines = text.prefix(16 << 10).split(whereSeparator: \.isNewline).prefix(20)
     let kinds: Set<Substring> = ["container", "image", "network", "volume", "pod"]
@@ -226,7 +227,7 @@ package enum EvidenceKind: Equatable {
     return .other(why: unknown)
   }
 
-  /// Whether the beginning could be an answer of Weaviate's API that was saved under any name.
+  /// Whether the text starts like a saved response of Weaviate's API.
   private static func looksLikeResponse(_ text: String) -> Bool {
     let starts = text.split(maxSplits: 2, whereSeparator: \.isNewline).prefix(2).compactMap(\.first)
     // Two lines that each begin an object are a log of JSON records.
@@ -240,7 +241,7 @@ package enum EvidenceKind: Equatable {
 
   private static func looksLikeComposeOutput(_ text: String) -> Bool {
     let lines = text.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 40).prefix(40)
-    // Most lines of logs are told by their first byte.
+    // The first byte rules out most log lines.
     let progress = lines.filter { $0.first == UInt8(ascii: "C") || $0.first == UInt8(ascii: " ") }
       .map(Substring.init).filter { line in
         line.hasPrefix("Creating network") || line.hasPrefix("Creating volume")
@@ -252,12 +253,12 @@ package enum EvidenceKind: Equatable {
     return progress.count >= 2
   }
 
-  /// Whether most lines carry compose's prefix `name  | `.
+  /// Whether most lines have a compose prefix, as in `web-1  | ready`.
   private static func isPrefixed(_ text: String) -> Bool {
     if text.hasPrefix("Attaching to ") { return true }
     let lines = text.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 60).prefix(60)
     let others = lines.filter { !isPrefixed($0) }
-    // Compose itself says without a prefix that a container ended.
+    // Compose prints `web-1 exited with code 1` without a prefix.
     let ends = others.count { Substring($0).contains(" exited with code ") }
     let prefixed = lines.count - others.count
     return prefixed > 0 && prefixed * 10 >= (lines.count - ends) * 9

@@ -9,9 +9,9 @@ package import ReportModel
 package struct EvidenceReader {
   private let intake: EvidenceIntake
 
-  /// Bytes of one compose, engine or API file that are read at most.
+  /// The size limit of one compose, engine or API file.
   private static let maxFileBytes = 32 << 20
-  /// Of compose's own output so much is searched for failures that have no known form.
+  /// The bytes of compose's own output that are searched for unrecognised failures.
   private static let maxOutputBytes = 256 << 10
 
   package init(_ intake: EvidenceIntake) { self.intake = intake }
@@ -116,7 +116,7 @@ package struct EvidenceReader {
     return (records, folders)
   }
 
-  /// Adds what the engine or compose said, and returns the numbers of the lines that were left out.
+  /// Adds engine or compose output, and returns the numbers of the skipped lines.
   private func take(
     _ bytes: [UInt8], _ file: EvidenceFile, into records: inout EngineRecords
   ) throws -> [Int] {

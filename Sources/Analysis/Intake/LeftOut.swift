@@ -1,6 +1,6 @@
 import EvidenceFiles
 
-/// What of an input cannot be read although the fault may stand in it.
+/// Unreadable parts of an input that may contain the fault.
 struct LeftOut {
   private let refusals: [EvidenceError]
 

@@ -1,4 +1,4 @@
-/// Which logs are read when the same container's log lies there in several shapes.
+/// Chooses which log to read when a container's log is present in several formats.
 ///
 /// `docker logs -t` output is preferred to the engine's own file, and both to a log of all
 /// services: stamps of the engine and one container per file leave least to guess. Rotated parts
@@ -8,7 +8,7 @@ struct LogChoice {
   private(set) var singles: [(log: LogName, service: String)] = []
   /// Logs whose lines name their services.
   private(set) var combined: [LogName] = []
-  /// Files that are not read, with why.
+  /// Skipped files, with the reason.
   private(set) var left: [(path: String, why: String)] = []
 
   /// - Parameters:
@@ -70,8 +70,9 @@ struct LogChoice {
 
   private static let streams: Set<String> = ["stdout", "stderr"]
 
-  /// The services of logs that are called alike and lie in folders which differ in numbers only:
-  /// `node1/app.log` and `node2/app.log` are of two hosts, and no two forms of one log.
+  /// The services of logs with equal names in folders that differ only in a number.
+  ///
+  /// `node1/app.log` and `node2/app.log` come from two hosts.
   private static func hosts(
     _ logs: [LogName], _ known: (String) -> String?
   ) -> [LogName: String] {
@@ -85,13 +86,14 @@ struct LogChoice {
     for logs in alike.values {
       let folders = logs.map { folder($0.first).split(separator: "/").map(String.init) }
       guard let first = folders.first,
-        let place = first.indices.first(where: { at in folders.contains { $0[at] != first[at] } }),
+        let position = first.indices.first(where: { at in folders.contains { $0[at] != first[at] } }
+        ),
         // Numbers alone are days or counts of one host.
-        folders.allSatisfy({ $0[place].contains(where: \.isLetter) })
+        folders.allSatisfy({ $0[position].contains(where: \.isLetter) })
       else { continue }
       for (log, folder) in zip(logs, folders) {
         let name = service(of: log, known)
-        let host = folder[place]
+        let host = folder[position]
         hosts[log] = known(host) ?? (host.hasPrefix(name) ? host : "\(host)/\(name)")
       }
     }

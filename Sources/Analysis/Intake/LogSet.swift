@@ -6,15 +6,14 @@ package struct LogSet {
   /// Whether each line names its own service.
   var isCombined: Bool
 
-  /// The paths by which a log is chosen and told apart from others.
+  /// The paths that identify the log.
   var name: LogName {
     LogName(
       paths: files.map(\.path), isCombined: isCombined, container: files.first?.container,
       piece: files.first?.piece)
   }
 
-  /// All logs among the files, in the order of their paths, and the files that are none of their
-  /// parts because the same part lies there unpacked.
+  /// Groups the files into logs, sorted by path; `doubled` are compressed duplicates of parts.
   package static func all(of files: [EvidenceFile]) -> (sets: [LogSet], doubled: [EvidenceFile]) {
     var sets: [LogSet] = []
     var doubled: [EvidenceFile] = []
@@ -33,11 +32,11 @@ package struct LogSet {
   }
 }
 
-/// What a log is known by.
+/// The identity of a log.
 package struct LogName: Hashable, Comparable, Codable {
   package var paths: [String]
   package var isCombined: Bool
-  /// The container that its place in a bundle names.
+  /// The container that its path in a bundle names.
   var container: String?
   /// Its position among the pieces of a paste, which share one path.
   var piece: Int?
@@ -49,7 +48,7 @@ package struct LogName: Hashable, Comparable, Codable {
     self.piece = piece
   }
 
-  /// The path of its oldest part, which stands for the log.
+  /// The path of its oldest part, which represents the log.
   var first: String { paths.first ?? "" }
   /// The name of its newest file, after which its service is called.
   var fileName: String { paths.last?.split(separator: "/").last.map(String.init) ?? "" }

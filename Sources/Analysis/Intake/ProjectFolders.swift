@@ -1,7 +1,8 @@
 import Docker
 
-/// Bundles of several compose projects that lie side by side: a file belongs to the project of the
-/// `docker inspect` in its bundle's folder, since their services may be called alike.
+/// Maps files to compose projects when the bundles of several projects are analysed together.
+///
+/// A file belongs to the project of the `docker inspect` output in its folder.
 package struct ProjectFolders {
   private var folders: [(path: String, project: String)] = []
 
@@ -14,13 +15,13 @@ package struct ProjectFolders {
     folders.append((String(path[...slash]), project))
   }
 
-  /// Nil unless the folders above a file name one project.
+  /// The project of a file; nil unless its parent folders name exactly one.
   func project(of path: String) -> String? {
     let projects = Set(folders.filter { path.hasPrefix($0.path) }.map(\.project))
     return projects.count == 1 ? projects.first : nil
   }
 
-  /// The service that a name in a file stands for; `known` knows `PROJECT-SERVICE` too.
+  /// The service for a name in a file; `known` also resolves `PROJECT-SERVICE`.
   func service(_ name: String, in path: String, _ known: (String) -> String?) -> String? {
     project(of: path).flatMap { known("\($0)-\(name)") } ?? known(name)
   }

@@ -1,7 +1,7 @@
 import Diagnosis
 package import Docker
 
-/// What the labels of its containers say about how a compose project was started
+/// The start options of a compose project, from container labels
 /// (`docker/compose pkg/api/labels.go`).
 package struct ProjectLabels {
   /// The project's name; nil without containers, and where they are of several projects.
@@ -27,8 +27,7 @@ package struct ProjectLabels {
       ? label("environment_file")?.split(separator: ",").map(String.init) : nil
   }
 
-  /// The options that make compose, run in the project's folder, read the files that it read at
-  /// the start; nil where the labels do not tell.
+  /// The compose options that select the project's original files; nil if the labels lack them.
   var composeOptions: [String]? {
     guard name != nil, !files.isEmpty else { return nil }
     func relative(_ file: String) -> String {

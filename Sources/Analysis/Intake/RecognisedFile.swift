@@ -2,12 +2,12 @@ package import EvidenceFiles
 import LogImport
 import LogStream
 
-/// A file with what it is; of a log that was quoted, wrapped or exported, the log's own lines are read.
+/// A classified file; a quoted, wrapped or exported log is read unwrapped.
 package struct RecognisedFile {
   package let entry: EvidenceEntry
   let kind: EvidenceKind
 
-  /// Recognises a file by its name, its place in a bundle and its first bytes.
+  /// Classifies a file by its name, its path in a bundle and its first bytes.
   package init(_ start: EvidenceStart, isNamed: Bool, _ place: BundleLayout.Place? = nil) {
     let head = Array(start.text.prefix(EvidenceKind.headBytes))
     let kind = EvidenceKind(path: start.entry.path, head: head, isNamed: isNamed, place)

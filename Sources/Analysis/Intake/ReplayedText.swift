@@ -8,7 +8,7 @@ package enum ReplayedText {
   case held([UInt8])
   case spooled(UnnamedFile)
 
-  /// So much of standard input is held; what is longer goes to a file in TMPDIR.
+  /// The bytes of standard input kept in memory; longer input goes to a file in TMPDIR.
   private static let maxHeld = 32 << 20  // bytes
 
   /// - Parameters:
@@ -45,7 +45,7 @@ package enum ReplayedText {
     }
   }
 
-  /// The length in bytes; 0 where it cannot be told.
+  /// The length in bytes; 0 if unknown.
   var size: Int {
     switch self {
     case .file(let path): return (try? FileMetadata(path: path).size) ?? 0
@@ -54,7 +54,7 @@ package enum ReplayedText {
     }
   }
 
-  /// The same as evidence; nil for a file.
+  /// The text as an evidence tree; nil for a file.
   var tree: EvidenceTree? {
     switch self {
     case .file: nil

@@ -1,7 +1,6 @@
-/// Names for files that were named by several paths, so that no two of them are called alike.
+/// Makes file names unique across several input paths.
 enum UniqueFileNames {
-  /// Gives each file its name: the one below its root, with as many folders of the root in front as
-  /// it takes to tell files of the same name apart.
+  /// Returns each name prefixed with as many folders of its root as make it unique.
   ///
   /// - Parameter files: For each file the path that the user named, and its name below that.
   /// - Returns: The names in the same order; equal ones only where the same file was named twice.
@@ -11,15 +10,15 @@ enum UniqueFileNames {
     var depth = 0
     while depth < 64 {
       let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
-      // All files of a root move together, or a bundle's would no longer be known as its own.
+      // All files of a root get the same prefix, so that a bundle is still recognised.
       let roots = Set(
         names.indices.filter { counts[names[$0], default: 0] > 1 }.map { files[$0].root })
       let alike = names.indices.filter { roots.contains(files[$0].root) }
       depth += 1
       var isLonger = false
-      for place in alike where parents[place].count >= depth {
+      for index in alike where parents[index].count >= depth {
         isLonger = true
-        names[place] = (parents[place].suffix(depth) + [files[place].name]).joined(separator: "/")
+        names[index] = (parents[index].suffix(depth) + [files[index].name]).joined(separator: "/")
       }
       if !isLonger { break }
     }

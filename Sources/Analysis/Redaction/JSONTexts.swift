@@ -1,13 +1,13 @@
 import JSON
 
-/// The texts of a JSON document, changed one by one, so that the document stays one.
+/// Transforms the strings of a JSON document and keeps it valid.
 package enum JSONTexts {
   /// Whether an output is a JSON object or list.
   package static func isDocument(_ output: String) -> Bool {
     output.first == "{" || output.first == "["
   }
 
-  /// The same document with each text changed; what stands between texts is kept as it is.
+  /// Returns the document with each string transformed and all other bytes unchanged.
   package static func changed(_ document: String, _ change: (String) -> String) -> String {
     let bytes = Array(document.utf8)
     var result: [UInt8] = []

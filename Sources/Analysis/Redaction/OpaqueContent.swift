@@ -12,7 +12,7 @@ package enum OpaqueContent: Equatable {
 
   /// Bytes over which the share of non-text bytes is taken; a log may quote a shorter binary request.
   private static let window = 2048
-  /// So many characters of wide text in a row are no accident.
+  /// The number of consecutive UTF-16 or UTF-32 characters that counts as text.
   private static let minWideRun = 6
 
   /// The kind of a file that its first bytes show; nil where they may be text.

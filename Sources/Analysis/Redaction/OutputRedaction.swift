@@ -2,7 +2,7 @@ import Redaction
 package import Rendering
 package import ReportModel
 
-/// Takes secrets out of everything that one run writes, with the same pseudonyms everywhere.
+/// Redacts all output of one run, with consistent pseudonyms.
 package struct OutputRedaction {
   private let isOn: Bool
   private let mapFile: String?
@@ -14,8 +14,7 @@ package struct OutputRedaction {
     redactor = Redactor(hidesAddresses: hidesAddresses)
   }
 
-  /// Learns the names that must stay and the secrets of the settings; to be called before anything
-  /// is hidden, once for each bundle.
+  /// Learns the secrets and the names to keep; call it once per bundle, before redacting.
   package mutating func learn(from reading: BundleReading) {
     redactor.keep(reading.outcome.report.meaningfulNames)
     reading.learn(into: &redactor)
@@ -44,7 +43,7 @@ package struct OutputRedaction {
   private mutating func hidden(_ setting: ComparedRun.Setting) -> ComparedRun.Setting {
     var setting = setting
     let name = setting.path.split(separator: ".").last.map(String.init) ?? setting.path
-    // The name in front lets the value be known for what it is.
+    // The setting's name lets the redactor recognise the value.
     let text = redactor.redact("\(name): \(setting.value)")
     setting.value =
       text.hasPrefix("\(name): ")
@@ -56,12 +55,12 @@ package struct OutputRedaction {
     isOn ? lines.map { redactor.redact($0) } : lines
   }
 
-  /// What a user must know who turned it off.
+  /// The warnings for a user who turned redaction off.
   package var warnings: [String] {
     isOn ? [] : ["--no-redact: the report may contain passwords and keys from the logs"]
   }
 
-  /// Writes the file with the way back, if one is asked for; gives why that was not possible.
+  /// Writes the map of pseudonyms to originals, if requested; returns the error message.
   package func writeMap() -> String? {
     guard let mapFile else { return nil }
     guard isOn else {

@@ -1,9 +1,8 @@
 import Redaction
 
-/// Takes secrets out of a part file's JSON, whatever parts it comes to have: every text in it is
-/// hidden, but for names and paths, by which parts are put together.
+/// Redacts every string in a part file's JSON, except the names and paths used for merging.
 ///
-/// Pseudonyms have no numbers there (`<password>`), because another part counts anew.
+/// Pseudonyms are unnumbered (`<password>`), because each part would number them differently.
 package struct PartRedaction {
   private var redactor = Redactor(isNumbered: false)
 
@@ -11,8 +10,7 @@ package struct PartRedaction {
     intake?.learn(into: &redactor)
   }
 
-  /// The same JSON without secrets; it is read twice, so that a password which one text names is
-  /// hidden where another repeats it bare.
+  /// Returns the redacted JSON; a first pass learns passwords that other strings repeat unlabelled.
   mutating func redacted(_ json: [UInt8]) -> [UInt8] {
     _ = hidden(json)
     return hidden(json)
@@ -30,7 +28,7 @@ package struct PartRedaction {
     result.reserveCapacity(json.count)
     // The last key is that of a value, also of each text of a list.
     var key = ""
-    // What a capture is called whose value comes next.
+    // The name of the capture whose value comes next.
     var name = ""
     var index = 0
     while index < json.count {
@@ -62,7 +60,7 @@ package struct PartRedaction {
     return result
   }
 
-  /// A text as it stands in JSON.
+  /// Redacts a raw JSON string.
   ///
   /// Pseudonyms hold nothing that would have to be escaped, and an
   /// escaped quote is read as one.

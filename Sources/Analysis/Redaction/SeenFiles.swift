@@ -1,13 +1,13 @@
 package import Redaction
 import Synchronization
 
-/// Reads files for a command and remembers them: they tell which of the words it prints are secrets.
+/// Reads files for a command and caches them, so that their secrets can be redacted in its output.
 package final class SeenFiles: Sendable {
   private let readFile: @Sendable (String) throws -> [UInt8]
   private let files = Mutex<[String: String]>([:])
 
-  /// Settings are shorter; a log is no list of secrets.
-  private static let longest = 8 << 20  // bytes
+  /// Larger files are logs, not settings.
+  private static let maxBytes = 8 << 20  // bytes
 
   package init(_ readFile: @escaping @Sendable (String) throws -> [UInt8]) {
     self.readFile = readFile
@@ -15,7 +15,7 @@ package final class SeenFiles: Sendable {
 
   package func read(_ path: String) throws -> [UInt8] {
     let bytes = try readFile(path)
-    if bytes.count <= Self.longest {
+    if bytes.count <= Self.maxBytes {
       files.withLock { $0[path] = String(decoding: bytes, as: UTF8.self) }
     }
     return bytes
@@ -27,7 +27,7 @@ package final class SeenFiles: Sendable {
     }
   }
 
-  /// `file:line` where a secret stands first, the files in the order of their names.
+  /// The `file:line` of a secret's first occurrence, with files sorted by name.
   package func place(of secret: String) -> String? {
     let first = secret.split(whereSeparator: \.isNewline).first.map(String.init) ?? secret
     for (path, text) in files.withLock({ $0 }).sorted(by: { $0.key < $1.key }) {

@@ -1,8 +1,8 @@
 package import LogStream
 
-/// Cuts a text into pieces of whole lines, so that a long one is worked through in little memory.
+/// Splits a text into chunks of whole lines, to bound memory.
 package struct TextPieces {
-  /// A piece has about so many bytes.
+  /// The approximate size of a chunk, in bytes.
   static let size = 1 << 20
   private static let begin = Array("-----BEGIN ".utf8)
   private static let end = Array("-----END ".utf8)
@@ -51,7 +51,7 @@ package struct TextPieces {
   /// Where the piece ends; nil when more has to be read first.
   private func cut() -> Int? {
     if isOver { return held.isEmpty ? nil : held.count }
-    // What never ends must not hold everything together.
+    // An unterminated key must not grow the chunk without limit.
     let isLong = held.count >= 4 * size
     guard let line = held.lastIndex(of: UInt8(ascii: "\n")) else {
       return isLong ? held.count : nil
@@ -65,16 +65,16 @@ package struct TextPieces {
 
   private static func last(_ mark: [UInt8], in bytes: ArraySlice<UInt8>) -> Int? {
     var rest = bytes
-    while let place = rest.lastIndex(of: mark[mark.count - 2]) {
-      let start = place - mark.count + 2
+    while let position = rest.lastIndex(of: mark[mark.count - 2]) {
+      let start = position - mark.count + 2
       if start >= bytes.startIndex, bytes[start...].starts(with: mark) { return start }
-      rest = rest[..<place]
+      rest = rest[..<position]
     }
     return nil
   }
 }
 
-/// Bytes that are held already, read like a file.
+/// A source that reads buffered bytes.
 package final class HeldSource: ByteSource {
   private var rest: ArraySlice<UInt8>
 

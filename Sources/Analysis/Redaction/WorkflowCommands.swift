@@ -46,7 +46,7 @@ package enum WorkflowCommands {
     return copied == 0 ? text : String(decoding: result + bytes[copied...], as: UTF8.self)
   }
 
-  /// What is written for the second `#` and the second `:` of a marker, by the output's format.
+  /// The replacements for the second `#` and the second `:` of a marker, by output format.
   private static func replacements(in text: String) -> (hash: String, colon: String) {
     if text.hasPrefix("<!DOCTYPE") || text.hasPrefix("<?xml") { return ("&#35;", "&#58;") }
     // No line of a baseline or of JSON begins inside a value.

@@ -8,17 +8,17 @@ package enum BaselineFile {
     package var reason: String
   }
 
-  /// A baseline with all bounds used stays below this.
-  private static let longest = 64 << 20
+  /// The size limit in bytes; no valid baseline reaches it.
+  private static let maxBytes = 64 << 20
 
   package static func read(_ path: String) throws(Unreadable) -> TemplateBaseline {
     let bytes: [UInt8]
     do throws(LogStreamError) {
-      bytes = try DescriptorSource(path: path).bytes(limit: longest + 1)
+      bytes = try DescriptorSource(path: path).bytes(limit: maxBytes + 1)
     } catch {
       throw Unreadable(reason: "\(path): \(EvidenceIntake.words(error))")
     }
-    guard bytes.count <= longest else { throw Unreadable(reason: "\(path): too large") }
+    guard bytes.count <= maxBytes else { throw Unreadable(reason: "\(path): too large") }
     do throws(TemplateBaselineError) {
       return try TemplateBaseline(parsing: bytes)
     } catch {

@@ -4,18 +4,18 @@ import ReportModel
 import Rules
 import Templates
 
-/// What the logs of a run say that a good run did not.
+/// The differences between the logs of a run and a baseline.
 package struct LogNovelty {
-  /// New kinds of lines and known ones that say something else, the most telling first.
+  /// New templates and known ones with new field values, the most relevant first.
   ///
-  /// Loud new ones, and loud known ones that tell a new error, take turns with known lines that have
-  /// other contents, each in order of first sight: either may have the first sign, and neither hides
-  /// the other. Quiet new ones come last: they are as often another setting or feature.
+  /// New errors alternate with changed known lines, each in order of first occurrence, so that
+  /// neither hides the other. New lines below error level come last: they often reflect only
+  /// another setting.
   let new: [NovelLine]
   let summary: TriageReport.Novelty
 
-  /// More are not told.
-  private static let most = 100
+  /// The maximum length of each list.
+  private static let maxLines = 100
 
   init(_ pass: LogPass, against baseline: TemplateBaseline) {
     var all = MinedLines()
@@ -29,9 +29,9 @@ package struct LogNovelty {
       ranked.filter { $0.rank == rank }.map(\.line).sorted { $0.sample < $1.sample }
     }
     let telling = Self.inTurns(lines(.loud), lines(.otherContents))
-    new = Array((telling + lines(.quiet)).prefix(Self.most))
+    new = Array((telling + lines(.quiet)).prefix(Self.maxLines))
     func changes(_ list: [TemplateNovelty.Change]) -> [TriageReport.Novelty.Change] {
-      list.prefix(Self.most).map { change in
+      list.prefix(Self.maxLines).map { change in
         TriageReport.Novelty.Change(
           template: change.template, before: change.countBefore, now: change.countNow,
           rateBefore: change.rateBefore, rateNow: change.rateNow)
@@ -46,7 +46,7 @@ package struct LogNovelty {
       changed: changes(novelty.changed.sorted(by: Self.roseMore)))
   }
 
-  /// What comes so much more often than in good runs comes first, what became rare last.
+  /// Sorts by the increase in rate over the baseline, largest first.
   private static func roseMore(
     _ left: TemplateNovelty.Change, _ right: TemplateNovelty.Change
   ) -> Bool {
@@ -54,10 +54,10 @@ package struct LogNovelty {
     return one == other ? left.template < right.template : one > other
   }
 
-  /// The first of both, the second of both, and so on.
+  /// Interleaves two lists.
   private static func inTurns(_ left: [NovelLine], _ right: [NovelLine]) -> [NovelLine] {
-    (0..<max(left.count, right.count)).flatMap { place in
-      [left, right].compactMap { $0.indices.contains(place) ? $0[place] : nil }
+    (0..<max(left.count, right.count)).flatMap { index in
+      [left, right].compactMap { $0.indices.contains(index) ? $0[index] : nil }
     }
   }
 
@@ -69,9 +69,9 @@ package struct LogNovelty {
 
   private typealias Ranked = (rank: Rank, line: NovelLine)
 
-  /// A new kind of line.
+  /// Ranks a new template.
   ///
-  /// It is as loud as the signatures that know it say, else as its loudest record.
+  /// Its severity is that of its matching signatures, else the highest of its records.
   private static func ranked(
     _ change: TemplateNovelty.Change, _ all: MinedLines, _ pass: LogPass
   ) -> Ranked? {
@@ -88,7 +88,7 @@ package struct LogNovelty {
     return (Rank(line), line)
   }
 
-  /// A known kind of line with other contents.
+  /// Ranks a known template with new field values.
   ///
   /// Only an error text is a fault in itself; what else differs is for signatures to judge.
   private static func ranked(

@@ -61,7 +61,7 @@ extension LogPart {
     return true
   }
 
-  /// The container whose end compose tells of, and that; nil for any other line.
+  /// Parses a compose line such as `web-1 exited with code 1`; nil for any other line.
   package static func end(
     in record: Record, path: String
   ) -> (container: String, end: FailureTally.End)? {

@@ -100,8 +100,7 @@ extension LogPart {
     return (part, edges)
   }
 
-  /// A log that is not read because the same lies there in a better form; its sizes are those of
-  /// its files.
+  /// The part for a log that is skipped as a duplicate; it has only the file sizes.
   static func unread(_ set: LogSet, _ index: SignatureIndex) -> LogPart {
     var part = LogPart(set.name, index)
     for (number, file) in set.files.enumerated() {
@@ -110,8 +109,7 @@ extension LogPart {
     return part
   }
 
-  /// Reads one source with a reader; lines of a log of one container belong to that one whatever
-  /// they say.
+  /// Reads one source; all lines of a single-container log belong to that container.
   ///
   /// A record goes on in the next file of a rotated set, unless this file `endsRun`.
   mutating func read(
@@ -127,7 +125,7 @@ extension LogPart {
       if let answer = choice?.answer(record, container: container) {
         guard answer == .isAnalysed else {
           leftOut[container, default: 0] += 1
-          // How much a program says between two lines matters, whatever it is.
+          // Lines that the filter rejects still count toward the distance between two lines.
           if answer == .hasOtherWords { count(1, path(record.file), container: container) }
           return
         }
@@ -147,7 +145,7 @@ extension LogPart {
 }
 
 extension SourceStatistics {
-  /// What came after an earlier look at the same reader.
+  /// The statistics accumulated since an earlier snapshot of the same reader.
   fileprivate func since(_ earlier: SourceStatistics) -> SourceStatistics {
     var part = self
     part.bytes -= earlier.bytes

@@ -11,7 +11,7 @@ extension LogPart {
     return record.level == nil && Self.isTrace(record.text) ? .error : nil
   }
 
-  /// Whether a record without a level is what a program prints of an exception that nobody caught.
+  /// Whether a record without a level is a stack trace: `Traceback (most recent call last)`.
   private static func isTrace(_ text: ByteText) -> Bool {
     guard text.firstIndex(of: UInt8(ascii: "\n")) != nil else { return false }
     return text.hasPrefix("Traceback (most recent call last)")

@@ -5,10 +5,9 @@ package import Rules
 import Templates
 import YAML
 
-/// All that the diagnosis needs of one log, or of one stretch of it: a value that merges.
+/// The mergeable summary of one log, or of one byte range of it.
 ///
-/// Containers go by the names that the input gives them; which services they are is decided when
-/// all parts are there.
+/// Containers keep their names from the input; they are mapped to services after merging.
 package struct LogPart {
   /// One file, and what was read of it.
   package struct File: Codable {
@@ -16,11 +15,11 @@ package struct LogPart {
     var statistics = SourceStatistics()
     /// Why reading ended early.
     package var failure: String?
-    /// The bytes of the whole file, where it is read as it lies there.
+    /// The size of the whole file, if it is read without decoding.
     var size: Int?
   }
 
-  /// Errors that only signatures matched which may speak of some services only.
+  /// Errors matched only by signatures that are restricted to certain services.
   struct Restricted {
     var container: String
     var signatures: [Int]
@@ -52,10 +51,10 @@ package struct LogPart {
   /// More combinations of restricted signatures in one log count as no match.
   private static let maxRestricted = 256
 
-  /// An empty part.
+  /// Creates an empty part.
   ///
-  /// Mining is for a comparison with a baseline: the templates of all records are
-  /// kept, so that quiet ones must be handed out, too.
+  /// Mining keeps the templates of all records for a baseline, so the reader must emit every
+  /// record.
   package init(_ name: LogName, offset: Int = 0, _ index: SignatureIndex, isMining: Bool = false) {
     if isMining { mined = [:] }
     self.name = name
@@ -93,7 +92,7 @@ package struct LogPart {
 
   // MARK: Records
 
-  /// Takes a record; whether a signature matches, or it is an error that none matches.
+  /// Adds a record; returns whether it matches a signature or is an unmatched error.
   @discardableResult
   package mutating func take(_ record: Record, path: String, container: String) -> Bool {
     let explanation = matcher.match(record, source: path, service: container)
@@ -166,7 +165,7 @@ package struct LogPart {
     }
   }
 
-  /// Counts lines in which nothing may matter, one record each.
+  /// Counts lines that the prefilter skipped, one record each.
   mutating func count(_ quietLines: Int, _ path: String, container: String) {
     withCoverage(container, path) { $0.log.records += quietLines }
     failureTallies.update(container, default: FailureTally()) { $0.pass(quietLines) }
@@ -213,7 +212,7 @@ package struct LogPart {
     }
   }
 
-  /// Takes over what the containers' logs cover.
+  /// Adds the time spans of the containers' logs.
   mutating func add(_ spans: [ServiceLog]) {
     for span in spans { append(span) }
   }
@@ -225,7 +224,7 @@ package struct LogPart {
 }
 
 extension ServiceLog {
-  /// Covers a stretch of time, too.
+  /// Extends the time span.
   mutating func extend(from start: Timestamp, to end: Timestamp) {
     first = min(first ?? start, start)
     last = max(last ?? end, end)

@@ -6,7 +6,7 @@ import ReportModel
 package import Rules
 import Templates
 
-/// What all logs of a stack say, by service: the parts put together.
+/// The merged parts of all logs of a stack, by service.
 package struct LogPass {
   package private(set) var matcher: SignatureMatcher
   private(set) var inputs: [TriageReport.Input] = []
@@ -15,7 +15,7 @@ package struct LogPass {
   /// All records by service, where they were mined.
   private(set) var mined: [String: MinedLines] = [:]
   private var spans: [String: ServiceLog] = [:]
-  /// What may tell why a service is broken, by service.
+  /// The candidate failure lines, by service.
   private(set) var failures: [String: FailureTally] = [:]
   /// The last record of the earlier run of each service that has a log of one.
   private(set) var earlierRunEnds: [String: Int] = [:]
@@ -25,9 +25,9 @@ package struct LogPass {
   private(set) var chosen = 0
   private(set) var leftOut = 0
 
-  /// What is known of the services beside their logs.
+  /// The names and images of services, from sources other than logs.
   package struct Names {
-    /// The service of a name that a container may go by.
+    /// The service for each alias of a container.
     package var services: [String: String] = [:]
     /// The images that a service runs.
     package var images: [(service: String, image: String)] = []
@@ -43,7 +43,7 @@ package struct LogPass {
     }
   }
 
-  /// Puts parts together; their order, and how a log was divided, do not matter.
+  /// Merges parts; the result does not depend on their order or on how a log was split.
   ///
   /// Stretches of one log must be there from its start, without a gap. `doubled` are files that were
   /// not read because the same lies there unpacked. Of a selection only the logs of its services count.
@@ -89,7 +89,7 @@ package struct LogPass {
         return covered.contains(name) || selection?.isWanted(name) == false ? nil : name
       }
     }
-    // A line that does not come may only lack the words that were asked for.
+    // With a word filter, an expected line may be missing only because it was filtered out.
     if selection?.selection.words.isEmpty ?? true { matcher.finish() }
     settle(restricted)
     let sizes = Dictionary(
@@ -112,7 +112,7 @@ package struct LogPass {
     return byName.values.sorted { $0.name < $1.name }
   }
 
-  /// What the logs cover, one per service, sorted by service.
+  /// The time span of each service's logs, sorted by service.
   var logs: [ServiceLog] {
     spans.values.map { span in
       var span = span
@@ -153,7 +153,7 @@ package struct LogPass {
     for file in part.files { note(file, isUsed: used > 0, covered: covered) }
   }
 
-  /// Counts as unexplained what only signatures matched that may not speak of the service.
+  /// Counts errors as unexplained if their only signatures do not apply to the service.
   private mutating func settle(_ restricted: [(service: String, LogPart.Restricted)]) {
     for (service, errors) in restricted
     where !matcher.isExplained(by: errors.signatures, in: service) {

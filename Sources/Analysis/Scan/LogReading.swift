@@ -3,9 +3,9 @@ import LogStream
 import Platform
 import Rules
 
-/// Reads the logs of a run, several at once; a long one is divided.
+/// Reads the logs of a run in parallel, splitting long ones.
 ///
-/// The parts say the same however many threads there are, and whoever comes first.
+/// The result does not depend on the number or the scheduling of threads.
 package struct LogReading: Sendable {
   let index: SignatureIndex
   var progress: ReadingProgress?
@@ -22,14 +22,12 @@ package struct LogReading: Sendable {
   private typealias Queue = ReadingQueue<Found>
   private typealias Result = (piece: Queue.Piece, found: Found)
 
-  /// Bytes of a piece; a shorter one costs more than it saves.
+  /// The minimum size of a range; a shorter one costs more than it saves.
   var minPieceBytes = 16 << 20
-  /// Bytes that are left of a piece; fewer are not shared.
+  /// The minimum of unread bytes for which a range is split with another thread.
   var minShared = 64 << 20
-  /// The most that is read at once.
   package static let maxThreads = 64
 
-  /// How many processors there are.
   package static var processors: Int {
     min(maxThreads, Machine.processorCount)
   }
@@ -37,7 +35,7 @@ package struct LogReading: Sendable {
   /// The parts of all logs, in their order, each log's from its start to its end.
   func parts(of sets: [LogSet]) -> [LogPart] {
     var results = read(sets.indices.flatMap { pieces(of: sets[$0], place: $0) }, of: sets)
-    // Whether a record goes over an edge shows only when both sides are read; it is rare.
+    // A record that spans a boundary is rare, and shows only after both sides are read.
     var isFirst = true
     while true {
       let torn = torn(results)
@@ -104,15 +102,15 @@ package struct LogReading: Sendable {
 
   private func pieces(of set: LogSet, place: Int) -> [Queue.Piece] {
     let whole = [Queue.Piece(place: place)]
-    // The time of a line may be that of one far above.
+    // A line may inherit its time from one far above.
     guard threads > 1, choice(set.name) == nil, set.files.count == 1, let file = set.files.first,
       let path = file.entry.plainFile, file.entry.size >= 2 * minPieceBytes,
       let head = try? file.contents(limit: EvidenceKind.headBytes).bytes,
       let division = LogReader.division(head: head),
       division.namesContainers == set.isCombined
     else { return whole }
-    // Each piece meets every kind of record anew: no more of them than threads, which share the rest
-    // of a slow one.
+    // Each range has a warm-up cost, so use no more ranges than threads; idle threads split a slow
+    // one.
     let size = file.entry.size
     guard
       let ranges = try? RangeSource.ranges(

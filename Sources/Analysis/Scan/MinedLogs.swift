@@ -9,7 +9,7 @@ package struct MinedLogs {
   /// Knows the secrets of settings that lie beside the logs.
   private(set) var redactor: Redactor
 
-  /// Reads all logs at some paths; what could not be read is told in `problems`.
+  /// Reads all logs at some paths; read errors go to `problems`.
   package init(_ paths: [String]) {
     let intake = EvidenceIntake(paths: paths)
     let index = SignatureIndex([])
@@ -30,7 +30,6 @@ package struct MinedLogs {
     intake.learn(into: &redactor)
   }
 
-  /// A text without the secrets in it.
   package mutating func redacted(_ text: String) -> String { redactor.redact(text) }
 
   package var warnings: String { problems.map { "warning: \($0)\n" }.joined() }

@@ -1,17 +1,17 @@
 import LogStream
 
-/// Checks that the parts of each log are all there, once each.
+/// Checks that the parts of each log have no gaps or duplicates.
 package enum PartCover {
-  /// The parts to use, and what is missing or there twice.
+  /// Returns the usable parts, with messages for gaps and duplicates.
   ///
-  /// What is missing is told only where `areAll`, as no more parts will come.
+  /// Gaps are reported only if `areAll`, when no more parts will come.
   package static func checked(
     _ parts: [LogPart], areAll: Bool = true
   ) -> (parts: [LogPart], problems: [String]) {
     var used: [LogPart] = []
     var problems: [String] = []
     var ends: [LogName: Int] = [:]
-    // Two bounds may have moved to the same place: the empty part there comes first.
+    // Two bounds may have moved to the same offset: the empty part comes first.
     let sorted = parts.sorted {
       ($0.name.first, $0.offset, $0.bytes) < ($1.name.first, $1.offset, $1.bytes)
     }
@@ -32,7 +32,7 @@ package enum PartCover {
     }
     for part in used where areAll && part.files.count == 1 {
       guard let end = ends[part.name], let size = part.files[0].size, end < size else { continue }
-      // Told once, and not for what could not be read, which is told as that.
+      // Report a gap once, and not for a read error, which has its own message.
       ends[part.name] = nil
       guard part.files[0].failure == nil else { continue }
       problems.append(

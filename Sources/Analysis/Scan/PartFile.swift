@@ -9,12 +9,12 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// What `scan` writes and `merge` reads: the parts of some logs, and what was wrong with the input.
+/// The file that `scan` writes and `merge` reads: log parts and input errors.
 package struct PartFile: Codable {
-  /// The form's version.
+  /// The format version.
   ///
-  /// Fields are only added, and only such that may be absent, so that what
-  /// somebody keeps opens in later releases; another number would need a way from this one.
+  /// Only optional fields are added, so that stored files open in later releases. A new version
+  /// would need a migration.
   static let version = 2
 
   private struct Part: Codable {
@@ -23,10 +23,10 @@ package struct PartFile: Codable {
     var files: [LogPart.File]
     var spans: [ServiceLog]
     var matcher: MatcherPart
-    /// The unmatched lines, by a name that earlier programs know.
+    /// The unmatched lines; the key's name is kept for compatibility.
     var loose: [String: UnmatchedLines]
     var restricted: [Restricted]
-    /// Not in files of earlier programs.
+    /// Nil in files of earlier releases.
     var failures: [String: FailureTally]?
   }
 
@@ -98,8 +98,7 @@ package struct PartFile: Codable {
     }
   }
 
-  /// What merging loses because the patterns are others than when the logs were scanned; empty where
-  /// they are the same.
+  /// Messages on what merging loses because the patterns changed since the scan.
   package func losses(_ index: SignatureIndex, patterns here: String) -> [String] {
     guard patterns != here else { return [] }
     var gone: [String: Int] = [:]

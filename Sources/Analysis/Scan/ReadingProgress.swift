@@ -27,13 +27,13 @@ package final class ReadingProgress: Sendable {
     report?(Step(read: read.add(bytes, ordering: .relaxed).newValue, total: total, path: path))
   }
 
-  /// The source, counted as it is read.
+  /// Wraps a source to count the bytes read.
   func watching(_ source: any ByteSource, path: String) -> any ByteSource {
     WatchedSource(source, path: path, progress: self)
   }
 }
 
-/// A source that tells how many bytes were read of it.
+/// A source that reports the number of bytes read.
 private final class WatchedSource: ByteSource {
   private let source: any ByteSource
   private let path: String

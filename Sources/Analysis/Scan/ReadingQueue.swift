@@ -1,12 +1,11 @@
 import LogStream
 import Synchronization
 
-/// What several threads read at once: logs, and ranges of long ones, which threads that have nothing
-/// left to do share with those that still have.
+/// The work queue of the reading threads; an idle thread takes part of a busy one's range.
 final class ReadingQueue<Found: Sendable>: Sendable {
   /// A log, or a range of it, that is read by one thread.
   struct Piece: Sendable {
-    /// The log's place among all.
+    /// The index of the log.
     var place: Int
     var range: SharedRange?
     /// Where the range lies; nil where it is not to be divided.
@@ -22,7 +21,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
   }
 
   private struct State {
-    /// The first of the pieces that are not begun.
+    /// The index of the first piece that is not started.
     var next = 0
     /// Pieces that are being read.
     var begun: [Piece] = []
@@ -31,7 +30,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
 
   private let pieces: [Piece]
   private let state = Mutex(State())
-  /// In bytes: half of less is not worth a part of its own.
+  /// The minimum of unread bytes for which a piece is split.
   private let minShared: Int
 
   init(_ pieces: [Piece], minShared: Int) {
@@ -39,8 +38,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
     self.minShared = minShared
   }
 
-  /// The next piece for a thread, which may be the rear of one that another thread reads; nil when there
-  /// is nothing left that would be worth it.
+  /// The next piece for a thread, possibly split off a running one; nil if none is left.
   func next() -> Piece? {
     let waiting = state.withLock { state -> Piece? in
       guard state.next < pieces.count else { return nil }
@@ -64,7 +62,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
 
   private static func rest(_ piece: Piece) -> Int { piece.range?.rest.count ?? 0 }
 
-  /// Takes what came of a piece; what its reader left, as it failed, is nobody else's.
+  /// Stores the result of a piece; bytes left unread after a failure are not reassigned.
   func finish(_ piece: Piece, _ found: Found) {
     state.withLock { state in
       state.begun.removeAll { $0.range === piece.range }
@@ -72,7 +70,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
     }
   }
 
-  /// What came of all pieces, in the order of the logs and of their ranges.
+  /// The results of all pieces, ordered by log and range.
   var results: [(piece: Piece, found: Found)] {
     state.withLock(\.done).sorted {
       ($0.piece.place, $0.piece.range?.start ?? 0) < ($1.piece.place, $1.piece.range?.start ?? 0)

@@ -2,7 +2,7 @@ import EvidenceFiles
 import LogStream
 package import Rules
 
-/// A range of one log that is read apart from the rest of it.
+/// A byte range of one log that is scanned separately.
 package struct ScanRange {
   /// Why a range cannot be read.
   package struct Refusal: Error {

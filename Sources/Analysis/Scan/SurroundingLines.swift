@@ -4,15 +4,14 @@ import LogStream
 import Redaction
 import ReportModel
 
-/// Reads once more, up to the last line that is needed, the logs that a report quotes, and adds what
-/// stands around each quoted line.
+/// Rereads the quoted logs, as far as needed, to add context lines around each quote.
 package struct SurroundingLines {
   let files: [EvidenceFile]
   /// Lines before, and as many after.
   let count: Int
 
   package static let most = 50
-  /// Of all quotes together; what broken services say comes first, then findings.
+  /// The limit for all quotes together; failing services come first, then findings.
   private static let maxLines = 3000
 
   func add(to report: inout TriageReport) {
@@ -61,7 +60,7 @@ package struct SurroundingLines {
   }
 
   private func lines(of file: EvidenceFile, around wanted: [Int]) -> [Int: LinesAround] {
-    // What was read of the log the first time is all there is; a failure was told then.
+    // The first pass has already reported any read error.
     guard let opened = try? file.tree.open(file.entry) else { return [:] }
     let source = EndableSource(opened)
     var options = LogReader.Options(container: file.kind == .composeLog ? nil : LogPart.unnamed)
@@ -82,13 +81,13 @@ package struct SurroundingLines {
   }
 }
 
-/// Goes along the lines of a log and keeps those around some of them.
+/// Iterates over a log and keeps the context of the wanted lines.
 private struct LineWalk {
   private var wanted: ArraySlice<Int>
   private let count: Int
   private(set) var found: [Int: LinesAround] = [:]
   private var before: [LinesAround.Line] = []
-  /// Lines that still lack some behind them.
+  /// The wanted lines whose trailing context is incomplete.
   private var open: [Int] = []
   /// How many lines of a key may still come.
   private var keyLines = 0
@@ -102,7 +101,7 @@ private struct LineWalk {
 
   var isOver: Bool { wanted.isEmpty && open.isEmpty }
 
-  /// Whether a line may stand around one that is wanted.
+  /// Whether a line may be context of a wanted line.
   func isNear(_ line: Int) -> Bool {
     !open.isEmpty || wanted.first.map { line + count + Self.maxKeyLength >= $0 } ?? false
   }
@@ -121,7 +120,7 @@ private struct LineWalk {
     if before.count > count { before.removeFirst() }
   }
 
-  /// A private key is known by its first line, which may stand too far above to be shown.
+  /// Hides a private key, whose first line may be above the shown context.
   private mutating func withoutKey(_ line: LinesAround.Line) -> LinesAround.Line {
     let isEnd = line.text.contains("-----END ")
     defer {
@@ -134,7 +133,7 @@ private struct LineWalk {
   }
 }
 
-/// A source that ends when nobody needs more of it.
+/// A source that can be ended early.
 private final class EndableSource: ByteSource {
   var isEnded = false
   private let base: any ByteSource

@@ -2,7 +2,7 @@ import Findings
 import LogStream
 import ReportModel
 
-/// A selection held against the logs that are there.
+/// A line selection applied to the available logs.
 package struct ChosenLogs {
   let selection: LineSelection
   private(set) var since: Timestamp?
@@ -12,10 +12,10 @@ package struct ChosenLogs {
   private(set) var last: Timestamp?
   private var starts: [LogName: Timestamp] = [:]
   private let logs: [LogName]
-  /// Each service that was asked for, with all names that it may go by.
+  /// Each requested service with all its aliases.
   private let services: [(asked: String, names: Set<String>)]
 
-  /// Names tell the service of a container.
+  /// Creates the selection; `names` maps containers to services.
   init(_ selection: LineSelection, _ sets: [LogSet], names: [String: String]) {
     self.selection = selection
     logs = sets.map(\.name)
@@ -40,14 +40,14 @@ package struct ChosenLogs {
     services.isEmpty || services.contains { $0.names.contains(service) }
   }
 
-  /// Which records of a log are; nil for all.
+  /// The record filter for a log; nil for all records.
   func records(of log: LogName) -> RecordChoice? {
     guard selection.hasTimes || !selection.words.isEmpty else { return nil }
     return RecordChoice(
       since: since, until: until, words: selection.words, start: starts[log])
   }
 
-  /// What the report says of it; nil where the choice left nothing out.
+  /// The selection as shown in the report; nil if nothing was filtered out.
   func selection(in pass: LogPass) -> TriageReport.Selection? {
     let summary = summary(of: pass)
     return summary.otherRecords == 0 && summary.otherServices.isEmpty ? nil : summary
@@ -68,13 +68,13 @@ package struct ChosenLogs {
     }
   }
 
-  /// Why nothing is left to analyse, and what there is; nil where something is.
+  /// The error for a selection that leaves nothing to analyse; nil otherwise.
   func refusal(_ pass: LogPass) -> AnalysisError? {
     let known = pass.services.sorted()
     guard !known.isEmpty else {
       return .noEvidence(["there are no logs to filter"])
     }
-    // Names in a log are anybody's text.
+    // Names in a log are untrusted.
     let names = SanitizedText.line(known.prefix(20).joined(separator: ", "))
     let more = known.count > 20 ? " and \(known.count - 20) more" : ""
     if let missing = services.first(where: { $0.names.isDisjoint(with: pass.services) }) {

@@ -1,12 +1,12 @@
 package import Findings
 
-/// Which lines of the logs the user wants to have analysed.
+/// The user's filter on log lines.
 package struct LineSelection {
   package var since: TimeBound?
   package var until: TimeBound?
   package var services: [String] = []
   package var words: [String] = []
-  /// The present, where the logs are those of running containers; saved ones end with their last line.
+  /// The current time for running containers; saved logs end at their last line.
   package var now: Timestamp?
 
   package init() {}

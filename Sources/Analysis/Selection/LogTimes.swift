@@ -7,20 +7,20 @@ struct LogTimes {
   private(set) var first: Timestamp?
   private(set) var last: Timestamp?
 
-  /// Of a longer file only both ends are read, in bytes.
-  private static let longest = 32 << 20
+  /// The size in bytes above which only both ends of a file are read.
+  private static let maxWholeBytes = 32 << 20
   private static let head = 1 << 20
   private static let tail = 4 << 20
 
   init(_ set: LogSet) {
-    if set.files.count == 1, let file = set.files.first, file.entry.size > Self.longest,
+    if set.files.count == 1, let file = set.files.first, file.entry.size > Self.maxWholeBytes,
       let path = file.entry.plainFile, readEnds(of: file, path)
     {
       return
     }
     let reader = LogReader(options: .init(container: Self.container), prefilter: EmptyPrefilter())
     for file in set.files {
-      // Why it cannot be read is told when it is analysed.
+      // The analysis reports the read error.
       guard let source = try? file.tree.open(file.entry) else { continue }
       try? reader.read(from: source, isLast: true) { _ in }
     }
@@ -29,7 +29,7 @@ struct LogTimes {
 
   private static let container = LogPart.unnamed
 
-  /// Whether both ends tell a time.
+  /// Reads both ends of a file; returns whether both have a timestamp.
   private mutating func readEnds(of file: EvidenceFile, _ path: String) -> Bool {
     let size = file.entry.size
     guard let head = try? file.contents(limit: EvidenceKind.headBytes).bytes,

@@ -1,9 +1,9 @@
 import Findings
 import LogStream
 
-/// Chooses the records of one log that are analysed: by their time, and by words in them.
+/// Filters the records of one log by time and by words.
 package struct RecordChoice: Sendable {
-  /// What becomes of a record.
+  /// The result of filtering a record.
   enum Answer {
     case isAnalysed
     case isOutsideTime
@@ -13,11 +13,11 @@ package struct RecordChoice: Sendable {
   /// Nanoseconds since 1970, both included.
   private let since: Int64
   private let until: Int64
-  /// In small letters.
+  /// In lower case.
   private let words: [[UInt8]]
-  /// The time of the last record of each container, which those without one have, too.
+  /// The time of each container's last record, which records without a time inherit.
   private var times: [String: Int64] = [:]
-  /// The first time that the log has; without one all of it is in time.
+  /// The log's first timestamp; without one, no record is filtered by time.
   private let start: Int64?
 
   /// The start is the first time that the log has; nil where its lines have none.

@@ -1,16 +1,16 @@
 package import Findings
 
-/// A time as `docker logs --since` takes it: a time stamp, or a span back from the end of the logs.
+/// A bound as in `docker logs --since`: a timestamp, or a duration before the end of the logs.
 package enum TimeBound: Equatable {
   case time(Timestamp)
   /// Nanoseconds before the end.
   case before(Int64)
-  /// The last time before the end at which the clock said this, in nanoseconds since midnight UTC.
+  /// The last occurrence of a time of day, in nanoseconds since midnight UTC.
   case clock(Int64)
 
   private static let second: Int64 = 1_000_000_000
   private static let day = 86_400 * second
-  private static let longest: Int64 = 100 * 365 * 86_400
+  private static let maxSeconds: Int64 = 100 * 365 * 86_400
 
   /// Reads `10m`, `1h30m`, `2026-01-02T03:04:05Z` and its beginnings, `14:30`, and seconds since 1970.
   package init?(_ text: String) {
@@ -60,7 +60,7 @@ package enum TimeBound: Equatable {
       } else {
         return nil
       }
-      guard sum <= longest, number ?? 0 <= longest else { return nil }
+      guard sum <= maxSeconds, number ?? 0 <= maxSeconds else { return nil }
     }
     return number == nil && sum > 0 ? sum : nil
   }
@@ -70,7 +70,7 @@ package enum TimeBound: Equatable {
     if case .time = self { false } else { true }
   }
 
-  /// The time that is meant where the logs end at another.
+  /// Resolves the bound against the end of the logs.
   func time(end: Timestamp) -> Timestamp {
     switch self {
     case .time(let time): return time

@@ -1,4 +1,4 @@
-/// How long something may take, as a person writes it.
+/// Parses a timeout given on the command line.
 package enum WaitTime {
   /// Seconds of `90`, `90s`, `10m`, `1.5h`; nil for anything else and for more than a year.
   package static func seconds(_ text: String) -> Double? {

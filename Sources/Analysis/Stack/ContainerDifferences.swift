@@ -2,7 +2,7 @@ import ComposeFile
 import Docker
 import Findings
 
-/// Settings that a container runs with other than its compose file says.
+/// Finds settings in which a running container differs from its compose file.
 ///
 /// Mostly the file was changed and the container was not created again, so advice that is read off
 /// the file alone would be about a stack that does not run.

@@ -1,9 +1,8 @@
 import LogStream
 
-/// Tells the services of containers by the names that compose gives these: `orders-db-1`,
-/// `orders_db_1` and `db-1` for the service db.
+/// Maps compose's container names to services: `orders-db-1`, `orders_db_1` and `db-1` to `db`.
 enum ContainerServices {
-  /// The names that are known, and those of the containers that logs are named after.
+  /// Extends the known names with the container names of the logs.
   ///
   /// A name in front of a service's is the project's: all logs must have the same one, since another
   /// project may have a service that is called alike.

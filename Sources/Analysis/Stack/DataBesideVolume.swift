@@ -4,7 +4,7 @@ import Docker
 import Findings
 import Rules
 
-/// Services with a volume for their data, at a path where their product keeps none.
+/// Finds services whose data volume is mounted at a path that their product does not use.
 ///
 /// The data then lies in the container's own layer, and goes with it. Nobody notices before the next
 /// change of the image.

@@ -1,28 +1,28 @@
 import ComposeFile
 import Findings
 
-/// What the compose file says of the things that a decisive line names.
+/// The compose settings related to a decisive line.
 struct FailureContext {
   let project: ComposeProject?
 
   private static let maxSentences = 3
 
-  /// Faults of which the reason may lie in what is mounted.
+  /// Failure classes that a mount can cause.
   private static let ofFiles: Set<FailureClass> = [
     .pathNotPermitted, .fileMissing, .diskFull, .dataVersion, .dataDamaged, .dataLocked,
   ]
-  /// Faults of which the reason may lie in where a program connects.
+  /// Failure classes that a wrong address can cause.
   private static let ofAddresses: Set<FailureClass> = [
     .connectionRefused, .nameNotResolved, .peerUnreachable, .wrongCredentials, .protocolMismatch,
   ]
 
-  /// Faults that may go with another version of the image.
+  /// Failure classes that an image version can cause.
   private static let ofVersions: Set<FailureClass> = [
     .dataVersion, .programBug, .protocolMismatch, .wrongPlatform, .moduleMissing,
     .startCommandBroken,
   ]
 
-  /// One sentence for each place in the file.
+  /// One sentence for each related setting.
   func sentences(for line: DecisiveLine) -> [String] {
     guard let service = project?.services.first(where: { $0.name == line.service }) else {
       return []
@@ -58,7 +58,7 @@ struct FailureContext {
     return Array(sentences.prefix(Self.maxSentences))
   }
 
-  /// Whether a line names a variable, or holds an address or another telling part of its value.
+  /// Whether a line contains a variable's name or a distinctive part of its value.
   private static func isMeant(_ variable: EnvironmentVariable, by words: Set<String>) -> Bool {
     words.contains(variable.name)
       || words.contains { word in

@@ -1,7 +1,7 @@
 import ComposeChecks
 import Findings
 
-/// Which product each service is, by its own lines, where no image tells it.
+/// Detects the product of a service from its log lines, when its image does not identify it.
 enum LoggedProducts {
   /// The product of each service that writes the lines of exactly one.
   static func of(_ findings: FindingSet) -> [String: String] {

@@ -2,7 +2,7 @@ import ComposeFile
 import Docker
 import Findings
 
-/// Puts the user that a service really runs as into advice that changes an owner.
+/// Substitutes a service's actual user into advice that changes file ownership.
 ///
 /// Product files know only the image's default user. With `user:` or PUID set, a chown to that
 /// default would lock the service out of its own data.
@@ -10,7 +10,7 @@ struct ServiceOwner {
   let engine: EngineRecords
   let project: ComposeProject?
 
-  /// What stands before the owner in the commands of product files.
+  /// The text before the owner in the commands of product files.
   private static let chown = "chown {service} -R "
   /// The pairs of variables with which images choose the user that they switch to.
   private static let variables = [

@@ -5,11 +5,11 @@ import Docker
 import Findings
 
 extension StackFacts {
-  /// What commands can name: the compose file first, then inspect, then logs and API.
+  /// The names available to commands, taken from the compose file, then inspect, then logs and API.
   func known(_ findings: FindingSet) -> KnownStack {
     let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
     let written = Dictionary((project?.services ?? []).map { ($0.name, $0) }) { first, _ in first }
-    // Clients repeat the words of a server; where an image says who that is, lines need not.
+    // Clients quote a server's errors, so an image identifies a product better than log lines.
     let images = written.values.compactMap { $0.image?.value } + inspections.map(\.ownImage)
     let named = Set(images.compactMap(ImageProduct.of))
     let products = LoggedProducts.of(findings).filter { !named.contains($0.value) }
@@ -99,12 +99,13 @@ extension StackFacts {
     _ written: ComposeService?, _ container: ContainerInspection?
   ) -> [String: [String]] {
     let below = written?.node[path: ["deploy", "resources", "limits"]]
-    func place(_ key: String, _ short: String) -> [String] {
+    func settingPath(_ key: String, _ short: String) -> [String] {
       [below?[key] == nil ? short : "deploy.resources.limits.\(key)"]
     }
     var names = [
-      "memory-setting": place("memory", "mem_limit"), "pids-setting": place("pids", "pids_limit"),
-      "cpu-setting": place("cpus", "cpus"),
+      "memory-setting": settingPath("memory", "mem_limit"),
+      "pids-setting": settingPath("pids", "pids_limit"),
+      "cpu-setting": settingPath("cpus", "cpus"),
     ]
     if let limit = written?.memoryLimit?.value ?? container?.limits.memory, limit > 0,
       limit < 1 << 50

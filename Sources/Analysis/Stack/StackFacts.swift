@@ -2,12 +2,12 @@ package import ComposeFile
 package import Docker
 package import Findings
 
-/// What compose, inspect and logs say about which services there are and what they run.
+/// The services of a stack and their images, from the compose file, inspect and logs.
 package struct StackFacts {
   /// The compose project, where there is a file.
   package let project: ComposeProject?
   package let inspections: [ContainerInspection]
-  /// The services of the stack with the names that they have elsewhere.
+  /// The services of the stack with their aliases.
   package let services: [ServiceIdentity]
 
   init(
@@ -38,7 +38,7 @@ package struct StackFacts {
     services = byName.values.sorted { $0.service < $1.service }
   }
 
-  /// The service of each name that a container may go by: its own, compose's, and the service's.
+  /// The service for each alias of a container: its own name, compose's, and the service's.
   static func serviceNames(
     _ inspections: [ContainerInspection], _ project: ComposeProject?
   ) -> [String: String] {

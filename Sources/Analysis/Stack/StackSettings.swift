@@ -2,7 +2,7 @@ import ComposeFile
 import Docker
 import Rendering
 
-/// The settings of a stack as two bundles can be compared by them.
+/// The settings of a stack, in the form used to compare two bundles.
 enum StackSettings {
   /// What the compose file sets for active services.
   static func written(_ project: ComposeProject) -> [ComparedRun.Setting] {
@@ -15,7 +15,7 @@ enum StackSettings {
     }
   }
 
-  /// What the containers run with, as far as `docker inspect` tells it.
+  /// The settings of the containers, from `docker inspect`.
   static func running(_ containers: [ContainerInspection]) -> [ComparedRun.Setting] {
     containers.flatMap { container in
       var settings = [
