@@ -22,7 +22,7 @@ package enum ClusterContainerKeys {
     return keys
   }
 
-  /// Asks the engine for the containers behind the endpoints first; empty if it does not respond.
+  /// Looks up the containers behind the endpoints first; empty if the engine does not respond.
   package static func keys(
     for endpoints: [NodeEndpoint], _ environment: [String: String]
   ) -> [NodeEndpoint: String] {

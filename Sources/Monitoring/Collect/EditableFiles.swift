@@ -7,7 +7,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// The files of a project's folder in which a remedy may find a wrong value, beside compose files.
+/// The project files, other than compose files, that a remedy may edit.
 struct EditableFiles {
   let project: ComposeProject
   /// The folder of the compose file on this machine.
@@ -75,12 +75,12 @@ struct EditableFiles {
     guard names.count <= Self.maxEntries else { return [] }
     return names.sorted().filter { !$0.hasPrefix(".") && $0 != "node_modules" }.flatMap {
       name -> [(path: String, name: String, isFile: Bool)] in
-      let place = prefix + name
-      let type = kind(of: place)
-      if type == .typeRegular { return [(place, name, true)] }
+      let entryPath = prefix + name
+      let type = kind(of: entryPath)
+      if type == .typeRegular { return [(entryPath, name, true)] }
       guard type == .typeDirectory else { return [] }
-      return [(place, name, false)]
-        + (depth + 1 < Self.maxDepth ? entries(below: place, depth: depth + 1) : [])
+      return [(entryPath, name, false)]
+        + (depth + 1 < Self.maxDepth ? entries(below: entryPath, depth: depth + 1) : [])
     }
   }
 }

@@ -6,7 +6,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// The compose project that belongs to a folder.
+/// Finds the compose project of a folder.
 package enum FolderProject {
   /// The names under which compose looks for its file (`compose-go cli/options.go`).
   private static let files = [
@@ -23,9 +23,9 @@ package enum FolderProject {
 
   /// The project whose containers were started from the folder; nil where there is none.
   package static func name(of folder: String, _ listed: [ListedContainer]) -> String? {
-    let place = resolved(folder)
+    let resolvedFolder = resolved(folder)
     return listed.first { container in
-      container.project != nil && container.folder.map(resolved) == place
+      container.project != nil && container.folder.map(resolved) == resolvedFolder
     }?.project
   }
 

@@ -19,14 +19,14 @@ struct HostFacts: Encodable {
   var disks: [String: Disk]
   var limits: [String: String]
 
-  /// Room on the file system of a folder.
+  /// The space on a folder's file system.
   struct Disk: Encodable {
     var bytes: UInt64
     var free: UInt64
     var inodesFree: UInt64
   }
 
-  /// The facts of the engine's machine; nil if that is another one, or a virtual one on this.
+  /// The facts of the engine's host; nil for a remote or virtual machine.
   static func read(
     of engine: EngineInfo, at location: EngineLocation, ownName: String = Machine.hostName
   ) -> HostFacts? {

@@ -14,13 +14,13 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// What a running engine and running nodes say about a stack, beside its logs.
+/// Collects a stack's evidence, other than logs, from a running engine and running nodes.
 package struct LiveEvidence {
   package let program: DockerProgram
   package let environment: [String: String]
   /// Compose files that the user named; else those that the containers' labels name.
   package var composeFiles: [String] = []
-  /// The key for nodes; nil for none.
+  /// The API key for nodes, if any.
   package var bearer: String?
   /// Whether a node that refuses a request gets the key from its own container.
   package var usesContainerKeys = true
@@ -36,16 +36,16 @@ package struct LiveEvidence {
     self.usesContainerKeys = usesContainerKeys
   }
 
-  /// What engine and nodes answered at one time.
+  /// The responses of the engine and the nodes at one time.
   struct Reading: Sendable {
     var inspections: [ContainerInspection] = []
     var responses: [SavedResponse] = []
     var problems: [String] = []
   }
 
-  /// Asks the engine about containers, and Weaviate nodes about their cluster.
+  /// Queries the engine for containers, and Weaviate nodes for their cluster.
   ///
-  /// Blocks up to the time-outs of what it asks; never throws: what is missing is a problem.
+  /// Blocks up to the request timeouts. Failures are recorded as problems, not thrown.
   func read(_ containers: [String], asksNodes: Bool) -> Reading {
     var reading = Reading()
     if !containers.isEmpty {
@@ -62,12 +62,12 @@ package struct LiveEvidence {
     return reading
   }
 
-  /// Containers whose services have names of their own, whatever project they are of.
+  /// Returns the containers with service names that are unique across projects.
   static func separatingProjects(_ list: [ContainerInspection]) -> [ContainerInspection] {
     EngineRecords(inspections: .init(list)).separatingProjects(home: nil).inspections.values
   }
 
-  /// Puts a reading together with the compose files on this machine.
+  /// Combines a reading with the local compose files.
   func evidence(of reading: Reading) -> StackEvidence {
     var evidence = StackEvidence(product: WeaviateAnalyzer(responses: reading.responses))
     evidence.engine.inspections = .init(reading.inspections, source: "docker inspect")
@@ -87,7 +87,7 @@ package struct LiveEvidence {
     for container in inspections {
       guard let list = container.labels[filesLabel] else { continue }
       let folder = container.labels[folderLabel] ?? ""
-      // Compose 2 writes absolute paths, in which a comma may stand.
+      // Compose 2 writes absolute paths, which may contain commas.
       let names =
         list.hasPrefix("/")
         ? list.dropFirst().split(separator: ",/").map { "/\($0)" }
@@ -109,8 +109,8 @@ package struct LiveEvidence {
     let folder = first.lastIndex(of: "/").map { String(first[...$0]) } ?? ""
     let names = files.map { $0.hasPrefix(folder) ? String($0.dropFirst(folder.count)) : $0 }
     let read: ComposeProject.FileReader = { path in
-      let place = path.hasPrefix("/") ? path : folder + path
-      return (try? DescriptorSource(path: place).bytes(limit: 4 << 20)).map(PlainText.utf8)
+      let fullPath = path.hasPrefix("/") ? path : folder + path
+      return (try? DescriptorSource(path: fullPath).bytes(limit: 4 << 20)).map(PlainText.utf8)
     }
     let project = ComposeProject(
       files: names, environment: environment,

@@ -7,7 +7,7 @@ import Platform
 /// An API key goes to that address, so it is on the engine's machine or there is none.
 struct NodeRoutes {
   let location: EngineLocation
-  /// Asks the engine; only needed for a container without a published port.
+  /// Queries the engine; only needed for a container without a published port.
   let info: () -> EngineInfo
 
   private static let defaultPort = "8080"

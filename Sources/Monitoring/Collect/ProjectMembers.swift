@@ -18,7 +18,7 @@ enum ProjectMembers {
       return (String(path.dropFirst(2)), mount.target)
     }
     let mounted = single + EditableFiles(project: project, folder: folder).all
-    // `POSTGRES_PASSWORD_FILE: /run/secrets/x` says what the file there is.
+    // `POSTGRES_PASSWORD_FILE: /run/secrets/x` marks that file as a secret.
     let named = Set(
       project.services.flatMap(\.environment).filter { $0.name.hasSuffix("_FILE") }.map(\.value))
     let secret = Set(
@@ -45,7 +45,7 @@ enum ProjectMembers {
     return members
   }
 
-  /// Whether a path in a container is a place for keys, whatever format they are written in.
+  /// Whether a container path is used for credentials, in any format.
   private static func holdsCredentials(_ target: String) -> Bool {
     target.hasPrefix("/run/secrets/") || target.contains("kubeconfig")
       || target.split(separator: "/").contains { [".kube", ".ssh", ".aws"].contains($0) }

@@ -11,8 +11,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// Containers as `analyze` reads them where the user names no file: collected into a bundle that is
-/// gone when the analysis is done.
+/// The running containers that `analyze` reads, through a temporary bundle, when no file is named.
 package struct RunningStack {
   private var source: LiveEvidence
   private let folder: String?
@@ -20,7 +19,7 @@ package struct RunningStack {
   /// Whether checks may run read-only programs inside containers.
   package var allowsExec = false
 
-  /// Each log is read up to so many bytes, the newest.
+  /// The size limit of each log in bytes; the newest lines are kept.
   private static let logLimit = 64 << 20
 
   /// The stack of the compose file in a folder.
@@ -30,7 +29,7 @@ package struct RunningStack {
     names = []
   }
 
-  /// The containers that a word stands for: a container's name or id, a compose service or project.
+  /// The containers that match a container name or id, a compose service or a project.
   ///
   /// - Throws: Why the engine does not say.
   package init?(named word: String, _ environment: [String: String]) throws(DockerProgram.Failure) {
@@ -51,7 +50,7 @@ package struct RunningStack {
     return stack
   }
 
-  /// What a file says of the containers that were asked for: the engine's lists speak of all.
+  /// The lines of a member that concern the selected containers; the engine lists all.
   private static func lines(of member: SupportBundle.Member, about ids: [[UInt8]]) -> [UInt8] {
     guard !ids.isEmpty, ["ps.jsonl", "events.jsonl"].contains(member.name) else {
       return member.bytes
@@ -67,7 +66,7 @@ package struct RunningStack {
       bearer: environment["WEAVIATE_API_KEY"] ?? environment["WEAVIATE_TOKEN"])
   }
 
-  /// Collects what the engine and the nodes say, and calls `body` with the path of the bundle.
+  /// Collects a temporary bundle, and calls `body` with its path.
   ///
   /// - Parameters:
   ///   - progress: Is told what is read.
@@ -93,8 +92,8 @@ package struct RunningStack {
     collection.allowsExec = allowsExec
     collection.index = index
     try collection.read(progress: progress)
-    let place = source.environment["TMPDIR"] ?? "/tmp"
-    let path = "\(place)/logtriage-\(UUID().uuidString).tar"
+    let temporaryFolder = source.environment["TMPDIR"] ?? "/tmp"
+    let path = "\(temporaryFolder)/logtriage-\(UUID().uuidString).tar"
     TemporaryFiles.add(path)
     defer {
       try? FileManager.default.removeItem(atPath: path)

@@ -5,17 +5,17 @@ import Platform
 import ReportModel
 import WeaviateTriage
 
-/// `--wait`: analyses a running stack again and again, until it is well or has failed for good.
+/// `--wait`: repeats the analysis until a running stack is healthy or has failed permanently.
 package struct StackWait {
   package enum Result: Equatable {
     case well, failed, timedOut
   }
 
-  /// Seconds for which the stack must stay well: a program may crash just after it has started.
+  /// Seconds for which the stack must stay healthy: a program may crash just after it starts.
   static let settleTime = 5.0
-  /// Seconds for which a fault that may pass must last, such as a crash loop before a slow database.
+  /// Seconds to tolerate a transient fault, such as a crash loop while a database starts.
   static let graceTime = 30.0
-  /// The rows of the service table that no waiting changes.
+  /// The rules of the health table that mean a permanent failure.
   private static let finalRules = ["start-failed", "crashed", "health-check-fails"]
 
   let timeout: Double
@@ -24,7 +24,7 @@ package struct StackWait {
 
   package init(timeout: Double) { self.timeout = timeout }
 
-  /// Takes one analysis; nil while it is too early to say.
+  /// Evaluates one analysis; nil while the result is undecided.
   ///
   /// - Parameters:
   ///   - assessment: Nil where there are no containers yet.
@@ -42,7 +42,7 @@ package struct StackWait {
     return elapsed < timeout ? nil : isWell ? .well : .timedOut
   }
 
-  /// Asks the engine once a second until the wait is decided.
+  /// Polls the engine once a second until the result is decided.
   package mutating func run(
     _ stack: RunningStack, _ knowledge: TriageKnowledge, _ environment: [String: String]
   )

@@ -13,15 +13,15 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// Everything of a stack that a diagnosis needs, redacted, as the members of an archive.
+/// The redacted evidence of a stack, as the members of an archive.
 ///
-/// Each part is read by itself: what fails is a line of the manifest, and the rest goes on.
+/// Each member is read independently; a failure is recorded in the manifest.
 package struct SupportBundle {
   /// One file of the archive.
   package struct Member {
     package var name: String
     package var bytes: [UInt8]
-    /// What is missing of it, or why it is not there.
+    /// Why the member is incomplete or missing.
     package var problem: String?
     /// Bytes of the source before older ones were left out; nil where it is whole.
     var total: Int?
@@ -38,7 +38,7 @@ package struct SupportBundle {
   package private(set) var leftOut: [String: Int] = [:]
   let names: [String]
   let since: String?
-  /// Bytes of each log at most, the newest kept.
+  /// The size limit of each log in bytes; the newest lines are kept.
   let logLimit: Int
   let isRedacted: Bool
   /// Whether checks may run read-only programs inside containers.
@@ -53,7 +53,7 @@ package struct SupportBundle {
   private(set) var inspections: [ContainerInspection] = []
   private var redactor = Redactor()
 
-  /// Seconds for one log.
+  /// The timeout for one log.
   private static let logSeconds = 60.0
   /// Bytes of all logs together, at most.
   private static let allLogsLimit = 512 << 20
@@ -209,7 +209,7 @@ package struct SupportBundle {
   private mutating func redacted(_ parts: [Member]) -> [Member] {
     guard isRedacted else { return parts }
     redactor.keep(inspections.flatMap { [$0.service, $0.name] })
-    // Settings first: they name the passwords that logs repeat bare.
+    // Settings first: they name the passwords that logs print unlabelled.
     for part in parts where !part.name.hasPrefix("logs/") {
       let text = String(decoding: part.bytes, as: UTF8.self)
       redactor.learn(text)
@@ -265,7 +265,7 @@ package struct SupportBundle {
     return (try? encoder.encode(value)).map { Array($0) + [0x0a] } ?? []
   }
 
-  /// A name that stays in its folder.
+  /// A file name that cannot escape its folder.
   private static func fileName(_ text: String) -> String {
     let safe = text.map {
       $0.isASCII && ($0.isLetter || $0.isNumber || "_.-".contains($0)) ? $0 : "-"

@@ -7,7 +7,7 @@ package import FoundationEssentials
 package import Foundation
 #endif
 
-/// The copies that `fix --apply` keeps of the files that it edits.
+/// The backups that `fix --apply` keeps of the files that it edits.
 ///
 /// They lie outside of the project, where no commit and no mount picks up their secrets.
 package struct FixJournal {
@@ -81,13 +81,13 @@ package struct FixJournal {
 
   /// Restores the files of the last application to a folder or project, and returns what to print.
   package func undo(_ target: String) throws(FixFailure) -> [String] {
-    let place = ProjectSite.resolved(target)
+    let resolvedTarget = ProjectSite.resolved(target)
     let names = folder.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0) } ?? []
     for path in names.sorted(by: >).map({ "\(folder ?? "")/\($0)" }) {
       guard
         let entry = Self.contents(path).flatMap({ try? JSONDecoder().decode(Entry.self, from: $0) }
         ),
-        entry.folder == place || entry.project == target
+        entry.folder == resolvedTarget || entry.project == target
       else { continue }
       if let file = entry.files.first(where: {
         ![$0.after, $0.before].contains(Self.contents($0.path))

@@ -71,10 +71,11 @@ package struct FixScript {
     }
     guard !remedy.edits.isEmpty else { return [] }
     let lines = remedy.edits.flatMap { edit -> [String] in
-      let place = "#    \(edit.file):\(edit.line)" + (edit.note.isEmpty ? "" : "  (\(edit.note))")
-      guard let replacement = edit.replacement else { return [place, "#    + \(edit.new)"] }
-      guard replacement != edit.text else { return [place] }
-      return [place, "#    - \(edit.text)", "#    + \(replacement)"]
+      let location =
+        "#    \(edit.file):\(edit.line)" + (edit.note.isEmpty ? "" : "  (\(edit.note))")
+      guard let replacement = edit.replacement else { return [location, "#    + \(edit.new)"] }
+      guard replacement != edit.text else { return [location] }
+      return [location, "#    - \(edit.text)", "#    + \(replacement)"]
     }
     let way =
       remedy.isAutomatic ? "logtriage fix --apply makes this edit" : "Make this edit by hand"

@@ -8,7 +8,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// A running compose project with its files on this machine: where `fix --apply` acts.
+/// A running compose project with local files, on which `fix --apply` acts.
 package struct ProjectSite {
   package let name: String
   /// The folder of the first compose file, to which the paths of edits are relative.
@@ -50,7 +50,7 @@ package struct ProjectSite {
     return text
   }
 
-  /// The file that an edit means; nil where it, or a link on the way, leads out of the folder.
+  /// The resolved path of an edited file; nil if it is outside the folder, also through a link.
   package func place(of path: String) -> String? {
     let place = Self.resolved(path.hasPrefix("/") ? path : "\(folder)/\(path)")
     return place.hasPrefix(folder + "/") ? place : nil
@@ -87,7 +87,7 @@ package struct ProjectSite {
 struct ContainerChanges {
   private let paths: [String]
 
-  /// Folders for what a program makes anew at each start.
+  /// Folders of temporary data that a program recreates at each start.
   private static let scratch = [
     "/tmp", "/run", "/dev", "/etc", "/var/run", "/var/tmp", "/var/cache", "/var/log", "/var/lock",
   ]

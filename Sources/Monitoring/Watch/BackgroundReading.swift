@@ -1,11 +1,11 @@
 import Platform
 import Synchronization
 
-/// Reads something on another thread, one reading at a time.
+/// Runs one read at a time on a background thread.
 final class BackgroundReading<Value: Sendable>: Sendable {
   private let state = Mutex((isBusy: false, result: Value?.none))
 
-  /// Begins a reading, unless one is under way.
+  /// Starts a read, unless one is running.
   func begin(_ read: @escaping @Sendable () -> Value) -> Bool {
     let isFree = state.withLock { state in
       guard !state.isBusy else { return false }
@@ -20,7 +20,7 @@ final class BackgroundReading<Value: Sendable>: Sendable {
     return true
   }
 
-  /// What the last reading gave, once.
+  /// Removes and returns the last result.
   func take() -> Value? {
     state.withLock { state in
       defer { state.result = nil }

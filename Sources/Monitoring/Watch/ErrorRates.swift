@@ -1,28 +1,27 @@
-/// How many errors each service wrote in each of the last minutes.
+/// The number of errors per service and minute, for the last minutes.
 struct ErrorRates {
   private var minutes: [String: [Int]] = [:]
   private var known: [String: Int] = [:]
   private var minute = 0
 
-  /// Minutes that are kept.
-  private static let most = 10
+  private static let maxMinutes = 10
 
-  /// Takes the counts so far.
+  /// Records the cumulative counts.
   ///
   /// - Parameters:
   ///   - counts: All errors of each service.
   ///   - minute: Counted from any moment.
   mutating func take(_ counts: [String: Int], minute: Int) {
-    let passed = min(Self.most, max(0, minute - self.minute))
+    let passed = min(Self.maxMinutes, max(0, minute - self.minute))
     self.minute = minute
     if passed > 0 {
       for service in minutes.keys {
         let list = (minutes[service] ?? []) + [Int](repeating: 0, count: passed)
-        minutes[service] = Array(list.suffix(Self.most))
+        minutes[service] = Array(list.suffix(Self.maxMinutes))
       }
     }
     for (service, count) in counts {
-      // What was there at the first look may be of any time.
+      // Errors in the first sample have no known time.
       let new = known[service].map { count - $0 } ?? 0
       known[service] = count
       var list = minutes[service] ?? [0]
@@ -31,6 +30,6 @@ struct ErrorRates {
     }
   }
 
-  /// Those of a service, the present minute last.
+  /// The counts of a service, the current minute last.
   func errors(of service: String) -> [Int] { minutes[service] ?? [] }
 }

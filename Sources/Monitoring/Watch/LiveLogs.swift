@@ -12,7 +12,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// The logs of followed containers on their way into the analysis.
+/// Feeds the logs of followed containers into the analysis.
 struct LiveLogs {
   private let index: SignatureIndex
   private var part: LogPart
@@ -24,18 +24,18 @@ struct LiveLogs {
   private var bytes: [String: Int] = [:]
   private var paste = PasteStream()
   private var namesContainers = false
-  /// When bytes of a container came last, to hand out what waits for a next line.
+  /// When each container last wrote, to flush records that wait for a next line.
   private var touched: [String: ContinuousClock.Instant] = [:]
   /// Records so far.
   private(set) var records = 0
-  /// Changes whenever a record matches a signature or is an error that none matches.
+  /// A counter of records that match a signature or are unmatched errors.
   private(set) var loud = 0
-  /// Ends that compose told between the lines, since the last look: service and status.
+  /// The exits that compose reported since the last `takeEnds()`.
   private(set) var ends: [(service: String, status: Int)] = []
 
-  /// After so long without another line a record is whole.
+  /// The idle time after which a pending record is flushed.
   private static let silence = Duration.milliseconds(250)
-  /// The name of what is piped in and names no container.
+  /// The container name for piped input that has none.
   private static let unnamed = "input"
 
   init(_ index: SignatureIndex) {
@@ -43,7 +43,7 @@ struct LiveLogs {
     part = LogPart(LogName(paths: [], isCombined: true), index)
   }
 
-  /// What the logs say so far.
+  /// The summary of the logs so far.
   var pass: LogPass {
     let services = part.spans.map { ($0.service, $0.service) }
     let names = LogPass.Names(
@@ -60,10 +60,10 @@ struct LiveLogs {
     }
   }
 
-  /// What compose itself said.
+  /// Compose's own output.
   var composeWords: [UInt8] { paste.messages }
 
-  /// The services that said something.
+  /// The services that have written a line.
   var speakers: [String] { part.spans.map(\.service).sorted() }
 
   /// Records of a service so far.
@@ -80,7 +80,7 @@ struct LiveLogs {
     (span.levels["error"] ?? 0) + (span.levels["fatal"] ?? 0)
   }
 
-  /// Tells which service a container belongs to, and which image it runs.
+  /// Registers the service and the image of a container.
   mutating func note(_ id: String, service: String, image: String) {
     if !service.isEmpty { services[id] = service }
     guard !service.isEmpty, !image.isEmpty,
@@ -92,7 +92,7 @@ struct LiveLogs {
   /// The service of a container, or the start of its id.
   func service(of id: String) -> String { services[id] ?? String(id.prefix(12)) }
 
-  // MARK: What a service said
+  // MARK: Recent lines
 
   /// The last lines of a service as they came, the oldest first.
   func lastLines(of service: String) -> [String] { recent[service]?.lines ?? [] }
@@ -106,7 +106,7 @@ struct LiveLogs {
 
   // MARK: Reading
 
-  /// Takes whole lines of a container.
+  /// Reads whole lines of a container.
   mutating func take(_ bytes: UnsafeRawBufferPointer, of id: String) {
     let service = service(of: id)
     let reader = readers[id] ?? LogReader(options: Self.options(service))
@@ -117,7 +117,7 @@ struct LiveLogs {
     reader.consume(ByteText(bytes)) { accept($0, service) }
   }
 
-  /// Takes bytes of a stream that names its containers itself, such as compose's output.
+  /// Reads a stream whose lines name their containers, such as compose's output.
   mutating func takeCombined(_ bytes: UnsafeRawBufferPointer) {
     paste.pass(ByteText(bytes)).withUnsafeBytes { if !$0.isEmpty { readCombined($0) } }
   }
@@ -130,20 +130,20 @@ struct LiveLogs {
     reader.consume(ByteText(bytes)) { acceptCombined($0) }
   }
 
-  /// Hands out what a container said last, because its run has ended.
+  /// Flushes the pending record of a container whose run has ended.
   mutating func endRun(of id: String) {
     let service = service(of: id)
     readers[id]?.flush { accept($0, service) }
     touched[id] = nil
   }
 
-  /// Lets go of a container that is gone; what it said stays in the analysis.
+  /// Releases a removed container; its records stay in the analysis.
   mutating func forget(_ id: String) {
     endRun(of: id)
     readers[id] = nil
   }
 
-  /// Hands out records that nothing followed for a while.
+  /// Flushes the records of idle containers.
   mutating func settle(_ now: ContinuousClock.Instant = .now) {
     for (id, time) in touched where now - time > Self.silence {
       touched[id] = nil
@@ -160,7 +160,7 @@ struct LiveLogs {
     readers["-"]?.finish { acceptCombined($0) }
   }
 
-  /// The ends that compose told since the last call.
+  /// Removes and returns the exits that compose reported.
   mutating func takeEnds() -> [(service: String, status: Int)] {
     defer { ends = [] }
     return ends
@@ -180,7 +180,7 @@ struct LiveLogs {
       return
     }
     guard record.container != nil || !namesContainers else {
-      // Between the lines of containers only compose itself speaks without a name.
+      // Unprefixed lines between those of containers are compose's own.
       return paste.note(record.text)
     }
     namesContainers = record.container != nil
@@ -189,7 +189,7 @@ struct LiveLogs {
       recent[service, default: RecentLines()].add(line: text)
       bytes[service, default: 0] += text.count
     }
-    // What says no time is said now.
+    // A record without a timestamp gets the current time.
     var record = record
     record.time = record.time ?? Int64(Date().timeIntervalSince1970 * 1e9)
     accept(record, service)

@@ -10,10 +10,10 @@ package struct PresentDiagnosis {
 
   var assessment: Assessment { outcome.report.assessment }
 
-  /// The services that are in trouble.
+  /// The failing services.
   private var inTrouble: [ServiceStatus] { assessment.services.filter(\.state.isTrouble) }
 
-  /// A sentence for each service in trouble, with its decisive line.
+  /// A sentence for each failing service, with its decisive line.
   var complaints: [String] {
     inTrouble.map { service in
       let line = outcome.report.decisive.first { $0.service == service.name }
@@ -22,23 +22,23 @@ package struct PresentDiagnosis {
     }
   }
 
-  /// Each service in trouble with the row that decided: another text is another diagnosis.
+  /// Each failing service with its deciding rule; a change means a new diagnosis.
   var troubled: [String] { inTrouble.map { "\($0.name) \($0.rule)" } }
 
-  /// Whether all that was in trouble only waits for a sign that it works again.
+  /// Whether all failing services are recovering.
   var isRecovering: Bool { inTrouble.allSatisfy { $0.state == .recovering } }
 
-  /// Whether nothing is wrong but that somebody stopped services.
+  /// Whether the only faults are manually stopped services.
   var isTakenDown: Bool {
     !assessment.isFaultSeen && assessment.services.contains { $0.state == .stopped }
   }
 
-  /// Since when all is well again; nil where it is not, or was all along.
+  /// The time of recovery; nil if the stack is still failing or never failed.
   var wellSince: Timestamp? {
     assessment.verdict == .recovered ? assessment.recovered.compactMap(\.last).max() : nil
   }
 
-  /// What makes it another diagnosis than the one before.
+  /// A fingerprint that changes when the diagnosis does.
   var mark: String {
     let causes = assessment.causes.filter { $0.confidence > .possible }
     return "\(assessment.verdict.rawValue) "

@@ -1,29 +1,29 @@
-/// The last lines of one container, kept as they came: to show what stands around a finding.
+/// A buffer of one container's last lines, shown as context of a finding.
 struct RecentLines {
   private var bytes: [UInt8] = []
 
-  /// So many bytes are kept of a container, and up to twice as many for a while.
-  private static let most = 16 << 10
+  /// The bytes kept per container; the buffer is trimmed at twice this size.
+  private static let maxBytes = 16 << 10
 
-  /// Takes whole lines.
+  /// Appends whole lines.
   mutating func add(_ lines: UnsafeRawBufferPointer) {
-    if lines.count >= Self.most {
-      bytes = Array(lines.suffix(Self.most))
+    if lines.count >= Self.maxBytes {
+      bytes = Array(lines.suffix(Self.maxBytes))
       dropBrokenLine()
       return
     }
     bytes += lines
-    guard bytes.count > 2 * Self.most else { return }
-    bytes.removeFirst(bytes.count - Self.most)
+    guard bytes.count > 2 * Self.maxBytes else { return }
+    bytes.removeFirst(bytes.count - Self.maxBytes)
     dropBrokenLine()
   }
 
-  /// Takes one line without its end.
+  /// Appends one line that has no line feed.
   mutating func add(line: UnsafeRawBufferPointer) {
-    bytes += line.prefix(Self.most / 4)
+    bytes += line.prefix(Self.maxBytes / 4)
     bytes.append(0x0A)
-    if bytes.count > 2 * Self.most {
-      bytes.removeFirst(bytes.count - Self.most)
+    if bytes.count > 2 * Self.maxBytes {
+      bytes.removeFirst(bytes.count - Self.maxBytes)
       dropBrokenLine()
     }
   }
@@ -44,7 +44,7 @@ struct RecentLines {
     }
   }
 
-  /// The length of a time with nine digits behind the second.
+  /// The length of an engine timestamp.
   private static let stamp = 30
 
   private static func plain(_ line: ArraySlice<UInt8>) -> String {

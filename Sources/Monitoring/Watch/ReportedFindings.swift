@@ -1,25 +1,24 @@
 import Findings
 
-/// Which findings were told, so that each is told once, and again when it comes back after it was
-/// over.
+/// Deduplicates findings: each is reported once, and again if it recurs after being resolved.
 struct ReportedFindings {
   private struct Key: Hashable {
     var id: String
     var subject: Subject?
   }
 
-  private var told: Set<Key> = []
+  private var reported: Set<Key> = []
 
-  /// The findings that were not told yet.
+  /// The findings that were not reported yet.
   mutating func new(of findings: [Finding], least: Severity) -> [Finding] {
     findings.filter { finding in
       finding.severity >= least
-        && told.insert(Key(id: finding.id, subject: finding.subject)).inserted
+        && reported.insert(Key(id: finding.id, subject: finding.subject)).inserted
     }
   }
 
-  /// Forgets what is over.
+  /// Forgets a resolved finding.
   mutating func forget(_ finding: Finding) {
-    told.remove(Key(id: finding.id, subject: finding.subject))
+    reported.remove(Key(id: finding.id, subject: finding.subject))
   }
 }

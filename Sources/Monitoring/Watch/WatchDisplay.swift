@@ -1,25 +1,24 @@
 package import Platform
 package import Rendering
 
-/// Where a watch tells what it finds: lines for a person, lines for a program, or a screen.
+/// The output of a watch: plain lines, JSON lines or a full screen.
 package protocol WatchDisplay: AnyObject {
   /// Where keys are read; nil where there are none.
   var keys: FileDescriptor? { get }
   /// Whether it shows what containers use of processor and memory.
   var showsLoad: Bool { get }
-  /// Whether the moment is to be shown again.
+  /// Whether the display needs a refresh.
   var isDue: Bool { get }
-  /// Whether the user wants to end.
   var isExitRequested: Bool { get }
 
   func show(_ finding: WatchFinding)
   func show(_ diagnosis: WatchDiagnosis)
   func show(_ change: WatchChange)
-  /// Something about the watch itself.
+  /// Shows a status message about the watch itself.
   func note(_ text: String)
-  /// The present moment; `lines` gives the last lines of a service.
-  func show(_ scene: WatchSnapshot, lines: (String) -> [String])
-  /// Takes the keys that were pressed, and whether the report is wanted.
+  /// Shows the current state; `lines` returns the last lines of a service.
+  func show(_ snapshot: WatchSnapshot, lines: (String) -> [String])
+  /// Handles key presses; returns whether the user requested a report.
   func readKeys() -> Bool
   func close()
 }

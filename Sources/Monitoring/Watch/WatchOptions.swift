@@ -3,7 +3,7 @@ package import Diagnosis
 package import Findings
 package import Live
 
-/// What a watch is asked for.
+/// The options of a watch.
 package struct WatchOptions {
   package var names: [String] = []
   package var readsInput = false
@@ -21,9 +21,9 @@ package struct WatchOptions {
   package var least = Severity.warning
   package var asksNodes = true
   package var showsObjects = false
-  /// Lines also where a screen could be shown.
+  /// Whether to print lines even if a full screen is available.
   package var isPlain = false
-  /// The program that is told of every finding.
+  /// The program that is run for every finding.
   package var findingCommand: String?
 
   package init() {}

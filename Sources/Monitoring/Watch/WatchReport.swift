@@ -2,7 +2,7 @@ import Redaction
 import Rendering
 import ReportModel
 
-/// The report of a watch, in the form that a file's name asks for.
+/// The report of a watch, in the format that the file's extension selects.
 enum WatchReport {
   /// - Parameters:
   ///   - report: What the watch knows.

@@ -8,17 +8,17 @@ import Live
 import Redaction
 import Rendering
 
-/// What the engine tells: containers, their events, what they use.
+/// Engine input: containers, their events and their resource usage.
 extension WatchSession {
-  /// Containers are asked about this often at most.
+  /// The minimum interval between inspections.
   private static let inspectEvery = Duration.seconds(1)
-  /// A start that fails is no event; so long behind the last one all is asked again.
+  /// The delay of one more inspection after the last event, since a failed start has no event.
   private static let inspectBehind = Duration.seconds(3)
-  /// Nodes this often, after something happened and while something is wrong.
+  /// The interval between node requests, after an event and while something is failing.
   private static let nodesEvery = Duration.seconds(10)
   private static let loadEvery = Duration.seconds(5)
 
-  /// Learns what there is before the first line is read; why it cannot begin, else nil.
+  /// Loads the initial state before any line is read; returns an error message on failure.
   func begin(_ listed: [ListedContainer], _ follower: StackFollower) -> String? {
     let unknown = follower.unknownNames(listed)
     if !unknown.isEmpty {
@@ -27,7 +27,7 @@ extension WatchSession {
       let rest = there.count > 20 ? " and \(there.count - 20) more" : ""
       let found = there.isEmpty ? "there are no containers" : "available: \(names)\(rest)"
       let text = "no container or service is called \(unknown.joined(separator: ", ")); \(found)"
-      // Without a name, those that are made later join in.
+      // Without names, containers that are created later are followed too.
       guard unknown.count < options.names.count else { return text }
       display.note(text)
     } else if listed.isEmpty {
@@ -48,9 +48,9 @@ extension WatchSession {
     stack.take(event)
   }
 
-  // MARK: Asking
+  // MARK: Polling
 
-  /// Takes what was asked on other threads, and asks again where it is time.
+  /// Collects the results of background requests, and starts those that are due.
   func readEngine(_ moment: ContinuousClock.Instant) {
     guard !options.readsInput else { return }
     if let read = inspecting.take() {
@@ -76,7 +76,7 @@ extension WatchSession {
         guard reading.inspections.isEmpty,
           let listed = try? source.program.ask(.list(ContainerChoice()))
         else { return (reading, asked, []) }
-        // One that is gone makes the engine refuse the whole question.
+        // One removed container makes the engine reject the whole request.
         let there = Set(ListedContainer.list(listed).map(\.id))
         let left = containers.filter(there.contains)
         return (
@@ -101,7 +101,7 @@ extension WatchSession {
     }
   }
 
-  /// Takes an answer about containers.
+  /// Applies a response about containers.
   func take(_ reading: LiveEvidence.Reading, asked: Timestamp) {
     guard !reading.inspections.isEmpty else {
       evidence.problems = reading.problems
@@ -118,7 +118,7 @@ extension WatchSession {
     changes()
   }
 
-  /// Learns the passwords of settings, which a log may repeat bare.
+  /// Learns the passwords in settings, which a log may print unlabelled.
   private func learnSecrets(_ containers: [ContainerInspection]) {
     for container in containers {
       redactor?.keep([container.service, container.name])
@@ -130,7 +130,7 @@ extension WatchSession {
     }
   }
 
-  // MARK: News
+  // MARK: Events
 
   func take(_ news: StackEvent) {
     switch news {
@@ -168,7 +168,7 @@ extension WatchSession {
     if let change = change(event, before) { display.show(change) }
     switch event.action {
     case "start":
-      // The lines of a container that was replaced say nothing of the new one.
+      // The lines of a replaced container do not apply to the new one.
       let isReplacement = !stack.inspections.contains {
         $0.service == event.service && $0.id != event.container && $0.state.isUp
       }
@@ -184,7 +184,7 @@ extension WatchSession {
     }
   }
 
-  /// What an event changes for a reader; nil for events that change nothing.
+  /// Describes the change that an event makes; nil if it makes none.
   private func change(_ event: ContainerEvent, _ before: WatchedContainer?) -> WatchChange? {
     let service = logs.service(of: event.container)
     let restarts = stack.container(event.container)?.inspection.restartCount
@@ -210,22 +210,21 @@ extension WatchSession {
     }
   }
 
-  /// Takes what a piped log tells of runs: compose says when one ends, and who speaks again runs
-  /// again.
+  /// Derives events from a piped log: compose reports exits, and new output means a restart.
   func takeRunsOfInput() {
     for (service, records) in silent where logs.records(of: service) > records {
       silent[service] = nil
-      keep(.told("start", of: service, at: now))
+      keep(.derived("start", of: service, at: now))
       changes()
     }
     for end in logs.takeEnds() { take(end: end.status, of: end.service) }
   }
 
   private func take(end status: Int, of service: String) {
-    // Nobody knows who sent a signal, and compose sends them when it is told to stop.
+    // The sender of a signal is unknown, and compose sends these when it stops.
     guard ![130, 137, 143].contains(status) else { return }
     silent[service] = logs.records(of: service)
-    var event = ContainerEvent.told("die", of: service, at: now)
+    var event = ContainerEvent.derived("die", of: service, at: now)
     event.exitCode = status
     keep(event)
     display.show(
@@ -237,8 +236,8 @@ extension WatchSession {
 }
 
 extension ContainerEvent {
-  /// An event that a log tells of, whose container goes by the service's name.
-  fileprivate static func told(
+  /// An event derived from a log, with the service's name as its container.
+  fileprivate static func derived(
     _ action: String, of service: String, at time: Timestamp
   ) -> ContainerEvent {
     var event = ContainerEvent()

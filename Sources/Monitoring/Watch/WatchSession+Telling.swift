@@ -8,9 +8,9 @@ import Live
 import Redaction
 import Rendering
 
-/// What is told to the user: findings, the diagnosis, the moment, the report.
+/// Output of a watch: findings, the diagnosis, the current state and the report.
 extension WatchSession {
-  /// So many findings and past diagnoses are kept to be shown.
+  /// The number of findings and past diagnoses kept for display.
   private static let maxShown = 200
   private static let maxHistory = 50
   /// Seconds for which a diagnosis has to hold to be remembered.
@@ -18,7 +18,7 @@ extension WatchSession {
 
   // MARK: Findings
 
-  /// Tells the findings that are new; those that are over will be told again when they come back.
+  /// Reports new findings, and forgets resolved ones so that a recurrence is reported.
   func tell(_ findings: [Finding]) {
     let ended = self.present?.outcome.ended
     var present: [Finding] = []
@@ -29,7 +29,7 @@ extension WatchSession {
         present.append(finding)
       }
     }
-    // What the words of a line only hint at is weighed, and is no news.
+    // Keyword hints are scored, but not reported.
     present.removeAll { $0.id.hasPrefix(ServiceFailure.hintPrefix) }
     let time = now
     let new = told.new(of: present, least: options.least)
@@ -45,7 +45,7 @@ extension WatchSession {
 
   // MARK: Diagnosis
 
-  /// Tells which services were in trouble at the last diagnosis and work now.
+  /// Reports the services that recovered since the last diagnosis.
   func reportRecoveries(_ diagnosis: PresentDiagnosis) {
     let before = present?.assessment.services ?? []
     let troubled = Set(before.filter { $0.state.isTrouble && $0.state != .stopped }.map(\.name))
@@ -58,7 +58,7 @@ extension WatchSession {
     }
   }
 
-  /// Tells a diagnosis if it is another than the one before.
+  /// Reports a diagnosis if it differs from the last one.
   func tell(_ diagnosis: PresentDiagnosis) {
     let isNew = diagnosis.mark != shownMark
     var next = WatchDiagnosis(
@@ -70,21 +70,21 @@ extension WatchSession {
     if next.isFault, !diagnosis.isRecovering || worst == nil { worst = next }
     guard isNew else { return }
     let isFirst = shownMark.isEmpty
-    // That one of several troubles is over was told already.
+    // A partial recovery was already reported.
     let isLess =
       before.map { $0.verdict == next.verdict && $0.causes.map(\.id) == next.causes.map(\.id) }
       ?? false && !next.isTakenDown && shownTroubles.isSuperset(of: diagnosis.troubled)
     (shownMark, shownTroubles) = (diagnosis.mark, Set(diagnosis.troubled))
     if let before { remember(before, next) }
-    // That nothing is wrong at the start is no news.
+    // A healthy start is not reported.
     if isFirst, next.verdict == .healthy, next.causes.isEmpty, !options.showsObjects { return }
     if !isLess || options.showsObjects { display.show(next) }
   }
 
-  /// When what holds now began, as far as it is known.
+  /// The start time of the current state, as far as it is known.
   private func beginning(of next: WatchDiagnosis, _ diagnosis: PresentDiagnosis) -> Timestamp {
     if let well = diagnosis.wellSince { return well }
-    // A fault that is only understood better is the same one.
+    // A refined diagnosis of the same fault keeps its start time.
     if let shown, let since = shown.since, shown.isFault, next.isFault {
       return since
     }
@@ -93,7 +93,7 @@ extension WatchSession {
     let causes = diagnosis.assessment.causes.filter { $0.confidence > .possible }
       .compactMap(\.first)
     let first = (services + causes).min() ?? now
-    // It was well until then.
+    // The stack was healthy until then.
     return max(first, shown?.since ?? first)
   }
 
@@ -107,7 +107,7 @@ extension WatchSession {
     if history.count > Self.maxHistory { history.removeLast() }
   }
 
-  // MARK: The moment
+  // MARK: Current state
 
   func showMoment(_ moment: ContinuousClock.Instant) {
     let seconds = (moment - traffic.at) / .seconds(1)
@@ -120,13 +120,13 @@ extension WatchSession {
     let running = scene.services.count { $0.status != .gone }
     scene.title =
       (options.choice.project.map { "\($0): " } ?? "")
-      + "\(running) of \(scene.services.count) services, \(traffic.rate) lines/s, "
+      + "\(running) of \(snapshot.services.count) services, \(traffic.rate) lines/s, "
       + "\(logs.records) lines"
-    scene.clock = "\(now.clock) UTC"
-    scene.diagnosis = shown
-    scene.history = history
-    scene.findings = newest
-    display.show(scene) { service in
+    snapshot.clock = "\(now.clock) UTC"
+    snapshot.diagnosis = shown
+    snapshot.history = history
+    snapshot.findings = newest
+    display.show(snapshot) { service in
       self.logs.lastLines(of: service).map { self.redactor?.redact($0) ?? $0 }
     }
   }
@@ -148,7 +148,7 @@ extension WatchSession {
 
   // MARK: The report
 
-  /// Writes the report that a key asked for.
+  /// Writes the report that a key press requested.
   func writeRequestedReport() {
     let stamp = now.description.prefix(19).filter { $0 != ":" }
     writeReport(to: options.report ?? "logtriage-\(stamp).html")

@@ -25,7 +25,7 @@ package final class WatchSession {
   let source: LiveEvidence
   package let display: any WatchDisplay
   let notifications: NotificationRunner?
-  /// Hides secrets in all that is told; nil where they are left in.
+  /// Redacts all output; nil if redaction is off.
   package var redactor: Redactor?
   private let conclusion: TriageConclusion
 
@@ -34,7 +34,7 @@ package final class WatchSession {
   var clock = EngineClock()
   var evidence = StackEvidence(product: WeaviateAnalyzer())
   var events: [ContainerEvent] = []
-  /// Records of services whose end compose told and that have not spoken since.
+  /// The record counts of services that compose reported as exited and that have not written since.
   var silent: [String: Int] = [:]
 
   let inspecting = BackgroundReading<
@@ -43,7 +43,7 @@ package final class WatchSession {
   let askingNodes = BackgroundReading<LiveEvidence.Reading>()
   let measuring = BackgroundReading<[ContainerLoad]>()
   var inspected = ContinuousClock.now
-  /// When the last event came, until all was asked again behind it.
+  /// The time of the last event, until the inspection that follows it.
   var happened: ContinuousClock.Instant?
   var nodesAsked: ContinuousClock.Instant?
   var measured: ContinuousClock.Instant?
@@ -53,34 +53,33 @@ package final class WatchSession {
   var wantsInspection = false
   var wantsNodes = true
 
-  /// What was told.
   var told = ReportedFindings()
   var newest: [WatchFinding] = []
   package var present: PresentDiagnosis?
   var shown: WatchDiagnosis?
   var shownMark = ""
   var shownTroubles: Set<String> = []
-  /// The last one in which a service was in trouble, not only on trial behind it.
+  /// The last diagnosis in which a service was failing, not only recovering.
   var worst: WatchDiagnosis?
   package var history: [WatchEpisode] = []
   var rates = ErrorRates()
   var traffic = (records: 0, at: ContinuousClock.now, rate: 0)
-  /// What kept the watch from doing all that it was asked for.
+  /// The error that kept the watch from completing.
   package var problem: String?
 
   private let began = ContinuousClock.now
   private var looked = ContinuousClock.now
   private var concluded = ContinuousClock.now
-  /// The records that the last diagnosis saw: requests may fail without any loud line.
+  /// The record count at the last diagnosis: requests may fail without any error line.
   private var concludedRecords = 0
   private var reportedErrors = -1
   private var isStale = true
   private var inputEnded = false
 
-  /// Findings are looked for this often at most; a finding is told within a second of its line.
+  /// The minimum interval between checks for findings, which are reported within a second.
   private static let findingsEvery = Duration.milliseconds(200)
   private static let diagnosisEvery = Duration.seconds(2)
-  /// While something is wrong, time alone may change what holds.
+  /// The interval between diagnoses during a fault, whose state may change with time alone.
   private static let againEvery = Duration.seconds(5)
 
   package init(
@@ -107,7 +106,7 @@ package final class WatchSession {
 
   // MARK: The loop
 
-  /// Follows until it is told to end; nil for a good end, else why it could not begin.
+  /// Follows the stack until `isEnded`; returns an error message if it cannot start.
   package func run(takeReportRequest: () -> Bool, isEnded: () -> Bool) -> String? {
     let follower = StackFollower(
       program: source.program, choice: options.choice, names: options.names, tail: options.tail,
@@ -188,10 +187,10 @@ package final class WatchSession {
       ? nil : Self.againEvery
   }
 
-  /// Something changed that the next diagnosis has to know.
+  /// Marks the diagnosis as stale.
   func changes() { isStale = true }
 
-  /// Diagnoses what holds now, exactly as `analyze` would.
+  /// Diagnoses the current state, exactly as `analyze` would.
   func conclude() {
     (concluded, concludedRecords) = (.now, logs.records)
     isStale = false
