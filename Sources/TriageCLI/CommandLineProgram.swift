@@ -12,7 +12,7 @@ import Foundation
 
 /// The program as started from a shell: the only place that reads the process's environment.
 package enum CommandLineProgram {
-  /// What a command writes and ends with.
+  /// The output, error output and exit status of a command.
   package typealias Outcome = (output: String, errors: String, status: Int32)
 
   /// Runs the command and ends the process with its status.
@@ -44,7 +44,7 @@ package enum CommandLineProgram {
     exitProcess(outcome.status)
   }
 
-  /// Runs one command line; nothing is printed and the process goes on.
+  /// Runs one command line without printing or exiting.
   package static func dispatch(
     _ arguments: [String], terminal: Terminal,
     readFile: @escaping @Sendable (String) throws -> [UInt8] = Self.readFile,
@@ -84,18 +84,18 @@ package enum CommandLineProgram {
 
   /// Whether a first word that is no command is something to analyse, or an option of `analyze`.
   private static func isInput(_ word: String, _ terminal: Terminal) -> Bool {
-    // No command has a slash in its name, so a path that is not there is told as one.
+    // No command name has a slash, so this is reported as a missing path.
     if word.hasPrefix("-") || word.contains("/") || FileManager.default.fileExists(atPath: word) {
       return true
     }
-    // A slip of the pen is no reason to ask the engine.
+    // A mistyped command should not query the engine.
     guard Spelling.hint(word, among: CommandRegistry.firstWords).isEmpty,
       AnalyzeInput.mayBeName(word)
     else { return false }
     return (try? RunningStack(named: word, terminal.environment)) != nil
   }
 
-  /// A first word that is no whole command.
+  /// Handles a first word that is not a complete command.
   private static func group(_ first: String, _ rest: [String]) -> Outcome {
     let members = CommandRegistry.group(first)
     guard !members.isEmpty else {
@@ -128,7 +128,7 @@ package enum CommandLineProgram {
     return Array(data)
   }
 
-  /// Foundation describes its errors for programmers.
+  /// A read error with a message for users; Foundation's are for programmers.
   private struct Unreadable: Error, CustomStringConvertible {
     let description = "cannot be read"
   }
@@ -143,7 +143,7 @@ package enum CommandLineProgram {
     write(WorkflowCommands.defused(text), to: .standardOutput)
   }
 
-  /// Writes all of a text; gives why that was not possible.
+  /// Writes a whole text; returns an error message on failure.
   @discardableResult
   private static func write(_ text: String, to file: FileDescriptor) -> String? {
     write(Array(text.utf8), to: file)

@@ -2,9 +2,8 @@ import WeaviateTriage
 import Findings
 import Weaviate
 
-/// What the command lines of `cluster` and `probe` have in common: where the nodes are, and the key.
+/// The arguments that `cluster` and `probe` share: node addresses and the API key.
 package struct ClusterArguments {
-  /// The forms that the table can be written in.
   var endpoints: [NodeEndpoint] = []
   var saved: [String]
   var composeFiles: [String]
@@ -36,7 +35,7 @@ package struct ClusterArguments {
       summary: "output width (default: terminal width, or 80)"),
   ]
 
-  /// A key as an option's value is seen by everybody who lists processes.
+  /// Rejected options: a key on the command line is visible in the process list.
   static let refused: [String: String] = {
     let reason =
       "other users can see a key on the command line; set WEAVIATE_API_KEY or use --key-file"
@@ -46,7 +45,7 @@ package struct ClusterArguments {
       })
   }()
 
-  /// Reads what both commands know; `timeout` is the seconds for one answer if none are given.
+  /// Parses the shared arguments; `timeout` is the default request timeout in seconds.
   init(_ words: CommandWords, timeout: Double) throws(UsageError) {
     saved = words.all("--saved")
     composeFiles = words.all("--compose")

@@ -3,7 +3,7 @@ import Monitoring
 import Weaviate
 import WeaviateTriage
 
-/// `logtriage cluster`: what the nodes of a Weaviate cluster say, checked against each other.
+/// `logtriage cluster`: compares the API responses of the nodes of a Weaviate cluster.
 package enum ClusterCommand: Command {
   package static let syntax = CommandSyntax(
     "cluster", summary: "query the nodes of a Weaviate cluster and compare them",

@@ -11,25 +11,25 @@ import Weaviate
 import WeaviateTriage
 import YAML
 
-/// Where the answers of a cluster's nodes come from: the nodes themselves, or files.
+/// The source of a cluster's API responses: live nodes or saved files.
 struct ClusterSource {
   /// The nodes that should be there.
   var expected: [ExpectedNode] = []
-  /// The nodes that can be asked.
+  /// The nodes that can be queried.
   var endpoints: [NodeEndpoint] = []
   var responses: [SavedResponse] = []
   private(set) var takesKey = true
   /// Missing or damaged input.
   var problems: [String] = []
-  /// Worth knowing, without harm to the answer.
+  /// Informational messages that do not affect the result.
   var notices: [String] = []
 
-  /// The view of all answers, with the nodes named as far as that can be told.
+  /// The cluster view of all responses, with node names where they are known.
   var cluster: ClusterView {
     ClusterView(expected: NodeNaming.named(expected, responses: responses), responses: responses)
   }
 
-  // MARK: Saved answers
+  // MARK: Saved responses
 
   /// Reads what was saved, and compose files and `docker inspect` beside it.
   init(saved paths: [String]) {
@@ -101,9 +101,9 @@ struct ClusterSource {
         }
         continue
       }
-      if let place = endpoints.firstIndex(where: { $0.base.hasSuffix(":\(port)") }) {
-        endpoints[place].service = member.service
-        endpoints[place].node = member.node
+      if let index = endpoints.firstIndex(where: { $0.base.hasSuffix(":\(port)") }) {
+        endpoints[index].service = member.service
+        endpoints[index].node = member.node
       } else if !isNamed {
         let address = project.services.first { $0.name == member.service }?.ports
           .first { $0.published?.contains(port) == true }?.hostAddress

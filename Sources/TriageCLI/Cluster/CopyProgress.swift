@@ -2,8 +2,8 @@ import ReportModel
 import WeaviateAdmin
 import Synchronization
 
-/// Tells on standard error how far a copy is: one line that changes on a terminal, and elsewhere a
-/// line now and then.
+/// Shows the progress of a copy on standard error: updated in place on a terminal, else
+/// periodically.
 final class CopyProgress: Sendable {
   private struct State {
     var next = ContinuousClock.now
@@ -13,7 +13,7 @@ final class CopyProgress: Sendable {
   private let columns: Int?
   private let show: @Sendable (String) -> Void
   private let state = Mutex(State())
-  /// Back to the line's start, and the line erased (ECMA-48 EL).
+  /// Returns to the start of the line and erases it (ECMA-48 EL).
   private static let erase = "\r\u{1b}[2K"
 
   /// - Parameters:

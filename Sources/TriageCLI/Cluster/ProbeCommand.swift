@@ -4,7 +4,7 @@ import Weaviate
 import WeaviateAdmin
 import WeaviateTriage
 
-/// `logtriage probe`: one test record, written, watched and taken away again.
+/// `logtriage probe`: writes, checks and deletes one test record.
 package enum ProbeCommand: Command {
   package static let syntax = CommandSyntax(
     "probe", summary: "write, read and delete a test record in a Weaviate cluster",
@@ -73,7 +73,7 @@ package enum ProbeCommand: Command {
     guard !files.isEmpty || !arguments.endpoints.isEmpty else {
       return refusal("no nodes to probe; use --node or --compose")
     }
-    // From here on the record is taken away even if ctrl-C is pressed.
+    // From here on the record is deleted even if ctrl-C is pressed.
     Interruption.hold()
     var source = ClusterSource(
       compose: files, named: arguments.endpoints, environment: terminal.environment,
@@ -88,7 +88,7 @@ package enum ProbeCommand: Command {
       commandContext.isInterrupted)
   }
 
-  /// The collections that the first node with an answer names; none where nobody can be asked.
+  /// The collections of the first node that responds; empty if none does.
   private static func collections(
     _ arguments: ClusterArguments, _ commandContext: CommandContext
   ) -> [String] {

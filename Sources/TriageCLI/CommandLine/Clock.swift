@@ -14,7 +14,7 @@ enum Clock {
     let fixed = environment["SOURCE_DATE_EPOCH"].flatMap { Int64($0) }
     let seconds = fixed ?? Int64(Date().timeIntervalSince1970)
     let (nanoseconds, isOver) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
-    // Beyond the year 2261 the toolchain's formatter is asked, which takes a while to be set up.
+    // The toolchain's formatter is slow to set up, so it is used only beyond the year 2261.
     return isOver
       ? Date(timeIntervalSince1970: Double(seconds)).ISO8601Format()
       : Timestamp(nanoseconds: nanoseconds).description

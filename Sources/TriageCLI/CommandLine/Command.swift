@@ -1,28 +1,26 @@
 import Analysis
 
-/// A command of the program: its syntax, and what it does with words that keep to it.
+/// A subcommand: its syntax and its implementation.
 ///
 /// A new command is one new file and its name in ``CommandRegistry``.
 package protocol Command: SendableMetatype {
   static var syntax: CommandSyntax { get }
-  /// Whether the output has no secrets when it comes out of `run`, or shows nothing of the input;
-  /// else they are looked for in the text. False where a command does not say.
+  /// Whether the output of `run` needs no further redaction; false by default.
   static var redactsItself: Bool { get }
 
-  /// Does the work; what goes to the outputs is given back, unless it has to be seen earlier.
+  /// Runs the command and returns its output, except what it has already streamed.
   static func run(_ words: CommandWords, _ commandContext: CommandContext)
     -> CommandLineProgram.Outcome
 }
 
-/// What a command sees of the world around it.
+/// The input, output and environment of a command.
 package struct CommandContext: Sendable {
   package var terminal: Terminal
-  /// Gives a file's bytes; `-` is standard input.
+  /// Reads a file; `-` is standard input.
   package var readFile: @Sendable (String) throws -> [UInt8]
-  /// Takes output before the command ends and gives why it cannot be written; nil where all of it
-  /// has to be given back.
+  /// Streams output and returns an error message on failure; nil if streaming is unavailable.
   package var put: (@Sendable ([UInt8]) -> String?)?
-  /// Whether ctrl-C was pressed; asked between steps by commands that clean up behind them.
+  /// Whether ctrl-C was pressed; polled between steps by commands that must clean up.
   package var isInterrupted: @Sendable () -> Bool = { false }
 
   package init(
@@ -64,7 +62,7 @@ extension Command {
     }
   }
 
-  /// Runs it with what all commands have in common: where the output goes, and its colour.
+  /// Runs the command with the common options for output file and colour.
   private static func outcome(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
@@ -99,7 +97,7 @@ extension Command {
     )
   }
 
-  /// The outcome of a command line that is not understood.
+  /// The outcome of a usage error.
   static func refusal(_ reason: String) -> CommandLineProgram.Outcome {
     (
       "", "error: \(reason)\nsee logtriage \(syntax.title) --help\n", ExitStatus.usage.rawValue

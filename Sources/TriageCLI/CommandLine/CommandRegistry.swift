@@ -1,4 +1,4 @@
-/// The commands that there are, in the order of the overview.
+/// All commands, in the order of the overview.
 package enum CommandRegistry {
   package static let commands: [any Command.Type] = general + repairs
 
@@ -26,7 +26,7 @@ package enum CommandRegistry {
     ClusterCopyCredentialsCommand.self, ClusterShrinkCommand.self,
   ]
 
-  /// What a broken stack needs, and all that `--help` lists.
+  /// The main commands, which `--help` lists.
   static let everyday: [any Command.Type] = [
     AnalyzeCommand.self, FixCommand.self, WatchCommand.self, CollectCommand.self,
     CompareCommand.self, ExplainCommand.self, ComposeCheckCommand.self, RedactCommand.self,
@@ -49,7 +49,7 @@ package enum CommandRegistry {
     commands.filter { $0.syntax.name.first == word }
   }
 
-  /// The commands whose name goes on from that of a whole command (`cluster copy`).
+  /// The subcommands of a command, such as `cluster copy`.
   static func continuations(of syntax: CommandSyntax) -> [CommandSyntax] {
     commands.map { $0.syntax }
       .filter { $0.name.count > syntax.name.count && $0.name.starts(with: syntax.name) }

@@ -1,14 +1,13 @@
 import Findings
 
-/// What one command takes, as data: its parser, its help, the completions and the manual come
-/// from this value, so that none of them can know another option than the others.
+/// The syntax of one command, from which its parser, help, completions and manual are generated.
 package struct CommandSyntax: Sendable {
   /// The words that name it, such as `compose check`.
   package var name: [String]
   /// What it does, in half a line.
   package var summary: String
   package var operands: OperandSyntax
-  /// What the operands may be, for somebody who gave none: `a folder or a file`.
+  /// The expected operands, for the error when none is given: `a folder or a file`.
   package var wanted: String
   package var options: [OptionSyntax]
   /// Paragraphs of its help, wrapped when printed.
@@ -17,7 +16,7 @@ package struct CommandSyntax: Sendable {
   package var examples: [String] = []
   /// What each exit status means.
   package var statuses: [StatusMeaning] = []
-  /// Options that people try and that are refused on purpose, with the reason.
+  /// Options that are rejected on purpose, with the reason.
   package var refused: [String: String] = [:]
 
   /// One exit status and when it is given.
@@ -50,7 +49,7 @@ package struct CommandSyntax: Sendable {
   /// The option that every command has.
   static let help = OptionSyntax("--help", short: "h", summary: "show this help")
 
-  /// What every command can do that has no option of its own for it.
+  /// The default options, which a command may override.
   private static let common = [
     OptionSyntax("--output", short: "o", .file, summary: "write the output to FILE"),
     OptionSyntax("--quiet", short: "q", summary: "print nothing; only set the exit status"),
@@ -68,7 +67,7 @@ package struct CommandSyntax: Sendable {
     return options + (formats.contains("json") ? [Self.json] : []) + more + [Self.help]
   }
 
-  /// The forms that it can write.
+  /// The output formats.
   var formats: [String] {
     guard case .choice(_, let known) = options.first(where: { $0.name == "--format" })?.value else {
       return []
@@ -76,7 +75,7 @@ package struct CommandSyntax: Sendable {
     return known
   }
 
-  /// The form that a file's name asks for, where the command can write it.
+  /// The output format that a file's extension selects, if the command supports it.
   func format(ofFile path: String) -> String? {
     let endings = [
       "md": "markdown", "markdown": "markdown", "json": "json", "html": "html", "htm": "html",
@@ -89,7 +88,7 @@ package struct CommandSyntax: Sendable {
     return endings[ending].flatMap { formats.contains($0) ? $0 : nil }
   }
 
-  /// The words behind `logtriage`.
+  /// The command's name after `logtriage`.
   var title: String { name.joined(separator: " ") }
 }
 
@@ -97,7 +96,7 @@ package struct CommandSyntax: Sendable {
 package struct OptionSyntax: Sendable {
   /// With its two dashes.
   package var name: String
-  /// A letter that may stand for it behind one dash.
+  /// The one-letter form.
   package var short: Character?
   /// What its value is; nil for an option that takes none.
   package var value: ValueSyntax?
@@ -122,7 +121,7 @@ package struct OptionSyntax: Sendable {
 
 /// What an option's value may be, and how a shell can complete it.
 package enum ValueSyntax: Sendable {
-  /// One of some words; they are compared without regard to case if they are given in capitals.
+  /// One of a list of values; case-insensitive if the list is in capitals.
   case choice(String, [String])
   /// A whole number within bounds.
   case integer(String, ClosedRange<Int>)
@@ -130,10 +129,10 @@ package enum ValueSyntax: Sendable {
   case seconds(ClosedRange<Double>)
   case file
   case folder
-  /// Anything, under this name in the help.
+  /// Any text, with its placeholder in the help.
   case text(String)
 
-  /// The word in capitals that stands for the value.
+  /// The placeholder for the value, in capitals.
   var label: String {
     switch self {
     case .choice(let label, _), .integer(let label, _), .text(let label): label
@@ -143,7 +142,7 @@ package enum ValueSyntax: Sendable {
     }
   }
 
-  /// Why a value is refused; nil for one that is taken.
+  /// The error message for an invalid value; nil for a valid one.
   func refusal(of value: String, for name: String) -> String? {
     switch self {
     case .choice(let label, let known):
@@ -169,12 +168,12 @@ package enum ValueSyntax: Sendable {
   }
 }
 
-/// What stands behind a command's options.
+/// The operands of a command.
 package enum OperandSyntax: Sendable {
   case none
   /// Files or folders, under this name.
   case paths(String, ClosedRange<Int>)
-  /// Words that are no files.
+  /// Operands that are not paths.
   case words(String, ClosedRange<Int>)
   /// One of some words.
   case choice(String, [String])
@@ -187,7 +186,7 @@ package enum OperandSyntax: Sendable {
     }
   }
 
-  /// As it stands in a line of usage.
+  /// The operands as shown in the usage line.
   var usage: String {
     switch self {
     case .none: return ""

@@ -1,6 +1,6 @@
 import Findings
 
-/// Why a command line is refused: a sentence that says what to write instead.
+/// An invalid command line, with a message that suggests a correction.
 package struct UsageError: Error, CustomStringConvertible {
   package var description: String
 
@@ -9,15 +9,15 @@ package struct UsageError: Error, CustomStringConvertible {
   }
 }
 
-/// A command line, read by the syntax of its command.
+/// A parsed command line.
 package struct CommandWords: Sendable {
   /// Options in the order in which they were given; an empty value for one that takes none.
   package private(set) var options: [(name: String, value: String)] = []
   package internal(set) var operands: [String] = []
-  /// Whether `--help` was among them; the rest is not held to the syntax then.
+  /// Whether `--help` was given; the other arguments are then not validated.
   package private(set) var wantsHelp = false
 
-  /// Reads the words behind the command's name.
+  /// Parses the arguments after the command's name.
   ///
   /// `--name VALUE`, `--name=VALUE`, `-n VALUE`; what follows `--` is no option, nor is a single
   /// `-`.

@@ -2,7 +2,7 @@ import Analysis
 
 /// The protocol of Docker CLI plugins, for when the program is started as `docker-triage`.
 enum DockerPlugin {
-  /// What a command line comes to.
+  /// The result of translating a command line.
   enum Call {
     /// The arguments of an ordinary `logtriage` command line.
     case arguments([String])

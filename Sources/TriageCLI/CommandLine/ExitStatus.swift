@@ -1,4 +1,4 @@
-/// What the program tells the shell.
+/// The exit status of the program.
 package enum ExitStatus: Int32, Sendable {
   /// Nothing at or above the threshold was found.
   case nothingFound = 0
@@ -6,6 +6,6 @@ package enum ExitStatus: Int32, Sendable {
   case found = 1
   /// The command line was not understood.
   case usage = 2
-  /// Input was missing, unreadable or damaged, so the answer may be incomplete.
+  /// Input was missing, unreadable or damaged, so the result may be incomplete.
   case incomplete = 3
 }

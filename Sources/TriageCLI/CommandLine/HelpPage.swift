@@ -42,7 +42,7 @@ struct HelpPage {
     return padded + first + "\n" + body.dropFirst().dropLast().map { $0 + "\n" }.joined()
   }
 
-  /// What an option does, with the words that it takes.
+  /// An option's summary, with its allowed values.
   static func summary(_ option: OptionSyntax) -> String {
     let repeated = option.isRepeatable ? "; may be repeated" : ""
     guard case .choice(_, let known) = option.value else { return option.summary + repeated }

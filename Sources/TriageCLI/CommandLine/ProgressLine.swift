@@ -2,12 +2,11 @@ import Analysis
 import ReportModel
 import Synchronization
 
-/// One line on standard error that tells how far the reading of long input is.
+/// A progress line on standard error for long input.
 ///
-/// It only exists where standard error is a terminal, appears after half a second, and is wiped
-/// before anything else is printed. Safe to be told from several threads.
+/// It is shown only on a terminal, after half a second, and is erased before other output. It is
+/// thread-safe.
 final class ProgressLine: Sendable {
-  /// What is known at one moment.
   private struct State {
     var isShown = false
     var next: ContinuousClock.Instant
@@ -19,7 +18,7 @@ final class ProgressLine: Sendable {
 
   private static let firstAfter = Duration.milliseconds(500)
   private static let every = Duration.milliseconds(200)
-  /// Back to the line's start, and the line erased (ECMA-48 EL).
+  /// Returns to the start of the line and erases it (ECMA-48 EL).
   private static let erase = "\r\u{1b}[2K"
 
   /// - Parameters:
@@ -54,7 +53,7 @@ final class ProgressLine: Sendable {
 
   private func line(_ read: Int, of total: Int, _ path: String) -> String {
     let size = "\(read / 1_000_000) MB"
-    // A packed log unpacks to more than its size; a share above the whole would be nonsense.
+    // A compressed log expands beyond its size, so the share could exceed 100 %.
     let share =
       total > read ? " of \(total / 1_000_000) MB (\(read * 100 / max(1, total)) %)" : ""
     return String(SanitizedText.line("reading \(size)\(share): \(path)").prefix(columns - 1))

@@ -3,14 +3,14 @@ import Monitoring
 
 /// Lets a command that reads logs take the name of a container, a service or a compose project.
 enum StackOperands {
-  /// Runs `body` with a temporary bundle in the place of each operand that names containers.
+  /// Runs `body` with a temporary bundle substituted for each operand that names containers.
   static func resolving(
     _ words: CommandWords, from index: Int = 0, _ terminal: Terminal,
     _ body: (CommandWords) -> CommandLineProgram.Outcome
   ) -> CommandLineProgram.Outcome {
     guard index < words.operands.count else { return body(words) }
     let name = words.operands[index]
-    // Where the engine cannot say, the command reports the missing file.
+    // If the engine fails, the command reports the missing file.
     guard AnalyzeInput.mayBeName(name),
       let stack = try? RunningStack(named: name, terminal.environment)
     else { return resolving(words, from: index + 1, terminal, body) }

@@ -1,8 +1,8 @@
-/// What the program was started in.
+/// The terminal and the standard streams of the process.
 package struct Terminal: Sendable {
   package var environment: [String: String]
   package var outputIsTerminal: Bool
-  /// Whether somebody sees what goes to standard error while it is written.
+  /// Whether standard error is a terminal.
   package var errorsAreTerminal: Bool
   /// The width of the window; nil when output is no window.
   package var columns: Int?
@@ -12,9 +12,9 @@ package struct Terminal: Sendable {
   package var inputIsPiped = false
   /// Whether the pipe or file ends without a byte; it may wait for the writer.
   package var isInputEmpty: @Sendable () -> Bool = { false }
-  /// Whether somebody would have to type what is read from standard input.
+  /// Whether standard input is a terminal.
   package var inputIsTerminal = false
-  /// What `--color` says: `always`, `never` or `auto`.
+  /// The value of `--color`: `always`, `never` or `auto`.
   var color = "auto"
 
   package init(

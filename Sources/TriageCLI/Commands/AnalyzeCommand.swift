@@ -172,7 +172,7 @@ package struct AnalyzeCommand: Command {
           var command = self
           (command.loaded, command.streamedLogs) = (loaded, streamed)
           command.options.fix?.isRunningStack = true
-          // What runs now has no last line.
+          // For a running stack, relative times count from now.
           command.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
           command.lostLogs = problems.filter { $0.hasPrefix("logs/") }
           var outcome = command.run([path], terminal)

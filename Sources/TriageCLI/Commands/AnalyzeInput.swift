@@ -8,10 +8,10 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// What `analyze` is to read: files that were named, standard input, or containers.
+/// The input of `analyze`: files, standard input or containers.
 enum AnalyzeInput {
   case paths([String])
-  /// Containers; where the engine does not tell of them, a compose file says something, too.
+  /// Containers, with a compose file as fallback if the engine does not list them.
   case running(RunningStack, composeFile: String?)
 
   /// Why there is nothing to read.
@@ -46,7 +46,7 @@ enum AnalyzeInput {
           + "or pipe in a log")
     }
     guard operands.count == 1, mayBeName(operands[0]) else { return .paths(operands) }
-    // Where the engine cannot say, the missing file is the error.
+    // If the engine fails, the missing file is the error.
     let named = try? RunningStack(named: operands[0], terminal.environment)
     return named.map { .running($0, composeFile: nil) } ?? .paths(operands)
   }

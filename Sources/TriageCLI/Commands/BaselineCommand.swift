@@ -1,7 +1,7 @@
 import Analysis
 import Templates
 
-/// `logtriage baseline`: what a good run wrote, to compare later runs with.
+/// `logtriage baseline`: saves the templates of a healthy run, to compare later runs with.
 package enum BaselineCommand: Command {
   package static let redactsItself = true
 
@@ -52,9 +52,9 @@ package enum BaselineCommand: Command {
   }
 }
 
-/// Lines of a baseline in which something was hidden.
+/// The text of a redacted baseline.
 private enum BaselineText {
-  /// The same with the shapes of each part in their order again; of equal ones the first.
+  /// Sorts the shapes of each section again, and drops duplicates.
   static func sorted(_ text: String) -> String {
     let lines = text.split(separator: "\n")
     let between = lines.firstIndex { $0.hasPrefix("contents ") } ?? lines.endIndex

@@ -117,18 +117,18 @@ package enum CollectCommand: Command {
       return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
     }
     var errors = ""
-    var place = plain
+    var writtenPath = plain
     if isPacked {
       if let problem = pack(plain, to: path) {
         errors += "warning: \(problem); the bundle is not compressed\n"
       } else {
-        place = path
+        writtenPath = path
       }
     }
     let problems = collection.members.filter { $0.problem != nil }
     for member in problems { errors += "warning: \(member.name): \(member.problem ?? "")\n" }
     let size = collection.members.reduce(0) { $0 + $1.bytes.count }
-    var text = "\(place): \(collection.members.count) files, \(size) bytes before packing\n"
+    var text = "\(writtenPath): \(collection.members.count) files, \(size) bytes before packing\n"
     if !collection.leftOut.isEmpty {
       let others = collection.leftOut.sorted { $0.key < $1.key }.map { project, count in
         "\(project.isEmpty ? "no project" : project) (\(count))"
@@ -140,7 +140,7 @@ package enum CollectCommand: Command {
     return (text, errors, (problems.isEmpty ? ExitStatus.nothingFound : .incomplete).rawValue)
   }
 
-  /// Packs a file with the program gzip and removes it; gives why that failed.
+  /// Compresses a file with gzip and removes it; returns an error message on failure.
   private static func pack(_ plain: String, to path: String) -> String? {
     guard let output = try? NewFile(path: path, isPrivate: true) else {
       return "\(path): cannot be written"

@@ -2,12 +2,10 @@ import Analysis
 import EvidenceFiles
 import LogStream
 
-/// `logtriage inspect-input PATH [--format text|json]`: what is read of an input, and what is not.
+/// `logtriage inspect-input PATH [--format text|json]`: shows how each input file is read.
 ///
-/// Nothing is analysed: the table shows for each file the formats that were recognised, how many
-/// lines and records there are, the time they span, how its clock differs from its neighbours', and
-/// every part that was damaged, cut or left out, so that a surprising report can be traced to its
-/// input. What was read and what was not add up to the size of the input.
+/// The table lists formats, line and record counts, time span, clock skew, and damaged, truncated
+/// or skipped parts. Read and unread bytes add up to the size of the input.
 package struct InspectInputCommand: Command {
   package static let syntax = CommandSyntax(
     "inspect-input", summary: "show which parts of logs and archives can be read",
@@ -67,7 +65,7 @@ package struct InspectInputCommand: Command {
     options.wholeBytes = 0
     let reader = LogReader(options: options, prefilter: linesOnly ? EmptyPrefilter() : nil)
     var row = Row(path: entry.path, size: entry.size)
-    // What can be opened once only is read as it is.
+    // A pipe can be opened only once, so it is not sniffed.
     let start = entry.isPipe ? nil : try? EvidenceStart(entry, of: tree)
     let entry = start.map { RecognisedFile($0, isNamed: true).entry } ?? entry
     row.hasRecords = !linesOnly
@@ -81,7 +79,7 @@ package struct InspectInputCommand: Command {
       row.unreadBytes = max(0, entry.size - reader.statistics.bytes)
     }
     if entry.hasKnownSize, !linesOnly {
-      // What can be opened once only has no second look.
+      // A pipe cannot be reopened to measure its clock.
       row.offset = (try? tree.open(entry)).flatMap { try? ClockOffset.measure($0) }
     }
     return row
@@ -101,13 +99,12 @@ extension InspectInputCommand {
     var size: Int
     var statistics: SourceStatistics?
     var problem: String?
-    /// Why `analyze` does not read it, where a support tool's bundle holds it as something else
-    /// than a log.
+    /// Why `analyze` skips this file of a support bundle.
     var leftAside: String?
     /// Bytes that reading did not get to.
     var unreadBytes = 0
     var offset: ClockOffset?
-    /// Whether records were told apart.
+    /// Whether lines were grouped into records.
     var hasRecords = true
     /// How far the clock is from that of the other files, in nanoseconds.
     var skew: Int64?
@@ -119,7 +116,7 @@ extension InspectInputCommand {
     }
   }
 
-  /// Where the bytes of some files went.
+  /// The byte totals of some files.
   struct Sum {
     var (bytes, lines, records) = (0, 0, 0)
     var (read, damaged, cut, skipped, unread) = (0, 0, 0, 0, 0)
@@ -139,7 +136,7 @@ extension InspectInputCommand {
       }
     }
 
-    /// The parts, only those that are not empty but for what was read.
+    /// The totals as text; zeros are omitted, except for the bytes read.
     var words: String {
       let others = [
         (damaged, "damaged"), (cut, "cut"), (skipped, "skipped"), (unread, "not reached"),

@@ -2,7 +2,7 @@ import Findings
 import JSON
 import LogStream
 
-/// The two forms in which `inspect-input` shows its rows.
+/// The text and JSON output of `inspect-input`.
 extension InspectInputCommand {
   // MARK: text
 
@@ -42,7 +42,7 @@ extension InspectInputCommand {
     return plain(text) + "\n"
   }
 
-  /// File names come from the input: nothing in them may steer a terminal.
+  /// Removes control characters, since file names are untrusted.
   private static func plain(_ text: String) -> String {
     String(
       String.UnicodeScalarView(
@@ -51,7 +51,7 @@ extension InspectInputCommand {
         }))
   }
 
-  /// What there is to say of a file beside its numbers.
+  /// The remarks on a file.
   private static func notes(_ row: Row) -> [String] {
     var notes: [String] = []
     if let problem = row.problem { notes.append("not read to its end: \(problem)") }

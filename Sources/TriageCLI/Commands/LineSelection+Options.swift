@@ -14,7 +14,7 @@ extension LineSelection {
       summary: "only log lines that contain this text, ignoring case"),
   ]
 
-  /// Nil where all lines are wanted.
+  /// Parses the filter options; nil if none is given.
   init?(_ words: CommandWords) throws(UsageError) {
     func bound(_ name: String) throws(UsageError) -> TimeBound? {
       guard let text = words[name] else { return nil }

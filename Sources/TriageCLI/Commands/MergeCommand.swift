@@ -48,7 +48,7 @@ package struct MergeCommand: Command {
   private let knowledge: TriageKnowledge
   private let index: SignatureIndex
 
-  /// A part with all bounds used stays far below this.
+  /// The size limit of a part file; no valid part reaches it.
   private static let maxPartBytes = 1 << 30
 
   private init(_ words: CommandWords, _ knowledge: TriageKnowledge) {
@@ -78,13 +78,13 @@ package struct MergeCommand: Command {
       read.flatMap { $0.logs(index) }, areAll: words["--partial"] == nil)
     problems += cover.problems
     let refused = Set(read.flatMap(\.refused))
-    let told = Set(read.flatMap(\.problems)).sorted()
+    let scanProblems = Set(read.flatMap(\.problems)).sorted()
     if let output = words["--partial"] {
       let here = knowledge.library.digest
       let patterns = read.map(\.patterns).first { $0 != here } ?? here
-      return together(cover.parts, patterns, refused, told, (problems, notices), to: output)
+      return together(cover.parts, patterns, refused, scanProblems, (problems, notices), to: output)
     }
-    return report(cover.parts, refused, (told + problems, notices), terminal)
+    return report(cover.parts, refused, (scanProblems + problems, notices), terminal)
   }
 
   private func part(_ path: String) throws(PartFile.Unreadable) -> PartFile {
@@ -101,12 +101,13 @@ package struct MergeCommand: Command {
   }
 
   private func together(
-    _ parts: [LogPart], _ patterns: String, _ refused: Set<PartFile.Refusal>, _ told: [String],
+    _ parts: [LogPart], _ patterns: String, _ refused: Set<PartFile.Refusal>,
+    _ scanProblems: [String],
     _ said: (problems: [String], notices: [String]), to output: String
   ) -> CommandLineProgram.Outcome {
     let file = PartFile(
       parts, index, patterns: patterns, refused: refused.sorted { $0.path < $1.path },
-      problems: told)
+      problems: scanProblems)
     let status: ExitStatus = said.problems.isEmpty ? .nothingFound : .incomplete
     let errors = (said.problems + said.notices).map { "warning: \($0)\n" }.joined()
     do throws(PartFile.Unreadable) {

@@ -2,7 +2,7 @@ import Analysis
 import ReportModel
 import Rules
 
-/// `logtriage scan`: what the logs of one part of a stack say, for a later `merge`.
+/// `logtriage scan`: summarises some of a stack's logs for a later `merge`.
 package struct ScanCommand: Command {
   package static let redactsItself = true
 

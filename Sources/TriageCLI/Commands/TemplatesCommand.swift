@@ -8,7 +8,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// `logtriage templates`: the kinds of lines of some logs.
+/// `logtriage templates`: lists the message templates of some logs.
 package enum TemplatesCommand: Command {
   package static let redactsItself = true
 

@@ -39,13 +39,13 @@ struct FixSession {
 
   private mutating func run(_ diagnosis: FixDiagnosis) throws(FixFailure) -> ExitStatus {
     let site = try ProjectSite(diagnosis.containers, commandContext.environment)
-    say(FixScript(diagnosis).text)
+    printLine(FixScript(diagnosis).text)
     guard !diagnosis.assessment.remedies.isEmpty else {
       return diagnosis.isBroken ? .found : .nothingFound
     }
     let remedies = applicable(diagnosis)
     guard !remedies.isEmpty else {
-      say("NOT APPLIED  Nothing was changed.")
+      printLine("NOT APPLIED  Nothing was changed.")
       return .found
     }
     var calls: [[String]] = []
@@ -54,19 +54,19 @@ struct FixSession {
     }
     _ = try files(of: remedies, site)
     guard try isAgreed(remedies, site) else {
-      say("NOT APPLIED  Nothing was changed.")
+      printLine("NOT APPLIED  Nothing was changed.")
       return .found
     }
-    // The files are compared again, since the question may have stood for a long time.
+    // The files are compared again, since the prompt may have waited a long time.
     try edit(try files(of: remedies, site), calls, site)
     var redactor = diagnosis.redactor
     for call in calls {
       let line = redactor.redact("docker compose -p \(site.name) " + Self.shellText(call))
-      say("running \(line)")
+      printLine("running \(line)")
       let result = site.run(call)
       guard result.status != 0 else { continue }
-      say("NOT REPAIRED  \(redactor.redact(result.lastLine))")
-      if remedies.contains(where: { !$0.files.isEmpty }) { say(Self.undoHint) }
+      printLine("NOT REPAIRED  \(redactor.redact(result.lastLine))")
+      if remedies.contains(where: { !$0.files.isEmpty }) { printLine(Self.undoHint) }
       return .found
     }
     return wait(for: remedies)
@@ -79,9 +79,9 @@ struct FixSession {
     var chosen: [Remedy] = []
     for remedy in diagnosis.assessment.remedies {
       if !remedy.isAutomatic {
-        say("\nnot applied: \(remedy.cause): its steps need your decision")
+        printLine("\nnot applied: \(remedy.cause): its steps need your decision")
       } else if Self.merged(chosen + [remedy]) == nil {
-        say("\nnot applied: \(remedy.cause): another fix edits the same line")
+        printLine("\nnot applied: \(remedy.cause): another fix edits the same line")
       } else {
         chosen.append(remedy)
       }
@@ -148,7 +148,7 @@ struct FixSession {
         reason: "compose does not accept the project (\(check.lastLine)); the files \(state)",
         kind: .notApplied)
     }
-    say("\n" + files.map { "edited \($0.path)" }.joined(separator: "\n"))
+    printLine("\n" + files.map { "edited \($0.path)" }.joined(separator: "\n"))
   }
 
   // MARK: The result
@@ -162,7 +162,7 @@ struct FixSession {
     let started = Set(remedies.flatMap(\.steps).flatMap(\.operation.calls).joined())
     var summary = "The engine does not answer."
     var outcome: RepairProgress.Outcome?
-    say("waiting for the result, at most \(Int(timeout)) s")
+    printLine("waiting for the result, at most \(Int(timeout)) s")
     while outcome == nil {
       Poller.sleep(seconds: Self.pauseSeconds)
       let seconds = (ContinuousClock.now - start) / .seconds(1)
@@ -183,13 +183,13 @@ struct FixSession {
     let hint = remedies.contains { !$0.files.isEmpty } ? "\n" + Self.undoHint : ""
     switch outcome {
     case .repaired:
-      say("REPAIRED  \(summary)")
+      printLine("REPAIRED  \(summary)")
       return .nothingFound
     case .notRepaired:
-      say("NOT REPAIRED  \(summary)\(hint)")
+      printLine("NOT REPAIRED  \(summary)\(hint)")
       return .found
     case .notShownYet, nil:
-      say("NOT SHOWN YET  \(summary)\nTry what failed once more, then run logtriage.\(hint)")
+      printLine("NOT SHOWN YET  \(summary)\nTry what failed once more, then run logtriage.\(hint)")
       return .incomplete
     }
   }
@@ -198,7 +198,7 @@ struct FixSession {
     words.map { $0.hasPrefix("-") ? $0 : ShellWord.quoted($0) ?? "''" }.joined(separator: " ")
   }
 
-  private mutating func say(_ text: String) {
+  private mutating func printLine(_ text: String) {
     let lines = SanitizedText.lines(text.hasSuffix("\n") ? text : text + "\n")
     guard let put = commandContext.put else { return output += lines }
     _ = put(Array(WorkflowCommands.defused(lines).utf8))

@@ -14,7 +14,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// What `fix` analyses, as often as it needs to.
+/// The input of `fix`, which can be analysed repeatedly.
 struct FixSource {
   private let input: AnalyzeInput
   /// What is read where the engine does not know the folder's project.
@@ -34,7 +34,7 @@ struct FixSource {
     } catch {
       throw FixFailure(reason: error.message, kind: .usage)
     }
-    // With --apply, standard input is for the answer and no log.
+    // With --apply, standard input is for the confirmation, not for a log.
     let paths = words.operands.isEmpty && words.has("--apply") ? ["."] : words.operands
     if paths.count == 1, FolderProject.isProject(paths[0]) {
       let folder = URL(filePath: paths[0]).absoluteURL.standardized.path(percentEncoded: false)

@@ -2,10 +2,9 @@ import Analysis
 import Monitoring
 import Platform
 
-/// Where a command's text goes: to standard output, or to the file that was named.
+/// Writes a command's output to standard output or to a file.
 enum OutputFile {
-  /// The outcome of a command whose text may go to a file that only its owner can read; a file that
-  /// cannot be written loses nothing, because the text is then printed and the old file stays.
+  /// Writes the output to an owner-only file; on failure, prints it and keeps the old file.
   static func deliver(
     _ text: String, errors: String, _ status: ExitStatus, to path: String?,
     defusing scope: WorkflowCommands.Scope = .all

@@ -2,13 +2,11 @@ import Analysis
 import Redaction
 import ReportModel
 
-/// The last that the texts of a command pass: what leaves the process holds no secret of the input
-/// and no character that a terminal would obey.
+/// The final filter on a command's output, which removes secrets and terminal control characters.
 ///
-/// Commands that make a report redact it as a value, because they know what its parts mean
-/// (`OutputRedaction`); of those only the messages pass here.
+/// Reports are redacted as values by `OutputRedaction`; of those commands only messages pass here.
 enum OutputGate {
-  /// Runs a command and lets out what it has to say.
+  /// Runs a command and filters its output.
   static func outcome(
     of command: any Command.Type, _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
@@ -59,7 +57,7 @@ enum OutputGate {
     return SanitizedText.lines(document)
   }
 
-  /// Where each hidden value stands, so that nobody has to guess which one is meant.
+  /// Notes the source location of each redacted value.
   private static func legend(_ originals: [String: String], _ files: SeenFiles) -> String {
     originals.sorted { $0.key < $1.key }.compactMap { name, secret in
       files.place(of: secret).map { "note: \(name) comes from \(SanitizedText.line($0))\n" }

@@ -8,12 +8,12 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// The last step of a command that makes a report: redacted, written as asked for, delivered.
+/// Redacts, renders and writes a report.
 struct ReportDelivery {
   let options: ReportOptions
   /// The file for the report; standard output without one.
   let output: String?
-  /// The cause whose arithmetic is asked for instead of the report.
+  /// The cause whose score breakdown is printed instead of the report.
   var explained: String?
   /// The files and folders that the user named.
   var paths: [String] = []
@@ -29,7 +29,7 @@ struct ReportDelivery {
     let explanation = redaction.redacted(lines: reading.outcome.explanation)
     messages = redaction.redacted(lines: messages) + redaction.warnings
     if !options.isReproducible { report.madeAt = Clock.now(terminal.environment) }
-    // Forms that list problems only have no place for it.
+    // Formats that list only problems cannot show the selection.
     if [.sarif, .junit, .github].contains(options.format), let selection = report.selection {
       messages.append(selection.sentence)
     }
@@ -69,7 +69,7 @@ struct ReportDelivery {
     return Dictionary(pairs, uniquingKeysWith: { first, _ in first })
   }
 
-  /// The report with its verdict once more at the end, where its beginning leaves the window.
+  /// Repeats the verdict at the end of a report that is taller than the window.
   private func withClosingLine(_ text: String, _ terminal: Terminal) -> String {
     guard output == nil, options.format == .terminal, terminal.outputIsTerminal,
       let rows = terminal.rows

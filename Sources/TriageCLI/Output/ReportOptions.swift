@@ -4,7 +4,6 @@ import ReportModel
 
 /// How a report is written: the options that every command with a report has.
 package struct ReportOptions: Sendable {
-  /// The forms that a report can be written in.
   package enum Format: String, CaseIterable, Sendable {
     case terminal, markdown, json, html, sarif, junit, github
   }

@@ -66,7 +66,7 @@ extension RepairCommand {
   }
 }
 
-/// The options that say which stack a step repairs.
+/// The options that select the stack to repair.
 enum RepairOptions {
   static let syntax: [OptionSyntax] =
     [

@@ -8,7 +8,7 @@ import Rendering
 import ReportModel
 import Rules
 
-/// `logtriage watch`: containers followed as they break.
+/// `logtriage watch`: follows running containers and reports faults.
 package enum WatchCommand: Command {
   package static let redactsItself = true
 
@@ -118,7 +118,7 @@ package enum WatchCommand: Command {
     let status: ExitStatus = report.assessment.isBroken ? .found : .nothingFound
     let final = session.problem == nil ? status : .incomplete
     guard !session.options.showsObjects else { return ("", problems, final.rawValue) }
-    // Who has the whole report in a file needs no more than the answer.
+    // With the full report in a file, the terminal needs only the summary.
     var renderer = TerminalRenderer(
       columns: terminal.width, usesColor: terminal.usesColor,
       detail: session.options.report == nil ? .normal : .brief)

@@ -2,7 +2,7 @@ import Monitoring
 import Platform
 import Rendering
 
-/// Lines, and a status line below them where somebody sees it.
+/// Plain lines, with a status line on a terminal.
 final class PlainDisplay: WatchDisplay {
   private var page: WatchPage
   private let put: (String) -> Void
@@ -24,10 +24,10 @@ final class PlainDisplay: WatchDisplay {
   func show(_ change: WatchChange) { print(page.note(change.text)) }
   func note(_ text: String) { print(page.note(text)) }
 
-  func show(_ scene: WatchSnapshot, lines: (String) -> [String]) {
+  func show(_ snapshot: WatchSnapshot, lines: (String) -> [String]) {
     shown = .now
-    let word = scene.diagnosis?.word.lowercased() ?? "…"
-    tell(page.status("\(scene.title), \(scene.findings.count) findings, \(word)"))
+    let word = snapshot.diagnosis?.word.lowercased() ?? "…"
+    tell(page.status("\(snapshot.title), \(snapshot.findings.count) findings, \(word)"))
   }
 
   func close() { clear() }
@@ -54,15 +54,15 @@ final class ObjectDisplay: WatchDisplay {
   func show(_ diagnosis: WatchDiagnosis) { put(WatchJSON.line(diagnosis) + "\n") }
   func show(_ change: WatchChange) { put(WatchJSON.line(change) + "\n") }
   func note(_ text: String) { put(WatchJSON.line(note: text) + "\n") }
-  func show(_ scene: WatchSnapshot, lines: (String) -> [String]) {}
+  func show(_ snapshot: WatchSnapshot, lines: (String) -> [String]) {}
   func close() {}
 }
 
-/// The whole terminal.
+/// A full-screen display.
 final class ScreenDisplay: WatchDisplay {
   private let terminal: ScreenTerminal
   private var screen: WatchScreen
-  private var scene = WatchSnapshot()
+  private var snapshot = WatchSnapshot()
   private var notice: (text: String, until: ContinuousClock.Instant)?
   private var shown = ContinuousClock.now
   private var isStale = true
@@ -70,7 +70,7 @@ final class ScreenDisplay: WatchDisplay {
   private var isClosed = false
   private let tell: (String) -> Void
 
-  /// So long something about the watch itself stands in the last line.
+  /// How long a status message stays in the last line.
   private static let noticeTime = Duration.seconds(6)
 
   init(_ terminal: ScreenTerminal, usesColor: Bool, tell: @escaping (String) -> Void) {
@@ -93,18 +93,18 @@ final class ScreenDisplay: WatchDisplay {
   func show(_ change: WatchChange) { note(change.text) }
 
   func note(_ text: String) {
-    // Behind the screen there is only the terminal as it was.
+    // After the screen is closed, messages are printed as plain lines.
     guard !isClosed else { return tell("\(text)\n") }
     notice = (text, .now + Self.noticeTime)
     isStale = true
   }
 
-  func show(_ scene: WatchSnapshot, lines: (String) -> [String]) {
+  func show(_ snapshot: WatchSnapshot, lines: (String) -> [String]) {
     terminal.suspendIfRequested()
-    self.scene = scene
-    if let notice, ContinuousClock.now < notice.until { self.scene.notice = notice.text }
-    if screen.isOpen, let picked = screen.picked { self.scene.lines = lines(picked) }
-    terminal.draw { screen.frame(self.scene, columns: $0, rows: $1) }
+    self.snapshot = snapshot
+    if let notice, ContinuousClock.now < notice.until { self.snapshot.notice = notice.text }
+    if screen.isOpen, let picked = screen.picked { self.snapshot.lines = lines(picked) }
+    terminal.draw { screen.frame(self.snapshot, columns: $0, rows: $1) }
     shown = .now
     isStale = false
   }
@@ -112,7 +112,7 @@ final class ScreenDisplay: WatchDisplay {
   func readKeys() -> Bool {
     var wantsReport = false
     for key in WatchKey.all(in: terminal.readKeys()) {
-      switch screen.press(key, scene) {
+      switch screen.press(key, snapshot) {
       case .quit: isQuit = true
       case .report: wantsReport = true
       case nil: break

@@ -77,7 +77,7 @@ struct ManualPage {
 
     """
 
-  /// A line of text that no macro can start in.
+  /// Escapes a line of text so that it cannot start a macro.
   private static func paragraph(_ text: some StringProtocol) -> String {
     let line = escaped(String(text))
     return (line.hasPrefix(".") || line.hasPrefix("'") ? "\\&" : "") + line + "\n"

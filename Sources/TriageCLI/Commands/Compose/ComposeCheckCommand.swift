@@ -43,7 +43,7 @@ package struct ComposeCheckCommand: Command {
     return (output, "", (isFound ? ExitStatus.found : .nothingFound).rawValue)
   }
 
-  /// The worst first, each with its place, its reason and what would remove it.
+  /// The findings as text, worst first, each with its location, reason and fix.
   private static func text(
     _ findings: [Finding], in project: ComposeProject, showsAll: Bool
   ) -> String {
@@ -59,20 +59,20 @@ package struct ComposeCheckCommand: Command {
   }
 
   private static func entry(_ finding: Finding, _ project: ComposeProject) -> String {
-    let place = finding.samples.first?.location ?? ""
+    let position = finding.samples.first?.location ?? ""
     let service = finding.subject.map { " (\($0.name))" } ?? ""
-    var lines = ["\(place): \(finding.severity.rawValue): \(finding.title)\(service)"]
+    var lines = ["\(position): \(finding.severity.rawValue): \(finding.title)\(service)"]
     lines.append("    \(finding.id)")
     if !finding.proves.isEmpty { lines.append("    \(finding.proves)") }
-    let says = finding.samples.first?.text ?? ""
-    if finding.samples.count > 1 || !(says.hasSuffix(":") || says == finding.title) {
+    let sampleText = finding.samples.first?.text ?? ""
+    if finding.samples.count > 1 || !(sampleText.hasSuffix(":") || sampleText == finding.title) {
       lines += finding.samples.map { "    \($0.location)  \($0.text)" }
     }
     for fix in finding.fixes { lines.append("    " + Self.text(fix, project)) }
     return lines.map { $0 + "\n" }.joined()
   }
 
-  /// A secret is not printed: it is said where it stands.
+  /// Describes a change; for a secret, only its location is printed.
   private static func text(_ fix: SettingChange, _ project: ComposeProject) -> String {
     let setting = "\(fix.service).\(fix.path)"
     guard let value = fix.value else { return "remove \(setting)" }

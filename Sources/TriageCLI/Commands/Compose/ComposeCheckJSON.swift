@@ -52,7 +52,7 @@ enum ComposeCheckJSON {
     return String(decoding: data, as: UTF8.self) + "\n"
   }
 
-  /// A wanted value, unless its name says that it is a secret; a `${VARIABLE}` may be shown.
+  /// The value to print; a secret is hidden unless it is a `${VARIABLE}`.
   static func shown(_ value: String, _ path: String) -> String {
     let name = path.split(separator: ".").last.map(String.init) ?? path
     return SecretName.isSecret(name) && !value.hasPrefix("${") ? "(hidden)" : value

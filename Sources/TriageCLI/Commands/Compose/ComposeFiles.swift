@@ -1,9 +1,9 @@
 import ComposeFile
 import EvidenceFiles
 
-/// The compose files of a command line, seen from the folder of the first one.
+/// The compose files of a command line, relative to the folder of the first one.
 struct ComposeFiles {
-  /// As compose has it.
+  /// The same option as in compose.
   static let environmentOption = OptionSyntax(
     "--env-file", .file, isRepeatable: true,
     summary: "read the project's variables from FILE instead of .env")
@@ -19,12 +19,12 @@ struct ComposeFiles {
     files.first?.lastIndex(of: "/").map { String(files[0][...$0]) } ?? ""
   }
 
-  /// The files seen from that folder.
+  /// The paths relative to that folder.
   var names: [String] {
     files.map(seen)
   }
 
-  /// Any file seen from that folder.
+  /// The path of any file relative to that folder.
   func seen(_ file: String) -> String {
     file.hasPrefix(folder) ? String(file.dropFirst(folder.count)) : file
   }
@@ -43,9 +43,9 @@ struct ComposeFiles {
   ) -> (project: ComposeProject, readFile: ComposeProject.FileReader) {
     let (folder, readFile) = (folder, commandContext.readFile)
     let read: ComposeProject.FileReader = { path in
-      // What was named with a path of its own is not below the folder.
-      let place = path.hasPrefix("/") ? path : folder + path
-      return (try? readFile(place)).map(PlainText.utf8)
+      // An absolute path is not below the folder.
+      let fullPath = path.hasPrefix("/") ? path : folder + path
+      return (try? readFile(fullPath)).map(PlainText.utf8)
     }
     let project = ComposeProject(
       files: names,

@@ -6,7 +6,7 @@ import Findings
 import Redaction
 import ReportModel
 
-/// `logtriage compose fix`: a diff that makes settings be as wanted; it writes no file.
+/// `logtriage compose fix`: prints a diff that corrects settings; it writes no file.
 package struct ComposeFixCommand: Command {
   package static let redactsItself = true
 
@@ -45,7 +45,7 @@ package struct ComposeFixCommand: Command {
     let readFile = files.read
     let read: ComposeProject.FileReader = { path in
       guard let bytes = try? readFile(parsed.folder + path) else { return nil }
-      // A diff is for the bytes as they are: the compose files themselves stay so.
+      // A diff applies to the original bytes, so compose files are not converted.
       return parsed.names.contains(path) ? bytes : PlainText.utf8(bytes)
     }
     let project = ComposeProject(files: parsed.names, environment: environment, readFile: read)
