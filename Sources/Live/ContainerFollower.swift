@@ -12,7 +12,7 @@ final class ContainerFollower {
   private var window = ResumeWindow()
   private var partial: [UInt8] = []
   private var filter = LogLineFilter()
-  /// Whether the last bytes handed out were the start of a line that is too long.
+  /// Whether the last bytes emitted were the start of an over-long line.
   private var isInLine = false
   /// Whether the log has a record that the engine cannot read past.
   private var isDamaged = false
@@ -20,12 +20,12 @@ final class ContainerFollower {
   private(set) var retryAt: ContinuousClock.Instant?
   /// How often the stream broke since the last new line.
   private(set) var breaks = 0
-  /// Started again while the end of the last run was still being read.
+  /// Whether the container restarted while its last run was still being read.
   private var isDue = false
-  /// Lines handed out so far.
+  /// The number of lines emitted.
   private(set) var lines = 0
 
-  /// A line longer than this is handed out in parts.
+  /// Longer lines are emitted in parts.
   private static let maxLineLength = 1 << 20
 
   /// - Parameters:
@@ -43,21 +43,22 @@ final class ContainerFollower {
     }
   }
 
-  /// Begins to read, or goes on where reading ended; false if the program cannot be started.
+  /// Starts or resumes reading; false if the program cannot be started.
   func start(_ program: DockerProgram) -> Bool {
     guard child == nil else {
       isDue = true
       return true
     }
     (isDue, retryAt, filter) = (false, nil, LogLineFilter())
-    let place = window.resume()
+    let resumeTime = window.resume()
     // The engine reads a log from its start even with `--since`; only `--tail 0` passes damage.
-    let wanted = isDamaged ? 0 : place == nil ? tail : nil
-    child = program.start(.logs(id, since: place ?? since, tail: wanted, isFollowed: search == nil))
+    let wanted = isDamaged ? 0 : resumeTime == nil ? tail : nil
+    child = program.start(
+      .logs(id, since: resumeTime ?? since, tail: wanted, isFollowed: search == nil))
     return child != nil
   }
 
-  /// What one look at the output came to.
+  /// The result of one read.
   enum Outcome {
     case more
     case idle
@@ -69,7 +70,7 @@ final class ContainerFollower {
     case broken(why: String, losesLines: Bool)
   }
 
-  /// Takes what there is, at most one chunk, and hands out whole lines as one stretch of bytes.
+  /// Reads at most one chunk, and emits its whole lines as one buffer.
   func read(
     _ chunk: UnsafeMutableRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Void
   ) -> Outcome {
@@ -81,7 +82,7 @@ final class ContainerFollower {
       if search != nil { search?.take(bytes) } else { take(bytes, body) }
       return .more
     case .end where search != nil:
-      // An error that ended the search comes again when the log is followed, and is told then.
+      // An error that ended the search recurs when the log is followed, and is reported then.
       child.wait()
       since = search?.since ?? since
       (self.child, search) = (nil, nil)
@@ -113,7 +114,7 @@ final class ContainerFollower {
   /// Whether it must be started again at once, because the next run has begun.
   var mustGoOn: Bool { child == nil && isDue }
 
-  /// Lets go of the program that reads.
+  /// Stops the child process.
   func stop() {
     child?.end()
     (child, retryAt) = (nil, nil)
@@ -149,7 +150,7 @@ final class ContainerFollower {
     isInLine = true
   }
 
-  /// Hands out lines that are new; neighbours stay in one stretch.
+  /// Emits the lines not seen before; adjacent lines share one buffer.
   private func handOut(
     _ bytes: UnsafeRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Void
   ) {

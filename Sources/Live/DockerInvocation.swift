@@ -1,8 +1,8 @@
-/// What is asked of a container engine: every command that is ever run, all of them reading only.
+/// A read-only command for a container engine.
 ///
-/// The words become arguments one by one, never through a shell.
+/// Arguments are passed one by one, never through a shell.
 package enum DockerInvocation: Hashable, Sendable {
-  /// Whether the engine answers, and in which version.
+  /// The engine's version, which also shows that it responds.
   case version
   /// The engine's settings: storage, cgroups, drivers.
   case info
@@ -15,14 +15,14 @@ package enum DockerInvocation: Hashable, Sendable {
   /// Events of containers as they happen, or those of a span.
   case events(ContainerChoice, since: String?, until: String?)
 
-  /// What running containers use of processor and memory, one JSON object a line.
+  /// The CPU and memory usage of running containers, one JSON object a line.
   case load([String])
   /// A path of a container as a tar archive; it need not run or have a shell.
   case archive(String, path: String)
-  /// A read-only program inside a container. Only `--exec` asks for this.
+  /// A read-only program inside a container, used only with `--exec`.
   case exec(String, ExecProbe)
 
-  /// The words behind `docker`; nil for names that are none.
+  /// The arguments after `docker`; nil if a name is invalid.
   package var arguments: [String]? {
     switch self {
     case .version: return ["version", "--format", "{{.Server.Version}}"]
@@ -55,7 +55,7 @@ package enum DockerInvocation: Hashable, Sendable {
     }
   }
 
-  /// Whether standard error belongs to the answer: a container's own comes out there.
+  /// Whether standard error is part of the response, as it is for a container's log.
   var answersOnBothOutputs: Bool {
     if case .logs = self { true } else { false }
   }
@@ -90,7 +90,7 @@ package enum DockerInvocation: Hashable, Sendable {
   }
 }
 
-/// Which containers are meant.
+/// A filter on containers.
 package struct ContainerChoice: Hashable, Sendable {
   /// A compose project; nil for any.
   package var project: String?
@@ -102,7 +102,7 @@ package struct ContainerChoice: Hashable, Sendable {
     self.labels = labels
   }
 
-  /// The words that choose; nil where a name is none.
+  /// The filter arguments; nil if a name is invalid.
   var filters: [String]? {
     var words: [String] = []
     if let project {

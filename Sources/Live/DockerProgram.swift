@@ -1,8 +1,8 @@
 import Platform
 
-/// The program that speaks to the engine: `docker`, or what LOGTRIAGE_DOCKER names (`podman`).
+/// The engine's client program: `docker`, or the one in LOGTRIAGE_DOCKER, such as `podman`.
 package struct DockerProgram: Sendable {
-  /// Why there is no answer.
+  /// A failed invocation.
   package struct Failure: Error, Equatable, Sendable {
     package var reason: String
 
@@ -39,7 +39,7 @@ package struct DockerProgram: Sendable {
     }
   }
 
-  /// Asks and waits for the whole answer.
+  /// Runs an invocation and waits for the whole response.
   ///
   /// - Parameters:
   ///   - question: What is asked.
@@ -57,7 +57,7 @@ package struct DockerProgram: Sendable {
       of: arguments, seconds: seconds, limit: limit, joinsErrors: question.answersOnBothOutputs)
   }
 
-  /// Runs the program with the environment of a question, and waits for its output.
+  /// Runs the program with the environment of an invocation, and waits for its output.
   func output(
     of arguments: [String], seconds: Double, limit: Int, joinsErrors: Bool = false
   ) throws(Failure) -> [UInt8] {

@@ -3,12 +3,12 @@ package import Findings
 /// The engine's time, which may be another machine's.
 package struct EngineClock: Sendable {
   private var offset: Int64 = 0
-  /// Nearer times are the same clock and the way of the message.
+  /// Smaller differences, in nanoseconds, are latency rather than clock skew.
   private static let tolerance: Int64 = 2_000_000_000
 
   package init() {}
 
-  /// Learns from an event that has just come.
+  /// Updates the offset from an event that has just arrived.
   package mutating func sees(_ event: Timestamp, at own: Timestamp) {
     let difference = event.nanoseconds &- own.nanoseconds
     offset = difference.magnitude > Self.tolerance.magnitude ? difference : 0

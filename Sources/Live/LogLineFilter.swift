@@ -6,15 +6,15 @@ struct LogLineFilter {
   private(set) var message: String?
   private var hasTimestamps = false
 
-  /// How messages begin; before the first timestamp only these count, so that no log is lost
-  /// with an engine that writes none.
+  /// The prefixes of the program's messages; only these count before the first timestamp, so that a
+  /// log without timestamps is not lost.
   private static let messageStarts = [
     "WARNING: ", "WARN[", "Error response from daemon", "error from daemon in stream",
     "Error grabbing logs", "error during connect", "Cannot connect to the Docker daemon",
     "failed to connect to the docker API", "unexpected EOF", "Emulate Docker CLI using podman",
   ]
 
-  /// Whether the engine ended the stream at a record that it cannot decode.
+  /// Whether the engine stopped at a damaged record: `Error grabbing logs: invalid character`.
   ///
   /// With a TTY this message comes on standard output, and the program exits with 0.
   var isDamaged: Bool { message?.contains("Error grabbing logs") == true }

@@ -1,19 +1,18 @@
 import Platform
 
-/// Runs a program of the user's for each thing that is announced, which it reads on its standard
-/// input.
+/// Runs a user's program for each notification, which is passed on standard input.
 ///
-/// No shell takes part. At most four run at once, each for ten seconds, and sixty are started in a
-/// minute; a few more wait, and what is beyond that is counted and left out.
+/// No shell is used. At most four run at once, each for ten seconds, and sixty start in a minute. A
+/// few more are queued; the rest are counted and dropped.
 package final class NotificationRunner {
   private let words: [String]
   private let environment: [String: String]
   private var running: [(child: ChildProcess, until: ContinuousClock.Instant)] = []
   private var waiting: [String] = []
   private var starts: [ContinuousClock.Instant] = []
-  /// How many were left out.
+  /// The number of dropped notifications.
   package private(set) var dropped = 0
-  /// Why the program could not be started, or how it failed last; nil while all is well.
+  /// The last error of starting or running the program.
   package private(set) var problem: String?
 
   private static let maxAtOnce = 4
@@ -26,13 +25,13 @@ package final class NotificationRunner {
   ///   - command: A program, or a program and its arguments, with blanks between them.
   ///   - environment: What it is given.
   package init(_ command: String, environment: [String: String]) {
-    // A path with blanks is a program, too.
+    // A program's path may contain spaces.
     words =
       FileSystem.isExecutable(command) ? [command] : command.split(separator: " ").map(String.init)
     self.environment = environment
   }
 
-  /// Announces a text, now or when it is its turn.
+  /// Sends or queues a notification.
   package func announce(_ text: String) {
     guard waiting.count < Self.maxWaiting, text.utf8.count <= Self.maxTextLength else {
       dropped += 1
@@ -42,7 +41,7 @@ package final class NotificationRunner {
     turn()
   }
 
-  /// Ends those that have run for too long, and starts those whose turn it is.
+  /// Kills the programs that timed out, and starts queued ones.
   package func turn(_ now: ContinuousClock.Instant = .now) {
     running.removeAll { isOver($0.child, until: $0.until, now) }
     starts.removeAll { now - $0 > .seconds(60) }
@@ -54,7 +53,7 @@ package final class NotificationRunner {
   private func isOver(
     _ child: ChildProcess, until end: ContinuousClock.Instant, _ now: ContinuousClock.Instant
   ) -> Bool {
-    // What it prints is nobody's: it is read so that it need not wait.
+    // Its output is discarded, but must be read so that it does not block.
     let isEnded = withUnsafeTemporaryAllocation(byteCount: 4096, alignment: 1) { buffer in
       for _ in 0..<16 {
         switch child.read(into: buffer) {
@@ -87,7 +86,7 @@ package final class NotificationRunner {
     running.append((child, now + Self.longestRun))
   }
 
-  /// Waits for what is still to be announced, for as long as one program may take.
+  /// Waits for queued notifications, up to the timeout of one run.
   package func finish() {
     let end = ContinuousClock.now + Self.longestRun
     while !running.isEmpty || !waiting.isEmpty, ContinuousClock.now < end,

@@ -1,8 +1,7 @@
 import Basics
 import Findings
 
-/// What was read last of a container's log, so that reading can go on without a gap and without a
-/// line twice.
+/// The last lines read from a container's log, for resuming without gaps or duplicates.
 ///
 /// `--since` gives every line at or after a time again, those that were read among them, and lines
 /// of the two outputs may come out of order. The lines of the last second are remembered by time
@@ -16,9 +15,9 @@ struct ResumeWindow {
   private var lines: [Line] = []
   private var start = 0
   private var latest = Int64.min
-  /// The lines that will come again, with how often; empty but after a resume.
+  /// The expected duplicates with their counts; empty except after a resume.
   private var expected: [Line: Int] = [:]
-  /// No line after this time comes again.
+  /// The time of the last expected duplicate.
   private var lastExpected = Int64.min
 
   /// How long before the latest line a line may still arrive.
@@ -63,7 +62,7 @@ struct ResumeWindow {
     }
   }
 
-  /// Where to go on, as `--since` takes it; nil for the beginning.
+  /// The `--since` value at which to resume; nil for the beginning.
   ///
   /// From here on the remembered lines are expected again.
   mutating func resume() -> String? {

@@ -2,7 +2,7 @@ package import Docker
 import Findings
 package import Platform
 
-/// What happens in a followed stack.
+/// An event in a followed stack.
 package enum StackEvent {
   /// Whole lines of a container, as `docker logs --timestamps` prints them.
   case lines(container: String, UnsafeRawBufferPointer)
@@ -10,19 +10,20 @@ package enum StackEvent {
   case runEnded(container: String)
   /// A container's log stream ended with an error and is opened again.
   case logBroken(container: String, why: String, losesLines: Bool)
-  /// An event of a container, with the line that told it.
+  /// A container event, with its raw line.
   case event(ContainerEvent, line: [UInt8])
-  /// The engine does not answer; tried again after so many seconds.
+  /// The engine does not respond, and is retried after `retryIn` seconds.
   case engineLost(retryIn: Double, why: String)
-  /// The engine answers again; these are the containers that are left.
+  /// The engine responds again, with the containers that are left.
   case engineBack(containers: [String])
 }
 
-/// Follows all containers of a choice on one thread: their logs, new ones and new runs included.
+/// Follows the logs of the selected containers on one thread, including new containers and
+/// restarts.
 ///
-/// Every container is read in turns of one chunk, so that a loud one does not keep the others
-/// waiting. What cannot be read yet waits in the pipe: memory is bounded by one chunk and one
-/// partial line for each container.
+/// Containers are read round-robin, one chunk each, so that a busy one cannot starve the others.
+/// Unread data waits in the pipe: memory is bounded by one chunk and one partial line per
+/// container.
 package final class StackFollower {
   private let program: DockerProgram
   private let choice: ContainerChoice
@@ -65,7 +66,7 @@ package final class StackFollower {
   /// How many of them are read at the moment.
   package var active: Int { followers.values.count { $0.child != nil } }
 
-  /// Begins with the containers that there are; events from before the list are not missed.
+  /// Starts following the existing containers, without missing events from before the listing.
   ///
   /// - Returns: All containers of the choice, those with other names too.
   /// - Throws: Why the engine does not answer.
@@ -81,15 +82,15 @@ package final class StackFollower {
     return listed
   }
 
-  /// The log drivers of containers by id; none if the engine does not answer.
+  /// The log drivers of containers by id; empty if the engine does not respond.
   private func logDrivers(of ids: [String]) -> [String: String] {
     let inspections = (try? ContainerInspection.list(json: program.ask(.inspect(ids)))) ?? []
     return Dictionary(inspections.map { ($0.id, $0.logDriver) }) { first, _ in first }
   }
 
-  /// What happened in the last hour, as far as the engine remembers; empty where it does not tell.
+  /// The events of the last hour that the engine still has; empty on failure.
   package func history() -> [ContainerEvent] {
-    // Docker counts back from now. Podman counts on, and gives nothing for no time at all.
+    // Docker counts `--until` back from now; Podman counts forward, and returns nothing for 0s.
     for until in ["0s", "1s"] {
       let question = DockerInvocation.events(choice, since: "60m", until: until)
       guard let lines = try? program.ask(question, seconds: 3) else { return [] }
@@ -132,9 +133,9 @@ package final class StackFollower {
     _ = follower.start(program)
   }
 
-  // MARK: Turns
+  // MARK: Polling
 
-  /// Waits until something happens, at most so many milliseconds, and hands out what did.
+  /// Waits for activity, up to a timeout in milliseconds, and emits the events.
   ///
   /// - Parameters:
   ///   - milliseconds: The longest wait.
@@ -169,7 +170,7 @@ package final class StackFollower {
       return
     case .ended: body(.runEnded(container: follower.id))
     case .broken(let why, let losesLines):
-      // Of repeated breaks only the first is told, and none while the whole engine is away.
+      // Only the first of repeated breaks is reported, and none while the engine is unreachable.
       if losesLines || follower.breaks == 1 && retryAt == nil {
         body(.logBroken(container: follower.id, why: why, losesLines: losesLines))
       }
@@ -206,7 +207,7 @@ package final class StackFollower {
       if event.action == "start" { follow(event.container) }
       body(.event(event, line: line))
       if event.action == "destroy", let follower = followers[event.container] {
-        // What it still had to say is read first: the end of its log removes it.
+        // Its remaining output is read first; the end of its log removes it.
         if follower.child == nil {
           followers[event.container] = nil
         } else {
@@ -232,7 +233,7 @@ package final class StackFollower {
       delay = 0.25
       body(.engineBack(containers: listed.map(\.id)))
       for container in listed where isWanted([container.name, container.service, container.id]) {
-        // Those that are read already go on by themselves.
+        // Running followers need no restart.
         if followers[container.id]?.child == nil { follow(container.id) }
       }
     } catch {

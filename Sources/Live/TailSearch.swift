@@ -14,7 +14,7 @@ struct TailSearch {
 
   private static let maxStampBytes = 40
 
-  /// Whether the engine may be asked for `--tail` with a log driver; not if that is unknown.
+  /// Whether `--tail` is safe with a log driver; false for an unknown one.
   static func isTailSafe(driver: String) -> Bool {
     ["json-file", "journald", "k8s-file"].contains(driver)
   }

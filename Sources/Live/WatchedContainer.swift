@@ -4,7 +4,7 @@ import Findings
 /// One container as `docker inspect` described it last, brought up to date by its events.
 package struct WatchedContainer: Equatable, Sendable {
   package internal(set) var inspection: ContainerInspection
-  /// Whether somebody asked it to end since it was started.
+  /// Whether a stop was requested since it was started.
   package internal(set) var wasAskedToEnd = false
   /// Whether the kernel killed a process of it since it was started.
   var wasOutOfMemory = false
@@ -12,7 +12,7 @@ package struct WatchedContainer: Equatable, Sendable {
   var changed: Timestamp?
   /// Whether an inspection has described it yet.
   var isInspected = false
-  /// Whether the engine's count of restarts has the next one already.
+  /// Whether the engine's restart count already includes the pending restart.
   private var hasCounted = false
 
   init(_ inspection: ContainerInspection) {
@@ -20,7 +20,7 @@ package struct WatchedContainer: Equatable, Sendable {
     isInspected = true
   }
 
-  /// What its first event tells.
+  /// Creates the container from its first event.
   init(_ event: ContainerEvent) {
     inspection = ContainerInspection()
     inspection.id = event.container
@@ -32,7 +32,7 @@ package struct WatchedContainer: Equatable, Sendable {
     inspection.state.status = "created"
   }
 
-  /// Whether the engine starts it again after it ended by itself.
+  /// Whether the engine restarts it after it exits.
   var comesAgain: Bool {
     switch inspection.restartPolicy {
     case "always", "unless-stopped": true
@@ -41,7 +41,7 @@ package struct WatchedContainer: Equatable, Sendable {
     }
   }
 
-  /// Takes a newer description; what events told since it was asked for stays.
+  /// Applies a newer inspection, and keeps the changes of events that came after its request.
   mutating func take(_ newer: ContainerInspection, askedAt time: Timestamp?) {
     let state = inspection.state
     let restarts = inspection.restartCount

@@ -1,10 +1,9 @@
 package import Docker
 package import Findings
 
-/// The containers of a followed stack as they are now: their last inspections, updated by events.
+/// The current state of a followed stack's containers: their last inspections, updated by events.
 ///
-/// It judges nothing. Times are the engine's, and an inspection that was asked for before an event
-/// does not undo that event.
+/// Times are the engine's. An inspection requested before an event does not undo that event.
 package struct WatchedStack: Sendable {
   private var byID: [String: WatchedContainer] = [:]
   /// The containers that were removed last: an inspection that was under way may still hold them.
@@ -23,7 +22,7 @@ package struct WatchedStack: Sendable {
     byID.values.map(\.inspection).sorted { ($0.service, $0.id) < ($1.service, $1.id) }
   }
 
-  /// The ids of the containers that there are.
+  /// The ids of the existing containers.
   package var containers: [String] { byID.keys.sorted() }
 
   package func container(_ id: String) -> WatchedContainer? { byID[id] }
@@ -33,11 +32,11 @@ package struct WatchedStack: Sendable {
     lastStop.map { now.seconds(since: $0) < Self.restartPause } ?? false
   }
 
-  /// Takes what `docker inspect` said when it was asked at a time.
+  /// Applies the result of a `docker inspect` that was requested at `time`.
   package mutating func take(_ list: [ContainerInspection], askedAt time: Timestamp?) {
     for inspection in list where !removed.contains(inspection.id) {
       if inspection.isOneOff {
-        // A container of `docker compose run` stands beside the service's own.
+        // A container of `docker compose run` exists alongside the service's own.
         drop([inspection.id])
       } else if byID[inspection.id]?.take(inspection, askedAt: time) == nil {
         byID[inspection.id] = WatchedContainer(inspection)
@@ -45,7 +44,7 @@ package struct WatchedStack: Sendable {
     }
   }
 
-  /// Takes an event, in the order in which they come.
+  /// Applies an event; call it in order of arrival.
   package mutating func take(_ event: ContainerEvent) {
     guard event.type == "container", !event.container.isEmpty, !event.service.isEmpty,
       !removed.contains(event.container)
@@ -56,7 +55,7 @@ package struct WatchedStack: Sendable {
     case "create": break
     case "start": container.start(at: event.time)
     case "kill":
-      // Signals other than INT, QUIT, KILL and TERM do not ask for the end.
+      // Only INT, QUIT, KILL and TERM are stop requests.
       if [2, 3, 9, 15].contains(event.signal ?? 9) { container.wasAskedToEnd = true }
     case "oom": container.wasOutOfMemory = true
     case "die":
@@ -77,7 +76,7 @@ package struct WatchedStack: Sendable {
 }
 
 extension ContainerState {
-  /// Whether its process runs: an engine that waits to start it again calls it running, too.
+  /// Whether its process runs; the engine also reports a restarting container as running.
   package var isUp: Bool { isRunning && !isRestarting && status != "restarting" }
 }
 

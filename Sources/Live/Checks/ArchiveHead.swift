@@ -25,7 +25,7 @@ struct ArchiveHead {
         content = body
         return
       case UInt8(ascii: "x"), UInt8(ascii: "L"):
-        // Ids that are too large for the header stand in the extended one, and 0 in their place.
+        // Ids too large for the header are in the extended header, and 0 here.
         guard !String(decoding: body, as: UTF8.self).contains("id=") else { return nil }
         start += Self.blockSize + (size + Self.blockSize - 1) / Self.blockSize * Self.blockSize
       default: return nil

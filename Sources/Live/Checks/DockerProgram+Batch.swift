@@ -18,7 +18,7 @@ struct BatchResponse {
   /// Its error message; empty where it succeeded.
   var failure = ""
 
-  /// Whether `docker cp` or `podman cp` failed because the path does not exist.
+  /// Whether `docker cp` or `podman cp` reported a missing path: `Error: No such container:path`.
   var saysMissing: Bool {
     ["Could not find the file", "No such container:path", "could not be found on container"]
       .contains { failure.contains($0) }
@@ -28,7 +28,7 @@ struct BatchResponse {
 extension DockerProgram {
   private static let maxRunning = 8
 
-  /// Runs commands side by side, in order.
+  /// Runs commands concurrently, started in order.
   ///
   /// Those not finished at the deadline are killed and left out.
   func ask(

@@ -12,7 +12,7 @@ package struct StackChecker {
   private let allowsExec: Bool
   private let seconds: Double
 
-  /// Makes a checker.
+  /// Creates a checker.
   ///
   /// - Parameters:
   ///   - program: The engine's command line program.
