@@ -1,9 +1,9 @@
 import LogStream
 
-/// Reads an archive at any place: by seeking where its bytes lie in a file as they are, else by
-/// going forward through what unpacks it, from its start again where a place lies behind.
+/// Random access to the bytes of an archive.
 ///
-/// Places that are asked for in ascending order cost one pass.
+/// A plain file is read by seeking. A compressed one is read forward, and reopened for an earlier
+/// offset, so ascending offsets cost one pass.
 final class ArchiveBytes {
   private let location: EvidenceEntry.Location
   private let path: String
@@ -18,10 +18,10 @@ final class ArchiveBytes {
   /// Up to `count` bytes from an offset; fewer only at the end.
   func bytes(at offset: Int, count: Int) throws(LogStreamError) -> [UInt8] {
     let offset = max(0, offset)
-    if let place = location.placeInFile {
-      let file = try DescriptorSource(path: place.name)
-      try file.seek(to: place.start + offset)
-      return try file.bytes(limit: max(0, min(count, place.size - offset)))
+    if let extent = location.placeInFile {
+      let file = try DescriptorSource(path: extent.name)
+      try file.seek(to: extent.start + offset)
+      return try file.bytes(limit: max(0, min(count, extent.size - offset)))
     }
     var source = stream
     if source == nil || offset < position {
@@ -38,9 +38,9 @@ final class ArchiveBytes {
 
   /// The last bytes, at most `count` of them, and how many bytes there are in all.
   func tail(_ count: Int) throws(LogStreamError) -> (bytes: [UInt8], size: Int) {
-    if let place = location.placeInFile {
-      let length = min(count, place.size)
-      return (try bytes(at: place.size - length, count: length), place.size)
+    if let extent = location.placeInFile {
+      let length = min(count, extent.size)
+      return (try bytes(at: extent.size - length, count: length), extent.size)
     }
     let source = try location.open(path: path)
     var kept: [UInt8] = []
@@ -65,7 +65,7 @@ final class ArchiveBytes {
 }
 
 extension EvidenceEntry.Location {
-  /// Where the bytes lie in a file as they are; nil for what has to be unpacked first.
+  /// The file and range that hold the bytes; nil if they are compressed.
   var placeInFile: (name: String, start: Int, size: Int)? {
     switch self {
     case .file(let name):

@@ -1,7 +1,7 @@
 import LogStream
 import Platform
 
-/// Unpacks a packed tar archive once into a temporary file.
+/// Decompresses a tar archive once into a temporary file.
 ///
 /// Without it, opening a member unpacks the archive from its start, so that reading all members
 /// takes quadratic time.

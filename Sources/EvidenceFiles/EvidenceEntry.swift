@@ -11,19 +11,19 @@ package struct EvidenceEntry: Sendable, Equatable {
   package var size: Int
   var location: Location
 
-  /// Whether the size on disk is that of the packed bytes.
+  /// Whether `size` is a compressed size.
   package var isCompressed: Bool {
     if case .unpacked = location { return true }
     return false
   }
 
-  /// The file whose bytes these are as they lie there, so that it can be read from its middle.
+  /// The path of the file, if it is stored unencoded and so allows seeking.
   package var plainFile: String? {
     if case .file(let path) = location { return path }
     return nil
   }
 
-  /// Whether the log's own lines are read, and not the file's.
+  /// Whether the log is unwrapped from the format in which it was saved.
   package var isRewritten: Bool {
     switch location {
     case .saved, .piece: true
@@ -50,7 +50,7 @@ package struct EvidenceEntry: Sendable, Equatable {
     self.location = location
   }
 
-  /// The same entry after its first bytes were read: those of a pipe are put back before the rest.
+  /// Returns the entry with the bytes already read from a pipe put back in front.
   package func continuing(_ head: [UInt8]) -> EvidenceEntry {
     var entry = self
     switch location {
@@ -62,7 +62,7 @@ package struct EvidenceEntry: Sendable, Equatable {
     return entry
   }
 
-  /// The same entry, of which the log's own lines are read and not the form in which it was saved.
+  /// Returns the entry that reads the log unwrapped from a saved format.
   package func saved(as form: SavedForm) -> EvidenceEntry {
     var entry = self
     entry.location = .saved(location, form)
@@ -78,14 +78,15 @@ package struct EvidenceEntry: Sendable, Equatable {
     }
   }
 
-  /// How to get at the bytes, from the outside in.
+  /// The nested containers and encodings of an entry's bytes.
   indirect enum Location: Sendable, Equatable {
     case file(String)
     /// Standard input, or a pipe that the user named.
     case pipe(FileDescriptor)
     /// A small member of a packed archive.
     case memory([UInt8])
-    /// A larger member of a packed archive: its first bytes, and where the others are.
+    /// A large member of a compressed archive: its cached first bytes, and the location of the
+    /// rest.
     case headed([UInt8], rest: Location)
     /// An unpacked archive or a long standard input, in a temporary file.
     case copy(UnnamedFile)
@@ -96,21 +97,20 @@ package struct EvidenceEntry: Sendable, Equatable {
     case saved(Location, SavedForm)
     /// `size` bytes from `offset` on, in what is inside.
     case part(Location, offset: Int, size: Int)
-    /// What a program makes of the bytes; it may give at most `limit`.
+    /// The output of a decompressor, up to `limit` bytes.
     case unpacked(Location, Compression, limit: Int)
-    /// A deflated member of a zip archive, with its check value and its true size.
+    /// A deflated member of a zip archive, with its checksum and uncompressed size.
     case deflated(Location, check: UInt32, size: Int)
   }
 }
 
-/// Something in the evidence that is not read, and why.
+/// A skipped entry, with the reason.
 package struct EvidenceError: Sendable, Equatable {
   package var path: String
   package var reason: String
-  /// Where a link leads to, as it says itself.
+  /// The target of a link, unresolved.
   var target: String?
-  /// Whether something may be missing: false for a link to what is read in the same input, and for what
-  /// is no file.
+  /// Whether evidence may be missing; false for special files and for links to listed entries.
   package var isLost = true
 
   init(path: String, reason: String, target: String? = nil, isLost: Bool = true) {

@@ -1,4 +1,4 @@
-/// Names of archive members, made safe.
+/// Sanitises the names of archive members.
 enum EvidencePath {
   /// The parts of a name joined by `/`, or why it is refused.
   static func normalise(_ name: String) -> (path: String?, reason: String?) {

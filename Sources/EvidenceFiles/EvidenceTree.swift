@@ -1,7 +1,7 @@
 package import LogStream
 import Platform
 
-/// The entries of what the user named: a folder, a file, an archive, or standard input.
+/// The entries of one input: a folder, a file, an archive, or standard input.
 ///
 /// Packed bytes are read through the programs gzip, zstd, xz and bzip2 each time an entry is opened,
 /// unless there is an ``ArchiveCopy``. Archives in archives are listed one level deep.
@@ -10,9 +10,9 @@ package struct EvidenceTree: Sendable {
   package struct Limits: Sendable {
     package var depth = 16
     package var entries = 20_000
-    /// Bytes that one packed file may unpack to at most.
+    /// The maximum decompressed size of one file.
     package var unpackedBytes = 64 << 30
-    /// How many times larger than packed it may become, once it is larger than `unpackedFloor`.
+    /// The maximum compression ratio, which applies above `unpackedFloor`.
     package var ratio = 400
     package var unpackedFloor = 16 << 20
     /// Where a packed archive with many large members is unpacked.
@@ -168,7 +168,7 @@ package struct EvidenceTree: Sendable {
     }
   }
 
-  /// The first bytes; of a damaged file, those before the damage, which its reader meets again.
+  /// The first bytes, up to any damage, which the entry's reader reports later.
   private static func head(
     of location: EvidenceEntry.Location, _ path: String
   ) throws(LogStreamError) -> [UInt8] {
@@ -177,14 +177,14 @@ package struct EvidenceTree: Sendable {
     return bytes
   }
 
-  /// How deep in archives something lies.
+  /// The nesting level of an archive member.
   private struct Nesting {
     var level = 0
-    /// The bytes of the file on disk that all of it is packed in; nil for that file itself.
+    /// The size of the outermost file on disk; nil for that file itself.
     var size: Int?
   }
 
-  /// The bytes that `size` packed ones may become.
+  /// The decompression limit for `size` compressed bytes.
   ///
   /// Neither they nor the file on disk may grow by more than the ratio, so that layers of packing
   /// do not multiply it.
@@ -210,19 +210,20 @@ package struct EvidenceTree: Sendable {
       isPacked
       ? ArchiveCopy.file(of: location, members: listing.members, in: limits.temporaryFolder) : nil
     for member in Self.lastOfEach(listing.members, by: \.path) {
-      var place = EvidenceEntry.Location.part(location, offset: member.offset, size: member.size)
+      var memberLocation = EvidenceEntry.Location.part(
+        location, offset: member.offset, size: member.size)
       if isPacked, member.head.count == member.size {
-        place = .memory(member.head)
+        memberLocation = .memory(member.head)
       } else if let copy {
-        place = .part(.copy(copy), offset: member.offset, size: member.size)
+        memberLocation = .part(.copy(copy), offset: member.offset, size: member.size)
       } else if isPacked {
         let kept = member.head.count
-        place = .headed(
+        memberLocation = .headed(
           member.head,
           rest: .part(location, offset: member.offset + kept, size: member.size - kept))
       }
       addFile(
-        place, size: member.size, inside + member.path.dropFirst(top), isNamed: false,
+        memberLocation, size: member.size, inside + member.path.dropFirst(top), isNamed: false,
         within: Nesting(level: nesting.level + 1, size: nesting.size), head: member.head)
     }
   }
@@ -250,7 +251,7 @@ package struct EvidenceTree: Sendable {
     }
   }
 
-  /// A member that is there twice counts once: as tar unpacks it, the last one wins.
+  /// Removes duplicate members; as in tar, the last one wins.
   private static func lastOfEach<Member>(
     _ members: [Member], by path: KeyPath<Member, String>
   ) -> [Member] {

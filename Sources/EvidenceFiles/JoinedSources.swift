@@ -30,7 +30,7 @@ final class PartSource: ByteSource {
   }
 }
 
-/// First bytes that are in memory, and a source that is opened only when more are asked for.
+/// A source with cached first bytes, which opens its base only when more are read.
 final class HeadedSource: ByteSource {
   private let head: MemorySource
   private var open: (() throws(LogStreamError) -> any ByteSource)?

@@ -1,12 +1,12 @@
-/// Tells which links lead to something that is read anyway, under its own name.
+/// Detects links whose targets are already entries of the input.
 struct LinkTargets {
   /// All entries and the folders that they lie in.
-  private var places: Set<String> = []
+  private var knownPaths: Set<String> = []
 
   init(_ entries: [EvidenceEntry]) {
     for entry in entries {
       var path = Substring(entry.path)
-      while places.insert(String(path)).inserted, let slash = path.lastIndex(of: "/") {
+      while knownPaths.insert(String(path)).inserted, let slash = path.lastIndex(of: "/") {
         path = path[..<slash]
       }
     }
@@ -26,7 +26,7 @@ struct LinkTargets {
       }
     }
     while !parts.isEmpty {
-      if places.contains(parts.joined(separator: "/")) { return true }
+      if knownPaths.contains(parts.joined(separator: "/")) { return true }
       // A name alone may be any file's.
       guard parts.count > 2 else { return false }
       parts.removeFirst()

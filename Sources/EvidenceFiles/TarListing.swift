@@ -8,12 +8,11 @@ struct TarListing {
     /// Where its bytes start in the archive, and how many there are.
     var offset: Int
     var size: Int
-    /// Its first bytes; more of them if the archive is packed, because going back to a place in a
-    /// packed archive means unpacking it from its start.
+    /// Its first bytes; more of them in a compressed archive, where seeking back is expensive.
     var head: [UInt8] = []
   }
 
-  /// How much of a member is kept, as long as all of it together stays below the second.
+  /// The bytes cached per member, while the total stays within its limit.
   static let keptBytes = 1 << 16
   static let allKeptBytes = 16 << 20
 
@@ -23,7 +22,7 @@ struct TarListing {
   private(set) var damage: String?
 
   private static let block = 512
-  /// Extended headers larger than this are no names.
+  /// The size limit of an extended header.
   private static let headerLimit = 1 << 20
 
   /// Lists what `source` gives; at most `limit` members.

@@ -1,6 +1,6 @@
 import LogStream
 
-/// UTF-16 text as UTF-8: what PowerShell's `>` makes of a log.
+/// Converts UTF-16 text, such as the output of PowerShell's `>`, to UTF-8.
 ///
 /// Lone surrogates become U+FFFD; the byte order mark is left out.
 final class UTF16Source: ByteSource {

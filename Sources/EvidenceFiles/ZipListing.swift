@@ -31,28 +31,28 @@ struct ZipListing {
       return listing
     }
     let directory = try archive.bytes(at: end.directory, count: end.length)
-    var places: [(member: Member, header: Int)] = []
+    var located: [(member: Member, header: Int)] = []
     directory.withUnsafeBytes { raw in
       let text = ByteText(raw)
       var at = 0
-      while places.count < limit, let entry = DirectoryEntry(text, at: at) {
+      while located.count < limit, let entry = DirectoryEntry(text, at: at) {
         at += entry.length
-        if let member = listing.member(entry) { places.append((member, entry.headerOffset)) }
+        if let member = listing.member(entry) { located.append((member, entry.headerOffset)) }
       }
-      if places.count >= limit { listing.damage = "more than \(limit) members" }
+      if located.count >= limit { listing.damage = "more than \(limit) members" }
     }
-    try listing.add(places, of: archive, size: size)
+    try listing.add(located, of: archive, size: size)
     return listing
   }
 
   /// Adds the members whose bytes are there, in the directory's order.
   private mutating func add(
-    _ places: [(member: Member, header: Int)], of archive: ArchiveBytes, size: Int
+    _ located: [(member: Member, header: Int)], of archive: ArchiveBytes, size: Int
   ) throws(LogStreamError) {
-    var starts = [Int?](repeating: nil, count: places.count)
-    // By their places, so that an archive that has to be unpacked is gone through once.
-    for at in places.indices.sorted(by: { places[$0].header < places[$1].header }) {
-      let header = places[at].header
+    var starts = [Int?](repeating: nil, count: located.count)
+    // Read in offset order, so that a compressed archive needs one pass.
+    for at in located.indices.sorted(by: { located[$0].header < located[$1].header }) {
+      let header = located[at].header
       guard header >= 0, header < size else { continue }
       let local = try archive.bytes(at: header, count: 30)
       starts[at] = local.withUnsafeBytes { raw -> Int? in
@@ -61,8 +61,8 @@ struct ZipListing {
         return header + 30 + Self.little(text, 26, 2) + Self.little(text, 28, 2)
       }
     }
-    let overlapping = Self.overlapping(places, starts)
-    for (at, ((member, header), start)) in zip(places, starts).enumerated() {
+    let overlapping = Self.overlapping(located, starts)
+    for (at, ((member, header), start)) in zip(located, starts).enumerated() {
       if overlapping.contains(at) {
         refusals.append(EvidenceError(path: member.path, reason: "lies over another member"))
         continue
@@ -81,17 +81,16 @@ struct ZipListing {
     }
   }
 
-  /// Members that share bytes with one before them: so an archive unpacks to many times what its
-  /// members' sizes allow.
+  /// The members that overlap an earlier one, as in a zip bomb.
   private static func overlapping(
-    _ places: [(member: Member, header: Int)], _ starts: [Int?]
+    _ located: [(member: Member, header: Int)], _ starts: [Int?]
   ) -> Set<Int> {
     var found: Set<Int> = []
     var end = 0
-    for at in places.indices.sorted(by: { places[$0].header < places[$1].header }) {
+    for at in located.indices.sorted(by: { located[$0].header < located[$1].header }) {
       guard let start = starts[at] else { continue }
-      if places[at].header < end { found.insert(at) }
-      end = max(end, start.addingReportingOverflow(places[at].member.packedSize).partialValue)
+      if located[at].header < end { found.insert(at) }
+      end = max(end, start.addingReportingOverflow(located[at].member.packedSize).partialValue)
     }
     return found
   }
@@ -132,7 +131,7 @@ struct ZipListing {
     let length = little(tail, at + 12, 4)
     let directory = little(tail, at + 16, 4)
     guard directory == 0xFFFF_FFFF || length == 0xFFFF_FFFF else { return (directory, length) }
-    // ZIP64: its own end record stands before the locator, which stands before this one.
+    // ZIP64: its end record precedes the locator, which precedes this record.
     var wide = at - 20 - 56
     while wide >= 0, !tail.hasPrefix("PK\u{6}\u{6}", at: wide) { wide -= 1 }
     guard wide >= 0 else { return nil }
@@ -182,7 +181,7 @@ private struct DirectoryEntry {
     guard packedSize >= 0, size >= 0, headerOffset >= 0 else { return nil }
   }
 
-  /// ZIP64: the extra field 1 holds those of the three numbers that are all ones.
+  /// Reads the ZIP64 extra field, which holds the sizes and the offset that overflow 32 bits.
   private mutating func readWideSizes(_ text: ByteText, from start: Int, length: Int) {
     var at = start
     while at + 4 <= start + length {
