@@ -1,6 +1,6 @@
 package import Findings
 
-/// A template: messages that one statement of a program writes, as far as that shows.
+/// A template: the messages that one log statement appears to write.
 package struct MinedTemplate: Equatable, Sendable {
   /// The message with `<*>` for its variable parts, control characters excluded.
   package let text: String
@@ -35,11 +35,11 @@ package struct MinedTemplates: Sendable {
   package let all: [MinedTemplate]
   /// All messages, those of dropped shapes too.
   package let messages: Int
-  private let places: [ShapeID: Int]
+  private let indexByShape: [ShapeID: Int]
 
-  /// The template of a message by what `TemplateMiner.add` gave; nil if its shape was not kept.
+  /// The template for an id from `TemplateMiner.add`; nil if its shape was dropped.
   package func template(of id: ShapeID) -> MinedTemplate? {
-    places[id].map { all[$0] }
+    indexByShape[id].map { all[$0] }
   }
 
   init(shapes: [MessageShape], messages: Int) {
@@ -55,12 +55,12 @@ package struct MinedTemplates: Sendable {
       }
       return left.template.text < right.template.text
     }
-    var places: [ShapeID: Int] = [:]
-    for (place, group) in mined.enumerated() {
-      for member in group.members { places[shapes[member].id] = place }
+    var indexByShape: [ShapeID: Int] = [:]
+    for (index, group) in mined.enumerated() {
+      for member in group.members { indexByShape[shapes[member].id] = index }
     }
     all = mined.map(\.template)
     self.messages = messages
-    self.places = places
+    self.indexByShape = indexByShape
   }
 }

@@ -1,21 +1,20 @@
-/// What a healthy run wrote, to hold a later run against: shapes with their counts and times, and the
-/// forms of their fields.
+/// The shapes of a healthy run, with counts, times and field forms, to compare later runs with.
 ///
 /// It keeps no sample of a message, so a value that was masked is not in it. Bounds as
 /// `TemplateMiner`.
 package struct TemplateBaseline: Equatable, Sendable {
   private(set) var sketch: ShapeSketch
-  /// What fields held, as rows (`ContentRow`).
+  /// The field forms, as rows (`ContentRow`).
   private(set) var contents = ShapeSketch()
 
-  /// What a run wrote; cost as its number of shapes and rows.
+  /// Creates the baseline of a run; linear in its shapes and rows.
   package init(_ mined: MinedLines) {
     self.init(mined.messages.miner)
     contents = mined.contents.miner.sketch
     contents.forgetSamples()
   }
 
-  /// What a miner has counted so far; cost as its number of shapes.
+  /// Creates the baseline of a miner's messages; linear in its shapes.
   package init(_ miner: TemplateMiner) {
     var sketch = miner.sketch
     sketch.forgetSamples()
@@ -33,7 +32,7 @@ package struct TemplateBaseline: Equatable, Sendable {
   /// The number of shapes, at most 16384.
   package var shapeCount: Int { sketch.count }
 
-  /// Adds what another run wrote, so that a baseline can grow run by run.
+  /// Merges the baseline of another run.
   package mutating func merge(_ other: TemplateBaseline) {
     sketch.merge(other.sketch)
     contents.merge(other.contents)

@@ -1,4 +1,4 @@
-/// Why a text is no baseline, and in which line.
+/// A parse error in a baseline, with its line.
 package struct TemplateBaselineError: Error, Equatable, Sendable {
   /// What is wrong with a line.
   package enum Reason: Equatable, Sendable {

@@ -1,6 +1,6 @@
 package import Findings
 
-/// What a run wrote that a baseline did not, the reverse, and what it wrote more or less often.
+/// The templates that are new, gone or changed in rate, compared with a baseline.
 ///
 /// The shapes of both are clustered together, so a template means the same on both sides. Beyond the
 /// bounds of `TemplateMiner` only shapes that both sides had to keep are compared; what is listed then
@@ -26,9 +26,9 @@ package struct TemplateNovelty: Equatable, Sendable {
     package let shapes: [ShapeID]
   }
 
-  /// How many times higher or lower a rate has to be.
+  /// The minimum factor between two rates.
   package static let minFactor = 2.0
-  /// How many standard deviations of chance two rates have to be apart.
+  /// The minimum distance between two rates, in standard deviations.
   package static let minDeviations = 4.0
 
   /// Templates of the run that the baseline has not, in order of first sight.

@@ -1,6 +1,7 @@
-/// Places where a name or a value is expected, by what stands before them or by the form of the words.
+/// Merges patterns at positions where the preceding tokens or the word form suggest a name or
+/// value.
 extension ShapeClustering {
-  /// Different words that make an announced place a variable.
+  /// The number of distinct words that makes a position after a cue a variable.
   static let minAnnouncedWords = 4
 
   /// Unites patterns that agree but for expected names, where the words there are many, or vary in
@@ -8,28 +9,28 @@ extension ShapeClustering {
   mutating func uniteNamedValues() {
     let vocabulary = announcedVocabulary()
     var groups: [[Int32]: [Int]] = [:]
-    for (place, pattern) in patterns.enumerated() {
-      groups[skeleton(of: pattern.tokens), default: []].append(place)
+    for (index, pattern) in patterns.enumerated() {
+      groups[skeleton(of: pattern.tokens), default: []].append(index)
     }
     for (skeleton, members) in groups where members.count > 1 {
-      for place in skeleton.indices where skeleton[place] < 0 {
-        if isVariable(place, of: members, vocabulary: vocabulary) {
-          for member in members { patterns[member].tokens[place] = table.variable }
+      for index in skeleton.indices where skeleton[index] < 0 {
+        if isVariable(index, of: members, vocabulary: vocabulary) {
+          for member in members { patterns[member].tokens[index] = table.variable }
         }
       }
     }
     tidy()
   }
 
-  /// The two tokens before a place.
+  /// The two tokens before a position.
   private struct Context: Hashable {
     let outer: Int32
     let inner: Int32
 
-    init?(_ place: Int, in tokens: [Int32]) {
-      guard place > 1 else { return nil }
-      outer = tokens[place - 2]
-      inner = tokens[place - 1]
+    init?(_ index: Int, in tokens: [Int32]) {
+      guard index > 1 else { return nil }
+      outer = tokens[index - 2]
+      inner = tokens[index - 1]
     }
   }
 
@@ -39,9 +40,9 @@ extension ShapeClustering {
     for pattern in patterns {
       let tokens = pattern.tokens
       let first = firstWord(of: tokens)
-      for (place, token) in tokens.enumerated() where place > first {
-        guard isPlainWord(token), isAnnounced(place, in: tokens),
-          let context = Context(place, in: tokens)
+      for (index, token) in tokens.enumerated() where index > first {
+        guard isPlainWord(token), isAnnounced(index, in: tokens),
+          let context = Context(index, in: tokens)
         else { continue }
         words[context, default: []].insert(token)
       }
@@ -53,33 +54,33 @@ extension ShapeClustering {
     classes(token).contains(.word) && !classes(token).contains(.state)
   }
 
-  /// The tokens with -1 where a name or a variable stands.
+  /// The tokens, with -1 for each name or variable.
   private func skeleton(of tokens: [Int32]) -> [Int32] {
     let first = firstWord(of: tokens)
-    return tokens.enumerated().map { place, token in
+    return tokens.enumerated().map { index, token in
       if token == table.variable { return -1 }
-      guard place > first, isPlainWord(token), !classes(token).contains(.capitals) else {
+      guard index > first, isPlainWord(token), !classes(token).contains(.capitals) else {
         return token
       }
-      let isName = classes(token).contains(.identifier) || isAnnounced(place, in: tokens)
+      let isName = classes(token).contains(.identifier) || isAnnounced(index, in: tokens)
       return isName ? -1 : token
     }
   }
 
   private func isVariable(
-    _ place: Int, of members: [Int], vocabulary: [Context: Set<Int32>]
+    _ index: Int, of members: [Int], vocabulary: [Context: Set<Int32>]
   ) -> Bool {
-    let values = Set(members.map { patterns[$0].tokens[place] })
+    let values = Set(members.map { patterns[$0].tokens[index] })
     if values.count < 2 { return false }
     if values.contains(table.variable) { return true }
     let variesElsewhere = members.allSatisfy { member in
-      guard let context = Context(place, in: patterns[member].tokens) else { return false }
+      guard let context = Context(index, in: patterns[member].tokens) else { return false }
       return vocabulary[context, default: []].count >= Self.minAnnouncedWords
     }
     if variesElsewhere { return true }
-    var least = Self.minAnnouncedWords + 1
-    if values.allSatisfy({ classes($0).contains(.identifier) }) { least -= 1 }
-    if isAnnounced(place, in: patterns[members[0]].tokens) { least -= 1 }
-    return values.count >= least
+    var minValues = Self.minAnnouncedWords + 1
+    if values.allSatisfy({ classes($0).contains(.identifier) }) { minValues -= 1 }
+    if isAnnounced(index, in: patterns[members[0]].tokens) { minValues -= 1 }
+    return values.count >= minValues
   }
 }

@@ -1,19 +1,19 @@
 /// Patterns whose words are the same and whose variables and marks differ in number.
 extension ShapeClustering {
-  /// Words from which on equal words make one template.
+  /// The minimum number of equal words for merging.
   private static let minWords = 2
-  /// Bytes of all words together from which on equal words make one template.
+  /// The minimum total length of those words.
   private static let minBytes = 4
 
   /// Unites patterns with the same words in the same order, such as a list of one and of many numbers
   /// or a duration with and without its unit; the pattern with the most variables gives the text.
   mutating func uniteSameWords() {
     var groups: [[Int32]: [Int]] = [:]
-    for (place, pattern) in patterns.enumerated() {
+    for (index, pattern) in patterns.enumerated() {
       let words = words(of: pattern.tokens)
       let bytes = words.reduce(0) { $0 + table.bytes(of: $1).count }
       guard words.count >= Self.minWords, bytes >= Self.minBytes else { continue }
-      groups[words, default: []].append(place)
+      groups[words, default: []].append(index)
     }
     var united = Set<Int>()
     for members in groups.values where members.count > 1 {
@@ -32,9 +32,9 @@ extension ShapeClustering {
 
   /// The words in order, without the units of numbers.
   private func words(of tokens: [Int32]) -> [Int32] {
-    tokens.indices.filter { place in
-      let word = classes(tokens[place])
-      let isUnit = word.contains(.unit) && place > 0 && tokens[place - 1] == table.variable
+    tokens.indices.filter { index in
+      let word = classes(tokens[index])
+      let isUnit = word.contains(.unit) && index > 0 && tokens[index - 1] == table.variable
       return word.contains(.word) && !isUnit
     }.map { tokens[$0] }
   }

@@ -1,16 +1,16 @@
-/// Unites shapes that one statement wrote: a pure function of their texts.
+/// Clusters the shapes that one log statement wrote; a pure function of their texts.
 ///
-/// Three steps take turns until nothing changes, at most `maxRounds` times: shapes that agree but for
-/// places where names stand (`uniteNamedValues`), shapes that agree but for one place
-/// (`uniteSinglePlaces`), shapes with the same words in the same order (`uniteSameWords`). Every step
-/// works on patterns sorted by their tokens, so the order of the shapes does not matter.
+/// Three steps repeat until nothing changes, at most `maxRounds` times. They merge shapes that
+/// differ only in names (`uniteNamedValues`), that differ in one position (`uniteSinglePlaces`),
+/// and that have the same words in the same order (`uniteSameWords`). Patterns are sorted by their
+/// tokens, so the order of the shapes does not matter.
 struct ShapeClustering {
-  /// A row of tokens and the shapes that it stands for.
+  /// A sequence of tokens and the shapes that it covers.
   struct Pattern {
     var tokens: [Int32]
-    /// Places in the list of shapes, ascending after `tidy`.
+    /// Indices into the list of shapes, ascending after `tidy`.
     var members: [Int]
-    /// The shape whose blanks the text of the template takes.
+    /// The index of the shape whose spacing the template uses.
     var face: Int
   }
 
@@ -19,13 +19,13 @@ struct ShapeClustering {
   let table: TokenTable
   var patterns: [Pattern]
 
-  /// The groups of shapes with the text of each; members are places in `texts`.
+  /// The groups of shapes with the text of each; members are indices into `texts`.
   ///
   /// Cost: shapes × tokens in each of at most eight rounds.
   static func groups(of texts: [[UInt8]]) -> [(text: String, members: [Int])] {
     let table = TokenTable(texts)
-    let patterns = texts.enumerated().map { place, text in
-      Pattern(tokens: table.numbers(of: TokenRow(text)), members: [place], face: place)
+    let patterns = texts.enumerated().map { index, text in
+      Pattern(tokens: table.numbers(of: TokenRow(text)), members: [index], face: index)
     }
     var clustering = ShapeClustering(table: table, patterns: patterns)
     clustering.run()
@@ -57,43 +57,43 @@ struct ShapeClustering {
         patterns.append(pattern)
       }
     }
-    for place in patterns.indices { patterns[place].members.sort() }
+    for index in patterns.indices { patterns[index].members.sort() }
   }
 
   private func text(of pattern: Pattern, like face: [UInt8]) -> String {
     let isSpaced = TokenRow(face).isSpaced
     var bytes: [UInt8] = []
-    for (place, token) in pattern.tokens.enumerated() {
-      if place > 0, place < isSpaced.count, isSpaced[place] { bytes.append(UInt8(ascii: " ")) }
+    for (index, token) in pattern.tokens.enumerated() {
+      if index > 0, index < isSpaced.count, isSpaced[index] { bytes.append(UInt8(ascii: " ")) }
       bytes += table.bytes(of: token)
     }
     return String(decoding: bytes, as: UTF8.self)
   }
 }
 
-// MARK: What stands at a place
+// MARK: Token classes
 
 extension ShapeClustering {
   func classes(_ token: Int32) -> WordClass { table.classes(of: token) }
 
-  /// The place of the first word, which names the statement and is the last to vary.
+  /// The index of the first word, which names the statement and is the last to vary.
   func firstWord(of tokens: [Int32]) -> Int {
     tokens.firstIndex { classes($0).contains(.word) } ?? tokens.count
   }
 
-  /// Whether the tokens before a place announce a name or a value: `=`, a quote that is closed behind
-  /// the place, `from`, `for user`.
-  func isAnnounced(_ place: Int, in tokens: [Int32]) -> Bool {
-    guard place > 0 else { return false }
-    let before = classes(tokens[place - 1])
+  /// Whether a token follows a cue for a name or value: `=`, an enclosing quote, `from`,
+  /// `for user`.
+  func isAnnounced(_ index: Int, in tokens: [Int32]) -> Bool {
+    guard index > 0 else { return false }
+    let before = classes(tokens[index - 1])
     if before.contains(.equals) { return true }
     if before.contains(.quote) {
-      return place + 1 < tokens.count && tokens[place + 1] == tokens[place - 1]
+      return index + 1 < tokens.count && tokens[index + 1] == tokens[index - 1]
     }
-    if before.contains(.infinitive), place + 1 < tokens.count {
-      if classes(tokens[place + 1]).contains(.word) { return false }
+    if before.contains(.infinitive), index + 1 < tokens.count {
+      if classes(tokens[index + 1]).contains(.word) { return false }
     }
     if before.contains(.naming) { return true }
-    return place > 1 && before.contains(.word) && classes(tokens[place - 2]).contains(.naming)
+    return index > 1 && before.contains(.word) && classes(tokens[index - 2]).contains(.naming)
   }
 }

@@ -1,25 +1,25 @@
-/// Patterns that agree in all places but one.
+/// Merges patterns that differ in one position.
 extension ShapeClustering {
-  /// Different words that make any place after the first word a variable.
+  /// The number of distinct words that makes a position after the first word a variable.
   private static let minWords = 6
-  /// Different first words that make their place a variable.
+  /// The number of distinct first words that makes their position a variable.
   private static let minFirstWords = 30
 
-  /// Patterns that agree in all tokens but the one at a place.
+  /// Patterns that differ only in the token at one index.
   private struct Gap {
-    let place: Int
+    let index: Int
     let members: [Int]
   }
 
-  /// Makes places variables where enough different words stand among equal tokens, those with the
-  /// most words first; a pattern is changed once.
+  /// Turns positions with enough distinct words into variables, largest group first, once per
+  /// pattern.
   mutating func uniteSinglePlaces() {
     var used = Set<Int>()
     for gap in gaps() {
       let free = gap.members.filter { !used.contains($0) }
-      guard free.count > 1, isVariable(gap.place, of: free) else { continue }
+      guard free.count > 1, isVariable(gap.index, of: free) else { continue }
       for member in free {
-        patterns[member].tokens[gap.place] = table.variable
+        patterns[member].tokens[gap.index] = table.variable
         used.insert(member)
       }
     }
@@ -33,44 +33,46 @@ extension ShapeClustering {
         sum &+ Self.part(token.offset, token.element)
       }
     }
-    let longest = patterns.reduce(0) { max($0, $1.tokens.count) }
+    let maxLength = patterns.reduce(0) { max($0, $1.tokens.count) }
     var gaps: [Gap] = []
-    for place in 0..<longest {
+    for index in 0..<maxLength {
       var shared: [UInt64: [Int]] = [:]
-      for (member, pattern) in patterns.enumerated() where place < pattern.tokens.count {
-        let token = pattern.tokens[place]
+      for (member, pattern) in patterns.enumerated() where index < pattern.tokens.count {
+        let token = pattern.tokens[index]
         guard !classes(token).isDisjoint(with: [.word, .variable]) else { continue }
-        shared[sums[member] &- Self.part(place, token), default: []].append(member)
+        shared[sums[member] &- Self.part(index, token), default: []].append(member)
       }
       for members in shared.values where members.count > 1 {
-        gaps.append(Gap(place: place, members: members))
+        gaps.append(Gap(index: index, members: members))
       }
     }
     return gaps.sorted { left, right in
       if left.members.count != right.members.count {
         return left.members.count > right.members.count
       }
-      if left.place != right.place { return left.place < right.place }
+      if left.index != right.index { return left.index < right.index }
       return left.members.lexicographicallyPrecedes(right.members)
     }
   }
 
-  /// What a token at a place adds to the hash of its pattern.
-  private static func part(_ place: Int, _ token: Int32) -> UInt64 {
-    ShapeID.mix(UInt64(place) << 32 &+ UInt64(UInt32(bitPattern: token)) &+ 1)
+  /// The contribution of a token at an index to the hash of its pattern.
+  private static func part(_ index: Int, _ token: Int32) -> UInt64 {
+    ShapeID.mix(UInt64(index) << 32 &+ UInt64(UInt32(bitPattern: token)) &+ 1)
   }
 
-  private func isVariable(_ place: Int, of members: [Int]) -> Bool {
+  private func isVariable(_ index: Int, of members: [Int]) -> Bool {
     let tokens = patterns[members[0]].tokens
-    let values = members.map { classes(patterns[$0].tokens[place]) }
-    let words = tokens.indices.count { $0 != place && classes(tokens[$0]).contains(.word) }
+    let values = members.map { classes(patterns[$0].tokens[index]) }
+    let words = tokens.indices.count { $0 != index && classes(tokens[$0]).contains(.word) }
     if words < 1 || values.allSatisfy({ $0.contains(.state) }) { return false }
     if words > 1, values.contains(where: { $0.contains(.variable) }) { return true }
-    let isFirst = place <= firstWord(of: tokens)
-    var least = isFirst ? Self.minFirstWords : Self.minWords
-    if isAnnounced(place, in: tokens) { least = Self.minAnnouncedWords }
-    if !isFirst, values.allSatisfy({ $0.contains(.identifier) }) { least = max(2, least / 2) }
-    if values.allSatisfy({ $0.contains(.capitals) }) { least *= 2 }
-    return members.count >= least
+    let isFirst = index <= firstWord(of: tokens)
+    var minValues = isFirst ? Self.minFirstWords : Self.minWords
+    if isAnnounced(index, in: tokens) { minValues = Self.minAnnouncedWords }
+    if !isFirst, values.allSatisfy({ $0.contains(.identifier) }) {
+      minValues = max(2, minValues / 2)
+    }
+    if values.allSatisfy({ $0.contains(.capitals) }) { minValues *= 2 }
+    return members.count >= minValues
   }
 }

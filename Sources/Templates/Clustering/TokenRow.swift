@@ -31,7 +31,7 @@ private struct TokenCollector: MessageTokenReceiver {
   }
 }
 
-/// Numbers for tokens, in the order of their bytes, so that sorting numbers sorts texts.
+/// Interns tokens as numbers in byte order, so that sorting numbers sorts texts.
 struct TokenTable {
   /// The number of `<*>`.
   let variable: Int32

@@ -1,11 +1,11 @@
-/// What a token says about itself and about the token after it, in any English log.
+/// The lexical classes of a token in an English log.
 struct WordClass: OptionSet, Sendable {
   let rawValue: UInt16
 
   /// It has a letter and is not `<*>`.
   static let word = WordClass(rawValue: 1 << 0)
   static let variable = WordClass(rawValue: 1 << 1)
-  /// `true`, `none`, `off`: a value that tells templates apart as words do.
+  /// `true`, `none`, `off`: a value that distinguishes templates, as words do.
   static let state = WordClass(rawValue: 1 << 2)
   /// `from`, `by`, `user`: often a name follows.
   static let naming = WordClass(rawValue: 1 << 3)
@@ -15,7 +15,7 @@ struct WordClass: OptionSet, Sendable {
   static let identifier = WordClass(rawValue: 1 << 5)
   static let equals = WordClass(rawValue: 1 << 6)
   static let quote = WordClass(rawValue: 1 << 7)
-  /// `to`, which stands before verbs too.
+  /// `to`, which also precedes verbs.
   static let infinitive = WordClass(rawValue: 1 << 8)
   /// `ms`, `KB`, `seconds`: part of the number before it.
   static let unit = WordClass(rawValue: 1 << 9)

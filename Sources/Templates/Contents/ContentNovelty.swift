@@ -1,7 +1,6 @@
-/// Known lines of a run of which a field holds what it never held in a baseline.
+/// The known templates whose fields have forms that the baseline lacks.
 ///
-/// A line whose field has many forms in the baseline tells nothing, and so does one that the baseline
-/// does not have with this field.
+/// A field is ignored if the baseline has many forms of it, or none.
 package struct ContentNovelty: Equatable, Sendable {
   /// One field.
   package struct Field: Equatable, Sendable {
@@ -12,19 +11,19 @@ package struct ContentNovelty: Equatable, Sendable {
     package let before: [String]
   }
 
-  /// A kind of line.
+  /// A template with changed fields.
   package struct Change: Equatable, Sendable {
     /// The message with `<*>` for its variable parts.
     package let template: String
     /// Its fields, sorted by name; at least one.
     package let fields: [Field]
-    /// At least so many records are different.
+    /// A lower bound on the number of changed records.
     package let count: Int
-    /// What leads to the records in `MinedLines.contents`.
+    /// The keys of the records in `MinedLines.contents`.
     package let rows: [ShapeID]
     /// The shape of the message.
     package let shape: ShapeID
-    /// Whether an error is told that was not told before.
+    /// Whether an error field has a message that the baseline lacks.
     package var hasNewError: Bool {
       fields.contains { $0.now.contains { $0.contains(" ") } }
     }
@@ -38,7 +37,7 @@ package struct ContentNovelty: Equatable, Sendable {
 
   /// Compares a run with a baseline; cost as the number of rows of both.
   package init(of run: MinedLines, against baseline: TemplateBaseline) {
-    // What only one side had to keep is not compared.
+    // Compare only the shapes that both sides retain.
     var both = baseline.contents
     both.merge(run.contents.miner.sketch)
     var known: [ArraySlice<UInt8>: Set<[UInt8]>] = [:]

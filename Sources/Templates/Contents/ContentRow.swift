@@ -1,16 +1,13 @@
 import LogStream
 
-/// What one field of one kind of line holds, as a row that is counted like a shape: the shape of the
-/// line, the name of the field and its form, parted by tabs.
+/// A tab-separated row of a line's shape, a field's name and its form, counted like a shape.
 struct ContentRow {
-  /// The most bytes of a field's name.
   static let maxNameBytes = 64
-  /// The most bytes of a row.
   static let maxBytes = ShapeWriter.maxBytes + 4 + maxNameBytes + FieldForm.maxBytes + 2
-  /// Parts a row; it stands in no shape and in no form.
+  /// The separator, which occurs in no shape and no form.
   static let divider = UInt8(ascii: "\t")
 
-  /// The line's shape and the field's name, still parted.
+  /// The line's shape and the field's name, with the separator.
   let key: ArraySlice<UInt8>
   let message: String
   let name: String

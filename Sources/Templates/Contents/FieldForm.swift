@@ -1,18 +1,16 @@
 import LogStream
 
-/// What the field of a structured record holds, as far as that is one of few things.
+/// The low-cardinality form of a field's value in a structured record.
 ///
-/// `true`, `false` and `null` are themselves. Of a list or an object the brackets stay, and in each
-/// innermost pair how many parts stand there: `{3}` for three members, `[{2}{2}]` for two objects of
-/// two. Of a field that is named after an error, a sentence keeps its shape, without what stands in
-/// brackets or quotes; only this form has blanks. Names, numbers and other texts have no form: they
-/// vary from stack to stack.
+/// `true`, `false` and `null` are kept. A list or an object keeps its brackets and the count of
+/// elements in each innermost pair: `{3}` for three members, `[{2}{2}]` for two objects of two. An
+/// error field keeps the shape of its message without bracketed or quoted text; only this form has
+/// blanks. Names, numbers and other texts have no form: they vary from stack to stack.
 struct FieldForm {
-  /// The most bytes of a form.
   static let maxBytes = 160
-  /// The most bytes of brackets and numbers.
+  /// The maximum length of a bracket form, in bytes.
   private static let maxBrackets = 32
-  /// Deeper brackets are not told apart.
+  /// Deeper nesting is not distinguished.
   private static let maxDepth = 16
 
   private var writer = ShapeWriter()
@@ -40,9 +38,9 @@ struct FieldForm {
     return true
   }
 
-  /// Copies a shape but for what stands in brackets or quotes.
+  /// Copies a shape without bracketed or quoted text.
   private mutating func writeSentence(_ shape: [UInt8]) {
-    /// What ends the part that is left out.
+    /// The byte that closes the omitted text.
     var closing: UInt8?
     for byte in shape where bytes.count < Self.maxBytes {
       if let end = closing {
@@ -68,7 +66,7 @@ struct FieldForm {
 
   // MARK: Brackets
 
-  /// What stands between two brackets so far.
+  /// The state of one open bracket.
   private struct Level {
     var commas = 0
     var words = 0

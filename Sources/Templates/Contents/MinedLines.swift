@@ -1,12 +1,12 @@
 package import Findings
 package import LogStream
 
-/// All records of a run: their messages, and what the fields of structured ones hold.
+/// The templates and field forms of all records of a run.
 ///
 /// A value that merges as `UnmatchedLines` does. Each of its two kinds of rows has the bounds of
 /// `TemplateMiner`; of a record the first 24 fields count.
 package struct MinedLines: Sendable {
-  /// Where a record stands; the line is the 1-based one of the source.
+  /// The location of a record; the line is 1-based.
   package struct Place {
     package var source: String
     package var line: Int
@@ -21,9 +21,9 @@ package struct MinedLines: Sendable {
 
   /// The records by their messages.
   package private(set) var messages = UnmatchedLines()
-  /// What fields hold: each row is a field of a kind of line, with one of its forms.
+  /// The field forms, one row per shape, field and form.
   package private(set) var contents = UnmatchedLines()
-  /// The numbers of the signatures that know a shape.
+  /// The numbers of the signatures that match each shape.
   private var signatures: [ShapeID: Set<Int>] = [:]
   private var form = FieldForm()
 
@@ -67,13 +67,13 @@ package struct MinedLines: Sendable {
     signatures.merge(other.signatures) { $0.union($1) }
   }
 
-  /// Moves all places behind lines of the same source that were counted apart.
+  /// Adds an offset to all line numbers.
   package mutating func shift(lines: Int) {
     messages.shift(lines: lines)
     contents.shift(lines: lines)
   }
 
-  /// The numbers of the signatures that know a record of one of some shapes, sorted.
+  /// The sorted numbers of the signatures that match any of the shapes.
   package func signatures(of shapes: [ShapeID]) -> [Int] {
     shapes.reduce(into: Set<Int>()) { $0.formUnion(signatures[$1] ?? []) }.sorted()
   }

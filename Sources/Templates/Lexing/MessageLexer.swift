@@ -14,11 +14,11 @@ struct MessageToken {
 
   let kind: Kind
   let range: Range<Int>
-  /// Whether blanks, or the start of the message, stand before it.
+  /// Whether it follows a blank or starts the message.
   let isSpaced: Bool
 }
 
-/// What takes the tokens of a message, one after another.
+/// A consumer of the tokens of a message.
 protocol MessageTokenReceiver {
   /// Takes a token of `text`; false ends the reading.
   mutating func take(_ token: MessageToken, of text: ByteText) -> Bool
@@ -82,7 +82,7 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     isSpaced = false
   }
 
-  /// A divider, or `<*>`, which stands for a variable in the text of a shape.
+  /// Emits a divider, or the variable placeholder `<*>`.
   private mutating func divider(_ at: Int, _ receiver: inout Receiver) -> Int {
     if text[at] == UInt8(ascii: "<"), byte(at + 1) == UInt8(ascii: "*"),
       byte(at + 2) == UInt8(ascii: ">")
@@ -170,7 +170,7 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     for at in end..<range.upperBound { give(.mark, at..<at + 1, &receiver) }
   }
 
-  /// A body as a whole, or its parts between colons.
+  /// Emits a body whole, or split at colons.
   private mutating func emitParts(
     _ range: Range<Int>, _ classes: TokenBytes, isVariable: Bool, _ receiver: inout Receiver
   ) {

@@ -27,7 +27,7 @@ struct TokenBytes: OptionSet {
   static let blank = TokenBytes(rawValue: 1 << 11)
   /// A bracket, a quote, `=`, `,`, `;` or `|`: a token of its own.
   static let divider = TokenBytes(rawValue: 1 << 12)
-  /// A divider that may stand inside a path or an address.
+  /// A divider that may occur inside a path or an address.
   static let softDivider = TokenBytes(rawValue: 1 << 13)
 
   /// The classes of every byte; no array, since it is read for each byte of a message.

@@ -6,7 +6,7 @@ import LogStream
 /// paths, URLs, qualified names of three parts or more, names with a host after `@`, and eight or more
 /// hexadecimal digits. Cost: linear in the word.
 enum VariableWord {
-  /// Hexadecimal digits from which on a word without a decimal digit counts as an id.
+  /// The minimum length at which a word of only hexadecimal letters counts as an id.
   static let minHexDigits = 8
 
   /// Whether the word at a range varies, given the union of its classes.

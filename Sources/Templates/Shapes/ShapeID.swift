@@ -1,6 +1,6 @@
-/// Names a shape by a 64-bit hash of its text, the same on every machine and in every run.
+/// A 64-bit hash of a shape's text, stable across machines and runs.
 ///
-/// The hash has no secret: text made for it can share an id, and is then counted together.
+/// The hash is unkeyed: crafted texts can collide, and are then counted together.
 package struct ShapeID: Hashable, Comparable, Sendable {
   package let hash: UInt64
 

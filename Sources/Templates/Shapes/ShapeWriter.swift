@@ -8,7 +8,7 @@ import LogStream
 struct ShapeWriter {
   /// The most bytes of a shape, a last `<*>` aside.
   static let maxBytes = 640
-  /// The most tokens of a shape, a last `<*>` aside.
+  /// The maximum of tokens in a shape, without a trailing `<*>`.
   static let maxTokens = 160
   /// The bytes of a message that are read.
   static let maxMessageBytes = 4096

@@ -1,6 +1,6 @@
 import Findings
 
-/// A form that can be written and read again, byte for byte the same.
+/// A lossless encoding.
 extension UnmatchedLines: Codable {
   private enum CodingKeys: String, CodingKey {
     case messages, level, shapes

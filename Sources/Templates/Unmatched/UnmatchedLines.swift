@@ -2,16 +2,15 @@ package import Findings
 package import LogStream
 import Redaction
 
-/// Loud records that no signature explains, mined into templates, in bounded memory.
+/// Error records that no signature matches, mined into templates in bounded memory.
 ///
-/// A value that merges: what it tells does not depend on the order of the records, nor on how they
-/// were split.
+/// The result of merging does not depend on the order of the records or on how they were split.
 package struct UnmatchedLines: Sendable {
   /// One template of such records.
   package struct Group: Equatable, Sendable {
     package var template: String
     package var count: Int
-    /// The loudest of them.
+    /// The highest severity of its records.
     package var severity: Severity
     /// The earliest of them.
     package var sample: Evidence
@@ -25,10 +24,10 @@ package struct UnmatchedLines: Sendable {
   package private(set) var miner: TemplateMiner
   private(set) var notes: [ShapeID: Note] = [:]
 
-  /// So many notes are kept before those of forgotten shapes are dropped.
+  /// The number of notes above which those of dropped shapes are pruned.
   private static let maxNotes = 2 * ShapeSketch.maxPlaces
 
-  /// Those of no record yet; `keepsMessages` tells whether the miner has samples, too.
+  /// Creates an empty value; with `keepsMessages` the miner keeps samples.
   package init(keepsMessages: Bool = true) {
     miner = TemplateMiner(keepsSamples: keepsMessages)
   }
@@ -52,7 +51,7 @@ package struct UnmatchedLines: Sendable {
     return id
   }
 
-  /// Counts a record by a text that stands for its shape.
+  /// Counts a record under a given shape text.
   mutating func add(
     shape: [UInt8], text: ByteText, severity: Severity, source: String, line: Int,
     time: Timestamp?
@@ -114,7 +113,7 @@ package struct UnmatchedLines: Sendable {
     notes[id] = known
   }
 
-  /// Moves all places behind lines of the same source that were counted apart.
+  /// Adds an offset to all line numbers.
   package mutating func shift(lines: Int) {
     for id in notes.keys { notes[id]?.sample.line? += lines }
   }
@@ -124,7 +123,7 @@ package struct UnmatchedLines: Sendable {
     shapes.contains { notes[$0] != nil }
   }
 
-  /// The severity of the loudest and the place of the earliest record of some shapes.
+  /// The highest severity and the earliest record of some shapes.
   package func summary(of shapes: [ShapeID]) -> (severity: Severity, sample: Evidence)? {
     let found = shapes.compactMap { notes[$0] }
     guard let severity = found.map(\.severity).max(), let sample = found.map(\.sample).min() else {
@@ -133,7 +132,7 @@ package struct UnmatchedLines: Sendable {
     return (severity, sample)
   }
 
-  /// The templates, the loudest and most frequent first.
+  /// The templates, sorted by severity and then frequency, highest first.
   package var groups: [Group] {
     guard !isEmpty else { return [] }
     let mined = miner.templates()
