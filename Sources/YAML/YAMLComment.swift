@@ -6,6 +6,6 @@ package struct YAMLComment: Sendable, Equatable {
   package var line: Int
   /// 1-based column of `#`, counted in bytes.
   package var column: Int
-  /// Whether nothing but blanks stands before it on its line.
+  /// Whether only blanks precede it on its line.
   package var isWholeLine: Bool
 }

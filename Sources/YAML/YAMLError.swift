@@ -1,10 +1,10 @@
-/// Why a text is not the YAML that it should be, and where.
+/// A YAML error with its position.
 package struct YAMLError: Error, Equatable, CustomStringConvertible {
   /// 1-based.
   package var line: Int
   /// 1-based, counted in bytes.
   package var column: Int
-  /// What is wrong there and what would be right.
+  /// The problem, and what was expected.
   package var message: String
 
   package init(line: Int, column: Int, message: String) {

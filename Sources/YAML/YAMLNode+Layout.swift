@@ -1,4 +1,4 @@
-/// What an editor needs to change a text without touching its other bytes.
+/// Source layout, for editing a text without changing its other bytes.
 extension YAMLNode {
   /// The bytes of the node with the anchor and the tag before it.
   package var wholeRange: Range<Int> {
@@ -15,7 +15,6 @@ extension YAMLNode {
     return isFlow || alias != nil ? nil : column - 1
   }
 
-  /// Whether nothing was written for this node, as behind `key:`; its range is then the place
-  /// behind the indicator, where a value would go after a space.
+  /// Whether the node is empty, as after `key:`; its range is then just after the indicator.
   package var isMissing: Bool { range.isEmpty && alias == nil }
 }

@@ -66,7 +66,7 @@ extension YAMLNode {
     key.text ?? "\u{0}\(key.range.lowerBound)"
   }
 
-  /// The entries whose key stands in the mapping before, which go-yaml refuses; scalar keys only.
+  /// The entries with a duplicate scalar key, which go-yaml rejects.
   package var repeatedEntries: [Entry] {
     var seen: Set<String> = []
     return entries.filter { entry in

@@ -1,5 +1,5 @@
 extension YAMLNode {
-  /// What a scalar means under a schema; nil for collections.
+  /// The value of a scalar under a schema; nil for collections.
   ///
   /// A quoted scalar and one tagged `!` or `!!str` is a string. `!!int`, `!!float`, `!!bool` and
   /// `!!null` give their meaning to quoted scalars too; a text that does not fit stays a string.

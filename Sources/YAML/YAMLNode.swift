@@ -77,14 +77,14 @@ extension YAMLNode {
   /// The value of a key as written; merge keys (`<<`) are not followed here.
   package subscript(key: String) -> YAMLNode? {
     guard case .mapping(let entries) = content else { return nil }
-    // By place: handing the entries to a closure would copy each.
-    for place in entries.indices where entries[place].key.isText(key) {
-      return entries[place].value
+    // By index: passing the entries to a closure would copy each.
+    for index in entries.indices where entries[index].key.isText(key) {
+      return entries[index].value
     }
     return nil
   }
 
-  /// Whether this is a scalar with a text; most keys are told apart by their lengths.
+  /// Whether this is a scalar with the given text; lengths are compared first.
   private func isText(_ wanted: String) -> Bool {
     guard case .scalar(let text, _) = content else { return false }
     return text.utf8.count == wanted.utf8.count && text == wanted

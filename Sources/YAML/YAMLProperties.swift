@@ -1,7 +1,6 @@
 /// Anchor and tag before a node (c-ns-properties), which few nodes have.
 ///
-/// A class, so that nodes and events are small: a place for each part in every one of them costs more
-/// than all the rest of reading.
+/// It is a class so that nodes and events stay small; inline fields would dominate parsing time.
 final class YAMLProperties: Sendable {
   /// The anchor's name without `&`.
   let anchor: String?

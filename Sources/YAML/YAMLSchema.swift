@@ -1,4 +1,4 @@
-/// The rules by which an untagged plain scalar gets a meaning.
+/// The rules that resolve an untagged plain scalar to a value.
 package enum YAMLSchema: Sendable {
   /// The core schema of YAML 1.2.2 (10.3).
   case core
@@ -9,7 +9,7 @@ package enum YAMLSchema: Sendable {
   /// and so is, other than there, a base 60 number with a fraction.
   case yaml11
 
-  /// Returns what a plain text means.
+  /// Resolves a plain scalar.
   package func value(of text: String) -> YAMLValue {
     if Self.nulls.contains(text) { return .null }
     if let bool = bool(text) { return .bool(bool) }
@@ -59,7 +59,7 @@ extension YAMLSchema {
     return Self.number(digits.dropFirst(prefix), radix: radix, isNegative: isNegative)
   }
 
-  /// The base of a number and the length of the prefix that says it.
+  /// The radix of a number and the length of its prefix.
   private func radix(of digits: Substring, isSigned: Bool) -> (Int, Int) {
     switch digits.prefix(2) {
     case "0x" where self != .core || !isSigned: (16, 2)

@@ -41,7 +41,7 @@ extension YAMLStream {
         let high = word | (word &+ ones)
         let low = (word &- ones &* 0x20) & ~word
         let found = UInt64(littleEndian: (high | low) & tops)
-        // A byte is found too many only behind another one, because of the carry.
+        // A carry can cause a false match only after a true one.
         guard found == 0 else { return offset + found.trailingZeroBitCount / 8 }
         offset += 8
       }
@@ -63,7 +63,7 @@ extension YAMLStream {
       message: message)
   }
 
-  /// Requires that DEL, C1 controls and noncharacters stand in quotes only, where JSON has them.
+  /// Requires that DEL, C1 controls and noncharacters occur only in quotes, where JSON allows them.
   static func requirePrintable(
     _ source: [UInt8], outsideQuotesOf events: [YAMLEvent]
   ) throws(YAMLError) {

@@ -1,6 +1,6 @@
 /// The documents of one YAML text, with the text.
 package struct YAMLStream: Sendable {
-  /// What a reader accepts at most; a text beyond it is refused with a clear error.
+  /// The limits on input; a text beyond them is rejected with an error.
   package struct Limits: Sendable {
     /// Bytes of the text.
     package var bytes = 16 << 20

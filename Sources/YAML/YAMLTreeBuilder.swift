@@ -1,6 +1,6 @@
 /// Makes the trees of a stream from its events and resolves aliases.
 struct YAMLTreeBuilder {
-  /// What the limits are about.
+  /// The sizes that are checked against the limits.
   private struct Measure {
     /// Nodes in it, aliases expanded.
     var count: Int

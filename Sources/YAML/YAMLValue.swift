@@ -1,4 +1,4 @@
-/// What a scalar means.
+/// The resolved value of a scalar.
 package enum YAMLValue: Sendable, Equatable {
   case null
   case bool(Bool)

@@ -1,13 +1,13 @@
 extension YAMLParser {
-  /// Where a block node stands, which decides what it may be.
+  /// The context of a block node, which restricts its kind.
   enum Place {
     /// The first node of a document without `---`.
     case bareDocument
     /// Behind `---`: a block collection must begin on a later line.
     case markerLine
-    /// Behind `key:`: as above; a sequence may stand in the column of the key.
+    /// After `key:`: as above; a sequence may start in the column of the key.
     case implicitValue
-    /// Behind `? ` or the `: ` that answers it: a compact collection may follow at once.
+    /// After `? ` or its `: `: a compact collection may follow at once.
     case explicitEntry
     /// Behind `- `: a compact collection may follow at once.
     case sequenceEntry

@@ -36,7 +36,7 @@ extension YAMLParser {
     emitEnd(.mappingEnd)
   }
 
-  /// Skips to the next token and says whether it stands in the column of a collection's entries.
+  /// Skips to the next token; returns whether it is in the column of a collection's entries.
   private mutating func entryFollows(column: Int) throws(YAMLError) -> Bool {
     skipSeparation()
     if isAtEnd || isAtDocumentMarker { return false }

@@ -3,7 +3,7 @@ extension YAMLParser {
   private enum Chomping {
     case strip, clip, keep
 
-    /// The line breaks that stay at most.
+    /// The maximum of trailing line breaks that are kept.
     var breaks: Int {
       switch self {
       case .strip: 0
@@ -63,11 +63,11 @@ extension YAMLParser {
   private mutating func detectIndent(parent: Int) throws(YAMLError) -> Int {
     let start = mark
     defer { restore(start) }
-    var longestBlank = 0
+    var maxBlank = 0
     while true {
       let lead = lineStart + lineIndent
       guard byte(at: lead).isBreak else { break }
-      longestBlank = max(longestBlank, lineIndent)
+      maxBlank = max(maxBlank, lineIndent)
       position = lead
       skipBreak()
     }
@@ -77,9 +77,9 @@ extension YAMLParser {
         position = lineStart + lineIndent
         throw failure("a tab stands where indentation is; indent with spaces")
       }
-      return max(longestBlank, lineIndent, parent + 1)
+      return max(maxBlank, lineIndent, parent + 1)
     }
-    guard longestBlank <= lineIndent else {
+    guard maxBlank <= lineIndent else {
       position = lineStart + lineIndent
       throw failure(
         "a blank line above has more spaces than this first line of a block text; "
@@ -131,8 +131,8 @@ private struct BlockText {
 
   mutating func endLine() { breaks += 1 }
 
-  mutating func finish(breaks most: Int, keepsEmpty: Bool) -> [UInt8] {
-    if hasText || keepsEmpty { appendBreaks(min(breaks, most)) }
+  mutating func finish(breaks maxBreaks: Int, keepsEmpty: Bool) -> [UInt8] {
+    if hasText || keepsEmpty { appendBreaks(min(breaks, maxBreaks)) }
     return bytes
   }
 

@@ -19,7 +19,7 @@ extension YAMLParser {
     emit(.streamEnd, from: mark, to: position)
   }
 
-  /// Reads one document and says whether it was ended by `...`, so that directives may follow.
+  /// Reads one document; returns whether it ended with `...`, so that directives may follow.
   private mutating func parseDocument(mayHoldDirectives: Bool) throws(YAMLError) -> Bool {
     tagHandles = ["!": "!", "!!": "tag:yaml.org,2002:"]
     let hasDirectives = byte == .percent && position == lineStart

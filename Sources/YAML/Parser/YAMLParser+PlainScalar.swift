@@ -48,13 +48,13 @@ extension YAMLParser {
     }
   }
 
-  /// Scans the text on the current line and returns the place behind its last byte.
+  /// Scans the text on the current line and returns the position after its last byte.
   private mutating func scanPlainLine(inFlow: Bool) -> Mark {
     var end = position
     let size = source.count
     scan: while position < size {
       let byte = source[position]
-      // Letters and digits, which most bytes are, mean nothing.
+      // Fast path: letters and digits are never indicators.
       if byte.isWordByte {
         position += 1
         end = position
@@ -73,9 +73,9 @@ extension YAMLParser {
       position += 1
       end = position
     }
-    var place = mark
-    place.position = end
-    return place
+    var endMark = mark
+    endMark.position = end
+    return endMark
   }
 
   private func endsKey(at offset: Int, inFlow: Bool) -> Bool {

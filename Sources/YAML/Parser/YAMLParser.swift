@@ -21,7 +21,7 @@ struct YAMLParser {
   /// The position of the current line's first byte that is neither space nor tab.
   var lineLead = 0
 
-  /// The place behind the last byte that belongs to a node.
+  /// The position after the last byte that belongs to a node.
   var contentEnd = Mark(position: 0, line: 1, lineStart: 0, lineIndent: 0, lineLead: 0)
   /// Collections that are open at this point.
   var depth = 0
@@ -35,7 +35,7 @@ struct YAMLParser {
     events.reserveCapacity(min(source.count / 24 + 8, 256))
   }
 
-  /// A place to which the parser may return.
+  /// A saved position to which the parser may return.
   struct Mark {
     var position, line, lineStart, lineIndent, lineLead: Int
   }
@@ -73,7 +73,7 @@ extension YAMLParser {
   /// 0-based column of the position.
   var column: Int { position - lineStart }
 
-  /// Whether only blanks stand before the position on its line.
+  /// Whether only blanks precede the position on its line.
   var isFirstOnLine: Bool { position <= lineLead }
 
   /// Whether a tab is among the blanks that the line begins with.
@@ -101,14 +101,14 @@ extension YAMLParser {
     while byte.isBlank { position += 1 }
   }
 
-  /// Whether `---` or `...` stands here as the first bytes of a line.
+  /// Whether the line starts here with `---` or `...`.
   var isAtDocumentMarker: Bool {
     guard position == lineStart, byte == .dash || byte == .dot else { return false }
     return byte(at: position + 1) == byte && byte(at: position + 2) == byte
       && isBlankOrEnd(at: position + 3)
   }
 
-  /// Whether an indicator (`-`, `?`, `:`) that needs a blank behind it stands here.
+  /// Whether the position is at an indicator (`-`, `?`, `:`) that is followed by a blank.
   func isAtBlockIndicator(_ indicator: UInt8) -> Bool {
     byte == indicator && !isAtEnd && isBlankOrEnd(at: position + 1)
   }
@@ -122,7 +122,7 @@ extension YAMLParser {
     YAMLError(line: line, column: column + 1, message: message)
   }
 
-  /// Returns an error at a place that was left already.
+  /// Returns an error at an earlier position.
   func failure(_ message: String, at mark: Mark) -> YAMLError {
     YAMLError(
       line: mark.line, column: mark.position - mark.lineStart + 1, message: message)
@@ -136,7 +136,7 @@ extension YAMLParser {
         column: mark.position - mark.lineStart + 1))
   }
 
-  /// Adds an empty scalar at a place.
+  /// Adds an empty scalar at a mark.
   mutating func emitEmpty(at mark: Mark) {
     emit(.scalar("", .plain), from: mark, to: mark.position)
   }
