@@ -1,22 +1,21 @@
-/// What a `LineFilter` keeps of one container between two of its lines.
+/// The state that a `LineFilter` keeps for one container.
 struct FilteredContainer {
-  /// Lines of it that were met so far.
   var linesSeen = 0
-  /// It says a level by a letter or a number, for which a prefilter cannot look.
+  /// Whether it writes levels as letters or numbers, which a prefilter cannot search for.
   var codesLevels = false
-  /// Whether all of its lines are read, and it is not known yet that it codes levels.
+  /// Whether its first lines are still being parsed to detect such levels.
   var isNew: Bool { (1...Self.firstLines).contains(linesSeen) && !codesLevels }
-  /// So many lines of each container are read: they tell who writes, and how.
+  /// The number of first lines of each container that are parsed to detect its product and format.
   static let firstLines = 256
 
-  /// How many more lines without a header may go on in the record that was read last.
+  /// How many more lines without a header may continue the last parsed record.
   var following = 0
-  /// The last lines that were not read, lent from the block: what comes may show that they matter.
+  /// The last skipped lines, borrowed from the block, in case a later line of their record matches.
   var kept: [FramedLine] = []
-  /// Where among them the last one without an indent stands.
+  /// The index of the last unindented line in `kept`.
   var recordStart = 0
-  /// Lines that were counted and not told of.
+  /// The number of skipped lines not yet reported.
   var quiet = 0
-  /// Whether there is something to tell at the end of the block.
+  /// Whether there is something to report at the end of the block.
   var isTouched = false
 }

@@ -17,7 +17,7 @@ final class LineFilter {
 
   /// Lines without a header or an indent behind one that may matter, which may go on there.
   private static let maxFollowing = 16
-  /// Lines of a container that are kept until it is known whether they matter.
+  /// The maximum of lines per container that are buffered in case their record matches.
   private static let maxKept = 96
   /// The last lines of each block are read: they show the successes, which no prefilter looks for.
   ///
@@ -25,7 +25,7 @@ final class LineFilter {
   private static let lastLines = 48
   private static let minLastLines = 6
 
-  /// So many first bytes of the source are read whole.
+  /// Creates a filter that parses the first `wholeBytes` of the source unfiltered.
   init(_ prefilter: any Prefilter, _ intake: LineIntake, wholeBytes: Int) {
     self.prefilter = prefilter
     self.intake = intake

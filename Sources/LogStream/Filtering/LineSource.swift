@@ -1,13 +1,13 @@
-/// Whose a line is, and where its program's own text begins, as far as this is seen without reading it.
+/// The container and payload offset of a line, found without parsing it fully.
 struct LineSource {
   let container: ContainerLines
   let start: Int
   private let isJSONFile: Bool
 
-  /// A line as long as what engines cut into pieces, of which the next ones may hold the rest.
+  /// The length from which a line may be a piece of one that the engine split.
   private static let longLine = 8000
 
-  /// Nil for a line that has to be read to tell.
+  /// Returns nil for a line that needs full parsing.
   init?(_ line: ByteText, _ rule: PrefixRule, _ directory: ContainerDirectory) {
     if rule.isExpected {
       guard let prefix = ComposePrefix.parse(line, blanks: rule.blanks) else { return nil }
@@ -21,7 +21,7 @@ struct LineSource {
     }
   }
 
-  /// Behind the engine's stamp and what Kubernetes writes behind that, where they stand.
+  /// The offset after the engine's timestamp and the CRI fields, if present.
   private static func behindStamp(_ line: ByteText, _ start: Int) -> Int {
     guard EngineStamp.hasShape(line, at: start) else { return start }
     let end = start + EngineStamp.length + 1

@@ -7,7 +7,7 @@ struct BinaryFrame {
     case more
     /// A frame of this many bytes.
     case frame(Int, BinaryFrame)
-    /// So many bytes belong to no frame.
+    /// A number of bytes that belong to no frame, with the reason.
     case damaged(Int, String)
   }
 
@@ -25,18 +25,19 @@ struct BinaryFrame {
   var container: ByteText?
   /// The tag of a journal entry, which names what has no container.
   var identifier: ByteText?
-  /// Of RFC 5424, table 2, as it stands in the frame.
+  /// The raw severity (RFC 5424, table 2).
   var severity: Int?
-  /// Whether an engine's driver wrote the frame, which knows streams and no levels.
+  /// Whether an engine's log driver wrote the frame; its severity then encodes the stream.
   var isFromEngine = false
-  /// Whether journald read the text from a unit's output: it is of severity 6 then, unless the
-  /// unit says otherwise (systemd.exec(5), `SyslogLevel=`).
+  /// Whether journald captured the text from a unit's output, where the default severity is 6
+  /// (systemd.exec(5), `SyslogLevel=`).
   var isCaptured = false
-  /// What the frame says of the level of a text that says nothing itself.
+  /// The fallback level for a text that has none.
   var level: Level?
 
-  /// Draws the stream or the level from the severity: an engine's driver sends all of stderr as 3
-  /// and all of stdout as 6 (moby `daemon/logger/journald`, `gelf`), whatever the text says.
+  /// Derives the stream or the level from the severity.
+  ///
+  /// A log driver sends stderr as 3 and stdout as 6 (moby `daemon/logger/journald`, `gelf`).
   mutating func settleSeverity() {
     guard let severity else { return }
     if isFromEngine {

@@ -1,8 +1,8 @@
-/// What the reader expects of prefixes of compose.
+/// The rule for recognising compose prefixes in a source.
 struct PrefixRule {
-  /// Lines have one; without this a line that looks so is the application's own.
+  /// Whether lines have a prefix; if not, a similar text belongs to the application.
   var isExpected: Bool
-  /// How many blanks at least stand before the bar.
+  /// The minimum number of blanks before the bar.
   var blanks: Int
 }
 

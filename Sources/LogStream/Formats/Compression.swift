@@ -1,8 +1,8 @@
-/// How bytes are packed, by their first bytes; each is unpacked by the program of the same name.
+/// A compression format, named after the program that decompresses it.
 package enum Compression: String, Sendable {
   case gzip, zstd, xz, bzip2
 
-  /// Nil for bytes that are not packed.
+  /// Detects the format by its magic bytes; nil for uncompressed data.
   package init?(_ bytes: ByteText) {
     if bytes.byte(0) == 0x1F, bytes.byte(1) == 0x8B {
       self = .gzip

@@ -1,4 +1,4 @@
-/// How the lines of one source were wrapped by whatever recorded them.
+/// The format in which an engine or a log shipper wrapped the lines of a source.
 package enum ContainerFormat: String, CaseIterable, Sendable, Codable, CodingKeyRepresentable {
   /// `docker logs -t`
   case dockerLogsTimestamps = "docker-logs-timestamps"
@@ -38,7 +38,7 @@ package enum ContainerFormat: String, CaseIterable, Sendable, Codable, CodingKey
     }
   }
 
-  /// The place of the format among all of them.
+  /// The index of the format among all cases.
   var index: Int {
     switch self {
     case .dockerLogsTimestamps: 0

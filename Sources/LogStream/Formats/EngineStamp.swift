@@ -5,7 +5,7 @@ package enum EngineStamp {
   /// The size at which the engine cuts a line into pieces.
   static let pieceSize = 16_384
 
-  /// The instant at `start` when a whole stamp stands there, followed by a blank or the line's end.
+  /// Parses a whole timestamp at `start` that is followed by a blank or the end of the line.
   package static func parse(_ text: ByteText, at start: Int) -> Int64? {
     // A stamp with a zone in its fraction is a broken one.
     guard hasShape(text, at: start), let instant = InstantParser.dateTime(text, at: start),
@@ -24,8 +24,7 @@ package enum EngineStamp {
       || (text.byte(next) == UInt8(ascii: "\r") && next + 1 == text.count)
   }
 
-  /// The next place after `start` where a new record begins in the middle of a line, because the
-  /// output before it ended without a newline.
+  /// The next offset at which a record begins mid-line, after output without a trailing newline.
   ///
   /// The engine's later stamp is never earlier than the line's own, while a time that an
   /// application prints lies before the moment the engine read it.
@@ -43,7 +42,7 @@ package enum EngineStamp {
     return nil
   }
 
-  /// Whether what stands before a time speaks for a time that the application itself printed.
+  /// Whether a timestamp follows punctuation or a word such as ` at `, and so is part of a message.
   private static func isPartOfSentence(_ text: ByteText, at begin: Int) -> Bool {
     switch text.byte(begin - 1) {
     case UInt8(ascii: "\""), UInt8(ascii: "'"), UInt8(ascii: "="), UInt8(ascii: "("),

@@ -1,10 +1,10 @@
-/// What the first part of a source says about the rest.
+/// The format of a source, detected from its first bytes.
 package struct SniffedFormat {
   /// Lines carry a compose prefix; without this a line that looks so is the application's own.
   package var hasComposePrefix = false
-  /// How many blanks at least stand before the bar of a prefix.
+  /// The minimum number of blanks before the bar of a prefix.
   package var prefixBlanks = 2
-  /// `docker logs --details`: attributes stand before each line.
+  /// Whether each line starts with the attributes of `docker logs --details`.
   var hasDetails = false
   /// A byte order mark to skip.
   var markLength = 0
@@ -18,9 +18,9 @@ package struct SniffedFormat {
   var prefixRule: PrefixRule { PrefixRule(isExpected: hasComposePrefix, blanks: prefixBlanks) }
 }
 
-/// Looks at the first bytes of a source; the same bytes give the same answer whatever the chunks.
+/// Detects the format of a source from its first bytes, independent of chunk sizes.
 package enum FormatSniffer {
-  /// How much is looked at, unless the input ends before.
+  /// The number of bytes examined.
   package static let window = 1 << 16
 
   package static func sniff(_ bytes: ByteText) -> SniffedFormat {
@@ -46,9 +46,9 @@ package enum FormatSniffer {
     return format
   }
 
-  /// Content that is no log, by its first bytes.
+  /// Detects content that is not a log by its first bytes.
   private static func foreignContent(_ bytes: ByteText) -> String? {
-    // The evidence tree unpacks what it can; here stands what came through a pipe, or twice packed.
+    // The evidence tree decompresses files, so this data was piped or compressed twice.
     if let packing = Compression(bytes) {
       return "packed with \(packing.rawValue): name the file, or unpack it first"
     }
@@ -71,7 +71,7 @@ package enum FormatSniffer {
   }
 }
 
-/// Counts what the lines of the first part look like.
+/// Counts the formats of the first lines.
 private struct LineTally {
   var candidates = 0
   /// Lines with a prefix of the usual form, and those with one blank or more before the bar.
@@ -115,7 +115,7 @@ private struct LineTally {
     detailed >= 2 && detailed == candidates
   }
 
-  /// What compose prints beside the containers' lines.
+  /// Whether a line is compose's own, such as `Attaching to web-1`.
   private func isCommentOfCompose(_ line: ByteText) -> Bool {
     line.hasPrefix("Attaching to ") || line.hasPrefix(" Network ") || line.hasPrefix(" Container ")
       || line.hasPrefix(" Volume ") || line.hasPrefix("\r") || line.contains(" exited with code ")

@@ -9,7 +9,7 @@ package struct JSONFileLine {
   /// The length of `{"log":"`.
   static let opening = 8
 
-  /// Whether `{"log":"` stands at an offset: as one word, which costs no access to memory.
+  /// Whether `{"log":"` is at an offset, compared as one 64-bit word.
   @inline(__always)
   package static func looksLikeOne(_ line: ByteText, at start: Int = 0) -> Bool {
     line.word(start) == 0x223A_2267_6F6C_227B

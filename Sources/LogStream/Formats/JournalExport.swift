@@ -23,7 +23,7 @@ enum JournalExport {
         value = line.dropping(equals + 1)
       } else {
         var size = 0
-        for place in 0..<8 { size |= Int(bytes.byte(at + place)) << (8 * min(place, 7)) }
+        for index in 0..<8 { size |= Int(bytes.byte(at + index)) << (8 * min(index, 7)) }
         guard bytes.count >= at + 8 else { return unfinished(bytes, atEnd: atEnd) }
         guard size >= 0, size < entryLimit else {
           return .damaged(at, "a field of \(size) bytes in the journal")
@@ -51,7 +51,7 @@ enum JournalExport {
   }
 }
 
-/// What the fields of a journal entry say of a container's line (moby `daemon/logger/journald`).
+/// The journal fields that describe a container's line (moby `daemon/logger/journald`).
 enum JournalField {
   static func apply(_ name: ByteText, _ value: ByteText, to frame: inout BinaryFrame) {
     if name.equals("CONTAINER_NAME") {
@@ -76,7 +76,7 @@ enum JournalField {
     }
   }
 
-  /// Draws what follows from several fields, when all were applied.
+  /// Derives the values that depend on several fields, after all were applied.
   static func settle(_ frame: inout BinaryFrame) {
     if let identifier = frame.identifier {
       if frame.container == nil { frame.container = identifier }

@@ -1,16 +1,15 @@
-/// Takes lines and pieces whose container and stream are known, and makes whole lines of them:
-/// stamps are read and removed, pieces joined, terminal codes left out.
+/// Assembles a container's lines: parses timestamps, joins pieces and strips terminal codes.
 final class LineIntake {
   let directory: ContainerDirectory
   @exclusivity(unchecked) var tally = SourceStatistics()
-  /// `docker logs --details`: attributes stand before each line.
+  /// Whether each line starts with the attributes of `docker logs --details`.
   @exclusivity(unchecked) var hasDetails = false
   @exclusivity(unchecked) private var linesByFormat = [Int](
     repeating: 0, count: ContainerFormat.allCases.count)
   @exclusivity(unchecked) private var lastFormat = ContainerFormat.plain
   /// Which of the files of a rotated set is read, 0-based.
   @exclusivity(unchecked) var file = 0
-  /// Whether containers may continue here what a part before began.
+  /// Whether the first lines may continue records of an earlier part.
   @exclusivity(unchecked) var isLaterPart = false {
     didSet { assembler.keepsUnsureStarts = isLaterPart }
   }
@@ -64,7 +63,7 @@ final class LineIntake {
     lastFormat = format
   }
 
-  /// Counts lines that are not read; they are taken for lines of the same format as the last one.
+  /// Counts skipped lines under the format of the last parsed line.
   func countQuiet(_ lines: ArraySlice<FramedLine>) {
     tally.lines += lines.count
     for line in lines { tally.readBytes += line.text.count + 1 }
@@ -72,7 +71,7 @@ final class LineIntake {
     assembler.countQuiet(lines.count)
   }
 
-  /// Counts a part of a line that was taken for read as damaged.
+  /// Reclassifies a range of an accepted line as damaged.
   func damage(_ line: FramedLine, _ range: Range<Int>, _ reason: String) {
     tally.readBytes -= range.count
     tally.addDamage(offset: line.offset + range.lowerBound, length: range.count, reason)
@@ -83,17 +82,17 @@ final class LineIntake {
       line: line.number, offset: line.offset + start, file: file)
   }
 
-  /// Hands out what a container holds before a structured line of its own.
+  /// Flushes a container's pending data before one of its structured lines.
   func settle(_ container: ContainerLines, _ body: (Record) -> Void) {
     if container.origin != nil { assembler.flush(container, body) }
   }
 
-  /// Hands out what waits for a next line.
+  /// Emits the records that wait for a next line.
   func flush(_ body: (Record) -> Void) {
     for container in directory.all { assembler.flush(container, body) }
   }
 
-  /// Hands out everything, unfinished pieces too.
+  /// Emits all pending data, including unfinished pieces.
   func finish(_ body: (Record) -> Void) {
     for container in directory.all {
       releasePieces(container, .standardOutput, body)

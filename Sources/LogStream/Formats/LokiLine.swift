@@ -1,5 +1,6 @@
-/// `2026-11-23T00:00:01Z {container="web", job="x"}   text`: what logcli prints unless it is told
-/// another form (grafana/loki `pkg/logcli/output/default.go`).
+/// A line in logcli's default format (grafana/loki `pkg/logcli/output/default.go`).
+///
+/// `2026-11-23T00:00:01Z {container="web", job="x"}   text`
 struct LokiLine {
   /// Nanoseconds since 1970; logcli prints whole seconds.
   var time: Int64?
@@ -40,7 +41,7 @@ struct LokiLine {
   /// `{}` may be anything.
   var namesLabels: Bool { !labels.isEmpty }
 
-  /// The container that labels name, with another mark between name and value in each form.
+  /// The container named in the labels; `mark` separates a name from its value.
   static func container(_ labels: ByteText, mark: StaticString) -> ByteText? {
     for name in names {
       var from = 0
@@ -57,7 +58,7 @@ struct LokiLine {
     return nil
   }
 
-  /// As promtail, the Docker driver and Alloy call it.
+  /// The container labels of promtail, the Docker driver and Alloy.
   private static let names: [StaticString] = [
     "container_name", "container", "compose_service", "service_name", "pod",
   ]

@@ -1,4 +1,4 @@
-/// A line that would be JSON, were it sound: mostly a quote or a newline was not escaped.
+/// A line of malformed JSON, usually with an unescaped quote or newline.
 enum BrokenJSON {
   /// What the fields before the fault say of the line; nil where they say neither level nor time.
   static func header(_ text: ByteText, _ table: FieldTable) -> TextHeader? {

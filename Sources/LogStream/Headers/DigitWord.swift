@@ -2,7 +2,7 @@
 ///
 /// Times stand on nearly every line of a log, so reading them is a large part of reading it.
 enum DigitWord {
-  /// What a byte of a clock or date must be: `0` stands for a digit, all others for themselves.
+  /// A byte mask for a time or date: `0` matches any digit, other bytes match themselves.
   ///
   /// A digit minus `0` is at most 9, to which 0x76 may be added, and a separator minus itself is 0, to
   /// which 0x7F may be added, below 128. The words are literals, the first byte lowest, since a
@@ -49,8 +49,7 @@ enum DigitWord {
       &+ Int(truncatingIfNeeded: (rest &>> (8 &* byte &+ 8)) & 0xF)
   }
 
-  /// The number that up to eight digits at the front of a word make as the first of nine digits of
-  /// a fraction, and how many there are.
+  /// Parses up to eight leading digits of a fraction as nanoseconds, and returns their count too.
   @inline(__always)
   static func fraction(_ word: UInt64) -> (value: Int64, digits: Int) {
     let rest = word ^ digits.pattern
@@ -62,7 +61,7 @@ enum DigitWord {
     return (eightDigits(value) &* 10, count)
   }
 
-  /// The number that a word of eight digits says.
+  /// The value of a word of eight digits.
   @inline(__always)
   static func eightDigits(_ word: UInt64) -> Int64 {
     var value = word & 0x0F0F_0F0F_0F0F_0F0F

@@ -1,4 +1,4 @@
-/// Walks over what stands between a time and a message, in search of a level.
+/// Scans the header fields between a timestamp and a message for a level.
 ///
 /// Known by their shape: zone names, process and thread ids, bracketed names, `<0.1.0>`, bars and
 /// dashes. The walk stops at the first word that is none of these.
@@ -16,7 +16,7 @@ struct HeaderWalk {
 
   private static let tokenLimit = 6
 
-  /// The level, if one stands in a header's place; `messageStart` is right afterwards.
+  /// Finds the level in the header, if any, and sets `messageStart`.
   mutating func findLevel() -> Level? {
     skipSeparators()
     messageStart = at
@@ -49,7 +49,7 @@ struct HeaderWalk {
     }
   }
 
-  /// PostgreSQL's `UTC [51] ` stands before lines that have no level, too.
+  /// Skips a zone such as PostgreSQL's `UTC [51] `, which also precedes lines without a level.
   private mutating func skipZone() {
     var end = at
     while line.byte(end).isUpper { end += 1 }
@@ -62,7 +62,7 @@ struct HeaderWalk {
     messageStart = at
   }
 
-  /// A level word, or `I | ` of capnslog, at the present place.
+  /// A level word, or `I | ` of capnslog, at the current position.
   private mutating func levelHere() -> Level? {
     let before = line.byte(at - 1)
     let open = line.byte(at)
@@ -128,7 +128,7 @@ struct HeaderWalk {
     return level
   }
 
-  /// What changes from line to line after the level: nginx's `7#7: *12 `, Erlang's `<0.223.0> `.
+  /// Skips process ids after the level: nginx's `7#7: *12 `, Erlang's `<0.223.0> `.
   private mutating func skipProcess() {
     var end = at
     if line.byte(at) == UInt8(ascii: "<") {
@@ -176,7 +176,7 @@ struct HeaderWalk {
       }
       at = end + 1
     case UInt8(ascii: "{"):
-      // ClickHouse's query, Airflow's place in the source.
+      // ClickHouse's query id, Airflow's source location.
       guard let end = line.firstIndex(of: UInt8(ascii: "}"), from: at), end - at <= 64,
         line.byte(end + 1) == UInt8(ascii: " "),
         (at..<end).allSatisfy({ line.byte($0) != 0x20 && line.byte($0) != 0x22 })

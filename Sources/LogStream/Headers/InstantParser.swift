@@ -108,7 +108,7 @@ package enum InstantParser {
     return instant
   }
 
-  /// Seconds, milliseconds, microseconds or nanoseconds since 1970, told apart by size.
+  /// Parses a Unix time in seconds, milliseconds, microseconds or nanoseconds, by its magnitude.
   package static func epoch(_ text: ByteText) -> Int64? {
     var whole: Int64 = 0
     var at = 0
@@ -165,7 +165,7 @@ package enum InstantParser {
     return Clock(seconds: Int64(hour * 3600 + minute * 60 + second), fraction: fraction, end: end)
   }
 
-  /// Whether the English short name of a weekday stands at an offset.
+  /// Whether an English weekday abbreviation is at an offset.
   static func isWeekday(_ text: ByteText, at start: Int) -> Bool {
     weekdays.contains { text.hasPrefix($0, at: start) }
   }
@@ -175,7 +175,7 @@ package enum InstantParser {
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
   ]
 
-  /// The month whose English short name stands at an offset, 1 to 12.
+  /// The month, 1 to 12, whose English abbreviation is at an offset.
   static func month(_ text: ByteText, _ at: Int) -> Int? {
     guard text.byte(at).isUpper else { return nil }
     return months.firstIndex { text.hasPrefix($0, at: at) }.map { $0 + 1 }
@@ -248,7 +248,7 @@ package enum InstantParser {
       offset = zone.seconds
       end = zone.end
     } else if let named = ZoneName.offset(text, at: end) {
-      // What of several zones it is cannot be told: rather no time than a wrong one.
+      // The zone name is ambiguous: no time is better than a wrong one.
       guard let seconds = named else { return ParsedInstant(nanoseconds: nil, end: end) }
       offset = seconds
     }

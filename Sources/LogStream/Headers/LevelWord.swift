@@ -42,12 +42,12 @@ package enum LevelWord {
     }
   }
 
-  /// Whether a word that says a level is one for which a search may look, and no letter or `WRN`.
+  /// Whether a level word is long enough for the prefilter, unlike a letter or `WRN`.
   static func isLong(_ word: ByteText) -> Bool {
     word.count > 3 || word.byte(0).isDigit || isSame(word, "log")
   }
 
-  /// Whether such a word for a level stands in the header of a line.
+  /// Whether the header of a line contains such a word for a level.
   static func isLong(_ level: Level, in header: ByteText) -> Bool {
     var start = 0
     while start < header.count {
@@ -76,7 +76,7 @@ package enum LevelWord {
     return true
   }
 
-  /// Words in small letters, most frequent first.
+  /// The level words in lower case, most frequent first.
   ///
   /// `crit` and `alert` are one connection's or one file's trouble in nginx;
   /// Python's `critical` is the end of the program.

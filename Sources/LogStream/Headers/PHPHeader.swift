@@ -13,7 +13,7 @@ enum PHPHeader {
     guard end > zone, line.hasPrefix("] ", at: end), LevelWord.level(line[zone..<end]) == nil else {
       return nil
     }
-    // The names of other zones stand for no fixed difference from UTC.
+    // Other zone names have no fixed offset from UTC.
     let isUniversal = line[zone..<end].equals("UTC") || line[zone..<end].equals("GMT")
     return TextHeader(
       time: isUniversal ? instant.nanoseconds : nil, level: level(line, at: end + 2),

@@ -9,12 +9,12 @@ package enum SyslogHeader {
     guard let tag = tag(line) else { return untagged(line, priority) }
     var header = TextHeader.behind(line, at: tag.text)
     header.time = tag.time ?? header.time
-    // A structured text says its level itself.
+    // A structured text has its own level.
     if line.byte(tag.text) != UInt8(ascii: "{") { header.level = header.level ?? tag.level }
     return header
   }
 
-  /// `<34>Nov 23 00:00:00 text`: all that stands behind the time is text.
+  /// Parses `<34>Nov 23 00:00:00 text`, which has no tag.
   private static func untagged(
     _ line: ByteText, _ priority: (value: Int, end: Int)
   ) -> TextHeader? {
@@ -32,7 +32,7 @@ package enum SyslogHeader {
     return header
   }
 
-  /// The number between angle brackets that a line begins with, and where what follows begins.
+  /// Parses a leading priority such as `<34>`, and returns its end too.
   private static func priority(_ line: ByteText) -> (value: Int, end: Int)? {
     guard line.byte(0) == UInt8(ascii: "<") else { return nil }
     var at = 1
@@ -57,18 +57,18 @@ package enum SyslogHeader {
     /// Where the text starts.
     package var text: Int
     package var time: Int64?
-    /// The number that the line began with.
+    /// The leading priority, if any.
     var priority: Int?
-    /// Whether an engine's driver wrote the line, as far as its form tells.
+    /// Whether the line has the form of an engine's log driver.
     package var isFromEngine = false
 
-    /// What the priority says of the text, where a program chose it.
+    /// The level of the priority, if a program chose it.
     var level: Level? {
       isFromEngine ? nil : priority.flatMap { SyslogHeader.level(priority: $0) }
     }
 
-    /// The engine's driver sends stdout as info and stderr as err, of facility daemon unless told
-    /// otherwise (moby `daemon/logger/syslog`).
+    /// The stream: the engine's driver sends stdout as info and stderr as err, by default with
+    /// facility daemon (moby `daemon/logger/syslog`).
     var stream: Record.Stream? {
       guard let priority, isFromEngine || priority >> 3 == 3 else { return nil }
       return SyslogSeverity.stream(priority & 7)
@@ -90,7 +90,7 @@ package enum SyslogHeader {
     let isOfEngine = line.hasPrefix("docker/", at: word)
     let name = nameRange(line, at: isOfEngine ? word + 7 : word)
     guard !name.isEmpty,
-      // `INFO worker[3]: text` of an application has a level where a host would stand.
+      // An application's `INFO worker[3]: text` has a level in the position of the host.
       word == end + 1 || LevelWord.level(line[(end + 1)..<(word - 1)]) == nil,
       let text = textStart(line, name, isMarked: priority != nil, isModern: instant != nil),
       // An application's own line may look alike (`… INFO main: text`), but has no process number.
@@ -101,8 +101,7 @@ package enum SyslogHeader {
       isFromEngine: isOfEngine || isContainerID(line[name]))
   }
 
-  /// A host stands before the tag, but not where a program writes to `/dev/log` itself, nor in what
-  /// the engine sends by default.
+  /// The start of the tag, after the host; `/dev/log` and the engine's default format have no host.
   private static func tagStart(_ line: ByteText, at start: Int, mayMissHost: Bool) -> Int? {
     guard let blank = line.firstIndex(of: UInt8(ascii: " "), from: start) else { return nil }
     return mayMissHost && line.byte(blank - 1) == UInt8(ascii: ":") ? start : blank + 1
@@ -159,10 +158,10 @@ package enum SyslogHeader {
   ) -> (name: Range<Int>, kind: Range<Int>, text: Int)? {
     var at = start
     var (name, kind) = (0..<0, 0..<0)
-    for place in 0..<5 {
+    for index in 0..<5 {
       guard let end = line.firstIndex(of: UInt8(ascii: " "), from: at) else { return nil }
-      if place == 2 { name = at..<end }
-      if place == 4 { kind = at..<end }
+      if index == 2 { name = at..<end }
+      if index == 4 { kind = at..<end }
       at = end + 1
     }
     var text = afterStructuredData(line, at: at)
@@ -190,8 +189,8 @@ package enum SyslogHeader {
       || byte == UInt8(ascii: ".") || byte == UInt8(ascii: "/")
   }
 
-  /// The engine's driver uses the first twelve digits of the container's id as tag, unless it is
-  /// told another (Docker's documentation, "Customize log driver output").
+  /// Whether a tag is a 12-digit container id, the engine's default (Docker's documentation,
+  /// "Customize log driver output").
   static func isContainerID(_ name: ByteText) -> Bool {
     guard name.count == 12 || name.count == 64 else { return false }
     return (0..<name.count).allSatisfy {
@@ -201,8 +200,8 @@ package enum SyslogHeader {
 
   /// The level of a priority that a program chose for its text.
   ///
-  /// Err and info of facility daemon and of the local ones may be all that the engine's driver says
-  /// of stderr and stdout, whatever was written there: they name no level.
+  /// Err and info of the facilities daemon and local give no level: the engine's driver uses them
+  /// for all of stderr and stdout.
   private static func level(priority: Int) -> Level? {
     let facility = priority >> 3
     let mayBeStream = facility == 3 || facility >= 16
@@ -230,7 +229,7 @@ enum SyslogSeverity {
     return Int(value.byte(0) - 0x30)
   }
 
-  /// What the drivers of engines mean by a severity: they know streams, and no levels.
+  /// The stream that an engine's log driver encodes as a severity.
   static func stream(_ number: Int) -> Record.Stream? {
     number == 3 ? .standardError : number == 6 ? .standardOutput : nil
   }

@@ -1,12 +1,12 @@
-/// What the start of a line of text says: a time, a level, and where the message begins.
+/// The header of a text line: its time, its level and the offset of the message.
 package struct TextHeader {
   package var time: Int64?
   package var level: Level?
   /// Offset of the message; 0 when there is no header.
   var message = 0
-  /// Whether the line starts a record of its own: it has a time, or a level in a known place.
+  /// Whether the line starts a record: it has a time, or a level in a known position.
   package var isPresent = false
-  /// Whether the rest is `key=value` pairs, and from where.
+  /// The offset of trailing `key=value` pairs, if any.
   var pairs: Int?
 
   /// Reads the header of a line by its first byte; without one the whole line is the message.
@@ -33,8 +33,7 @@ package struct TextHeader {
     return found ?? TextHeader()
   }
 
-  /// Reads the header of a text that stands behind syslog's; it is looked at once, so that no line
-  /// can nest deeper.
+  /// Parses the header after a syslog header, once, which bounds nesting.
   static func behind(_ line: ByteText, at start: Int) -> TextHeader {
     let text = line.dropping(start)
     let first = text.byte(0)
@@ -71,14 +70,15 @@ package struct TextHeader {
     return header
   }
 
-  /// PostgreSQL's first lines stand behind the dots that pg_ctl prints while it waits.
+  /// Parses a PostgreSQL header after the dots that pg_ctl prints while it waits.
   private static func afterDots(_ line: ByteText) -> TextHeader? {
     guard var at = line.firstIndex(of: UInt8(ascii: ".")) else { return nil }
     while line.byte(at) == UInt8(ascii: ".") { at += 1 }
     return InstantParser.dateTime(line, at: at).map { afterTime(line, $0) }
   }
 
-  /// `<pid>:<role> <day> <month> <year> <clock> <mark> ` of Redis and Valkey.
+  /// The header of Redis and Valkey:
+  /// `1:M 23 Nov 2026 00:00:00.123 * Ready to accept connections tcp`.
   private static func redis(_ line: ByteText) -> TextHeader? {
     var at = 0
     while line.byte(at).isDigit, at < 8 { at += 1 }
@@ -161,8 +161,7 @@ package struct TextHeader {
       || line.byte(end).isDigit ? accessLogOfHost(line) : nil
   }
 
-  /// `nginx: [emerg] …`: what a program says before it has opened its log; `end` is the first byte
-  /// that is no letter.
+  /// A level after a program's name, as in `nginx: [emerg] …`; `start` is the first non-letter.
   private static func programLevel(_ line: ByteText, at start: Int) -> TextHeader? {
     var end = start
     while line.byte(end).isAlphanumeric || line.byte(end) == UInt8(ascii: "-"), end < 32 {
@@ -180,7 +179,7 @@ package struct TextHeader {
     line.contains(" - - [") ? accessLog(line) : nil
   }
 
-  /// klog and glog: a letter, month and day, a clock, the thread and the place in the source.
+  /// The header of klog and glog: `E1123 00:21:28.123456       1 reflector.go:138] failed`.
   ///
   /// CockroachDB puts the last two digits of the year before the month.
   private static func klog(_ line: ByteText) -> TextHeader? {

@@ -18,7 +18,7 @@ enum YearlessHeader {
     return TextHeader.behind(line, at: start)
   }
 
-  /// The text behind `host prog[1]: `, or nil where no such thing stands.
+  /// The offset after `host prog[1]: `; nil if the line has no such tag.
   private static func textStart(_ line: ByteText, at start: Int) -> Int? {
     guard let blank = line.firstIndex(of: UInt8(ascii: " "), from: start), blank - start <= 255
     else { return nil }
@@ -72,7 +72,7 @@ enum YearlessHeader {
     }
   }
 
-  /// Which of the three numbers is the year cannot be told; a level has to follow.
+  /// Parses a date such as `17/06/09`, whose year is ambiguous; a level must follow.
   private static func shortDate(_ line: ByteText) -> TextHeader? {
     guard InstantParser.number(line, 0, 2) != nil, InstantParser.number(line, 3, 2) != nil,
       line.byte(5) == UInt8(ascii: "/"), InstantParser.number(line, 6, 2) != nil,

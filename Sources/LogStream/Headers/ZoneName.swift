@@ -1,7 +1,6 @@
 /// Short names of time zones behind a time, as PostgreSQL and date(1) write them.
 enum ZoneName {
-  /// Seconds east of Greenwich of the name that stands behind a blank; nil where none does, and a
-  /// nil within where several zones have that name.
+  /// The UTC offset in seconds of a zone name after a blank; the inner nil means an ambiguous name.
   @inline(__always)
   static func offset(_ text: ByteText, at start: Int) -> Int64?? {
     guard text.byte(start) == UInt8(ascii: " "), text.byte(start + 1).isUpper,

@@ -1,16 +1,16 @@
 package import Platform
 
-/// Where bytes come from: a file, a pipe, memory, the output of a program.
+/// A stream of bytes: a file, a pipe, memory or the output of a program.
 ///
 /// A source is read once, from front to end, in pieces of any size.
 package protocol ByteSource: AnyObject {
   /// Reads at most `buffer.count` bytes; 0 means the end.
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int
 
-  /// Knows which lines of the user's file the source's lines came from; nil where they are the same.
+  /// The mapping of lines back to the user's file; nil if they are the same.
   var rewritten: (any RewrittenText)? { get }
 
-  /// How many bytes of the user's file were read; nil where the source gives just these.
+  /// The bytes read of the user's file; nil if the source returns them unchanged.
   var fileBytes: Int? { get }
 }
 
@@ -19,15 +19,15 @@ extension ByteSource {
   package var fileBytes: Int? { nil }
 }
 
-/// A text that was made of a file, with other lines than that has.
+/// A text derived from a file, with different line numbers.
 package protocol RewrittenText: AnyObject {
   /// The 1-based line of the file that a 1-based line of the text came from.
   func fileLine(of line: Int) -> Int
 }
 
-/// What can go wrong below the records.
+/// An error in opening or reading a source.
 package enum LogStreamError: Error, Equatable {
-  /// The system's own words for a failed open or read.
+  /// A failed open or read, with the system's error message.
   case unreadable(path: String, reason: String)
   /// Refused on purpose: a bomb, a path outside the root, a device.
   case refused(path: String, reason: String)
@@ -92,7 +92,7 @@ package final class DescriptorSource: ByteSource {
   /// The size of a regular file; nil for pipes and the like.
   package var size: Int? { file.metadata.flatMap { $0.kind == .file ? $0.size : nil } }
 
-  /// Goes on at an offset from the file's start.
+  /// Seeks to an offset from the start of the file.
   package func seek(to offset: Int) throws(LogStreamError) {
     try LogStreamError.reading(path) { () throws(SystemError) in try file.seek(to: offset) }
   }
@@ -110,7 +110,7 @@ extension ByteSource {
     return bytes
   }
 
-  /// Reads up to `limit` bytes, or as far as a damaged source goes, and says why it ended early.
+  /// Reads up to `limit` bytes or the first error, and returns that error too.
   package func readableBytes(limit: Int) -> (bytes: [UInt8], failure: LogStreamError?) {
     var result: [UInt8] = []
     let chunk = UnsafeMutableRawBufferPointer.allocate(

@@ -16,10 +16,10 @@ package final class ByteStore {
 
   package var isEmpty: Bool { count == 0 }
 
-  /// Bytes that it takes, whether used or not.
+  /// The allocated size in bytes.
   var capacity: Int { storage.count }
 
-  /// Gives back what it does not use, but for a little.
+  /// Releases most of the unused capacity.
   func shrink() {
     let wanted = max(count, 256)
     guard storage.count > 2 * wanted else { return }
@@ -61,7 +61,7 @@ package final class ByteStore {
     count += 1
   }
 
-  /// Lends free space of at least `minimum` bytes, and takes over as much as `body` says it wrote.
+  /// Passes at least `minimum` free bytes to `body`, which returns the number that it wrote.
   package func fill(minimum: Int, _ body: (UnsafeMutableRawBufferPointer) -> Int) {
     reserve(minimum)
     let free = UnsafeMutableRawBufferPointer(rebasing: storage[count..<storage.count])

@@ -11,9 +11,9 @@ package struct FramedLine {
   var cut: Int
 }
 
-/// Cuts chunks of any size into lines, with bounded memory.
+/// Splits chunks of any size into lines, with bounded memory.
 ///
-/// A line longer than `lineLimit` is handed out once with its first `lineLimit` bytes.
+/// A line longer than `lineLimit` is emitted once, truncated to that length.
 package struct LineFramer {
   package static let lineLimit = 1 << 20
 
@@ -31,7 +31,7 @@ package struct LineFramer {
     limit = lineLimit
   }
 
-  /// The part that no line was made of yet.
+  /// The bytes not yet returned as lines.
   package var unread: ByteText { buffer.text.dropping(start) }
   /// The offset of the first unread byte in the input.
   var position: Int { offset }
@@ -56,7 +56,7 @@ package struct LineFramer {
   /// The number of the next line, and whether it begins with the unread part.
   var nextLine: (number: Int, isWhole: Bool) { (number, dropped == nil) }
 
-  /// Goes behind whole lines that were read where they stand.
+  /// Skips whole lines that were read in place.
   mutating func skip(lines: Int, bytes: Int) {
     advance(to: start + bytes)
     number += lines - 1

@@ -1,5 +1,4 @@
-/// What a part of a log cannot tell by itself: whether its containers' first lines continue records
-/// that the parts before left open.
+/// The state at the boundaries of a log part, used to detect records that span two parts.
 package struct PartEdges: Sendable {
   /// The first line of a container, where it has no header of its own.
   struct Start: Sendable {
@@ -20,30 +19,30 @@ package struct PartEdges: Sendable {
     var heldLines: Int
     /// Nil for one that is too long to be kept.
     var firstLine: [UInt8]?
-    /// Whether held lines, or pieces of a line, wait for what comes.
+    /// Whether held lines or pieces of a line are pending.
     var isTorn: Bool
   }
 
   /// In the order of the lines.
   var starts: [Start] = []
-  /// What each container that wrote anything was left with; nil when nothing was open.
+  /// The open record of each container that wrote anything; nil if none was open.
   var open: [String: OpenRecord?] = [:]
 
   /// Containers that wrote nothing but empty lines.
   var blank: [String] = []
 
-  /// Longer lines are not kept, and no more starts than this.
+  /// The maximum length of a kept line, and the maximum number of starts.
   static let maxLineLength = 4096
   static let maxStarts = 4096
 
-  /// The edges of nothing.
+  /// Creates the edges of an empty part.
   package init() {}
 
   /// The first container of the part whose first line may continue a record; empty for lines without
   /// a name, nil where there is none.
   package var unsureStart: String? { starts.first?.container }
 
-  /// Puts the next part of the log behind this one.
+  /// Appends the edges of the next part.
   ///
   /// - Returns: Whether all records of that part begin in it; where not, the two have to be read as one.
   package mutating func append(_ next: PartEdges) -> Bool {
@@ -80,7 +79,7 @@ package struct PartEdges: Sendable {
 }
 
 extension PartEdges.OpenRecord {
-  /// What a container is left with; nil when nothing waits for its next line.
+  /// The open record of a container; nil if none is pending.
   init?(_ container: ContainerLines) {
     guard container.origin != nil || container.hasPieces else { return nil }
     let context = container.context

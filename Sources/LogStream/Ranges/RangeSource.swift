@@ -1,12 +1,12 @@
-/// A stretch of a file, moved to where a record begins.
+/// A byte range of a file, aligned to record boundaries.
 ///
-/// The stretches of a file that are asked for by bounds without gaps hold all its bytes once: each
-/// bound moves on to the next line that surely begins a record, by what stands there alone.
+/// Adjacent ranges cover each byte once: each bound moves forward to the next line that certainly
+/// begins a record, judged only by the bytes there.
 package final class RangeSource: ByteSource {
   private let base: DescriptorSource
   private let path: String
   private let shared: SharedRange
-  /// The 0-based offsets of the first byte and of that after the last, as they were moved.
+  /// The 0-based byte offsets after alignment.
   package var range: Range<Int> { shared.range }
 
   /// How far a bound may move; beyond that the file cannot be divided there.
@@ -14,7 +14,7 @@ package final class RangeSource: ByteSource {
   private static let maxKeptBytes = 4 << 20
   private static let step = 1 << 18
 
-  /// Moves the bounds of a range of a file with a size, in bytes, to where it may be divided.
+  /// Aligns a byte range of a file to record boundaries.
   ///
   /// - Throws: What the system says, or that no record begins within 64 MiB of a bound.
   package convenience init(
@@ -25,7 +25,7 @@ package final class RangeSource: ByteSource {
     try self.init(path: path, SharedRange(start..<max(start, end)))
   }
 
-  /// Reads a range that begins and ends where it may, as far as it is not given up.
+  /// Reads an aligned range, except the bytes that another reader takes over.
   package init(path: String, _ shared: SharedRange) throws(LogStreamError) {
     self.shared = shared
     self.path = path
@@ -33,7 +33,7 @@ package final class RangeSource: ByteSource {
     try base.seek(to: shared.start)
   }
 
-  /// Takes over about half of the bytes of a range that are not begun.
+  /// Splits off about half of the unread bytes of a range.
   ///
   /// - Returns: Nil where its reader was faster.
   /// - Throws: What the system says, or that no record begins within 64 MiB behind the middle.
@@ -45,21 +45,21 @@ package final class RangeSource: ByteSource {
     return shared.giveUp(from: try moved(middle, path: path, size: size, division))
   }
 
-  /// About equal ranges of a file that may be read apart.
+  /// Splits a file into aligned ranges of about equal size.
   ///
   /// - Throws: What the system says, or that no record begins within 64 MiB of a bound.
   package static func ranges(
     of path: String, size: Int, count: Int, _ division: LineDivision
   ) throws(LogStreamError) -> [Range<Int>] {
     var bounds = [0]
-    for place in 1..<max(1, count) {
-      bounds.append(try moved(size / count * place, path: path, size: size, division))
+    for position in 1..<max(1, count) {
+      bounds.append(try moved(size / count * position, path: path, size: size, division))
     }
     bounds.append(size)
     return zip(bounds, bounds.dropFirst()).filter { $0 < $1 }.map { $0..<$1 }
   }
 
-  /// The first place at or after a bound where the file may be divided.
+  /// The first record boundary at or after an offset.
   private static func moved(
     _ bound: Int, path: String, size: Int, _ division: LineDivision
   ) throws(LogStreamError) -> Int {
@@ -72,7 +72,7 @@ package final class RangeSource: ByteSource {
     while begin + bytes.count - bound < maxMoveBytes {
       let more = try source.bytes(limit: step)
       bytes += more
-      if let place = edge(bytes, from: bound - begin, division) { return begin + place }
+      if let position = edge(bytes, from: bound - begin, division) { return begin + position }
       if more.isEmpty { return size }
       // Only the last whole line is needed again: a log without headers has no edge at all.
       let newline = UInt8(ascii: "\n")
@@ -91,18 +91,18 @@ package final class RangeSource: ByteSource {
     throw .refused(path: path, reason: "no record begins within 64 MiB of byte \(bound)")
   }
 
-  /// The start of the first line at or after a place that may begin a part.
+  /// The start of the first line at or after an offset that may begin a part.
   private static func edge(
-    _ bytes: [UInt8], from place: Int, _ division: LineDivision
+    _ bytes: [UInt8], from position: Int, _ division: LineDivision
   ) -> Int? {
     bytes.withUnsafeBytes { buffer in
       let text = ByteText(buffer)
-      let newline = text[0..<max(0, place - 1)].lastIndex(of: UInt8(ascii: "\n"))
+      let newline = text[0..<max(0, position - 1)].lastIndex(of: UInt8(ascii: "\n"))
       var before = newline.map { $0 + 1 } ?? 0
       while let end = text.firstIndex(of: UInt8(ascii: "\n"), from: before) {
         let start = end + 1
         guard let next = text.firstIndex(of: UInt8(ascii: "\n"), from: start) else { return nil }
-        if start >= place, division.isBetween(text[before..<end], text[start..<next]) {
+        if start >= position, division.isBetween(text[before..<end], text[start..<next]) {
           return start
         }
         before = start
@@ -112,9 +112,10 @@ package final class RangeSource: ByteSource {
   }
 
   package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-    let most = shared.begin(buffer.count)
-    guard most > 0 else { return 0 }
-    let count = try base.read(into: UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(most)))
+    let reserved = shared.begin(buffer.count)
+    guard reserved > 0 else { return 0 }
+    let count = try base.read(
+      into: UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(reserved)))
     guard count > 0 else { throw .unreadable(path: path, reason: "the file became shorter") }
     shared.end(count)
     return count

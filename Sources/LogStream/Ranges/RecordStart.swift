@@ -1,9 +1,9 @@
-/// How the lines of a log may be divided into parts that are read apart.
+/// The rule for splitting a log into parts that are read independently.
 package struct LineDivision: Sendable {
   let rule: PrefixRule
 
-  /// Whether each line names its container: what another container than that of the line at an edge
-  /// wrote may go over it, which `PartEdges` tells.
+  /// Whether each line names its container; `PartEdges` then detects other containers' records that
+  /// span a boundary.
   package var namesContainers: Bool { rule.isExpected }
 
   /// Whether a line begins a record for sure, and the one before it ends one.
@@ -14,7 +14,7 @@ package struct LineDivision: Sendable {
   }
 }
 
-/// Tells at which lines a log of one container may be divided.
+/// Finds the lines at which a single-container log may be split.
 enum RecordStart {
   /// Whether a line surely begins a record and the one before it ends one, so that neither a trace
   /// nor the pieces of a long line go over the edge between them.

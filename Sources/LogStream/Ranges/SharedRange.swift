@@ -1,14 +1,12 @@
 import Synchronization
 
-/// A stretch of a file whose rear another reader may take over while it is read.
-///
-/// A reader may only give up bytes that it has not begun to read.
+/// A byte range of a file whose unread end another reader may take over.
 package final class SharedRange: Sendable {
   /// The 0-based offset of its first byte.
   package let start: Int
 
   private struct State {
-    /// The offsets behind the bytes that were read, behind those that are being read, and of the end.
+    /// The end offsets of the bytes read, of those reserved, and of the range.
     var read: Int
     var begun: Int
     var end: Int
@@ -26,20 +24,20 @@ package final class SharedRange: Sendable {
   /// The 0-based offsets of its bytes, without those that were given up.
   package var range: Range<Int> { start..<state.withLock { $0.end } }
 
-  /// The bytes that are not begun.
+  /// The bytes not yet reserved for reading.
   package var rest: Range<Int> { state.withLock { $0.begun..<$0.end } }
 
-  /// Begins to read the next of the bytes, so many at most.
+  /// Reserves up to `maxCount` bytes for reading.
   ///
   /// - Returns: How many of them there are; 0 at the end.
-  func begin(_ most: Int) -> Int {
+  func begin(_ maxCount: Int) -> Int {
     state.withLock { state in
-      state.begun = min(state.end, state.read + most)
+      state.begun = min(state.end, state.read + maxCount)
       return state.begun - state.read
     }
   }
 
-  /// Takes note of how many of those that were begun were read; the others come again.
+  /// Records how many reserved bytes were read, and releases the others.
   func end(_ count: Int) {
     state.withLock { state in
       state.read += count
@@ -50,11 +48,11 @@ package final class SharedRange: Sendable {
   /// Gives up all bytes from an offset on.
   ///
   /// - Returns: Those bytes; nil, and nothing is given up, where none are left there or some were begun.
-  package func giveUp(from place: Int) -> SharedRange? {
+  package func giveUp(from offset: Int) -> SharedRange? {
     state.withLock { state in
-      guard place > state.begun, place < state.end else { return nil }
-      defer { state.end = place }
-      return SharedRange(place..<state.end)
+      guard offset > state.begun, offset < state.end else { return nil }
+      defer { state.end = offset }
+      return SharedRange(offset..<state.end)
     }
   }
 }

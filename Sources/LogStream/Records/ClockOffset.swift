@@ -14,9 +14,9 @@ package struct ClockOffset: Sendable, Equatable {
     self.lines = lines
   }
 
-  /// How much of a source is looked at.
+  /// The number of bytes examined.
   package static let window = 1 << 18
-  /// Fewer lines say nothing of a clock.
+  /// The minimum of lines for an estimate.
   private static let minLines = 3
 
   /// Looks at the first part of a source; nil where too few lines carry both times.
@@ -50,7 +50,7 @@ package struct ClockOffset: Sendable, Equatable {
     }
   }
 
-  /// The middle value, the lower one of two; 0 of nothing.
+  /// The median, the lower of two middle values; 0 for no values.
   private static func median(_ values: [Int64]) -> Int64 {
     values.isEmpty ? 0 : values.sorted()[(values.count - 1) / 2]
   }

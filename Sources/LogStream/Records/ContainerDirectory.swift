@@ -1,6 +1,6 @@
 /// The containers of one source, found by the bytes of their name.
 final class ContainerDirectory {
-  /// More names than any real stack has.
+  /// The maximum of container names; more than any real stack has.
   ///
   /// Further ones share the unnamed container. What is kept of each on the way to a report is some
   /// 20 KiB.

@@ -2,7 +2,7 @@
 struct LineOrigin {
   var time: Int64?
   var stream: Record.Stream?
-  /// What the recorder says of the level of a text that says nothing itself.
+  /// The wrapper's level, as fallback for a text that has none.
   var level: Level?
   var line: Int
   var offset: Int
@@ -22,7 +22,7 @@ final class PieceJoin {
   }
 }
 
-/// What is kept of one container between two of its lines.
+/// The parser state of one container.
 final class ContainerLines {
   /// A line that is held back: its text lies behind the record's in `bytes`.
   struct HeldLine {
@@ -52,9 +52,8 @@ final class ContainerLines {
   @exclusivity(unchecked) private var lineOffsets: [Int] = []
   /// The last lines of a record that has outgrown `bytes`.
   @exclusivity(unchecked) var tail = RecordTail()
-  /// What the `LineFilter` knows of it.
   @exclusivity(unchecked) var filtering = FilteredContainer()
-  /// Whether a line of it was read.
+  /// Whether any of its lines was parsed.
   @exclusivity(unchecked) var hasBegun = false
   @exclusivity(unchecked) var beginsBehindBlank = false
 
@@ -67,13 +66,13 @@ final class ContainerLines {
     stream == .standardError ? errorPieces : outputPieces
   }
 
-  /// What is kept of text, in bytes.
+  /// The size of the buffered text.
   var keptBytes: Int {
     bytes.capacity + outputPieces.bytes.capacity + errorPieces.bytes.capacity
       + lineOffsets.capacity * MemoryLayout<Int>.size + tail.lines.reduce(0) { $0 + $1.count }
   }
 
-  /// Gives back memory that is not in use.
+  /// Releases unused capacity.
   func shrink() {
     if origin == nil, held.isEmpty {
       bytes.removeAll()

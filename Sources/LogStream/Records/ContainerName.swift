@@ -1,4 +1,4 @@
-/// Turns what inputs call a container into the name of its service.
+/// Derives service names from container and file names.
 package enum ContainerName {
   /// The service of a prefix or file name: without the number of the instance, without `-json` and
   /// `.log`, `.txt`, without rotation and compression suffixes.
@@ -19,7 +19,7 @@ package enum ContainerName {
     return rest.isEmpty ? name : String(rest)
   }
 
-  /// Removes `.gz` and the like, a rotation number and `.log`; tells whether any was there.
+  /// Removes a compression suffix, a rotation number and `.log`; returns whether any was there.
   private static func stripFileSuffixes(_ name: inout Substring) -> Bool {
     let whole = name
     for suffix in [".gz", ".zst", ".xz", ".bz2"] where name.hasSuffix(suffix) {

@@ -27,7 +27,7 @@ package struct Record {
     case engine, application
   }
 
-  /// The output stream, where the format tells it.
+  /// The output stream, if the format records it.
   package enum Stream: Sendable {
     case standardOutput, standardError
   }
@@ -35,8 +35,8 @@ package struct Record {
   /// Nanoseconds since 1970-01-01T00:00:00Z, where known.
   package var time: Int64?
   package var clock: Clock?
-  /// What the application's own clock said; of a JSON line that the engine stamped only for a
-  /// reader of both clocks.
+  /// The application's own timestamp; for a JSON line with an engine timestamp, only with
+  /// `readsBothClocks`.
   package var applicationTime: Int64?
   package var level: Level?
   package var stream: Stream?

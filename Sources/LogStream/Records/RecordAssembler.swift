@@ -1,8 +1,7 @@
-/// Makes records of a container's lines: decodes structured ones and groups stack traces.
+/// Groups a container's lines into records: decodes structured ones and joins stack traces.
 ///
-/// A structured (JSON) line is handed out at once. A line of text waits for the next line of its
-/// container, which may continue it; so records of different containers can change places, while
-/// those of one container keep their order.
+/// A JSON line is emitted at once. A text line waits for its container's next line, which may
+/// continue it, so records keep their order only within a container.
 final class RecordAssembler {
   /// Bounds of the start of a record of several lines; of the rest, a `RecordTail` is kept.
   static let lineLimit = 1000
@@ -14,7 +13,7 @@ final class RecordAssembler {
   @exclusivity(unchecked) private(set) var firstTime: Int64?
   @exclusivity(unchecked) private(set) var lastTime: Int64?
 
-  /// The first lines without a header, where it is asked for: whether they begin records cannot be told.
+  /// The first lines without a header, if requested; they may continue a record of an earlier part.
   @exclusivity(unchecked) private(set) var unsureStarts: [PartEdges.Start] = []
   @exclusivity(unchecked) var keepsUnsureStarts = false
 
@@ -68,7 +67,7 @@ final class RecordAssembler {
     case .held(let state): container.hold(text, origin, state, isBlank: false)
     case .starts:
       finish(container, body)
-      // Held lines that were let go may have left a record that this line continues.
+      // Released held lines may have opened a record that this line continues.
       if container.origin != nil {
         accept(text, origin, of: container, body)
       } else {
@@ -104,10 +103,10 @@ final class RecordAssembler {
     }
   }
 
-  /// Counts records that were not made, one of a line each.
+  /// Counts skipped lines, one record each.
   func countQuiet(_ lines: Int) { recordCount += lines }
 
-  /// Hands out what a container still holds.
+  /// Emits a container's pending record and held lines.
   func flush(_ container: ContainerLines, _ body: (Record) -> Void) {
     var rounds = 0
     while container.origin != nil, rounds < 64 {
@@ -116,7 +115,7 @@ final class RecordAssembler {
     }
   }
 
-  /// Hands out the waiting record; held lines go through `accept` again on their own.
+  /// Emits the pending record; held lines go through `accept` again.
   private func finish(_ container: ContainerLines, _ body: (Record) -> Void) {
     guard let origin = container.origin else { return }
     container.origin = nil
@@ -158,7 +157,7 @@ final class RecordAssembler {
     }
   }
 
-  /// Hands out a JSON line as a record; false when it is not one whole object.
+  /// Emits a JSON line as a record; false if it is not one whole object.
   private func emitJSON(
     _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
   ) -> Bool {

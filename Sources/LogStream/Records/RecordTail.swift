@@ -22,7 +22,7 @@ struct RecordTail {
     guard frames <= Self.maxFrames else { return line.count + 1 }
     var dropped = max(0, line.count - Self.maxLineBytes)
     if lines.count == Self.maxLines {
-      // Lines at the margin name exceptions, so they outlast the frames between them.
+      // Unindented lines name exceptions, so frames are dropped first.
       let oldest = lines.firstIndex { $0.first.map { $0 <= UInt8(ascii: " ") } ?? true } ?? 0
       dropped += lines.remove(at: oldest).count + 1
       lineOffsets.remove(at: oldest)

@@ -1,4 +1,4 @@
-/// What was read of one source, and what could not be.
+/// The counts of read, damaged and skipped input of one source.
 ///
 /// `bytes == readBytes + damagedBytes + cutBytes + skippedBytes` holds at the end of every source.
 package struct SourceStatistics: Sendable, Equatable, Codable {
@@ -55,7 +55,7 @@ package struct SourceStatistics: Sendable, Equatable, Codable {
     }
   }
 
-  /// Counts the bytes of the file in place of those of the text that was made of it.
+  /// Replaces the byte count of a derived text with that of its file.
   mutating func count(fileBytes: Int, since before: Int) {
     let more = max(before + fileBytes - bytes, -readBytes)
     bytes += more

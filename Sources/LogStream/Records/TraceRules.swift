@@ -1,4 +1,4 @@
-/// In which kind of stack trace a record is.
+/// The kind of stack trace that a record is in.
 package enum TraceState {
   case none
   /// Within a Python traceback; after its last line; after the sentence that joins two of them.
@@ -11,7 +11,7 @@ package enum TraceState {
   case php, rust
 }
 
-/// What is known of the record that the next line may continue.
+/// The state of the record that the next line may continue.
 struct TraceContext {
   var state: TraceState
   /// Leading blanks and tabs of the record's first line.
@@ -20,7 +20,7 @@ struct TraceContext {
   var hasHeader: Bool
   var level: Level?
   var lineCount: Int
-  /// Lines that are held back until the next one tells where they belong.
+  /// The number of lines held until a later line decides their record.
   var heldLines: Int
   /// Whether one of them is more than a blank line.
   var holdsText: Bool
@@ -104,7 +104,7 @@ package enum TraceRules {
     }
   }
 
-  /// After a record that is no trace.
+  /// Classifies a line after a record that is not a trace.
   private static func judgePlain(_ line: ByteText, after record: TraceContext) -> Verdict {
     guard record.heldLines == 0 else { return .starts }
     if isCause(line) { return .continues(.exception) }
@@ -114,7 +114,7 @@ package enum TraceRules {
     }
     guard record.hasHeader, record.lineCount == 1 else { return .starts }
     if line.hasPrefix("goroutine "), record.firstLine.contains("panic") { return .continues(.go) }
-    // A logger writes the exception under its own line; a crash after a mere note is its own event.
+    // A logger prints an exception below its error line; after an info line it is a separate crash.
     guard isError(record) else { return .starts }
     switch opening(line) {
     case .python: return .continues(.python)
@@ -123,7 +123,7 @@ package enum TraceRules {
     }
   }
 
-  /// A logger's line that may have an exception to show.
+  /// Whether a record is an error that an exception may follow.
   private static func isError(_ record: TraceContext) -> Bool {
     record.hasHeader && (record.level.map { $0 >= .warning } ?? true)
   }
