@@ -18,7 +18,7 @@ final class ArchiveBytes {
   /// Up to `count` bytes from an offset; fewer only at the end.
   func bytes(at offset: Int, count: Int) throws(LogStreamError) -> [UInt8] {
     let offset = max(0, offset)
-    if let extent = location.placeInFile {
+    if let extent = location.fileExtent {
       let file = try DescriptorSource(path: extent.name)
       try file.seek(to: extent.start + offset)
       return try file.bytes(limit: max(0, min(count, extent.size - offset)))
@@ -38,7 +38,7 @@ final class ArchiveBytes {
 
   /// The last bytes, at most `count` of them, and how many bytes there are in all.
   func tail(_ count: Int) throws(LogStreamError) -> (bytes: [UInt8], size: Int) {
-    if let extent = location.placeInFile {
+    if let extent = location.fileExtent {
       let length = min(count, extent.size)
       return (try bytes(at: extent.size - length, count: length), extent.size)
     }
@@ -66,13 +66,13 @@ final class ArchiveBytes {
 
 extension EvidenceEntry.Location {
   /// The file and range that hold the bytes; nil if they are compressed.
-  var placeInFile: (name: String, start: Int, size: Int)? {
+  var fileExtent: (name: String, start: Int, size: Int)? {
     switch self {
     case .file(let name):
       guard let file = try? DescriptorSource(path: name), let size = file.size else { return nil }
       return (name, 0, size)
     case .part(let base, let offset, let size):
-      guard let outer = base.placeInFile, offset <= outer.size, size <= outer.size - offset else {
+      guard let outer = base.fileExtent, offset <= outer.size, size <= outer.size - offset else {
         return nil
       }
       return (outer.name, outer.start + offset, size)

@@ -112,7 +112,7 @@ final class ContainerFollower {
   }
 
   /// Whether it must be started again at once, because the next run has begun.
-  var mustGoOn: Bool { child == nil && isDue }
+  var needsRestart: Bool { child == nil && isDue }
 
   /// Stops the child process.
   func stop() {
@@ -129,13 +129,13 @@ final class ContainerFollower {
       partial += bytes[...end]
       let whole = partial
       partial = []
-      whole.withUnsafeBytes { handOut($0, body) }
+      whole.withUnsafeBytes { emit($0, body) }
       start = end + 1
     }
     guard let last = bytes[start...].lastIndex(of: 0x0a) else {
       return keep(bytes[start...], body)
     }
-    handOut(UnsafeRawBufferPointer(rebasing: bytes[start...last]), body)
+    emit(UnsafeRawBufferPointer(rebasing: bytes[start...last]), body)
     keep(bytes[(last + 1)...], body)
   }
 
@@ -146,12 +146,12 @@ final class ContainerFollower {
     guard partial.count > Self.maxLineLength else { return }
     let cut = partial + [0x0a]
     partial = []
-    cut.withUnsafeBytes { handOut($0, body) }
+    cut.withUnsafeBytes { emit($0, body) }
     isInLine = true
   }
 
   /// Emits the lines not seen before; adjacent lines share one buffer.
-  private func handOut(
+  private func emit(
     _ bytes: UnsafeRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Void
   ) {
     var stretch = 0

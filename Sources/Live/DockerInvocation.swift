@@ -56,7 +56,7 @@ package enum DockerInvocation: Hashable, Sendable {
   }
 
   /// Whether standard error is part of the response, as it is for a container's log.
-  var answersOnBothOutputs: Bool {
+  var includesStandardError: Bool {
     if case .logs = self { true } else { false }
   }
 

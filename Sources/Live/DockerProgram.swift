@@ -35,7 +35,7 @@ package struct DockerProgram: Sendable {
     question.arguments.flatMap {
       try? ChildProcess(
         [name] + $0, environment: environment,
-        errors: question.answersOnBothOutputs ? .joined : .kept)
+        errors: question.includesStandardError ? .joined : .kept)
     }
   }
 
@@ -54,7 +54,7 @@ package struct DockerProgram: Sendable {
       throw Failure(reason: "this is no name of a container or project")
     }
     return try output(
-      of: arguments, seconds: seconds, limit: limit, joinsErrors: question.answersOnBothOutputs)
+      of: arguments, seconds: seconds, limit: limit, joinsErrors: question.includesStandardError)
   }
 
   /// Runs the program with the environment of an invocation, and waits for its output.

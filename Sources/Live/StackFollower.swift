@@ -176,7 +176,7 @@ package final class StackFollower {
       }
     }
     if leaving.remove(follower.id) != nil { followers[follower.id] = nil }
-    if follower.mustGoOn { _ = follower.start(program) }
+    if follower.needsRestart { _ = follower.start(program) }
   }
 
   // MARK: Events

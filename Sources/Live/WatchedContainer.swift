@@ -33,7 +33,7 @@ package struct WatchedContainer: Equatable, Sendable {
   }
 
   /// Whether the engine restarts it after it exits.
-  var comesAgain: Bool {
+  var restartsAfterExit: Bool {
     switch inspection.restartPolicy {
     case "always", "unless-stopped": true
     case "on-failure": inspection.state.exitCode != 0
@@ -83,10 +83,10 @@ package struct WatchedContainer: Equatable, Sendable {
     inspection.state.finished = time
     inspection.state.isPaused = false
     inspection.state.wasOutOfMemory = inspection.state.wasOutOfMemory || wasOutOfMemory
-    let comesAgain = !wasAskedToEnd && comesAgain
-    inspection.state.isRunning = comesAgain
-    inspection.state.isRestarting = comesAgain
-    inspection.state.status = comesAgain ? "restarting" : "exited"
+    let restartsAfterExit = !wasAskedToEnd && restartsAfterExit
+    inspection.state.isRunning = restartsAfterExit
+    inspection.state.isRestarting = restartsAfterExit
+    inspection.state.status = restartsAfterExit ? "restarting" : "exited"
   }
 
   mutating func pause(_ isPaused: Bool) {

@@ -51,7 +51,7 @@ package struct BundleLayout {
     let parts = path.split(separator: "/").map(String.init)
     if let container = EngineFolder.container(parts) { return .log(container: container) }
     guard let (folder, tool) = roots.first(where: { path.hasPrefix($0.folder) }) else {
-      return KubernetesPlace.dumped(parts).map { .log(container: $0) }
+      return KubernetesPaths.dumped(parts).map { .log(container: $0) }
     }
     let place = tool.place(Array(parts.dropFirst(folder.split(separator: "/").count)))
     return place == .anything ? nil : place
@@ -73,7 +73,7 @@ enum EngineFolder {
     {
       return parts[parts.count - 3]
     }
-    return KubernetesPlace.onHost(parts)
+    return KubernetesPaths.onHost(parts)
   }
 
   /// Whether a name is a full container id.
@@ -84,7 +84,7 @@ enum EngineFolder {
 }
 
 /// The paths of pod logs in Kubernetes and its tools.
-enum KubernetesPlace {
+enum KubernetesPaths {
   /// The name for a pod's container; the pod's name for its main container.
   static func container(_ name: String, ofPod pod: String) -> String {
     pod == name || pod.hasPrefix(name + "-") ? pod : pod + "/" + name

@@ -43,7 +43,7 @@ enum BundleTool: Int, CaseIterable {
       let words = name[logs.upperBound...].split(separator: "_").filter { !$0.hasPrefix("-") }
       guard let pod = words.first else { break }
       guard words.count == 2 else { return .log(container: String(pod)) }
-      return .log(container: KubernetesPlace.container(String(words[1]), ofPod: String(pod)))
+      return .log(container: KubernetesPaths.container(String(words[1]), ofPod: String(pod)))
     case "logs": return .foreign("the journal of the host, collected by sos")
     default: break
     }
@@ -84,7 +84,7 @@ enum BundleTool: Int, CaseIterable {
     var stem = String(name.dropLast(4))
     if stem.hasSuffix("-previous") { stem = String(stem.dropLast("-previous".count)) }
     guard parts.count > 2 else { return .log(container: stem) }
-    return .log(container: KubernetesPlace.container(stem, ofPod: parts[parts.count - 2]))
+    return .log(container: KubernetesPaths.container(stem, ofPod: parts[parts.count - 2]))
   }
 
   // MARK: rancher

@@ -86,8 +86,8 @@ struct NextCheckChoice {
   private func check(of hypothesis: Hypothesis, beside others: [Hypothesis]) -> NextCheck? {
     guard let check = library.cause(hypothesis.id)?.nextCheck else { return nil }
     let scope = StepScope(
-      hypothesis.judgement?.supporting ?? [], subjects: hypothesis.judgement?.subjects ?? [],
-      faulty: hypothesis.judgement?.service, text)
+      hypothesis.score?.supporting ?? [], subjects: hypothesis.score?.subjects ?? [],
+      faulty: hypothesis.score?.service, text)
     guard case .success(let command) = StepText(check.command).command(scope) else { return nil }
     guard ReadOnlyCommand.isReadOnly(command) else { return nil }
     let separated = others.filter { other in

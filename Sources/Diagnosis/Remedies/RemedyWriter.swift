@@ -23,7 +23,7 @@ struct RemedyWriter {
     // The product's own fix says more than the steps for all faults of the class.
     if let fix = scope.found["fix"]?.first,
       plan.steps.isEmpty && plan.fixesOf.isEmpty
-        || judgement.id.hasPrefix("failure/") && steps.contains(where: { $0.operation == .manual })
+        || score.id.hasPrefix("failure/") && steps.contains(where: { $0.operation == .manual })
     {
       steps = [ProductFix(fix).step(scope)]
       title = steps[0].action

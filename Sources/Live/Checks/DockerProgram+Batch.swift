@@ -19,7 +19,7 @@ struct BatchResponse {
   var failure = ""
 
   /// Whether `docker cp` or `podman cp` reported a missing path: `Error: No such container:path`.
-  var saysMissing: Bool {
+  var isPathMissing: Bool {
     ["Could not find the file", "No such container:path", "could not be found on container"]
       .contains { failure.contains($0) }
   }
@@ -38,7 +38,7 @@ extension DockerProgram {
     let jobs = valid.map { request in
       ProcessBatch.Job(
         [name] + (request.question.arguments ?? []),
-        errors: request.question.answersOnBothOutputs ? .joined : .kept,
+        errors: request.question.includesStandardError ? .joined : .kept,
         maxOutputBytes: request.maxBytes)
     }
     let batch = ProcessBatch(environment: environment, maxPerGroup: Self.maxRunning)

@@ -63,7 +63,7 @@ struct EngineCheck {
     /// The text of a file, empty where it is missing, and nil where that is not known.
     func file(_ path: String) -> String? {
       entry(path).map { String(decoding: $0.content, as: UTF8.self) }
-        ?? (responses[archive(path)]?.saysMissing == true ? "" : nil)
+        ?? (responses[archive(path)]?.isPathMissing == true ? "" : nil)
     }
     var check = known
     check.listeners = check.listeners ?? ListeningSocket.list(procNetTCP: text(.sockets))
@@ -89,7 +89,7 @@ struct EngineCheck {
         let line = head.content.prefix { $0 != UInt8(ascii: "\n") }
         result.hasCRLFShebang = line.starts(with: "#!".utf8) && line.last == UInt8(ascii: "\r")
         check.paths[entrypoint] = result
-      } else if responses[archive(entrypoint)]?.saysMissing == true {
+      } else if responses[archive(entrypoint)]?.isPathMissing == true {
         check.paths[entrypoint, default: PathCheck()].exists = false
       }
     }

@@ -40,7 +40,7 @@ final class LineFilter {
 
   /// Takes the next line; `read` gets those that have to be read, earlier ones of the same record first.
   func take(
-    _ line: FramedLine, _ source: LineSource, quiet: (QuietLines) -> Void,
+    _ line: FramedLine, _ source: LineSource, quiet: (SkippedLines) -> Void,
     read: (FramedLine) -> Void, _ body: (Record) -> Void
   ) {
     let container = source.container
@@ -73,7 +73,7 @@ final class LineFilter {
   }
 
   /// Reads the last lines of each container, before the block goes.
-  func end(quiet: (QuietLines) -> Void, read: (FramedLine) -> Void) {
+  func end(quiet: (SkippedLines) -> Void, read: (FramedLine) -> Void) {
     let share = max(Self.minLastLines, Self.lastLines / max(1, touched.count))
     for container in touched {
       let last = container.filtering.kept.count - share
@@ -99,7 +99,7 @@ final class LineFilter {
   }
 
   private func readKept(
-    _ container: ContainerLines, from start: Int, _ quiet: (QuietLines) -> Void,
+    _ container: ContainerLines, from start: Int, _ quiet: (SkippedLines) -> Void,
     _ read: (FramedLine) -> Void
   ) {
     let lines = container.filtering.kept.dropFirst(max(0, start))
@@ -117,11 +117,11 @@ final class LineFilter {
     container.filtering.recordStart = max(0, container.filtering.recordStart - lines)
   }
 
-  private func reportQuiet(_ container: ContainerLines, _ quiet: (QuietLines) -> Void) {
+  private func reportQuiet(_ container: ContainerLines, _ quiet: (SkippedLines) -> Void) {
     count(container.filtering.kept.count, container)
     guard container.filtering.quiet > 0 else { return }
     quiet(
-      QuietLines(container: container.name, file: intake.file, count: container.filtering.quiet))
+      SkippedLines(container: container.name, file: intake.file, count: container.filtering.quiet))
     container.filtering.quiet = 0
   }
 }

@@ -46,7 +46,7 @@ package struct LiveEvidence {
   /// Queries the engine for containers, and Weaviate nodes for their cluster.
   ///
   /// Blocks up to the request timeouts. Failures are recorded as problems, not thrown.
-  func read(_ containers: [String], asksNodes: Bool) -> Reading {
+  func read(_ containers: [String], queriesNodes: Bool) -> Reading {
     var reading = Reading()
     if !containers.isEmpty {
       do {
@@ -58,7 +58,7 @@ package struct LiveEvidence {
         reading.problems.append("docker inspect: its output cannot be read: \(error)")
       }
     }
-    if asksNodes { reading.responses = responses(of: reading.inspections, timeout: 8) }
+    if queriesNodes { reading.responses = responses(of: reading.inspections, timeout: 8) }
     return reading
   }
 

@@ -29,7 +29,7 @@ struct LiveLogs {
   /// Records so far.
   private(set) var records = 0
   /// A counter of records that match a signature or are unmatched errors.
-  private(set) var loud = 0
+  private(set) var notableRecords = 0
   /// The exits that compose reported since the last `takeEnds()`.
   private(set) var ends: [(service: String, status: Int)] = []
 
@@ -61,10 +61,10 @@ struct LiveLogs {
   }
 
   /// Compose's own output.
-  var composeWords: [UInt8] { paste.messages }
+  var composeOutput: [UInt8] { paste.messages }
 
   /// The services that have written a line.
-  var speakers: [String] { part.spans.map(\.service).sorted() }
+  var loggedServices: [String] { part.spans.map(\.service).sorted() }
 
   /// Records of a service so far.
   func records(of service: String) -> Int {
@@ -197,6 +197,6 @@ struct LiveLogs {
 
   private mutating func accept(_ record: Record, _ service: String) {
     records += 1
-    if part.take(record, path: "logs/\(service).log", container: service) { loud += 1 }
+    if part.take(record, path: "logs/\(service).log", container: service) { notableRecords += 1 }
   }
 }

@@ -14,7 +14,7 @@ package struct PresentDiagnosis {
   private var inTrouble: [ServiceStatus] { assessment.services.filter(\.state.isTrouble) }
 
   /// A sentence for each failing service, with its decisive line.
-  var complaints: [String] {
+  var failureSummaries: [String] {
     inTrouble.map { service in
       let line = outcome.report.decisive.first { $0.service == service.name }
       return "\(service.name) \(service.reason)"

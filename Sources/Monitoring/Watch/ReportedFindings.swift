@@ -10,9 +10,9 @@ struct ReportedFindings {
   private var reported: Set<Key> = []
 
   /// The findings that were not reported yet.
-  mutating func new(of findings: [Finding], least: Severity) -> [Finding] {
+  mutating func new(of findings: [Finding], minSeverity: Severity) -> [Finding] {
     findings.filter { finding in
-      finding.severity >= least
+      finding.severity >= minSeverity
         && reported.insert(Key(id: finding.id, subject: finding.subject)).inserted
     }
   }

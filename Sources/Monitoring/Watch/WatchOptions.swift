@@ -18,8 +18,8 @@ package struct WatchOptions {
   /// The confidence of a cause at which it ends.
   package var exitConfidence: Confidence?
   package var report: String?
-  package var least = Severity.warning
-  package var asksNodes = true
+  package var minSeverity = Severity.warning
+  package var queriesNodes = true
   package var showsObjects = false
   /// Whether to print lines even if a full screen is available.
   package var isPlain = false

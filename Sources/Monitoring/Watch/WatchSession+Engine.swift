@@ -37,7 +37,7 @@ extension WatchSession {
     let there = Set(listed.map(\.id))
     for event in follower.history() where there.contains(event.container) { keep(event) }
     let asked = now
-    take(source.read(follower.containers, asksNodes: false), asked: asked)
+    take(source.read(follower.containers, queriesNodes: false), asked: asked)
     wantsInspection = true
     return nil
   }
@@ -57,7 +57,7 @@ extension WatchSession {
       stack.drop(read.gone)
       take(read.reading, asked: read.asked)
     }
-    if let read = askingNodes.take() {
+    if let read = nodeQuery.take() {
       evidence.product = WeaviateAnalyzer(responses: read.responses)
       changes()
     }
@@ -66,13 +66,13 @@ extension WatchSession {
     }
     let containers = stack.containers
     guard !containers.isEmpty else { return }
-    if let time = happened, moment - time >= Self.inspectBehind {
-      (happened, wantsInspection) = (nil, true)
+    if let time = lastEventTime, moment - time >= Self.inspectBehind {
+      (lastEventTime, wantsInspection) = (nil, true)
     }
     if wantsInspection, moment - inspected >= Self.inspectEvery {
       let asked = now
       let isBegun = inspecting.begin { [source] in
-        let reading = source.read(containers, asksNodes: false)
+        let reading = source.read(containers, queriesNodes: false)
         guard reading.inspections.isEmpty,
           let listed = try? source.program.ask(.list(ContainerChoice()))
         else { return (reading, asked, []) }
@@ -80,17 +80,17 @@ extension WatchSession {
         let there = Set(ListedContainer.list(listed).map(\.id))
         let left = containers.filter(there.contains)
         return (
-          source.read(left, asksNodes: false), asked, containers.filter { !there.contains($0) }
+          source.read(left, queriesNodes: false), asked, containers.filter { !there.contains($0) }
         )
       }
       if isBegun { (inspected, wantsInspection) = (moment, false) }
     }
     let isWell = present?.assessment.verdict == .healthy
-    if options.asksNodes, wantsNodes || !isWell,
-      nodesAsked.map({ moment - $0 >= Self.nodesEvery }) ?? true,
-      askingNodes.begin({ [source] in source.read(containers, asksNodes: true) })
+    if options.queriesNodes, wantsNodes || !isWell,
+      lastNodeQuery.map({ moment - $0 >= Self.nodesEvery }) ?? true,
+      nodeQuery.begin({ [source] in source.read(containers, queriesNodes: true) })
     {
-      (nodesAsked, wantsNodes) = (moment, false)
+      (lastNodeQuery, wantsNodes) = (moment, false)
     }
     if display.showsLoad, measured.map({ moment - $0 >= Self.loadEvery }) ?? true {
       let running = stack.inspections.filter(\.state.isUp).map(\.id)
@@ -163,7 +163,7 @@ extension WatchSession {
     let before = stack.container(event.container)
     keep(event)
     changes()
-    happened = .now
+    lastEventTime = .now
     logs.note(event.container, service: event.service, image: event.image)
     if let change = change(event, before) { display.show(change) }
     switch event.action {
@@ -212,8 +212,8 @@ extension WatchSession {
 
   /// Derives events from a piped log: compose reports exits, and new output means a restart.
   func takeRunsOfInput() {
-    for (service, records) in silent where logs.records(of: service) > records {
-      silent[service] = nil
+    for (service, records) in recordsAtExit where logs.records(of: service) > records {
+      recordsAtExit[service] = nil
       keep(.derived("start", of: service, at: now))
       changes()
     }
@@ -223,7 +223,7 @@ extension WatchSession {
   private func take(end status: Int, of service: String) {
     // The sender of a signal is unknown, and compose sends these when it stops.
     guard ![130, 137, 143].contains(status) else { return }
-    silent[service] = logs.records(of: service)
+    recordsAtExit[service] = logs.records(of: service)
     var event = ContainerEvent.derived("die", of: service, at: now)
     event.exitCode = status
     keep(event)

@@ -19,7 +19,7 @@ import Foundation
 /// One watch: containers followed, findings told within a second, the diagnosis kept up to date.
 ///
 /// What the engine tells is in `WatchSession+Engine`, what is told to the user in
-/// `WatchSession+Telling`.
+/// `WatchSession+Output`.
 package final class WatchSession {
   package let options: WatchOptions
   let source: LiveEvidence
@@ -35,17 +35,17 @@ package final class WatchSession {
   var evidence = StackEvidence(product: WeaviateAnalyzer())
   var events: [ContainerEvent] = []
   /// The record counts of services that compose reported as exited and that have not written since.
-  var silent: [String: Int] = [:]
+  var recordsAtExit: [String: Int] = [:]
 
   let inspecting = BackgroundReading<
     (reading: LiveEvidence.Reading, asked: Timestamp, gone: [String])
   >()
-  let askingNodes = BackgroundReading<LiveEvidence.Reading>()
+  let nodeQuery = BackgroundReading<LiveEvidence.Reading>()
   let measuring = BackgroundReading<[ContainerLoad]>()
   var inspected = ContinuousClock.now
   /// The time of the last event, until the inspection that follows it.
-  var happened: ContinuousClock.Instant?
-  var nodesAsked: ContinuousClock.Instant?
+  var lastEventTime: ContinuousClock.Instant?
+  var lastNodeQuery: ContinuousClock.Instant?
   var measured: ContinuousClock.Instant?
   var loads: [String: ContainerLoad] = [:]
   /// What is lost of each container's log, by id.
@@ -53,7 +53,7 @@ package final class WatchSession {
   var wantsInspection = false
   var wantsNodes = true
 
-  var told = ReportedFindings()
+  var reportedFindings = ReportedFindings()
   var newest: [WatchFinding] = []
   package var present: PresentDiagnosis?
   var shown: WatchDiagnosis?
@@ -170,11 +170,11 @@ package final class WatchSession {
     let now = ContinuousClock.now
     readEngine(now)
     notifications?.turn(now)
-    if logs.loud != reportedErrors, now - looked >= Self.findingsEvery {
-      reportedErrors = logs.loud
+    if logs.notableRecords != reportedErrors, now - looked >= Self.findingsEvery {
+      reportedErrors = logs.notableRecords
       looked = now
       isStale = true
-      tell(logs.pass.matcher.findings.all)
+      announce(logs.pass.matcher.findings.all)
     }
     if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
     if display.isDue { showMoment(now) }
@@ -198,9 +198,9 @@ package final class WatchSession {
     evidence.now = now
     if !options.readsInput {
       evidence.engine.inspections = .init(stack.inspections, source: "docker inspect")
-    } else if !logs.composeWords.isEmpty {
+    } else if !logs.composeOutput.isEmpty {
       evidence.engine.messages = .init(
-        EngineMessage.list(output: logs.composeWords), source: "docker compose")
+        EngineMessage.list(output: logs.composeOutput), source: "docker compose")
     }
     evidence.isStopExpected = true
     evidence.inputs = logs.inputs
@@ -208,8 +208,8 @@ package final class WatchSession {
     let diagnosis = PresentDiagnosis(outcome: conclusion.outcome(of: evidence, logs.pass))
     reportRecoveries(diagnosis)
     present = diagnosis
-    tell(diagnosis.outcome.report.findings)
-    if stack.isBetweenRuns(at: now) { changes() } else { tell(diagnosis) }
+    announce(diagnosis.outcome.report.findings)
+    if stack.isBetweenRuns(at: now) { changes() } else { announce(diagnosis) }
   }
 
   private func finish() {

@@ -1,7 +1,7 @@
 /// Clusters the shapes that one log statement wrote; a pure function of their texts.
 ///
 /// Three steps repeat until nothing changes, at most `maxRounds` times. They merge shapes that
-/// differ only in names (`uniteNamedValues`), that differ in one position (`uniteSinglePlaces`),
+/// differ only in names (`uniteNamedValues`), that differ in one position (`uniteSinglePositions`),
 /// and that have the same words in the same order (`uniteSameWords`). Patterns are sorted by their
 /// tokens, so the order of the shapes does not matter.
 struct ShapeClustering {
@@ -37,7 +37,7 @@ struct ShapeClustering {
     for _ in 0..<Self.maxRounds {
       let before = patterns.count
       uniteNamedValues()
-      uniteSinglePlaces()
+      uniteSinglePositions()
       uniteSameWords()
       if patterns.count == before { return }
     }

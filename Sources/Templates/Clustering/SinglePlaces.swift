@@ -13,7 +13,7 @@ extension ShapeClustering {
 
   /// Turns positions with enough distinct words into variables, largest group first, once per
   /// pattern.
-  mutating func uniteSinglePlaces() {
+  mutating func uniteSinglePositions() {
     var used = Set<Int>()
     for gap in gaps() {
       let free = gap.members.filter { !used.contains($0) }

@@ -79,7 +79,7 @@ package enum WatchCommand: Command {
     let session = WatchSession(
       options, knowledge, source: source,
       display: words.has("--quiet")
-        ? ObjectDisplay(put: { _ in }) : display(options, commandContext.terminal),
+        ? ObjectDisplay(writeOutput: { _ in }) : display(options, commandContext.terminal),
       redactor: words.has("--no-redact") ? nil : Redactor())
     if let refusal = session.run(
       takeReportRequest: Interruption.takeReportRequest, isEnded: commandContext.isInterrupted)
@@ -91,17 +91,17 @@ package enum WatchCommand: Command {
   }
 
   private static func display(_ options: WatchOptions, _ terminal: Terminal) -> any WatchDisplay {
-    if options.showsObjects { return ObjectDisplay(put: CommandLineProgram.writeOutput) }
+    if options.showsObjects { return ObjectDisplay(writeOutput: CommandLineProgram.writeOutput) }
     let isDumb = terminal.environment["TERM"].map { $0 == "dumb" || $0.isEmpty } ?? true
     if terminal.outputIsTerminal, !isDumb, !options.isPlain, let screen = ScreenTerminal() {
       return ScreenDisplay(
-        screen, usesColor: terminal.usesColor, tell: CommandLineProgram.writeError)
+        screen, usesColor: terminal.usesColor, writeError: CommandLineProgram.writeError)
     }
     let page = WatchPage(
       columns: terminal.width, usesColor: terminal.usesColor,
       showsStatus: terminal.errorsAreTerminal && !isDumb)
     return PlainDisplay(
-      page, put: CommandLineProgram.writeOutput, tell: CommandLineProgram.writeError)
+      page, writeOutput: CommandLineProgram.writeOutput, writeError: CommandLineProgram.writeError)
   }
 
   private static func outcome(

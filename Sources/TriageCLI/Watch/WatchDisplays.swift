@@ -5,16 +5,17 @@ import Rendering
 /// Plain lines, with a status line on a terminal.
 final class PlainDisplay: WatchDisplay {
   private var page: WatchPage
-  private let put: (String) -> Void
-  private let tell: (String) -> Void
+  private let writeOutput: (String) -> Void
+  private let writeError: (String) -> Void
   private var shown = ContinuousClock.now
 
   init(
-    _ page: WatchPage, put: @escaping (String) -> Void, tell: @escaping (String) -> Void
+    _ page: WatchPage, writeOutput: @escaping (String) -> Void,
+    writeError: @escaping (String) -> Void
   ) {
     self.page = page
-    self.put = put
-    self.tell = tell
+    self.writeOutput = writeOutput
+    self.writeError = writeError
   }
 
   var isDue: Bool { page.showsStatus && ContinuousClock.now - shown >= .seconds(1) }
@@ -27,33 +28,33 @@ final class PlainDisplay: WatchDisplay {
   func show(_ snapshot: WatchSnapshot, lines: (String) -> [String]) {
     shown = .now
     let word = snapshot.diagnosis?.word.lowercased() ?? "…"
-    tell(page.status("\(snapshot.title), \(snapshot.findings.count) findings, \(word)"))
+    writeError(page.status("\(snapshot.title), \(snapshot.findings.count) findings, \(word)"))
   }
 
   func close() { clear() }
 
   private func clear() {
     let clearing = page.clearing()
-    if !clearing.isEmpty { tell(clearing) }
+    if !clearing.isEmpty { writeError(clearing) }
   }
 
   private func print(_ text: String) {
     clear()
-    put(text)
+    writeOutput(text)
   }
 }
 
 /// One JSON object a line.
 final class ObjectDisplay: WatchDisplay {
-  private let put: (String) -> Void
+  private let writeOutput: (String) -> Void
   let isDue = false
 
-  init(put: @escaping (String) -> Void) { self.put = put }
+  init(writeOutput: @escaping (String) -> Void) { self.writeOutput = writeOutput }
 
-  func show(_ finding: WatchFinding) { put(WatchJSON.line(finding) + "\n") }
-  func show(_ diagnosis: WatchDiagnosis) { put(WatchJSON.line(diagnosis) + "\n") }
-  func show(_ change: WatchChange) { put(WatchJSON.line(change) + "\n") }
-  func note(_ text: String) { put(WatchJSON.line(note: text) + "\n") }
+  func show(_ finding: WatchFinding) { writeOutput(WatchJSON.line(finding) + "\n") }
+  func show(_ diagnosis: WatchDiagnosis) { writeOutput(WatchJSON.line(diagnosis) + "\n") }
+  func show(_ change: WatchChange) { writeOutput(WatchJSON.line(change) + "\n") }
+  func note(_ text: String) { writeOutput(WatchJSON.line(note: text) + "\n") }
   func show(_ snapshot: WatchSnapshot, lines: (String) -> [String]) {}
   func close() {}
 }
@@ -68,14 +69,14 @@ final class ScreenDisplay: WatchDisplay {
   private var isStale = true
   private var isQuit = false
   private var isClosed = false
-  private let tell: (String) -> Void
+  private let writeError: (String) -> Void
 
   /// How long a status message stays in the last line.
   private static let noticeTime = Duration.seconds(6)
 
-  init(_ terminal: ScreenTerminal, usesColor: Bool, tell: @escaping (String) -> Void) {
+  init(_ terminal: ScreenTerminal, usesColor: Bool, writeError: @escaping (String) -> Void) {
     self.terminal = terminal
-    self.tell = tell
+    self.writeError = writeError
     screen = WatchScreen(usesColor: usesColor)
   }
 
@@ -94,7 +95,7 @@ final class ScreenDisplay: WatchDisplay {
 
   func note(_ text: String) {
     // After the screen is closed, messages are printed as plain lines.
-    guard !isClosed else { return tell("\(text)\n") }
+    guard !isClosed else { return writeError("\(text)\n") }
     notice = (text, .now + Self.noticeTime)
     isStale = true
   }

@@ -41,8 +41,8 @@ extension WatchOptions {
     }
     exitConfidence = words["--exit-on"].flatMap { Confidence(rawValue: $0) }
     report = words["--report"]
-    if words.has("--verbose") { least = .info }
-    asksNodes = !words.has("--no-api")
+    if words.has("--verbose") { minSeverity = .info }
+    queriesNodes = !words.has("--no-api")
     showsObjects = words["--format"] == "jsonl"
     isPlain = words.has("--plain")
     findingCommand = words["--on-finding"]

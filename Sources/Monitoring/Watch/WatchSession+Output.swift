@@ -19,12 +19,12 @@ extension WatchSession {
   // MARK: Findings
 
   /// Reports new findings, and forgets resolved ones so that a recurrence is reported.
-  func tell(_ findings: [Finding]) {
+  func announce(_ findings: [Finding]) {
     let ended = self.present?.outcome.ended
     var present: [Finding] = []
     for finding in findings {
       if ended?.finding(finding.id, about: finding.subject)?.count == finding.count {
-        told.forget(finding)
+        reportedFindings.forget(finding)
       } else {
         present.append(finding)
       }
@@ -32,7 +32,7 @@ extension WatchSession {
     // Keyword hints are scored, but not reported.
     present.removeAll { $0.id.hasPrefix(ServiceFailure.hintPrefix) }
     let time = now
-    let new = told.new(of: present, least: options.least)
+    let new = reportedFindings.new(of: present, minSeverity: options.minSeverity)
     for finding in new.sorted(by: { ($0.first ?? time) < ($1.first ?? time) }) {
       var news = WatchFinding(finding, &redactor)
       news.first = news.first ?? time
@@ -59,10 +59,11 @@ extension WatchSession {
   }
 
   /// Reports a diagnosis if it differs from the last one.
-  func tell(_ diagnosis: PresentDiagnosis) {
+  func announce(_ diagnosis: PresentDiagnosis) {
     let isNew = diagnosis.mark != shownMark
     var next = WatchDiagnosis(
-      diagnosis.assessment, complaints: diagnosis.complaints, isTakenDown: diagnosis.isTakenDown,
+      diagnosis.assessment, failureSummaries: diagnosis.failureSummaries,
+      isTakenDown: diagnosis.isTakenDown,
       time: now, since: shown?.since, &redactor)
     if isNew { next.since = beginning(of: next, diagnosis) }
     let before = shown
@@ -115,10 +116,10 @@ extension WatchSession {
       traffic = (logs.records, moment, Int(Double(logs.records - traffic.records) / seconds))
     }
     rates.take(logs.errors, minute: Int(now.nanoseconds / 60_000_000_000))
-    var scene = WatchSnapshot()
-    scene.services = services
-    let running = scene.services.count { $0.status != .gone }
-    scene.title =
+    var snapshot = WatchSnapshot()
+    snapshot.services = services
+    let running = snapshot.services.count { $0.status != .gone }
+    snapshot.title =
       (options.choice.project.map { "\($0): " } ?? "")
       + "\(running) of \(snapshot.services.count) services, \(traffic.rate) lines/s, "
       + "\(logs.records) lines"
@@ -134,13 +135,13 @@ extension WatchSession {
   private var services: [WatchSnapshot.Service] {
     let containers = Dictionary(grouping: stack.inspections, by: \.service)
     let statuses = Dictionary((present?.assessment.services ?? []).map { ($0.name, $0) }) { $1 }
-    let names = options.readsInput ? logs.speakers : containers.keys.sorted()
+    let names = options.readsInput ? logs.loggedServices : containers.keys.sorted()
     return names.map { name in
       let own = containers[name] ?? []
       let load = own.compactMap { loads[$0.id] ?? loads[String($0.id.prefix(12))] }.first
       let state = statuses[name]?.state ?? .unknown
       return WatchSnapshot.Service(
-        name: name, state: state.rawValue, status: state.mood,
+        name: name, state: state.rawValue, status: state.displayStatus,
         restarts: own.map(\.restartCount).max() ?? 0, errors: rates.errors(of: name),
         processor: load?.processor ?? "", memory: load?.memory ?? "")
     }
@@ -179,7 +180,7 @@ extension WatchSession {
 }
 
 extension ServiceStatus.State {
-  fileprivate var mood: WatchSnapshot.Service.Status {
+  fileprivate var displayStatus: WatchSnapshot.Service.Status {
     switch self {
     case .failing, .blocked: .bad
     case .suspect, .recovering, .starting: .odd
