@@ -51,7 +51,7 @@ let package = Package(
     module("YAML", ["JSON"]),
     module("JSON"),
     module("Matching", ["LogStream"]),
-    module("Health", ["Findings", "Rules"]),
+    module("Health", ["Findings"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.
@@ -101,7 +101,7 @@ let package = Package(
       [
         "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
         "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
-        "Rendering", "ReportModel", "Rules", "Templates", "Weaviate", "YAML",
+        "Rendering", "ReportModel", "Rules", "Templates", "YAML",
       ]),
     module(
       "WeaviateTriage",

@@ -9,7 +9,6 @@ package import Rendering
 package import ReportModel
 import Rules
 import Templates
-import Weaviate
 import YAML
 
 /// One analysis from inputs to report: the whole data flow in one place.

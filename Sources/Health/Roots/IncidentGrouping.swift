@@ -1,5 +1,4 @@
 import Findings
-import Rules
 
 /// Groups the troubled services into incidents by linking each to at most one other.
 ///

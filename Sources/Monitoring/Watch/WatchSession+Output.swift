@@ -62,7 +62,7 @@ extension WatchSession {
   func announce(_ diagnosis: PresentDiagnosis) {
     let isNew = diagnosis.mark != shownMark
     var next = WatchDiagnosis(
-      diagnosis.assessment, failureSummaries: diagnosis.failureSummaries,
+      diagnosis.assessment, complaints: diagnosis.failureSummaries,
       isTakenDown: diagnosis.isTakenDown,
       time: now, since: shown?.since, &redactor)
     if isNew { next.since = beginning(of: next, diagnosis) }
