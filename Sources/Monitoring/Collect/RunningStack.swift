@@ -16,6 +16,8 @@ package struct RunningStack {
   private var source: LiveEvidence
   private let folder: String?
   private let names: [String]
+  /// The folders from which the named containers were started, each with a closing slash.
+  package private(set) var composeFolders: [String] = []
   /// Whether checks may run read-only programs inside containers.
   package var allowsExec = false
 
@@ -36,10 +38,12 @@ package struct RunningStack {
     source = Self.source(environment)
     folder = nil
     let listed = ListedContainer.list(try source.program.ask(.list(ContainerChoice())))
-    names = listed.filter { container in
+    let matching = listed.filter { container in
       [container.name, container.service, container.project].contains(word)
         || word.utf8.count >= 12 && container.id.hasPrefix(word)
-    }.map(\.name)
+    }
+    names = matching.map(\.name)
+    composeFolders = Set(matching.compactMap(\.folder)).sorted().map { $0 + "/" }
     guard !names.isEmpty else { return nil }
   }
 

@@ -68,6 +68,7 @@ package struct AnalyzeCommand: Command {
     ])
 
   private let paths: [String]
+  private var ruleLocations: [String] = []
   private var options: ReportOptions
   private let output: String?
   private let patterns: [String]
@@ -110,7 +111,7 @@ package struct AnalyzeCommand: Command {
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let terminal = commandContext.terminal
-    let command: AnalyzeCommand
+    var command: AnalyzeCommand
     let keys: ClusterKeyOptions
     do throws(UsageError) {
       keys = try ClusterKeyOptions(words, commandContext)
@@ -119,7 +120,9 @@ package struct AnalyzeCommand: Command {
       return refusal("\(error)")
     }
     do throws(AnalyzeInput.Missing) {
-      switch try AnalyzeInput.of(command.paths, terminal) {
+      let input = try AnalyzeInput.of(command.paths, terminal)
+      command.ruleLocations = input.ruleLocations(operands: command.paths)
+      switch input {
       case .paths where command.timeout != nil:
         return refusal(
           "--wait needs a running stack: run it beside a compose file, or name a project")
@@ -142,7 +145,7 @@ package struct AnalyzeCommand: Command {
   ) -> CommandLineProgram.Outcome {
     guard let timeout,
       var knowledge = try? TriageKnowledge(
-        terminal.environment, adding: patterns, inputs: self.paths)
+        terminal.environment, adding: patterns, inputs: ruleLocations)
     else { return run(stack, orElse: composeFile, terminal) }
     knowledge.ignored = ignored
     var wait = StackWait(timeout: timeout)
@@ -162,7 +165,7 @@ package struct AnalyzeCommand: Command {
     let clear = "\r\u{1b}[2K"
     let loaded =
       selection == nil && baseline == nil
-      ? try? TriageKnowledge(terminal.environment, adding: patterns, inputs: self.paths) : nil
+      ? try? TriageKnowledge(terminal.environment, adding: patterns, inputs: ruleLocations) : nil
     do {
       return try stack.withBundle(
         analysingBy: loaded?.index,
@@ -200,7 +203,7 @@ package struct AnalyzeCommand: Command {
     do throws(PatternSources.Missing) {
       knowledge =
         if let loaded { loaded } else {
-          try TriageKnowledge(terminal.environment, adding: patterns, inputs: self.paths)
+          try TriageKnowledge(terminal.environment, adding: patterns, inputs: ruleLocations)
         }
     } catch {
       return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)

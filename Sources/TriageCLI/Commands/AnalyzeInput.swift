@@ -51,6 +51,12 @@ enum AnalyzeInput {
     return named.map { .running($0, composeFile: nil) } ?? .paths(operands)
   }
 
+  /// The paths beside which a `.logtriage` folder is looked for.
+  func ruleLocations(operands: [String]) -> [String] {
+    guard case .running(let stack, _) = self, !stack.composeFolders.isEmpty else { return operands }
+    return stack.composeFolders
+  }
+
   /// Whether the engine has containers that were started from a folder.
   private static func hasContainers(_ folder: String, _ terminal: Terminal) -> Bool {
     let program = DockerProgram(environment: terminal.environment)

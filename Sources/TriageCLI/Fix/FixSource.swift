@@ -28,25 +28,26 @@ struct FixSource {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
-    do {
-      knowledge = try TriageKnowledge(
-        terminal.environment, adding: words.all("--patterns"), inputs: words.operands)
-    } catch {
-      throw FixFailure(reason: error.message, kind: .usage)
-    }
     // With --apply, standard input is for the confirmation, not for a log.
     let paths = words.operands.isEmpty && words.has("--apply") ? ["."] : words.operands
     if paths.count == 1, FolderProject.isProject(paths[0]) {
       let folder = URL(filePath: paths[0]).absoluteURL.standardized.path(percentEncoded: false)
       input = .running(RunningStack(folder: folder, terminal.environment), composeFile: nil)
       fallback = words.has("--apply") ? nil : paths
-      return
+    } else {
+      fallback = nil
+      do {
+        input = try AnalyzeInput.of(words.operands, terminal)
+      } catch {
+        throw FixFailure(reason: error.reason, kind: .usage)
+      }
     }
-    fallback = nil
     do {
-      input = try AnalyzeInput.of(words.operands, terminal)
+      knowledge = try TriageKnowledge(
+        terminal.environment, adding: words.all("--patterns"),
+        inputs: input.ruleLocations(operands: words.operands))
     } catch {
-      throw FixFailure(reason: error.reason, kind: .usage)
+      throw FixFailure(reason: error.message, kind: .usage)
     }
   }
 
