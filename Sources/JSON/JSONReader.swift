@@ -10,7 +10,7 @@ struct JSONReader {
   private static let maxDepth = 512
 
   private let bytes: UnsafeBufferPointer<UInt8>
-  private var place = 0
+  private var position = 0
   /// Members and elements of what is open, the innermost last; so each is stored once, in its size.
   private var members: [(String, JSONValue)] = []
   private var elements: [JSONValue] = []
@@ -34,7 +34,7 @@ struct JSONReader {
     var reader = JSONReader(bytes, leavingOut: names, isKept: isKept)
     guard let value = try? reader.value(depth: 0) else { return nil }
     reader.skipBlanks()
-    return reader.place == bytes.count ? value : nil
+    return reader.position == bytes.count ? value : nil
   }
 
   private mutating func value(depth: Int) throws(Refusal) -> JSONValue {
@@ -53,10 +53,10 @@ struct JSONReader {
   // MARK: Bytes
 
   /// The next byte; 0, which no JSON has outside of strings, at the end.
-  private var next: UInt8 { place < bytes.count ? bytes[place] : 0 }
+  private var next: UInt8 { position < bytes.count ? bytes[position] : 0 }
 
   private mutating func skipBlanks() {
-    while next == 0x20 || next == 0x0A || next == 0x0D || next == 0x09 { place += 1 }
+    while next == 0x20 || next == 0x0A || next == 0x0D || next == 0x09 { position += 1 }
   }
 
   /// Whether a byte follows behind blanks: a comma before the closing bracket is taken, too.
@@ -68,17 +68,17 @@ struct JSONReader {
   /// Goes over a byte if it is the next one behind blanks.
   private mutating func take(_ byte: UInt8) -> Bool {
     guard isNext(byte) else { return false }
-    place += 1
+    position += 1
     return true
   }
 
   private mutating func word(_ word: StaticString, _ value: JSONValue) throws(Refusal) -> JSONValue
   {
-    let end = place + word.utf8CodeUnitCount
+    let end = position + word.utf8CodeUnitCount
     guard end <= bytes.count,
-      word.withUTF8Buffer({ bytes[place..<end].elementsEqual($0) })
+      word.withUTF8Buffer({ bytes[position..<end].elementsEqual($0) })
     else { throw Refusal() }
-    place = end
+    position = end
     return value
   }
 
@@ -86,7 +86,7 @@ struct JSONReader {
 
   private mutating func object(_ depth: Int) throws(Refusal) -> JSONValue {
     guard depth <= Self.maxDepth else { throw Refusal() }
-    place += 1
+    position += 1
     let first = members.count
     if !take(UInt8(ascii: "}")) {
       repeat {
@@ -114,7 +114,7 @@ struct JSONReader {
 
   private mutating func array(_ depth: Int) throws(Refusal) -> JSONValue {
     guard depth <= Self.maxDepth else { throw Refusal() }
-    place += 1
+    position += 1
     let first = elements.count
     if !take(UInt8(ascii: "]")) {
       repeat {
@@ -132,65 +132,65 @@ struct JSONReader {
   // MARK: Numbers
 
   private mutating func number() throws(Refusal) -> Double {
-    let start = place
-    if next == UInt8(ascii: "-") { place += 1 }
-    let whole = place
+    let start = position
+    if next == UInt8(ascii: "-") { position += 1 }
+    let whole = position
     let digits = skipDigits()
     guard digits > 0, digits == 1 || bytes[whole] != UInt8(ascii: "0") else { throw Refusal() }
     if next != UInt8(ascii: "."), next | 0x20 != UInt8(ascii: "e"), digits <= 15 {
-      let size = bytes[whole..<place].reduce(0) { $0 * 10 + Int($1 & 0x0F) }
+      let size = bytes[whole..<position].reduce(0) { $0 * 10 + Int($1 & 0x0F) }
       return whole > start ? -Double(size) : Double(size)
     }
     if next == UInt8(ascii: ".") {
-      place += 1
+      position += 1
       guard skipDigits() > 0 else { throw Refusal() }
     }
     if next | 0x20 == UInt8(ascii: "e") {
-      place += 1
-      if next == UInt8(ascii: "+") || next == UInt8(ascii: "-") { place += 1 }
+      position += 1
+      if next == UInt8(ascii: "+") || next == UInt8(ascii: "-") { position += 1 }
       guard skipDigits() > 0 else { throw Refusal() }
     }
-    guard let number = Double(String(decoding: bytes[start..<place], as: UTF8.self)),
+    guard let number = Double(String(decoding: bytes[start..<position], as: UTF8.self)),
       number.isFinite
     else { throw Refusal() }
     return number
   }
 
   private mutating func skipDigits() -> Int {
-    let start = place
-    while (0x30...0x39).contains(next) { place += 1 }
-    return place - start
+    let start = position
+    while (0x30...0x39).contains(next) { position += 1 }
+    return position - start
   }
 
   // MARK: Strings
 
   private mutating func string() throws(Refusal) -> String {
-    place += 1
-    let start = place
-    while place < bytes.count, bytes[place] != UInt8(ascii: "\""), bytes[place] >= 0x20,
-      bytes[place] != UInt8(ascii: "\\")
-    { place += 1 }
+    position += 1
+    let start = position
+    while position < bytes.count, bytes[position] != UInt8(ascii: "\""), bytes[position] >= 0x20,
+      bytes[position] != UInt8(ascii: "\\")
+    { position += 1 }
     guard next == UInt8(ascii: "\"") else { return try escaped(from: start) }
-    place += 1
-    let text = bytes[start..<(place - 1)]
+    position += 1
+    let text = bytes[start..<(position - 1)]
     if !isKept, text.allSatisfy({ $0 < 0x80 }) { return "" }
     return try Self.text(text)
   }
 
   /// A string with escapes, of which the part before the first one was read.
   private mutating func escaped(from start: Int) throws(Refusal) -> String {
-    var text = Array(bytes[start..<place])
+    var text = Array(bytes[start..<position])
     while next != UInt8(ascii: "\"") {
       guard next >= 0x20 else { throw Refusal() }
-      let byte = bytes[place]
-      place += 1
+      let byte = bytes[position]
+      position += 1
       if byte == UInt8(ascii: "\\") {
         text += try escape()
       } else {
         text.append(byte)
       }
     }
-    place += 1
+    position += 1
     return try Self.text(text)
   }
 
@@ -203,7 +203,7 @@ struct JSONReader {
 
   private mutating func escape() throws(Refusal) -> [UInt8] {
     let mark = next
-    place += 1
+    position += 1
     switch mark {
     case UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: "/"): return [mark]
     case UInt8(ascii: "b"): return [0x08]
@@ -216,9 +216,9 @@ struct JSONReader {
     }
     var code = try hexadecimal()
     if (0xD800..<0xDC00).contains(code), next == UInt8(ascii: "\\") {
-      place += 1
+      position += 1
       guard next == UInt8(ascii: "u") else { throw Refusal() }
-      place += 1
+      position += 1
       let low = try hexadecimal()
       guard (0xDC00..<0xE000).contains(low) else { throw Refusal() }
       code = 0x10000 + (code - 0xD800) << 10 + (low - 0xDC00)
@@ -235,7 +235,7 @@ struct JSONReader {
       case 0x41...0x46, 0x61...0x66: code = code << 4 + UInt32(next | 0x20 - 0x57)
       default: throw Refusal()
       }
-      place += 1
+      position += 1
     }
     return code
   }

@@ -22,11 +22,11 @@ struct ResumeWindow {
 
   /// How long before the latest line a line may still arrive.
   private static let span: Int64 = 1_000_000_000
-  private let most: Int
+  private let maxLines: Int
 
-  /// - Parameter most: The most lines that are remembered.
-  init(most: Int = 1 << 16) {
-    self.most = most
+  /// - Parameter maxLines: The most lines that are remembered.
+  init(maxLines: Int = 1 << 16) {
+    self.maxLines = maxLines
   }
 
   /// Whether a line is new; it is remembered then.
@@ -46,13 +46,13 @@ struct ResumeWindow {
     lines.append(line)
     latest = max(latest, line.time)
     while start < lines.count, lines[start].time < latest - Self.span { start += 1 }
-    if lines.count - start > most {
-      let dropped = start + most / 2
+    if lines.count - start > maxLines {
+      let dropped = start + maxLines / 2
       let time = lines[start..<dropped].map(\.time).max() ?? 0
       // Of lines with one time either all are remembered or none: `--since` gives them all.
       let kept = lines[dropped...].filter { $0.time > time }
       // Lines that all have one time can only be forgotten together, and then all would come again.
-      if !kept.isEmpty || lines.count - start > 16 * most {
+      if !kept.isEmpty || lines.count - start > 16 * maxLines {
         lines = kept
         start = 0
       }

@@ -10,7 +10,7 @@ public struct Report: Sendable {
     case faulty, recovered, healthy, unknown
   }
 
-  /// How sure a cause is. Logs alone give `likely` at most.
+  /// How sure a cause is; logs alone give `likely` at most.
   public enum Confidence: String, Sendable {
     case possible, likely, confirmed
   }
@@ -35,7 +35,7 @@ public struct Report: Sendable {
   public struct Fix: Equatable, Sendable {
     /// What the repair does, in one line.
     public let title: String
-    /// What can be lost. Show it wherever the steps are shown.
+    /// What can be lost; show it wherever the steps are shown.
     public let danger: String?
     /// A unified diff of the project's files; it comes before the steps.
     public let diff: String?
@@ -92,7 +92,9 @@ public struct Report: Sendable {
     }
   }
 
-  /// The whole report as text. The JSON form holds everything; `logtriage schema` describes it.
+  /// The whole report as text.
+  ///
+  /// The JSON form holds everything; `logtriage schema` describes it.
   public func text(_ format: Format) -> String {
     switch format {
     case .terminal(let columns): TerminalRenderer(columns: max(40, columns)).render(model)

@@ -64,11 +64,11 @@ private enum PackedKind: UInt8 {
 
 private struct PackedReader {
   let all: UnsafeRawBufferPointer
-  var place = 0
+  var position = 0
 
   mutating func byte() -> UInt8 {
-    place += 1
-    return all[place - 1]
+    position += 1
+    return all[position - 1]
   }
 
   /// Five bits a byte, the lowest first; `0x20` says that more follow.
@@ -84,8 +84,8 @@ private struct PackedReader {
 
   mutating func bytes() -> UnsafeRawBufferPointer {
     let count = number()
-    place += count
-    return UnsafeRawBufferPointer(rebasing: all[(place - count)..<place])
+    position += count
+    return UnsafeRawBufferPointer(rebasing: all[(position - count)..<position])
   }
 
   /// Reads the kind of a node, and passes its line.
@@ -100,8 +100,8 @@ private struct PackedReader {
     let key = bytes()
     _ = number()
     let size = number()
-    place += size
-    return (key, (place - size)..<place)
+    position += size
+    return (key, (position - size)..<position)
   }
 
   mutating func node() -> YAMLNode {

@@ -59,8 +59,8 @@ import Testing
   @Test(arguments: 1...60 as ClosedRange<UInt64>)
   func everyLineComesOnce(seed: UInt64) throws {
     var random = Seeded(state: seed)
-    let most = [8, 40, 1 << 16].randomElement(using: &random) ?? 8
-    var window = ResumeWindow(most: most)
+    let maxLines = [8, 40, 1 << 16].randomElement(using: &random) ?? 8
+    var window = ResumeWindow(maxLines: maxLines)
     // The log as the engine keeps it: times rise, many are equal, texts repeat.
     var time: Int64 = 0
     var log: [[UInt8]] = []

@@ -34,16 +34,16 @@ package struct LogReading: Sendable {
 
   /// The parts of all logs, in their order, each log's from its start to its end.
   func parts(of sets: [LogSet]) -> [LogPart] {
-    var results = read(sets.indices.flatMap { pieces(of: sets[$0], place: $0) }, of: sets)
+    var results = read(sets.indices.flatMap { pieces(of: sets[$0], logIndex: $0) }, of: sets)
     // A record that spans a boundary is rare, and shows only after both sides are read.
     var isFirst = true
     while true {
       let torn = torn(results)
       guard !torn.isEmpty else { return results.map(\.found.part) }
       // The second time, logs are read as a whole.
-      let logs = Set(torn.map { results[$0].piece.place })
+      let logs = Set(torn.map { results[$0].piece.logIndex })
       results = united(results, of: sets) { number in
-        isFirst ? torn.contains(number) : logs.contains(results[number].piece.place)
+        isFirst ? torn.contains(number) : logs.contains(results[number].piece.logIndex)
       }
       isFirst = false
     }
@@ -55,7 +55,7 @@ package struct LogReading: Sendable {
     var before = PartEdges()
     for number in results.indices {
       let isSameLog =
-        number > 0 && results[number - 1].piece.place == results[number].piece.place
+        number > 0 && results[number - 1].piece.logIndex == results[number].piece.logIndex
       if !isSameLog { before = PartEdges() }
       if !before.append(results[number].found.edges), isSameLog { torn.insert(number) }
     }
@@ -68,14 +68,14 @@ package struct LogReading: Sendable {
   ) -> [Result] {
     var united: [(piece: Queue.Piece, found: Found?)] = []
     for (number, result) in results.enumerated() {
-      guard isTorn(number), let last = united.last?.piece, last.place == result.piece.place,
+      guard isTorn(number), let last = united.last?.piece, last.logIndex == result.piece.logIndex,
         let start = last.range?.start, let end = result.piece.range?.range.upperBound
       else {
         united.append(result)
         continue
       }
       // Not to be divided again.
-      let whole = Queue.Piece(place: last.place, range: SharedRange(start..<end))
+      let whole = Queue.Piece(logIndex: last.logIndex, range: SharedRange(start..<end))
       united[united.count - 1] = (whole, nil)
     }
     let again = read(united.filter { $0.found == nil }.map(\.piece), of: sets)
@@ -89,19 +89,19 @@ package struct LogReading: Sendable {
     let queue = Queue(pieces, minShared: minShared)
     let workers = min(threads, pieces.count)
     guard workers > 1 else {
-      for piece in pieces { queue.finish(piece, read(sets[piece.place], piece.range)) }
+      for piece in pieces { queue.finish(piece, read(sets[piece.logIndex], piece.range)) }
       return queue.results
     }
     Threads.run(count: workers) { _ in
       while let piece = queue.next() {
-        queue.finish(piece, read(sets[piece.place], piece.range))
+        queue.finish(piece, read(sets[piece.logIndex], piece.range))
       }
     }
     return queue.results
   }
 
-  private func pieces(of set: LogSet, place: Int) -> [Queue.Piece] {
-    let whole = [Queue.Piece(place: place)]
+  private func pieces(of set: LogSet, logIndex: Int) -> [Queue.Piece] {
+    let whole = [Queue.Piece(logIndex: logIndex)]
     // A line may inherit its time from one far above.
     guard threads > 1, choice(set.name) == nil, set.files.count == 1, let file = set.files.first,
       let path = file.entry.plainFile, file.entry.size >= 2 * minPieceBytes,
@@ -117,7 +117,7 @@ package struct LogReading: Sendable {
         of: path, size: size, count: min(threads, size / minPieceBytes), division)
     else { return whole }
     let divided = Queue.DividedFile(path: path, size: size, division: division)
-    return ranges.map { Queue.Piece(place: place, range: SharedRange($0), file: divided) }
+    return ranges.map { Queue.Piece(logIndex: logIndex, range: SharedRange($0), file: divided) }
   }
 
   private func read(_ set: LogSet, _ range: SharedRange?) -> Found {

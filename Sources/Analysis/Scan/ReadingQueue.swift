@@ -6,7 +6,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
   /// A log, or a range of it, that is read by one thread.
   struct Piece: Sendable {
     /// The index of the log.
-    var place: Int
+    var logIndex: Int
     var range: SharedRange?
     /// Where the range lies; nil where it is not to be divided.
     var file: DividedFile?
@@ -55,7 +55,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
       let rear = try? RangeSource.rear(
         of: shared, path: file.path, size: file.size, file.division)
     else { return nil }
-    let piece = Piece(place: longest.place, range: rear, file: file)
+    let piece = Piece(logIndex: longest.logIndex, range: rear, file: file)
     state.withLock { $0.begun.append(piece) }
     return piece
   }
@@ -73,7 +73,9 @@ final class ReadingQueue<Found: Sendable>: Sendable {
   /// The results of all pieces, ordered by log and range.
   var results: [(piece: Piece, found: Found)] {
     state.withLock(\.done).sorted {
-      ($0.piece.place, $0.piece.range?.start ?? 0) < ($1.piece.place, $1.piece.range?.start ?? 0)
+      ($0.piece.logIndex, $0.piece.range?.start ?? 0) < (
+        $1.piece.logIndex, $1.piece.range?.start ?? 0
+      )
     }
   }
 }

@@ -29,22 +29,24 @@ struct LineForm {
 
   /// `/shop/main.go:7:`, or ``/shop/till:7:in `open'``, and nothing else.
   private static func isPlace(_ rest: Substring) -> Bool {
-    let place = rest.prefix { !$0.isWhitespace }
-    let parts = place.split(separator: ":")
-    guard place.contains("/"), parts.count > 1, parts[1].allSatisfy(\.isNumber) else {
+    let position = rest.prefix { !$0.isWhitespace }
+    let parts = position.split(separator: ":")
+    guard position.contains("/"), parts.count > 1, parts[1].allSatisfy(\.isNumber) else {
       return false
     }
-    let more = rest[place.endIndex...]
+    let more = rest[position.endIndex...]
     return more.allSatisfy(\.isWhitespace)
-      || place.hasSuffix(":in") && (more.last == "'" || more.last == ">") && !more.contains("': ")
+      || position.hasSuffix(":in") && (more.last == "'" || more.last == ">")
+        && !more.contains("': ")
   }
 
   /// `Shop::TillMissing: no till`, or `shop.rb:7:in `open': no till (TillMissing)`.
   private static func isOfRuby(_ rest: Substring) -> Bool {
     if rest.contains(".rb:"), rest.contains(":in "), rest.last == ")" { return rest.contains(" (") }
-    guard let place = rest.firstRange(of: "::") else { return false }
+    guard let position = rest.firstRange(of: "::") else { return false }
     let names = rest.prefix { !$0.isWhitespace }
-    return rest.first?.isUppercase == true && names.last == ":" && place.upperBound < names.endIndex
+    return rest.first?.isUppercase == true && names.last == ":"
+      && position.upperBound < names.endIndex
       && names.dropLast().allSatisfy { $0.isLetter || $0.isNumber || $0 == ":" }
   }
 

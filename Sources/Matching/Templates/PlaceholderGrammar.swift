@@ -60,10 +60,10 @@ enum PlaceholderGrammar {
   /// The length of the quoted text at the front, with its quotes; nil when there is none.
   static func quotedLength(_ text: Bytes) -> Int? {
     guard let quote = text.first, isQuote(quote) else { return nil }
-    var place = text.startIndex + 1
-    while place < text.endIndex {
-      if text[place] == quote { return place + 1 - text.startIndex }
-      place += text[place] == UInt8(ascii: "\\") ? 2 : 1
+    var position = text.startIndex + 1
+    while position < text.endIndex {
+      if text[position] == quote { return position + 1 - text.startIndex }
+      position += text[position] == UInt8(ascii: "\\") ? 2 : 1
     }
     return nil
   }

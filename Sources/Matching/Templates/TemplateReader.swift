@@ -7,7 +7,7 @@ struct TemplateReader {
 
   private let bytes: [UInt8]
   /// What is left to read.
-  private var place = 0
+  private var position = 0
   private var end: Int
   private var literal: [UInt8] = []
 
@@ -18,15 +18,15 @@ struct TemplateReader {
 
   mutating func read() throws(TemplateError) {
     readAnchors()
-    while place < end {
-      let byte = bytes[place]
-      let isDoubled = place + 1 < end && bytes[place + 1] == byte
+    while position < end {
+      let byte = bytes[position]
+      let isDoubled = position + 1 < end && bytes[position + 1] == byte
       switch byte {
       case UInt8(ascii: "\n"): throw .severalLines
       case UInt8(ascii: "{") where !isDoubled: try readPlaceholder()
       case UInt8(ascii: "}") where !isDoubled: throw .strayBrace
       case UInt8(ascii: "{"), UInt8(ascii: "}"):
-        place += 2
+        position += 2
         literal.append(byte)
       default: readText()
       }
@@ -37,9 +37,9 @@ struct TemplateReader {
 
   /// Takes what stands before the next byte that means something.
   private mutating func readText() {
-    let start = place
-    while place < end, !Self.isMark(bytes[place]) { place += 1 }
-    literal.append(contentsOf: bytes[start..<place])
+    let start = position
+    while position < end, !Self.isMark(bytes[position]) { position += 1 }
+    literal.append(contentsOf: bytes[start..<position])
   }
 
   private static func isMark(_ byte: UInt8) -> Bool {
@@ -47,20 +47,20 @@ struct TemplateReader {
   }
 
   private mutating func readAnchors() {
-    if place < end, bytes[place] == UInt8(ascii: "^") {
-      place += 1
-      isAnchoredAtStart = place == end || bytes[place] != UInt8(ascii: "^")
+    if position < end, bytes[position] == UInt8(ascii: "^") {
+      position += 1
+      isAnchoredAtStart = position == end || bytes[position] != UInt8(ascii: "^")
     }
-    if place < end, bytes[end - 1] == UInt8(ascii: "$") {
+    if position < end, bytes[end - 1] == UInt8(ascii: "$") {
       end -= 1
-      isAnchoredAtEnd = place == end || bytes[end - 1] != UInt8(ascii: "$")
+      isAnchoredAtEnd = position == end || bytes[end - 1] != UInt8(ascii: "$")
     }
   }
 
   private mutating func readPlaceholder() throws(TemplateError) {
-    let inner = bytes[(place + 1)..<end].prefix { $0 != UInt8(ascii: "}") }
+    let inner = bytes[(position + 1)..<end].prefix { $0 != UInt8(ascii: "}") }
     guard inner.endIndex < end else { throw .unclosedPlaceholder }
-    place = inner.endIndex + 1
+    position = inner.endIndex + 1
     let name = inner.prefix { $0 != UInt8(ascii: ":") }
     guard Self.isName(name) else { throw .badName(String(decoding: inner, as: UTF8.self)) }
     var kind = PlaceholderKind.any

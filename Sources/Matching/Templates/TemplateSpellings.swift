@@ -25,10 +25,10 @@ package enum TemplateSpellings {
     var longest: ArraySlice<UInt8> = []
     for literal in template.literals {
       var start = 0
-      for place in 0...literal.count {
-        if place < literal.count, set.contains(literal[place]) { continue }
-        if place - start > longest.count { longest = literal[start..<place] }
-        start = place + 1
+      for position in 0...literal.count {
+        if position < literal.count, set.contains(literal[position]) { continue }
+        if position - start > longest.count { longest = literal[start..<position] }
+        start = position + 1
       }
     }
     return longest

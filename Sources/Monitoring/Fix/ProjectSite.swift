@@ -51,9 +51,9 @@ package struct ProjectSite {
   }
 
   /// The resolved path of an edited file; nil if it is outside the folder, also through a link.
-  package func place(of path: String) -> String? {
-    let place = Self.resolved(path.hasPrefix("/") ? path : "\(folder)/\(path)")
-    return place.hasPrefix(folder + "/") ? place : nil
+  package func resolvedPath(of path: String) -> String? {
+    let resolvedPath = Self.resolved(path.hasPrefix("/") ? path : "\(folder)/\(path)")
+    return resolvedPath.hasPrefix(folder + "/") ? resolvedPath : nil
   }
 
   /// Runs `docker compose` on the project.

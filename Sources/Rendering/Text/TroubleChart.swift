@@ -59,8 +59,8 @@ struct TroubleChart {
 
   /// The range of bar indices for a bar length.
   private static func span(_ troubles: [TriageReport.Troubles], _ length: Int64) -> Range<Int64>? {
-    let places = troubles.flatMap { $0.histogram.inBars(of: length).bars.map(\.index) }
-    guard let first = places.min(), let last = places.max() else { return nil }
+    let barIndices = troubles.flatMap { $0.histogram.inBars(of: length).bars.map(\.index) }
+    guard let first = barIndices.min(), let last = barIndices.max() else { return nil }
     return first..<(last + 1)
   }
 

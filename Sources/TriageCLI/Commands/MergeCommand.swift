@@ -103,13 +103,13 @@ package struct MergeCommand: Command {
   private func together(
     _ parts: [LogPart], _ patterns: String, _ refused: Set<PartFile.Refusal>,
     _ scanProblems: [String],
-    _ said: (problems: [String], notices: [String]), to output: String
+    _ messages: (problems: [String], notices: [String]), to output: String
   ) -> CommandLineProgram.Outcome {
     let file = PartFile(
       parts, index, patterns: patterns, refused: refused.sorted { $0.path < $1.path },
       problems: scanProblems)
-    let status: ExitStatus = said.problems.isEmpty ? .nothingFound : .incomplete
-    let errors = (said.problems + said.notices).map { "warning: \($0)\n" }.joined()
+    let status: ExitStatus = messages.problems.isEmpty ? .nothingFound : .incomplete
+    let errors = (messages.problems + messages.notices).map { "warning: \($0)\n" }.joined()
     do throws(PartFile.Unreadable) {
       let redaction = words.has("--no-redact") ? nil : PartRedaction()
       let text = String(decoding: try file.bytes(redaction), as: UTF8.self)
@@ -122,15 +122,15 @@ package struct MergeCommand: Command {
 
   private func report(
     _ parts: [LogPart], _ refused: Set<PartFile.Refusal>,
-    _ said: (problems: [String], notices: [String]), _ terminal: Terminal
+    _ messages: (problems: [String], notices: [String]), _ terminal: Terminal
   ) -> CommandLineProgram.Outcome {
     let paths = [words["--compose"], words["--saved"]].compactMap { $0 }
     let intake = EvidenceIntake(paths: paths)
     var run = TriageRun(intake, knowledge, product: WeaviateAnalyzer())
-    run.earlierProblems = said.problems
+    run.earlierProblems = messages.problems
     var outcome = run.run(parts)
-    outcome.notices += said.notices
-    outcome.report.notes += said.notices
+    outcome.notices += messages.notices
+    outcome.report.notes += messages.notices
     let known = Set(outcome.report.inputs.map(\.path))
     outcome.report.inputs += refused.filter { !known.contains($0.path) }.map { refusal in
       EvidenceIntake.unused(refusal.path, refusal.format, refusal.note, bytes: refusal.bytes)

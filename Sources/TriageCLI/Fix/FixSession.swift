@@ -105,15 +105,15 @@ struct FixSession {
   {
     var files: [FixJournal.Entry.File] = []
     for file in Self.merged(remedies) ?? [] {
-      guard let place = site.place(of: file.path) else {
+      guard let resolvedPath = site.resolvedPath(of: file.path) else {
         throw FixFailure(reason: "\(file.path) lies outside of \(site.folder)", kind: .notApplied)
       }
-      guard FixJournal.contents(place) == Data(file.before) else {
+      guard FixJournal.contents(resolvedPath) == Data(file.before) else {
         throw FixFailure(
           reason: "\(file.path) has changed since the analysis; nothing was changed, run it again",
           kind: .notApplied)
       }
-      files.append(.init(path: place, before: Data(file.before), after: Data(file.after)))
+      files.append(.init(path: resolvedPath, before: Data(file.before), after: Data(file.after)))
     }
     return files
   }

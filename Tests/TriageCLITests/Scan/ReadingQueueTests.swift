@@ -30,7 +30,7 @@ import Testing
     let division = try #require(LogReader.division(head: Self.head))
     try Self.withFile { path, bytes in
       let file = Queue.DividedFile(path: path, size: bytes.count, division: division)
-      let whole = Queue.Piece(place: 0, range: SharedRange(0..<bytes.count), file: file)
+      let whole = Queue.Piece(logIndex: 0, range: SharedRange(0..<bytes.count), file: file)
       let queue = Queue([whole], minShared: 4000)
       var readers: [(piece: Queue.Piece, source: RangeSource, bytes: [UInt8])] = []
       var isOver = false
