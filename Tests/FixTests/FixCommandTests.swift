@@ -44,6 +44,16 @@ import Testing
     #expect(script.text.split(separator: "\n").allSatisfy { $0.hasPrefix("#") })
   }
 
+  @Test(arguments: [true, false])
+  func aStackWithARiskIsNotSaidToNeedNoRepair(hasRisk: Bool) {
+    var assessment = Assessment(verdict: .healthy, summary: "No fault was found.", remedies: [])
+    assessment.risks = hasRisk ? [Risk(id: "a/b", explanation: "addresses are swapped")] : []
+    let script = FixScript(
+      FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor()))
+    #expect(script.text.contains("# RISK: addresses are swapped [a/b]") == hasRisk)
+    #expect(script.text.contains("nothing to repair") != hasRisk)
+  }
+
   @Test(arguments: [("new", "old", true), ("newer", "newer", false)])
   func undoRestoresOnlyAFileThatIsAsTheFixLeftIt(now: String, then: String, isUndone: Bool) throws {
     let folder = try TemporaryFolder()

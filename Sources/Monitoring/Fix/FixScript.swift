@@ -14,8 +14,11 @@ package struct FixScript {
   package var text: String {
     let assessment = diagnosis.shown
     guard !assessment.remedies.isEmpty else {
-      let start = diagnosis.isBroken ? "No repair is known." : "There is nothing to repair."
-      return Self.joined(Self.comment("\(start) \(assessment.summary)"))
+      let isClean = !diagnosis.isBroken && assessment.risks.isEmpty
+      let start =
+        diagnosis.isBroken ? "No repair is known. " : isClean ? "There is nothing to repair. " : ""
+      let risks = assessment.risks.map { "RISK: \($0.explanation) [\($0.id)]" }
+      return Self.joined(([start + assessment.summary] + risks).flatMap { Self.comment($0) })
     }
     let folder = ShellWord.quoted(ProjectLabels(diagnosis.containers).folder)
     let hasCommands = assessment.remedies.contains { remedy in
