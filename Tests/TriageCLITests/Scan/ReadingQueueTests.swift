@@ -64,10 +64,10 @@ import Testing
     try Self.withFile { path, bytes in
       let file = Queue.DividedFile(path: path, size: bytes.count, division: division)
       let range = SharedRange(0..<bytes.count)
-      let short = Queue([.init(place: 0, range: range, file: file)], minShared: bytes.count + 1)
+      let short = Queue([.init(logIndex: 0, range: range, file: file)], minShared: bytes.count + 1)
       #expect(short.next() != nil)
       #expect(short.next() == nil)
-      let undivided = Queue([.init(place: 0, range: range)], minShared: 1)
+      let undivided = Queue([.init(logIndex: 0, range: range)], minShared: 1)
       #expect(undivided.next() != nil)
       #expect(undivided.next() == nil)
       #expect(range.range == 0..<bytes.count)
@@ -80,7 +80,7 @@ import Testing
     try Self.withFile { path, bytes in
       let file = Queue.DividedFile(path: path, size: bytes.count, division: division)
       let range = SharedRange(0..<bytes.count)
-      let queue = Queue([.init(place: 0, range: range, file: file)], minShared: 1)
+      let queue = Queue([.init(logIndex: 0, range: range, file: file)], minShared: 1)
       queue.finish(try #require(queue.next()), [])
       #expect(queue.next() == nil)
     }
@@ -89,10 +89,10 @@ import Testing
   @Test("keep the order of the logs")
   func order() {
     let queue = Queue([], minShared: 1)
-    queue.finish(.init(place: 1), [4])
-    queue.finish(.init(place: 0, range: SharedRange(7..<9)), [2])
-    queue.finish(.init(place: 2), [5])
-    queue.finish(.init(place: 0, range: SharedRange(0..<7)), [1])
+    queue.finish(.init(logIndex: 1), [4])
+    queue.finish(.init(logIndex: 0, range: SharedRange(7..<9)), [2])
+    queue.finish(.init(logIndex: 2), [5])
+    queue.finish(.init(logIndex: 0, range: SharedRange(0..<7)), [1])
     #expect(queue.results.map(\.found) == [[1], [2], [4], [5]])
   }
 }
