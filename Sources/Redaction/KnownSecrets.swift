@@ -36,10 +36,10 @@ struct KnownSecrets: Sendable {
   mutating func add(_ form: [UInt8], of secret: [UInt8]) {
     guard form.count > Self.keyLength, count < Self.maxForms else { return }
     let key = Self.key(form, 0)
-    forms[key, default: []].append(Form(bytes: form, secret: secret))
+    let entry = Form(bytes: form, secret: secret)
+    forms[key, default: []].append(entry)
     mayBegin[Self.slot(key)] = true
-    byEnd[Self.key(form, form.count - Self.keyLength), default: []].append(
-      Form(bytes: form, secret: secret))
+    byEnd[Self.key(form, form.count - Self.keyLength), default: []].append(entry)
     count += 1
   }
 
@@ -55,7 +55,8 @@ struct KnownSecrets: Sendable {
     return whole(in: bytes) + cut(in: bytes)
   }
 
-  /// The beginnings of random-looking secrets before a `…`, and their ends after one.
+  /// The beginnings of random-looking secrets before a `…`, and their ends after one:
+  /// `tried Walnut49…`.
   private func cut(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
     var found: [(Range<Int>, [UInt8])] = []
     for mark in bytes.indices where bytes[mark] == 0xE2 && bytes[mark...].starts(with: "…".utf8) {
@@ -83,6 +84,7 @@ struct KnownSecrets: Sendable {
     return found
   }
 
+  /// The longest known form at each index, without overlap.
   private func whole(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
     var found: [(Range<Int>, [UInt8])] = []
     var index = 0
@@ -114,12 +116,12 @@ struct KnownSecrets: Sendable {
   private static func percentEncoded(_ bytes: [UInt8]) -> [UInt8] {
     let digits = Array("0123456789ABCDEF".utf8)
     return bytes.flatMap { byte -> [UInt8] in
-      let isPlain = byte.isTokenByte || byte == UInt8(ascii: ".") || byte == UInt8(ascii: "~")
+      let isPlain = byte.isTokenByte || byte.isOne(of: ".~")
       return isPlain ? [byte] : [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
     }
   }
 
-  /// As Go's JSON encoder, and so Docker's `json-file` driver, writes a text.
+  /// The text as Go's JSON encoder, and so Docker's `json-file` driver, escapes it.
   private static func htmlSafeJSON(_ bytes: [UInt8]) -> [UInt8] {
     jsonEscaped(bytes).flatMap { byte in
       "<>&".utf8.contains(byte) ? Array("\\u00\(String(byte, radix: 16))".utf8) : [byte]
@@ -127,9 +129,6 @@ struct KnownSecrets: Sendable {
   }
 
   private static func jsonEscaped(_ bytes: [UInt8]) -> [UInt8] {
-    bytes.flatMap { byte -> [UInt8] in
-      let needsEscape = byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
-      return needsEscape ? [UInt8(ascii: "\\"), byte] : [byte]
-    }
+    bytes.flatMap { $0.isOne(of: "\"\\") ? [UInt8(ascii: "\\"), $0] : [$0] }
   }
 }

@@ -13,14 +13,15 @@ package struct Redactor: Sendable {
   private var kinds: [[UInt8]: SecretKind] = [:]
   /// The pseudonyms of the secrets that were hidden, given in the order of first use.
   private var pseudonyms: [[UInt8]: String] = [:]
-  private var numbers: [String: Int] = [:]
+  /// How many different secrets of each kind were hidden.
+  package private(set) var counts: [String: Int] = [:]
   private var known = KnownSecrets()
   private var fragments = SecretFragments()
   /// A cache of scan results by text; a report is scanned twice and repeats many texts.
   private var spans: [String: [SecretSpan]] = [:]
-  private static let maxSpans = 1 << 14
+  private static let maxCachedTexts = 1 << 14
   /// Longer texts are chunks of a file, which are not worth caching.
-  private static let maxSpanLength = 4096  // bytes
+  private static let maxCachedLength = 4096  // bytes
 
   /// - Parameters:
   ///   - names: Names that carry meaning; a password that equals one of them is only hidden
@@ -57,12 +58,9 @@ package struct Redactor: Sendable {
         let number = Int(part[part.index(after: dash)..<end]),
         let kind = SecretKind(rawValue: String(part[..<dash]))
       else { continue }
-      numbers[kind.rawValue] = max(numbers[kind.rawValue] ?? 0, min(number, 1 << 20))
+      counts[kind.rawValue] = max(counts[kind.rawValue] ?? 0, min(number, 1 << 20))
     }
   }
-
-  /// How many different secrets of each kind were hidden.
-  package var counts: [String: Int] { numbers }
 
   /// The secret for each pseudonym, to reverse a redaction.
   ///
@@ -153,12 +151,11 @@ package struct Redactor: Sendable {
 
   /// Whether a value is an unquoted JSON member, such as a number, whose pseudonym needs quotes.
   private static func isBareMember(_ start: Int, of bytes: [UInt8]) -> Bool {
-    let isBlank: (UInt8) -> Bool = { $0 == 0x20 || $0 == 0x09 }
     let before = bytes[..<start].suffix(64)
-    guard let colon = before.lastIndex(where: { !isBlank($0) }), bytes[colon] == UInt8(ascii: ":"),
-      let quote = before[..<colon].lastIndex(where: { !isBlank($0) })
+    guard let colon = before.lastIndex(where: { !$0.isBlank }), bytes[colon] == UInt8(ascii: ":"),
+      let quote = before[..<colon].lastIndex(where: { !$0.isBlank })
     else { return false }
-    // A text that holds JSON must not end in the middle.
+    // Inside a JSON string, where quotes are escaped, a new quote would end that string.
     return bytes[quote] == UInt8(ascii: "\"") && quote > 0 && bytes[quote - 1] != UInt8(ascii: "\\")
   }
 
@@ -170,10 +167,10 @@ package struct Redactor: Sendable {
 
   /// Scans a text through the cache.
   private mutating func spans(in bytes: [UInt8], of text: String) -> [SecretSpan] {
-    guard bytes.count <= Self.maxSpanLength else { return spans(in: bytes) }
+    guard bytes.count <= Self.maxCachedLength else { return spans(in: bytes) }
     if let known = spans[text] { return known }
     let found = spans(in: bytes)
-    if spans.count == Self.maxSpans { spans.removeAll() }
+    if spans.count == Self.maxCachedTexts { spans.removeAll() }
     spans[text] = found
     return found
   }
@@ -189,7 +186,7 @@ package struct Redactor: Sendable {
   /// Whether a text is the object count of a collection that is named like a secret: `Token: 12`.
   private func isCount(_ range: Range<Int>, in bytes: [UInt8]) -> Bool {
     let name = bytes[..<range.lowerBound].dropLast(2)
-    guard name.count < 256, let first = name.first, (0x41...0x5a).contains(first),
+    guard name.count < 256, name.first?.isUpper == true,
       bytes.has(": ", at: name.count), names.contains(String(decoding: name, as: UTF8.self))
     else { return false }
     return bytes[range].split(separator: 0x20).contains { $0.allSatisfy(\.isDigit) }
@@ -201,13 +198,8 @@ package struct Redactor: Sendable {
     let key = known.secret(of: Array(secret)) ?? Array(secret)
     if let name = pseudonyms[key] { return name }
     let kind = (kinds[key] ?? kind).rawValue
-    guard isNumbered else {
-      pseudonyms[key] = "<\(kind)>"
-      return "<\(kind)>"
-    }
-    let number = (numbers[kind] ?? 0) + 1
-    numbers[kind] = number
-    let name = "<\(kind)-\(number)>"
+    if isNumbered { counts[kind, default: 0] += 1 }
+    let name = isNumbered ? "<\(kind)-\(counts[kind, default: 0])>" : "<\(kind)>"
     pseudonyms[key] = name
     return name
   }
@@ -229,13 +221,15 @@ package struct Redactor: Sendable {
     }
   }
 
-  /// Whether a secret can be looked for everywhere; short and plain words would hide ordinary text.
+  /// Whether a secret is searched for in all texts: `Tr0ub4dor&3`, but not `hunter2`.
+  ///
+  /// Short and plain words would hide ordinary text.
   private func isDistinct(_ secret: ArraySlice<UInt8>) -> Bool {
     (secret.count >= 12 || secret.count >= 8 && SecretValues.looksRandom(secret))
       && !names.contains(String(decoding: secret, as: UTF8.self))
   }
 
-  /// A message may show one line of a key.
+  /// Remembers each line of a private key, because a message may show a single one.
   private mutating func rememberLines(of key: [UInt8]) {
     for line in key.split(whereSeparator: { $0.isSpace || $0 == UInt8(ascii: "\\") })
     where line.count >= 32 && line.allSatisfy({ $0.isTokenByte || "+/=".utf8.contains($0) }) {

@@ -7,10 +7,10 @@ package enum SecretFiles {
     let parts = path.split(separator: "/")
     guard let name = parts.last else { return false }
     let pieces = name.split(separator: ".")
-    let kind = pieces.count > 1 ? pieces.last?.lowercased() ?? "" : ""
-    if structured.contains(kind) { return false }
-    if keyKinds.contains(kind) { return true }
-    let stem = kind.isEmpty ? name : name.dropLast(kind.count + 1)
+    let fileExtension = pieces.count > 1 ? pieces.last?.lowercased() ?? "" : ""
+    if structured.contains(fileExtension) { return false }
+    if keyExtensions.contains(fileExtension) { return true }
+    let stem = fileExtension.isEmpty ? name : name.dropLast(fileExtension.count + 1)
     return parts.dropLast().contains { $0 == "secrets" || $0 == ".secrets" }
       || SecretNames.kind(of: Array(stem.utf8)) != nil
   }
@@ -22,7 +22,9 @@ package enum SecretFiles {
     "tmpl",
   ]
 
-  private static let keyKinds: Set<String> = ["key", "p12", "pfx", "jks", "keytab", "htpasswd"]
+  private static let keyExtensions: Set<String> = [
+    "key", "p12", "pfx", "jks", "keytab", "htpasswd",
+  ]
 }
 
 extension Redactor {

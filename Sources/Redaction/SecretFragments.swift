@@ -11,20 +11,19 @@ struct SecretFragments: Sendable {
     for part in parts.dropFirst() where secrets.count < Self.maxFragments {
       let name = Array(part.prefix(while: Self.isNameByte))
       // `prefix$DB_SUFFIX` means a variable.
-      let isVariable =
-        name.count > 3 && name.allSatisfy { (0x41...0x5a).contains($0) || $0 == 0x5f }
+      let isVariable = name.count > 3 && name.allSatisfy { $0.isUpper || $0 == 0x5f }
       if name.count >= 2, !name[0].isDigit, !isVariable { secrets[name] = secret }
     }
   }
 
   /// The ranges of fragments that occur as whole words, with their secrets.
   ///
-  /// A short or ordinary word counts only where it is used as the name of a variable.
+  /// A short or ordinary word counts only where it is used as the name of a variable:
+  /// `The "word" variable is not set`.
   func occurrences(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
     guard !secrets.isEmpty else { return [] }
     return bytes.split { !Self.isNameByte($0) }.compactMap { word in
       guard let secret = secrets[Array(word)] else { return nil }
-
       let after = bytes[word.endIndex...].prefix(40).drop { "\\\"".utf8.contains($0) }
       let isName =
         word.count == bytes.count

@@ -1,6 +1,7 @@
 /// Secrets among the arguments of programs, on a command line or in a list of words.
 extension SecretScanner {
-  /// The password argument of a known program whose name begins at `start`.
+  /// The password argument of a known program whose name begins at `start`:
+  /// `test: redis-cli -a redpass ping`.
   func argument(ofProgramAt start: Int) -> SecretSpan? {
     let end = bytes.run(from: start, limit: 18) { $0.isTokenByte }
     if end - start == 4, bytes.has("echo ", at: start) { return piped(after: end) }
@@ -8,19 +9,20 @@ extension SecretScanner {
     return secret(among: words(after: end), of: program).flatMap { span($0, .password) }
   }
 
-  /// The value of `--password value` and `-password value`, also as separate items of a list.
+  /// The value of an option that names a secret, also as the next item of a list:
+  /// `--token abc123def`.
   func flag(at dash: Int) -> SecretSpan? {
     guard !bytes.at(dash - 1).isTokenByte else { return nil }
     let start = bytes.run(from: dash, limit: 2) { $0 == UInt8(ascii: "-") }
     let end = bytes.run(from: start, limit: 48, while: \.isNameByte)
-    // Many programs besides the known ones take `-p password`.
+    // Unknown programs take `-p`, too: `useradd -p Lantern91HVR0 deploy`.
     if bytes.has("-p ", at: dash), let word = words(after: end, max: 1).first,
       SecretValues.isStrong(bytes[word]), bytes[word].contains(where: \.isUpper),
       !bytes[word].contains(where: { $0.isOne(of: ":${") })
     {
       return span(word, .password)
     }
-    // They also take `-u user:password`.
+    // And `-u` with a user and a password: `lftp -u backup,Cobalt28Qo5u`.
     if bytes.has("-u ", at: dash)
       || bytes.has("--user", at: dash) && end == dash + 6 && bytes.at(end).isOne(of: " =")
     {
@@ -40,7 +42,8 @@ extension SecretScanner {
       ? span : nil
   }
 
-  /// The word after an option, unless it is the next option, a path or a word of a sentence.
+  /// The word after an option, unless it is the next option, a path or prose:
+  /// `use --password to give one`.
   func optionValue(after end: Int, kind: SecretKind) -> SecretSpan? {
     guard let word = words(after: end, max: 1).first, !SecretValues.isPath(bytes[word]) else {
       return nil
@@ -52,6 +55,7 @@ extension SecretScanner {
     return span(word, kind)
   }
 
+  /// The word, or the part of one, in which a program takes its password.
   private func secret(among words: [Range<Int>], of program: ProgramArguments) -> Range<Int>? {
     if let verb = program.verb, !words.contains(where: { bytes[$0].elementsEqual(verb.utf8) }) {
       return nil
@@ -62,10 +66,10 @@ extension SecretScanner {
       if program.options.contains(where: { text.elementsEqual($0.utf8) }) { return next }
       for prefix in program.prefixes where text.starts(with: prefix.utf8) {
         let rest = (word.lowerBound + prefix.utf8.count)..<word.upperBound
-        // `-protocol` is an option of its own.
         if let quoted = string(at: rest.lowerBound), quoted.isClosed, !rest.isEmpty {
           return quoted.content
         }
+        // `-protocol` is an option of its own.
         if rest.count > 2, !bytes.has("rotocol", at: rest.lowerBound) { return rest }
       }
       for option in program.pairs where text.starts(with: option.utf8) {
@@ -82,7 +86,8 @@ extension SecretScanner {
     return nil
   }
 
-  /// The argument that `echo` pipes to a program which reads a password.
+  /// The text that `echo` pipes to a program which reads a password:
+  /// `echo 'backup:thistle03' | chpasswd`.
   private func piped(after end: Int) -> SecretSpan? {
     let pipe = bytes.run(from: end, limit: 512) { $0 != UInt8(ascii: "|") && $0 != 0x0a }
     guard bytes.has("|", at: pipe),
@@ -91,13 +96,9 @@ extension SecretScanner {
     let line = bytes.run(from: pipe, limit: 120) { $0 != 0x0a }
     let reader = String(decoding: bytes[pipe..<line], as: UTF8.self)
     guard ["--password-stdin", "sudo -S", "chpasswd", "--stdin"].contains(where: reader.contains)
-    else {
-      return nil
-    }
+    else { return nil }
     let mark = reader.contains("chpasswd") ? bytes[word].firstIndex(of: UInt8(ascii: ":")) : nil
-    return meaningful((mark.map { $0 + 1 } ?? word.lowerBound)..<word.upperBound).map {
-      SecretSpan(range: $0, kind: .password)
-    }
+    return span((mark.map { $0 + 1 } ?? word.lowerBound)..<word.upperBound, .password)
   }
 
   /// The arguments after a name that ends at `end`: up to the end of a shell command, or the items
@@ -111,7 +112,7 @@ extension SecretScanner {
     }
     var words: [Range<Int>] = []
     var index = end
-    while words.count < max, let word = typed(after: index) {
+    while words.count < max, let word = shellWord(after: index) {
       if !word.range.isEmpty { words.append(word.range) }
       // A list of settings is one argument: `cn=admin,dc=example`.
       let isList = bytes.has(",", at: word.end) && opensSetting(at: word.end + 1)
@@ -121,7 +122,8 @@ extension SecretScanner {
     return words
   }
 
-  /// The items of a list from an index between two of them.
+  /// The items of a list from an index between two of them:
+  /// `["redis-server", "--requirepass", "foo2"]`.
   func listedWords(from start: Int, max: Int) -> [Range<Int>] {
     var words: [Range<Int>] = []
     var index = start
@@ -142,7 +144,8 @@ extension SecretScanner {
     return words
   }
 
-  private func typed(after index: Int) -> (range: Range<Int>, end: Int)? {
+  /// The next word of a shell command, also after a line continuation.
+  private func shellWord(after index: Int) -> (range: Range<Int>, end: Int)? {
     var start = bytes.run(from: index, limit: 64, while: \.isBlank)
     if bytes.has("\\\n", at: start) {
       start = bytes.run(from: start + 2, limit: 64, while: \.isBlank)

@@ -23,7 +23,9 @@ extension SecretScanner {
     var isUppercase: Bool
   }
 
-  /// The secret values that the `=` or `:` at `separator` assigns; several when they are a list.
+  /// The secret values that the `=` or `:` at `separator` assigns.
+  ///
+  /// A list has several: `KAFKA_CLIENT_PASSWORDS=cobaltcobalt,juniperotter`.
   func assignment(at separator: Int) -> [SecretSpan] {
     guard let name = name(before: separator), let hint = hint(of: name),
       !isFileAndLine(name, separator),
@@ -71,6 +73,7 @@ extension SecretScanner {
       && !SecretValues.isSwitch(bytes[range])
   }
 
+  /// The name before a separator, if it may be that of a secret.
   private func name(before separator: Int) -> Name? {
     // Settings may be aligned with blanks or dots.
     var end = bytes.run(before: separator, limit: 40) { $0.isBlank || $0 == UInt8(ascii: ".") }
@@ -96,6 +99,7 @@ extension SecretScanner {
       startsLine: startsLine(start), isUppercase: !bytes[start..<end].contains(where: \.isLower))
   }
 
+  /// Words that form one name with a following `key`.
   private static let keyKinds: [StaticString] = [
     "api ", "access ", "secret ", "private ", "master ", "license ", "encryption ", "signing ",
   ]
@@ -108,28 +112,28 @@ extension SecretScanner {
       bytes[(dot + 1)..<separator].allSatisfy(\.isLetter)
     else { return false }
     let end = bytes.run(from: separator + 1, limit: 8) { $0.isDigit }
-    return end > separator + 1 && end < bytes.count && bytes[end] == UInt8(ascii: ":")
+    return end > separator + 1 && bytes.has(":", at: end)
   }
 
+  /// Classifies a name; a few short ones count only in their context.
   private func hint(of name: Name) -> SecretNames.Hint? {
-    let word = bytes[name.range]
-    if name.range.count == 5, bytes.has("value", at: name.range.lowerBound) {
-      return labelled(before: name.range.lowerBound) ?? mentioned(before: name.range.lowerBound)
+    let (word, start) = (bytes[name.range], name.range.lowerBound)
+    if word.count == 5, bytes.has("value", at: start) {
+      return labelled(before: start) ?? mentioned(before: start)
     }
-    // InfluxDB and others take `?u=user&p=password`.
-    if name.range.count == 1, bytes.has("&p=", at: name.range.lowerBound - 1) {
+    // InfluxDB and others: `GET /query?db=m&u=admin&p=Canyon89UNlm`.
+    if word.count == 1, bytes.has("&p=", at: start - 1) {
       return SecretNames.Hint(kind: .password, isCertain: false)
     }
-    if name.range.count == 3, bytes.has("pwd", at: name.range.lowerBound),
-      word.last != UInt8(ascii: "D") || bytes.has(";", at: name.range.lowerBound - 1)
+    // `Data Source=sql;Uid=app;Pwd=…` is a password, `PWD=/app` is none.
+    if word.count == 3, bytes.has("pwd", at: start),
+      word.last != UInt8(ascii: "D") || bytes.has(";", at: start - 1)
     {
-      return isFolder(after: name.range.upperBound)
+      return isFolder(after: word.endIndex)
         ? nil : SecretNames.Hint(kind: .password, isCertain: true)
     }
-    if name.range.count == 4, bytes.has("code", at: name.range.lowerBound),
-      name.range.lowerBound > 0,
-      [UInt8(ascii: "?"), UInt8(ascii: "&")].contains(bytes[name.range.lowerBound - 1])
-    {
+    // OAuth: `GET /callback?code=…`.
+    if word.count == 4, bytes.has("code", at: start), bytes.at(start - 1).isOne(of: "?&") {
       return SecretNames.Hint(kind: .token, isCertain: false)
     }
     return SecretNames.hint(of: word)
@@ -137,8 +141,8 @@ extension SecretScanner {
 
   /// Whether a path follows: `pwd=/app` is where a program runs.
   private func isFolder(after end: Int) -> Bool {
-    let start = bytes.run(from: end, limit: 6) { !$0.isAlphanumeric && !"/.~".utf8.contains($0) }
-    return start >= bytes.count || "/.~".utf8.contains(bytes[start])
+    let start = bytes.run(from: end, limit: 6) { !$0.isAlphanumeric && !$0.isOne(of: "/.~") }
+    return start >= bytes.count || bytes[start].isOne(of: "/.~")
   }
 
   /// The hint from the name in `{"name": "DB_PASSWORD", "value": "…"}` or
@@ -148,26 +152,22 @@ extension SecretScanner {
     var index = start
     while index > bound {
       index -= 1
-      let byte = bytes[index]
-      if byte == UInt8(ascii: "{") || byte == UInt8(ascii: "<") || byte == UInt8(ascii: "}") {
-        return nil
-      }
-      guard byte == UInt8(ascii: ":") || byte == UInt8(ascii: "=") else { continue }
+      if bytes[index].isOne(of: "{<}") { return nil }
+      guard bytes[index].isOne(of: ":=") else { continue }
       var end = index
       while end > bound, !bytes[end - 1].isTokenByte, index - end < 4 { end -= 1 }
-      guard Self.labels.contains(where: { bytes.has($0, at: end - $0.utf8CodeUnitCount) }) else {
-        continue
-      }
+      guard bytes.has(oneOf: Self.labels, before: end) else { continue }
       let first = bytes.run(from: index + 1, limit: 6) { !$0.isAlphanumeric }
-      let last = bytes.run(from: first, limit: Self.maxNameLength) {
-        $0.isTokenByte || $0 == UInt8(ascii: ".")
-      }
+      let last = bytes.run(from: first, limit: Self.maxNameLength, while: \.isNameByte)
       return SecretNames.hint(of: bytes[first..<last])
     }
     return nil
   }
 
-  /// An uncertain hint if the sentence before a `Value:` mentions a password.
+  /// An uncertain hint for a `Value:` after a text that mentions a password.
+  ///
+  /// Spring writes `Property: spring.mail.password` and, on the next line,
+  /// `Value: "Lantern459mI4"`.
   private func mentioned(before start: Int) -> SecretNames.Hint? {
     let isMentioned = (max(0, start - 120)..<start).contains { bytes.has("password", at: $0) }
     return isMentioned && bytes.at(start - 1) == 0x20
@@ -176,16 +176,15 @@ extension SecretScanner {
 
   private static let labels: [StaticString] = ["name", "key", "path", "variable"]
 
+  /// Whether only indentation, quotes, a list dash, a diff mark or `export` precedes an index on
+  /// its line.
   func startsLine(_ start: Int) -> Bool {
     var index = start
     if bytes.has("export ", at: index - 7) { index -= 7 }
     while index > 0, start - index < 64 {
       let byte = bytes[index - 1]
       if byte == 0x0a { return true }
-      guard
-        byte == 0x20 || byte == 0x09 || byte.isQuote || byte == UInt8(ascii: "-")
-          || byte == UInt8(ascii: "+")
-      else { return false }
+      guard byte.isBlank || byte.isQuote || byte.isOne(of: "-+") else { return false }
       index -= 1
     }
     return index == 0

@@ -4,12 +4,14 @@ extension SecretScanner {
   /// How far before a word its context is read.
   private static let contextBytes = 72
 
-  /// Starts of words that announce a secret.
+  /// Prefixes of words that precede a secret: `Mot de passe : Badger625MrA`.
   private static let secretCues: [StaticString] = [
     "pass", "pwd", "secret", "cred", "token", "auth", "crypt", "decrypt", "encrypt", "contrase",
     "密码", "пароль", "Пароль",
   ]
-  /// Word prefixes that also precede ids, so they do not count for a value with its own name.
+  /// Prefixes of words that precede a password or an id: `a1 LOGIN anna Lantern43wrMW`.
+  ///
+  /// They do not count for a value that has a name of its own.
   private static let accountCues: [StaticString] = [
     "user", "admin", "root", "login", "logon", "account", "key", "smtp", "licen",
   ]
@@ -35,35 +37,39 @@ extension SecretScanner {
     return spans
   }
 
+  /// The span of a word if its form and the text before it make it a secret.
   private func secret(inContext word: Range<Int>) -> SecretSpan? {
     guard bytes[word].contains(where: \.isDigit), isWholeValue(word) else { return nil }
+    // `7z a -pJuniper79k7lo backup.7z`.
     if bytes.has(" -p", at: word.lowerBound - 1), isPasswordLike(bytes[word.dropFirst(2)]) {
       return span(word.dropFirst(2), .password)
     }
     if SecretValues.isUUID(bytes[word]) || word.count >= 24 && bytes[word].allSatisfy(\.isHexDigit)
     {
-      // Most of these are ids, so the full name of a secret must directly precede it.
+      // Most of these are ids, so the full name of a secret must directly precede it:
+      // `using secret key 3135cc11…`.
       if let kind = kind(namedRightBefore: word.lowerBound) { return span(word, kind) }
       // Or a sentence about a secret ends with one: `No SECRET_KEY set, generated one: …`.
-      let isAnnounced =
+      let endsSentence =
         word.count >= 32 && !SecretValues.isUUID(bytes[word])
         && bytes.has(": ", at: word.lowerBound - 2) && bytes.at(word.upperBound).isLineEnd
         && hasCue(["secret", "password", "token", "api key"], before: word.lowerBound)
-      return isAnnounced && !PublicLabels.precede(word.lowerBound, in: bytes)
+      return endsSentence && !PublicLabels.precede(word.lowerBound, in: bytes)
         ? span(word, .secret) : nil
     }
     guard !bytes.has("-", at: word.lowerBound), isPasswordLike(bytes[word]),
       !PublicLabels.precede(word.lowerBound, in: bytes)
     else { return nil }
     if hasCue(Self.secretCues, before: word.lowerBound) { return span(word, .secret) }
-    // Few ids are this long and have neither a label nor brackets.
-    let labelsItself = word.contains { bytes.has("-id-", at: $0) }
-    if word.count >= 20, !labelsItself, SecretValues.looksGenerated(bytes[word]),
+    // Few ids are this long and have neither a label nor brackets:
+    // `{minio:9000 uploader SFdh1hoNP08hT5isT6CjlNlA false}`.
+    let containsIDLabel = word.contains { bytes.has("-id-", at: $0) }
+    if word.count >= 20, !containsIDLabel, SecretValues.looksGenerated(bytes[word]),
       !bytes.at(word.lowerBound - 1).isOne(of: "/(")
     {
       return span(word, .secret)
     }
-    // `NAME=account:password`.
+    // An account and its password: `ACCESS=deploy:Xk29fjqL7w`.
     let account = bytes.run(before: word.lowerBound - 1, limit: 32, while: \.isLower)
     if bytes.has(":", at: word.lowerBound - 1), bytes.has("=", at: account - 1) {
       return span(word, .password)
@@ -76,6 +82,8 @@ extension SecretScanner {
       ? span(word, .password) : nil
   }
 
+  /// Whether a word mixes cases and digits and is no identifier: `Xk29fjqL7w`, but not
+  /// `Http11NioProtocol`.
   private func isPasswordLike(_ text: ArraySlice<UInt8>) -> Bool {
     // `A-Za-z0-9` has no long part, and SMTP's prompt `Password:` in base64 is no secret.
     text.split(separator: UInt8(ascii: "-")).contains { $0.count >= 6 }
@@ -97,7 +105,8 @@ extension SecretScanner {
     return account < word.lowerBound - 1 && !bytes.at(account - 1).isOne(of: "/.:+")
   }
 
-  /// The kind of secret that `secret key` or `authToken` names, a blank before an index.
+  /// The kind of secret that a name such as `secret key` or `authToken` gives to the word at
+  /// `start`.
   private func kind(namedRightBefore start: Int) -> SecretKind? {
     guard bytes.has(" ", at: start - 1) else { return nil }
     var first = bytes.run(before: start - 1, limit: Self.maxNameLength, while: \.isTokenByte)
@@ -111,7 +120,9 @@ extension SecretScanner {
     return hint.kind
   }
 
-  /// Whether a word shortly before an index begins with a cue; a line that ends in `:` goes on.
+  /// Whether a word shortly before an index begins with a cue.
+  ///
+  /// The search stops at a line break, unless that line ends in `:`.
   private func hasCue(_ cues: [StaticString], before end: Int) -> Bool {
     for index in (max(0, end - Self.contextBytes)..<end).reversed() {
       if bytes[index] == 0x0a, !bytes.has(":", at: index - 1) { return false }

@@ -9,6 +9,7 @@ extension SecretScanner {
       let hint = SecretNames.hint(of: bytes[start..<end])
     else { return nil }
     guard hint.isCertain else {
+      // `define('NONCE_KEY', '…');`
       if let value = pairedValue(start..<end), SecretValues.isStrong(bytes[value]),
         !bytes[start..<end].contains(where: \.isLower)
       {
@@ -22,6 +23,7 @@ extension SecretScanner {
     }
     if let value = pairedValue(start..<end) { return span(value, hint.kind) }
     guard !hint.isQualified else { return nil }
+    // `dataSource.setPassword("thistle75");`, `process.env.SESSION_SECRET || 'cobaltember'`.
     if let value = quotedValue(after: end) {
       let isArgument =
         bytes.has("(", at: end) && SecretValues.looksRandom(bytes[value])
@@ -37,7 +39,7 @@ extension SecretScanner {
     return shaped(value, hint.kind)
   }
 
-  /// The span of a value, of the kind that its own shape shows if it has one.
+  /// The span of a value; a known token format overrides the kind that its name gives.
   func shaped(_ value: Range<Int>, _ kind: SecretKind) -> SecretSpan? {
     let own = value.isEmpty ? nil : SecretTokens.span(in: bytes, at: value.lowerBound)?.kind
     return span(value, own == .secret ? kind : own ?? kind)
@@ -58,7 +60,8 @@ extension SecretScanner {
     return isValue && !SecretValues.isPath(bytes[value.content]) ? value.content : nil
   }
 
-  /// The string right after a name, also as the argument of a call.
+  /// The string right after a name, also as the argument of a call:
+  /// `storePassword "willowjuniper"`.
   private func quotedValue(after end: Int) -> Range<Int>? {
     var start = bytes.run(from: end, limit: 40, while: \.isBlank)
     if bytes.has(oneOf: ["is ", "to ", "|| ", "?? "], before: start + 3) { start += 3 }
@@ -76,7 +79,9 @@ extension SecretScanner {
     return text.content
   }
 
-  /// The word after a name, over blanks, leading dots and table bars, if it ends the statement.
+  /// The word after a name, if it ends the statement.
+  ///
+  /// Blanks, dots and table bars may stand between them: `| admin_password | Ember96lNfo |`.
   private func lastWord(after end: Int) -> Range<Int>? {
     var start = end
     if bytes.has("...", at: end) { start = bytes.run(from: end, limit: 80) { $0 == 0x2e } }
@@ -89,6 +94,8 @@ extension SecretScanner {
     return stop > start && (next.isLineEnd || next.isOne(of: ";|#\"")) ? start..<stop : nil
   }
 
+  /// Whether the unquoted word after a name is its value: `bindpw saffroncanyon`, but not
+  /// `password mismatch`.
   private func isSecret(_ value: Range<Int>, after name: Range<Int>, _ kind: SecretKind) -> Bool {
     let text = bytes[value]
     guard !SecretValues.isRemark(text), !SecretValues.isPath(text),
@@ -108,7 +115,8 @@ extension SecretScanner {
     if SecretValues.looksRandom(text), !SecretValues.isCamelCase(text) {
       return (isCompound || isPassword) && !text.contains { $0.isOne(of: ":(") }
     }
-    // A plain word counts only where the line cannot be a sentence.
+    // A plain word counts only where the line cannot be a sentence:
+    // `machine api.example.com login deploy password falcontulip`.
     guard text.count >= 4, text.allSatisfy(\.isLower),
       !bytes.has(oneOf: ["ed", "ing"], before: value.upperBound)
     else { return false }
@@ -117,7 +125,8 @@ extension SecretScanner {
       || isCompound && startsLine(name.lowerBound)
   }
 
-  /// Commands that set the variable after them to the next word.
+  /// Commands that set the variable after them to the next word:
+  /// `setenv SMTP_PASSWORD violetlantern`.
   private static let setters: [StaticString] = [
     "\nenv ", ": env ", "setenv ", "setx ", "set -gx ", "set -x ",
   ]

@@ -1,22 +1,16 @@
 /// Classifies the name of a setting, header or field by whether its value is a secret.
 package enum SecretNames {
   /// The classification of a name.
-  package struct Hint: Equatable, Sendable {
-    package var kind: SecretKind
+  struct Hint: Equatable, Sendable {
+    var kind: SecretKind
     /// Whether the name alone decides.
     ///
-    /// `SORT_KEY` and `STRIPE_KEY` look alike: there the value has
-    /// to look like a key, too.
-    package var isCertain: Bool
+    /// `SORT_KEY` and `STRIPE_KEY` look alike: there the value has to look like a key, too.
+    var isCertain: Bool
     /// Whether another word follows the one for the secret, as in `PASSWORD_PROD` and `SALT_COST`.
     var isQualified = false
     /// Whether that word may make it an ordinary setting: `TOKEN_CACHE`, but not `TOKEN_PROD`.
     var mayBeSetting = false
-
-    package init(kind: SecretKind, isCertain: Bool) {
-      self.kind = kind
-      self.isCertain = isCertain
-    }
   }
 
   /// The kind of secret that a value with this name is for certain; nil for ordinary settings.
@@ -28,10 +22,10 @@ package enum SecretNames {
   }
 
   /// Classifies a name; nil if nothing points to a secret.
-  package static func hint(of name: some Collection<UInt8>) -> Hint? {
+  static func hint(of name: some Collection<UInt8>) -> Hint? {
     guard mayBeSecret(name) else { return nil }
     let words = words(of: name)
-    var doubtful: Hint?
+    var uncertain: Hint?
     for index in words.indices {
       guard var hint = hint(at: index, in: words) else { continue }
       hint.isQualified = Self.hint(at: words.count - 1, in: words) == nil
@@ -39,56 +33,56 @@ package enum SecretNames {
         hint.isQualified && ![.password, .apiKey, .privateKey].contains(hint.kind)
         && !words.suffix(1).contains { variants.contains($0) || encodings.contains($0) }
       // etcd's `INITIAL_CLUSTER_TOKEN` is the name of the cluster.
-      if words[..<index].contains(where: counting.contains)
+      if words[..<index].contains(where: countWords.contains)
         || words[..<index].suffix(2) == ["initial", "cluster"]
       {
         hint.isCertain = false
       }
-      if let after = words[(index + 1)...].first(where: describing.contains) {
+      if let after = words[(index + 1)...].first(where: metadataWords.contains) {
         // Vault calls its root token and the password of a role ids.
-        let isVaults = after == "id" && ["vault", "approle"].contains(where: words.contains)
+        let isVaultID = after == "id" && ["vault", "approle"].contains(where: words.contains)
         // A hash of a password can be guessed from, and an id of a token is often the token.
         guard
-          isVaults || hint.kind == .password && after == "hash"
+          isVaultID || hint.kind == .password && after == "hash"
             || [.token, .secret].contains(hint.kind) && after == "id"
         else { continue }
-        hint.isCertain = hint.isCertain && isVaults
+        hint.isCertain = hint.isCertain && isVaultID
       }
       if [.token, .apiKey, .secret].contains(hint.kind) {
         let vendor = vendors.first { vendor in words.contains { $0.contains(vendor.0) } }
         hint.kind = vendor?.1 ?? hint.kind
       }
       if hint.isCertain { return hint }
-      doubtful = doubtful ?? hint
+      uncertain = uncertain ?? hint
     }
-    return doubtful
+    return uncertain
   }
 
   /// A fast prefilter: whether the name contains the first three letters of any secret keyword.
   static func mayBeSecret(_ name: some Collection<UInt8>) -> Bool {
     var (first, second): (UInt8, UInt8) = (0, 0)
     for byte in name {
-      if beginnings[beginning(first, second, byte)] { return true }
+      if keywordTrigrams[trigramIndex(first, second, byte)] { return true }
       (first, second) = (second, byte)
     }
-    return beginnings[beginning(first, second, 0)]
+    return keywordTrigrams[trigramIndex(first, second, 0)]
   }
 
   /// A case-insensitive lookup table of the first three letters of all secret keywords.
-  private static let beginnings: [Bool] = {
+  private static let keywordTrigrams: [Bool] = {
     var result = [Bool](repeating: false, count: 1 << 15)
-    let all = Array(single.keys) + Array(ambiguous.keys) + suffixes.map(\.0) + ["key", "pwd"]
+    let all = Array(keywords.keys) + Array(ambiguous.keys) + suffixes.map(\.0) + ["key", "pwd"]
     for word in all {
       let bytes = Array(word.utf8)
       // A word of two letters may be followed by any.
       for third in bytes.count > 2 ? bytes[2]...bytes[2] : 0...31 {
-        result[beginning(bytes[0], bytes[1], third)] = true
+        result[trigramIndex(bytes[0], bytes[1], third)] = true
       }
     }
     return result
   }()
 
-  private static func beginning(_ first: UInt8, _ second: UInt8, _ third: UInt8) -> Int {
+  private static func trigramIndex(_ first: UInt8, _ second: UInt8, _ third: UInt8) -> Int {
     Int(first & 31) << 10 | Int(second & 31) << 5 | Int(third & 31)
   }
 
@@ -99,28 +93,28 @@ package enum SecretNames {
     var word: [UInt8] = []
     var wasLower = false
     func close() {
-      while let last = word.last, (0x30...0x39).contains(last) { word.removeLast() }
+      while let last = word.last, last.isDigit { word.removeLast() }
       if !word.isEmpty { words.append(String(decoding: word, as: UTF8.self)) }
       word = []
     }
     for byte in name {
-      let isUpper = (0x41...0x5a).contains(byte)
-      if byte.isNameSeparator {
+      if byte.isOne(of: "_-. ") {
         close()
       } else {
-        if isUpper, wasLower { close() }
-        word.append(isUpper ? byte | 0x20 : byte)
+        if byte.isUpper, wasLower { close() }
+        word.append(byte.isUpper ? byte | 0x20 : byte)
       }
       // A digit belongs to the letters before it: `N8N` is one word, `key2Name` is two.
-      if !(0x30...0x39).contains(byte) { wasLower = (0x61...0x7a).contains(byte) }
+      if !byte.isDigit { wasLower = byte.isLower }
     }
     close()
     return words
   }
 
+  /// Classifies one word of a name.
   private static func hint(at index: Int, in words: [String]) -> Hint? {
     let word = words[index]
-    if let kind = single[word] { return Hint(kind: kind, isCertain: true) }
+    if let kind = keywords[word] { return Hint(kind: kind, isCertain: true) }
     if word == "pwd" {
       // `PWD` alone is the folder that a program runs in.
       return words.count > 1 ? Hint(kind: .password, isCertain: true) : nil
@@ -136,8 +130,10 @@ package enum SecretNames {
     return Hint(kind: kind, isCertain: true)
   }
 
+  /// Classifies the word `key` by its neighbours: `N8N_ENCRYPTION_KEY` is certain, `STREAM_KEY` is
+  /// not.
   private static func key(at index: Int, in words: [String]) -> Hint? {
-    if index > 0, keyed.contains(words[index - 1]) {
+    if index > 0, keyQualifiers.contains(words[index - 1]) {
       let kinds: [String: SecretKind] = ["private": .privateKey, "account": .azureKey]
       return Hint(kind: kinds[words[index - 1]] ?? .apiKey, isCertain: true)
     }
@@ -145,13 +141,11 @@ package enum SecretNames {
     let isLast = words[(index + 1)...].allSatisfy(encodings.contains)
     guard isLast, words[index] == "key" || index > 0,
       index == 0 || !lookupWords.contains(words[index - 1])
-    else {
-      return nil
-    }
+    else { return nil }
     return Hint(kind: .apiKey, isCertain: false)
   }
 
-  /// Words after `key` that only name its encoding.
+  /// Words after `key` that only name its encoding, as in `client-key-data`.
   private static let encodings: Set<String> = ["data", "base", "b", "pem", "hex", "value"]
 
   /// Words after a secret keyword that only name a variant, as in `TOKEN_PROD`.
@@ -160,7 +154,8 @@ package enum SecretNames {
     "default", "plain", "raw", "string", "admin", "root", "primary", "secondary",
   ]
 
-  private static let single: [String: SecretKind] = [
+  /// Words that make a name a secret for certain, as in `LDAP_BIND_PW`.
+  private static let keywords: [String: SecretKind] = [
     "password": .password, "passwd": .password, "passphrase": .password, "pass": .password,
     "pw": .password, "requirepass": .password, "masterauth": .password, "passwords": .password,
     "secret": .secret, "secrets": .secret, "credential": .secret, "credentials": .secret,
@@ -173,7 +168,7 @@ package enum SecretNames {
     "secretkey": .apiKey, "accesskey": .apiKey, "dbpwd": .password, "authtoken": .token,
   ]
 
-  /// Ambiguous keywords, which also precede harmless values.
+  /// Keywords that also precede harmless values: `KEYSTORE_PIN=47896374`, but `PIN=GPIO17`.
   private static let ambiguous: [String: SecretKind] = [
     "auth": .secret, "basicauth": .secret, "otp": .secret, "pin": .password, "pat": .token,
     "pepper": .secret, "encrypt": .secret, "seed": .secret, "bearer": .token, "sig": .token,
@@ -182,23 +177,23 @@ package enum SecretNames {
     "community": .password, "appid": .apiKey,
   ]
 
+  /// Keywords that also count at the end of a word, as in `PGPASSWORD`.
   private static let suffixes: [(String, SecretKind)] = [
     ("password", .password), ("passwd", .password), ("passphrase", .password),
     ("pwd", .password), ("pass", .password), ("pw", .password), ("secret", .secret),
     ("token", .token), ("apikey", .apiKey), ("accesskey", .apiKey), ("secretkey", .apiKey),
     ("privatekey", .privateKey), ("authkey", .apiKey), ("secretaccess", .awsKey), ("salt", .secret),
-    ("psk", .password),
-    ("cookie", .cookie),
+    ("psk", .password), ("cookie", .cookie),
   ]
 
-  /// Ordinary words that end like a secret keyword.
+  /// Ordinary words that end like a keyword: `bypass=true`.
   private static let ordinary: Set<String> = [
     "oldpwd", "basalt", "bypass", "compass", "encompass", "trespass", "surpass", "subpass",
     "multipass",
   ]
 
-  /// Words that make a following `key` a secret.
-  private static let keyed: Set<String> = [
+  /// Words that make a following `key` a secret, as in `RAILS_MASTER_KEY`.
+  private static let keyQualifiers: Set<String> = [
     "api", "access", "secret", "private", "encryption", "signing", "master", "account", "auth",
     "license", "subscription", "admin", "service", "openai", "cohere", "anthropic", "allowed",
     "shared", "session", "hmac", "fernet", "preshared", "aes", "crypt", "cipher", "jwt", "unseal",
@@ -214,7 +209,7 @@ package enum SecretNames {
   ]
 
   /// Words after a secret keyword that make the value metadata, as in `PASSWORD_FILE`.
-  private static let describing: Set<String> = [
+  private static let metadataWords: Set<String> = [
     "enabled", "enable", "disabled", "file", "files", "path", "dir", "type", "ttl", "expiry",
     "expires", "expiration", "expire", "expired", "length", "len", "size", "count", "max", "min",
     "limit", "limits", "name", "names", "id", "ids", "url", "uri", "endpoint", "host", "port",
@@ -224,33 +219,25 @@ package enum SecretNames {
     "mount", "rotation", "role", "issuer", "audience", "verify", "check", "error", "status",
     "state", "reset", "column", "domain", "samesite", "secure", "hash", "manager", "service",
     "encoder", "aud", "exp", "maps", "binding", "stdin", "prompt", "public", "alg", "backend",
-    "rounds", "iterations", "lifetime",
-    "leeway",
-    "complexity", "mode", "strategy", "scope", "scopes", "prefix", "location", "source", "engine",
-    "seconds", "minutes", "hours", "days", "duration", "validity", "httponly", "label", "arn",
-    "helper", "command", "cmd", "scheme", "hint", "strength", "attempts", "directory", "driver",
-    "template", "hashers", "hasher", "validator", "validators", "region", "class", "param",
-    "exception",
+    "rounds", "iterations", "lifetime", "leeway", "complexity", "mode", "strategy", "scope",
+    "scopes", "prefix", "location", "source", "engine", "seconds", "minutes", "hours", "days",
+    "duration", "validity", "httponly", "label", "arn", "helper", "command", "cmd", "scheme",
+    "hint", "strength", "attempts", "directory", "driver", "template", "hashers", "hasher",
+    "validator", "validators", "region", "class", "param", "exception",
   ]
 
   /// Words before a secret keyword that make the value a count or a flag, as in `max_tokens`.
-  private static let counting: Set<String> = [
+  private static let countWords: Set<String> = [
     "max", "min", "num", "total", "n", "no", "use", "has", "is", "allow", "skip", "unexpected",
     "invalid", "missing", "stop", "existing", "ask", "without", "eos", "bos", "pad", "unk",
     "first", "last", "next",
   ]
 
+  /// Words that name the issuer of a key, as in `OPENAI_APIKEY`.
   private static let vendors: [(String, SecretKind)] = [
     ("openai", .openAIKey), ("anthropic", .anthropicKey), ("cohere", .cohereKey),
     ("huggingface", .huggingFaceToken), ("aws", .awsKey), ("azure", .azureKey),
     ("google", .googleKey), ("palm", .googleKey), ("github", .githubToken),
     ("gitlab", .gitlabToken), ("slack", .slackToken),
   ]
-}
-
-extension UInt8 {
-  fileprivate var isNameSeparator: Bool {
-    self == UInt8(ascii: "_") || self == UInt8(ascii: "-") || self == UInt8(ascii: ".")
-      || self == UInt8(ascii: " ")
-  }
 }

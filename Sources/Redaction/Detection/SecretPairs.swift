@@ -1,8 +1,10 @@
 /// Passwords recognised by the account beside them: `auth("root", "…")`, `("admin", "…")`,
 /// connection calls, and `host:port:database:user:password`.
 extension SecretScanner {
-  /// The random-looking strings after the first argument of a call that logs in or connects, or
-  /// after a well-known account.
+  /// The random-looking string arguments of a call that logs in or connects:
+  /// `mysqli_connect('db', 'root', 'juniper95')`.
+  ///
+  /// A pair that begins with a well-known account counts too.
   func loginArguments(at bracket: Int) -> [SecretSpan] {
     var arguments: [Range<Int>?] = []
     var index = bracket
@@ -17,7 +19,7 @@ extension SecretScanner {
       }
     }
     guard arguments.count > 1 else {
-      // Redis' clients take the password alone.
+      // Redis' clients take the password alone: `redis:auth("Cobalt86BDvM")`.
       guard bytes.has("auth", at: bracket - 4), let only = arguments.first ?? nil,
         SecretValues.isStrong(bytes[only])
       else { return [] }
@@ -29,11 +31,8 @@ extension SecretScanner {
       ["auth", "login", "credential"].contains { callee.contains($0) }
       || arguments.count == 2
         && arguments[0].map { Self.accounts.contains(bytes[$0].lowercased) } == true
-    guard
-      isLogin
-        || ["connect", "construct", "pdo", "mysqli", "bind"].contains(where: { callee.contains($0) }
-        )
-    else { return [] }
+    let connectWords = ["connect", "construct", "pdo", "mysqli", "bind"]
+    guard isLogin || connectWords.contains(where: { callee.contains($0) }) else { return [] }
     let isPair =
       arguments.count == 2
       && bytes.has(oneOf: ["auth", "auth=", "login", "credentials"], before: bracket)
@@ -47,18 +46,19 @@ extension SecretScanner {
     }
   }
 
+  /// Well-known accounts: `connected with ("admin", "…")`.
   private static let accounts: Set<String> = [
     "admin", "administrator", "root", "user", "postgres", "elastic", "neo4j", "guest", "sa",
   ]
 
-  /// The password of `host:port:database:user:password` from its first byte, where a word begins.
+  /// The password of a `.pgpass` line that begins at `start`: `db:5432:*:repl:thistlecanyon`.
   func passwordLine(at start: Int) -> SecretSpan? {
     guard start == 0 || bytes[start - 1].isSpace || bytes[start - 1].isQuote else { return nil }
     var fields: [Range<Int>] = []
     var next = start
     for _ in 0..<4 {
-      let end = bytes.run(from: next, limit: 128) { $0.isTokenByte || ".*".utf8.contains($0) }
-      guard end > next, end < bytes.count, bytes[end] == UInt8(ascii: ":") else { return nil }
+      let end = bytes.run(from: next, limit: 128) { $0.isTokenByte || $0.isOne(of: ".*") }
+      guard end > next, bytes.has(":", at: end) else { return nil }
       fields.append(next..<end)
       next = end + 1
     }
@@ -69,6 +69,6 @@ extension SecretScanner {
       !bytes[next..<end].contains(UInt8(ascii: ":")),
       SecretValues.looksRandom(bytes[next..<end]) || bytes[start..<next].contains(UInt8(ascii: "*"))
     else { return nil }
-    return meaningful(next..<end).map { SecretSpan(range: $0, kind: .password) }
+    return span(next..<end, .password)
   }
 }

@@ -2,7 +2,7 @@
 ///
 /// Every lookbehind and lookahead is bounded or skips what it has read, so the time is linear. It
 /// uses no regular expressions.
-package struct SecretScanner {
+struct SecretScanner {
   let bytes: [UInt8]
   /// Whether the text was decoded from base64; nested base64 is not decoded.
   private let isDecoded: Bool
@@ -12,8 +12,8 @@ package struct SecretScanner {
     self.isDecoded = isDecoded
   }
 
-  /// The secrets of a UTF-8 text, in order and without overlap; colours and escapes do not hide them.
-  package static func spans(in bytes: [UInt8]) -> [SecretSpan] {
+  /// The secrets of a UTF-8 text, in order and without overlap, also behind colours and escapes.
+  static func spans(in bytes: [UInt8]) -> [SecretSpan] {
     let view = DecodedView(unambiguousEscapesOf: bytes)
     let scanner = SecretScanner(view?.bytes ?? bytes)
     let named = SecretSpan.merged(scanner.scan() + scanner.scanEscapedLines())
@@ -23,7 +23,7 @@ package struct SecretScanner {
   }
 
   /// A secret as it reads without colours and JSON's escapes; nil where it has none.
-  package static func unescaped(_ secret: [UInt8]) -> [UInt8]? {
+  static func unescaped(_ secret: [UInt8]) -> [UInt8]? {
     DecodedView(unambiguousEscapesOf: secret)?.bytes
   }
 
@@ -77,6 +77,7 @@ package struct SecretScanner {
     return spans
   }
 
+  /// The secrets that the rules for the byte at an index find.
   private func secrets(at index: Int) -> [SecretSpan] {
     let span: SecretSpan?
     switch bytes[index] {
@@ -100,6 +101,7 @@ package struct SecretScanner {
     return span.map { [$0] } ?? []
   }
 
+  /// The secrets of the first rule that matches the word at an index.
   private func secrets(atWord index: Int) -> [SecretSpan] {
     if let span = PasswordHashes.span(in: bytes, at: index) { return [span] }
     if let span = SecretTokens.span(in: bytes, at: index) { return [span] }
@@ -120,7 +122,9 @@ package struct SecretScanner {
     meaningful(range).map { SecretSpan(range: $0, kind: kind) }
   }
 
-  /// A whole line of base64: one row of a key whose header is in another record.
+  /// The span of a text that is one line of base64, 60 to 80 bytes long.
+  ///
+  /// Such a line is a row of a private key whose `-----BEGIN` is in another record.
   private func keyMaterialLine() -> SecretSpan? {
     let start = bytes.run(from: 0, while: \.isSpace)
     let body = bytes.run(from: start) { $0.isBase64Byte }
@@ -138,6 +142,8 @@ package struct SecretScanner {
   }
 
   /// A run of base64 whose decoded text holds a secret.
+  ///
+  /// `UE9TVEdSRVNfUEFTU1dPUkQ9aHVudGVyMjI=` is `POSTGRES_PASSWORD=hunter22`.
   private func encoded(_ range: Range<Int>) -> SecretSpan? {
     guard range.count >= 16, let text = Base64.decode(bytes[range]),
       text.allSatisfy({ $0 >= 0x20 && $0 < 0x7f || $0.isSpace }),

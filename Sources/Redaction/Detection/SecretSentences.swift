@@ -2,7 +2,8 @@
 extension SecretScanner {
   private static let maxSentenceLength = 160  // bytes
 
-  /// The secret in a sentence about a password or token, or on the line after it.
+  /// The secret in a sentence about a password or token, or on the line after it:
+  /// `Admin password has been set to Pepper47PSXY`.
   ///
   /// Only a random-looking value counts: `password authentication` is none.
   func sentence(at start: Int) -> SecretSpan? {
@@ -34,6 +35,7 @@ extension SecretScanner {
     return nextLine(after: line).map { SecretSpan(range: $0, kind: kind) }
   }
 
+  /// The words that begin such a sentence; `sentence(at:)` lists their first letters.
   private static let words: [(StaticString, SecretKind)] = [
     ("password", .password), ("passphrase", .password), ("token", .token), ("api key", .apiKey),
     ("secret", .secret), ("credentials", .secret), ("access key", .apiKey),
@@ -58,6 +60,8 @@ extension SecretScanner {
   }
 
   /// A random-looking word alone on one of the next lines, ignoring the engine's prefixes.
+  ///
+  /// Jenkins prints one after `Please use the following password to proceed to installation:`.
   private func nextLine(after end: Int) -> Range<Int>? {
     var start = end
     for _ in 0..<3 where start < bytes.count {
@@ -69,15 +73,13 @@ extension SecretScanner {
         word.count == 1 || word.last == UInt8(ascii: "|") || word.first.map(\.isDigit) == true
           || word.last == UInt8(ascii: "1")
       }
-      guard words.count > 3 || !isAlone else {
-        return isStrong(last.startIndex..<last.endIndex) ? last.startIndex..<last.endIndex : nil
-      }
-      return nil
+      return words.count <= 3 && isAlone && isStrong(last.indices) ? last.indices : nil
     }
     return nil
   }
 
-  /// The text of an XML element whose name, `name` attribute or sibling marks a secret.
+  /// The text of an XML element whose name, first attribute or sibling marks a secret:
+  /// `<key>Password</key><string>otter</string>`.
   func element(at close: Int) -> SecretSpan? {
     let isData = bytes.has("<![CDATA[", at: close + 1)
     let first = close + (isData ? 10 : 1)
@@ -86,9 +88,7 @@ extension SecretScanner {
     let open = bytes.run(before: close, limit: 200) { $0 != UInt8(ascii: "<") } - 1
     guard bytes.has("<", at: open) else { return nil }
     let start = bytes[open..<close].firstIndex(of: UInt8(ascii: "\"")) ?? open
-    let stop = bytes.run(from: start + 1, limit: 64) {
-      $0.isTokenByte || $0 == UInt8(ascii: ".")
-    }
+    let stop = bytes.run(from: start + 1, limit: 64, while: \.isNameByte)
     var name = bytes[(start + 1)..<stop]
     if name.elementsEqual("value".utf8) || name.elementsEqual("string".utf8) {
       name = textOfElement(before: open)
@@ -105,13 +105,10 @@ extension SecretScanner {
     return bytes[bytes.run(before: close, limit: Self.maxNameLength, while: \.isNameByte)..<close]
   }
 
-  /// The token of a Telegram bot: its number, a colon and 35 characters.
+  /// The token of a Telegram bot, which is its number, a colon and 35 characters: `1234567890:AA…`.
   func bot(at start: Int) -> SecretSpan? {
     let mark = bytes.run(from: start, limit: 12) { $0.isDigit }
-    guard (8...10).contains(mark - start), mark < bytes.count, bytes[mark] == UInt8(ascii: ":")
-    else {
-      return nil
-    }
+    guard (8...10).contains(mark - start), bytes.has(":", at: mark) else { return nil }
     let end = bytes.run(from: mark + 1, limit: 40) { $0.isTokenByte }
     guard end - mark == 36, bytes.has("AA", at: mark + 1) else { return nil }
     return SecretSpan(range: start..<end, kind: .token)

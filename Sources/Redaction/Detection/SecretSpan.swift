@@ -1,12 +1,7 @@
 /// A range of UTF-8 bytes that holds a secret.
-package struct SecretSpan: Equatable, Sendable {
-  package var range: Range<Int>
-  package var kind: SecretKind
-
-  package init(range: Range<Int>, kind: SecretKind) {
-    self.range = range
-    self.kind = kind
-  }
+struct SecretSpan: Equatable, Sendable {
+  var range: Range<Int>
+  var kind: SecretKind
 
   /// The same span in a text that has `offset` more bytes before it.
   func moved(by offset: Int) -> SecretSpan {
@@ -14,7 +9,7 @@ package struct SecretSpan: Equatable, Sendable {
   }
 
   /// Sorts spans and joins those that overlap; a joined span has the kind of its first.
-  package static func merged(_ spans: [SecretSpan]) -> [SecretSpan] {
+  static func merged(_ spans: [SecretSpan]) -> [SecretSpan] {
     var result: [SecretSpan] = []
     for span in spans.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
       guard let last = result.last?.range, span.range.lowerBound < last.upperBound else {

@@ -1,6 +1,7 @@
 /// Secrets in the statements of databases and protocols: SQL, Redis, SMTP and HTTP.
 extension SecretScanner {
-  /// Words after which a secret follows: `Bearer`, `requirepass`, `IDENTIFIED BY`.
+  /// The secret after a fixed phrase that begins at `start`: `requirepass foobared`,
+  /// `IDENTIFIED BY 'sql2'`.
   func phrase(at start: Int) -> SecretSpan? {
     switch bytes[start] | 0x20 {
     case UInt8(ascii: "b") where bytes.has("bearer ", at: start):
@@ -21,7 +22,7 @@ extension SecretScanner {
     }
   }
 
-  /// The credential after the scheme of an `Authorization` header.
+  /// The credential after the scheme of an `Authorization` header: `Bearer a1B2c3D4e5F6g7H8`.
   private func credential(at start: Int, kind: SecretKind) -> SecretSpan? {
     let body = bytes.run(from: start) { $0.isBase64Byte || $0.isOne(of: ".~|") }
     let end = bytes.run(from: body, limit: 2) { $0 == UInt8(ascii: "=") }
@@ -31,7 +32,9 @@ extension SecretScanner {
     return SecretSpan(range: start..<end, kind: kind)
   }
 
-  /// The SQL literal after the first of some keywords on the line; Oracle's has no quotes.
+  /// The SQL literal after the first of some keywords on the line.
+  ///
+  /// Oracle's has no quotes: `CREATE USER shop IDENTIFIED BY Badger88U21L;`.
   private func literal(afterOneOf keywords: [StaticString], from start: Int) -> SecretSpan? {
     for index in start..<bytes.run(from: start, limit: 80, while: { $0 != 0x0a }) {
       guard let keyword = keywords.first(where: { bytes.has($0, at: index) }) else { continue }
@@ -48,7 +51,8 @@ extension SecretScanner {
     return nil
   }
 
-  /// The arguments of `AUTH`, as Redis' monitor, its clients and SMTP traces print it.
+  /// The arguments of `AUTH`, as Redis' monitor, its clients and SMTP traces print it:
+  /// `"AUTH" "Tulip85guci"`.
   func authCommand(at start: Int) -> [SecretSpan] {
     let end = start + 4
     guard !bytes.at(start - 1).isNameByte, !bytes.has("/", at: start - 1) else { return [] }
@@ -68,7 +72,7 @@ extension SecretScanner {
     }.compactMap { span($0, .password) }
   }
 
-  /// Up to two arguments in Redis' wire format, each a line after one with `$` and its length.
+  /// Up to two arguments in Redis' wire format: `AUTH\r\n$12\r\nWillow14cKxE\r\n`.
   private func bulkStrings(from start: Int) -> [Range<Int>] {
     var strings: [Range<Int>] = []
     var index = start

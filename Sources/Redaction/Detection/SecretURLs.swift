@@ -1,11 +1,12 @@
 /// URLs whose path is the credential: web hooks, pings, notifications and live streams.
 extension SecretScanner {
+  /// Web hooks whose whole path is secret: `https://hooks.slack.com/services/T0/B0/Xyz`.
   private static let knownHooks: [StaticString] = [
     "hooks.slack.com/services/", "discord.com/api/webhooks/", "discordapp.com/api/webhooks/",
     "api.telegram.org/bot",
   ]
 
-  /// Words in such a URL, or in the name of its setting.
+  /// Words in such a URL, or in the name of its setting: `HC_PING_URL=https://hc-ping.com/…`.
   private static let hookCues: [StaticString] = ["hook", "ping", "notif", "rtmp", "/push/"]
 
   /// The secret path of the URL whose `://` is at `colon`, from its first random segment on.
@@ -33,7 +34,8 @@ extension SecretScanner {
     return isHook ? SecretSpan(range: key.startIndex..<end, kind: .webhook) : nil
   }
 
-  /// The same in a request line, which has no scheme: `POST /api/webhook/…`, `POST /bot…/getMe`.
+  /// The secret path in a request line, which has no scheme: `POST /api/webhook/…`,
+  /// `POST /bot…/sendMessage`.
   func secretPath(at slash: Int) -> SecretSpan? {
     if bytes.has("/bot", at: slash) { return bot(at: slash + 4) }
     guard bytes.has(oneOf: ["hook", "hooks"], before: slash) else { return nil }
@@ -41,6 +43,7 @@ extension SecretScanner {
     return Self.isKeySegment(bytes[key]) ? SecretSpan(range: key, kind: .webhook) : nil
   }
 
+  /// Whether a path segment is random: `1689fa27a31afb251f7162a493`, but not `order-created`.
   private static func isKeySegment(_ segment: ArraySlice<UInt8>) -> Bool {
     guard segment.count >= 10, !ReadableText.isIdentifier(segment) else { return false }
     return SecretValues.isUUID(segment.prefix(36)) || SecretValues.looksLikeKey(segment)

@@ -1,17 +1,17 @@
 /// Classifies values by whether they look like secrets.
-package enum SecretValues {
-  /// Whether a value is harmless: empty, a switch, a reference, a mask or a pseudonym.
+enum SecretValues {
+  /// Whether a value is empty, a switch, a reference, a mask or a pseudonym: `null`,
+  /// `${DB_PASSWORD}`, `********`, `<password-1>`.
   static func isTrivial(_ value: ArraySlice<UInt8>) -> Bool {
     guard let first = value.first, let last = value.last else { return true }
     let isBracketed = first.isOne(of: "([") && last.isOne(of: ")]")
     let word = isBracketed ? value.dropFirst().dropLast() : value
-    if words.contains(String(decoding: word, as: UTF8.self).lowercased()) { return true }
+    if trivialWords.contains(word.lowercased) { return true }
     // `(sensitive value)`, `(known after apply)`.
     if first == UInt8(ascii: "("), isBracketed, word.allSatisfy({ $0.isLower || $0 == 0x20 }) {
       return true
     }
-    if isPlaceholder(value) || value.starts(with: "…".utf8) { return true }
-    if value.allSatisfy({ $0 == first }), masks.contains(first) { return true }
+    if isPlaceholder(value) || isMask(value) || value.starts(with: "…".utf8) { return true }
     switch first {
     case UInt8(ascii: "$"): return isReference(value)
     case UInt8(ascii: "<"):
@@ -26,9 +26,7 @@ package enum SecretValues {
     default: break
     }
     // A program's own expression in a trace: `token=os.environ["TOKEN"]`.
-    if last == UInt8(ascii: "[") || last == UInt8(ascii: "("), !value.contains(where: \.isDigit) {
-      return true
-    }
+    if last.isOne(of: "[("), !value.contains(where: \.isDigit) { return true }
     if expressions.contains(where: { value.starts(with: $0.utf8) }) { return true }
     if first == UInt8(ascii: "{"), last == UInt8(ascii: "}"),
       SecretNames.kind(of: value.dropFirst().dropLast()) != nil
@@ -38,7 +36,9 @@ package enum SecretValues {
     return value.starts(with: "{{".utf8) || value.starts(with: "[REDACTED".utf8)
   }
 
-  /// `$NAME`, `${NAME}` and `$(program …)`; `$Zk7q8` is a password that begins so.
+  /// Whether a value refers to a variable or a command: `$NAME`, `${NAME}`, `$(program …)`.
+  ///
+  /// `$M05Wt3gR3` is a password that begins with a dollar sign.
   private static func isReference(_ value: ArraySlice<UInt8>) -> Bool {
     let name = value.dropFirst()
     guard let opening = name.first else { return true }
@@ -51,11 +51,10 @@ package enum SecretValues {
       return value.last == UInt8(ascii: "}") && !value.contains(UInt8(ascii: "-"))
     }
     guard name.allSatisfy({ $0.isTokenByte || $0 == UInt8(ascii: "$") }) else { return false }
-    let isUpper = !name.contains { (0x61...0x7a).contains($0) }
-    return isUpper || SecretNames.hint(of: name) != nil
+    return !name.contains(where: \.isLower) || SecretNames.hint(of: name) != nil
   }
 
-  /// `<password-1>`, `<hidden>`, `<your password>`: words between angle brackets.
+  /// Whether a value is words between angle brackets: `<password-1>`, `<redacted>`.
   private static func isLabel(_ value: ArraySlice<UInt8>) -> Bool {
     let inner = value.dropFirst().dropLast()
     let name = inner.prefix { !$0.isDigit }
@@ -71,7 +70,7 @@ package enum SecretValues {
     let gap = rest.drop { $0.isOne(of: ".,;!:)") }
     guard !first.isEmpty, gap.first.map({ $0.isSpace || $0.isBackslash || $0.isQuote }) ?? true
     else { return false }
-    return remarks.contains(String(decoding: first, as: UTF8.self).lowercased())
+    return remarks.contains(first.lowercased)
   }
 
   /// Whether plain words describe an outcome: `password updated`, `expired_token`.
@@ -87,10 +86,11 @@ package enum SecretValues {
     "updated",
   ]
 
-  /// Whether a value looks like a key that a machine made: long, of letters and digits, and no id,
-  /// number, time or name.
+  /// Whether a value looks like a generated key: `79162114fa6dda159819`.
+  ///
+  /// It is long, has letters and digits, and is no UUID, number, time or name.
   static func looksLikeKey(_ value: ArraySlice<UInt8>) -> Bool {
-    guard value.count >= 16, value.allSatisfy({ $0.isBase64Byte || "=:.".utf8.contains($0) }),
+    guard value.count >= 16, value.allSatisfy({ $0.isBase64Byte || $0.isOne(of: "=:.") }),
       value.contains(where: \.isDigit), value.contains(where: \.isLetter),
       !value.starts(with: "0x".utf8),
       !isUUID(value), !ReadableText.isDate(value),
@@ -101,7 +101,8 @@ package enum SecretValues {
     return changes(in: value) * 4 >= value.count
   }
 
-  /// Whether a value is random enough to count as a secret even in prose.
+  /// Whether a value is random enough to count as a secret even in prose: `Falcon05fKHt`, but not
+  /// `maple87`.
   static func isStrong(_ value: ArraySlice<UInt8>) -> Bool {
     guard value.count >= 8, !value.contains(where: { $0.isQuote || $0.isBackslash || $0.isSpace }),
       !ReadableText.isSourceLocation(value), !ReadableText.isDate(value)
@@ -118,7 +119,7 @@ package enum SecretValues {
     return hasLower && digits > 0 && hasSymbols || looksLikeKey(value)
   }
 
-  /// Whether the case of letters and digits changes more often than in any word or identifier.
+  /// Whether letters and digits change their class more often than in any word: `ahBaSg1c`.
   static func isScrambled(_ value: ArraySlice<UInt8>) -> Bool {
     value.count >= 8 && value.allSatisfy(\.isAlphanumeric) && changes(in: value) * 2 > value.count
   }
@@ -129,7 +130,9 @@ package enum SecretValues {
     return word.first?.isUpper == true && word.allSatisfy(\.isLetter) && !isScrambled(word)
   }
 
-  /// Whether a value is the path of a file, also with a mount's `:ro`; base64 may begin with `/`, too.
+  /// Whether a value is the path of a file, also with a mount's options: `/run/secrets:ro`.
+  ///
+  /// Base64 may begin with `/`, too.
   static func isPath(_ value: ArraySlice<UInt8>) -> Bool {
     let rest = value.drop { $0.isOne(of: ".~") }
     guard rest.first == UInt8(ascii: "/"), value.count - rest.count <= 2,
@@ -158,18 +161,11 @@ package enum SecretValues {
     return (1...4).contains(number.count) && ["", "ms", "s", "m", "h", "d"].contains(unit)
   }
 
-  /// Whether a value mixes both cases and digits as often as a generated one does.
+  /// Whether a value mixes both cases and digits as often as a generated one does:
+  /// `SFdh1hoNP08hT5isT6CjlNlA`.
   static func looksGenerated(_ value: ArraySlice<UInt8>) -> Bool {
-    var (lower, upper, digits) = (0, 0, 0)
-    for byte in value {
-      switch byte {
-      case 0x61...0x7a: lower += 1
-      case 0x41...0x5a: upper += 1
-      case 0x30...0x39: digits += 1
-      default: break
-      }
-    }
-    return lower >= 3 && upper >= 3 && digits >= 2 && changes(in: value) * 5 >= value.count * 2
+    value.count(where: \.isLower) >= 3 && value.count(where: \.isUpper) >= 3
+      && value.count(where: \.isDigit) >= 2 && changes(in: value) * 5 >= value.count * 2
   }
 
   /// The number of transitions between lower case, upper case, digits and other bytes.
@@ -177,9 +173,9 @@ package enum SecretValues {
     var changes = 0
     var previous: UInt8 = 0
     for byte in value {
-      let sort: UInt8 = byte.isDigit ? 1 : !byte.isLetter ? 0 : byte >= 0x61 ? 2 : 3
-      if sort != previous { changes += 1 }
-      previous = sort
+      let byteClass: UInt8 = byte.isDigit ? 1 : !byte.isLetter ? 0 : byte >= 0x61 ? 2 : 3
+      if byteClass != previous { changes += 1 }
+      previous = byteClass
     }
     return changes
   }
@@ -192,12 +188,14 @@ package enum SecretValues {
   /// Whether a value is a placeholder to fill in: `NEW_PASSWORD`, `YOUR-TOKEN`.
   private static func isPlaceholder(_ value: ArraySlice<UInt8>) -> Bool {
     value.count <= 32
-      && value.split(whereSeparator: { $0 == UInt8(ascii: "_") || $0 == UInt8(ascii: "-") })
+      && value.split { $0.isOne(of: "_-") }
         .allSatisfy { placeholders.contains(String(decoding: $0, as: UTF8.self)) }
   }
 
-  /// Whether a value looks random or chosen to be unguessable, rather than a word of a sentence.
-  package static func looksRandom(_ value: ArraySlice<UInt8>) -> Bool {
+  /// Whether a value looks like a password rather than a word of a sentence: `hunter2`.
+  ///
+  /// This is the weakest of the tests; it needs a name or a position that marks a secret.
+  static func looksRandom(_ value: ArraySlice<UInt8>) -> Bool {
     guard value.count >= 6, value.first != UInt8(ascii: "/") else { return false }
     var (lower, upper, digits, symbols, dots) = (0, 0, 0, 0, 0)
     for byte in value {
@@ -216,7 +214,7 @@ package enum SecretValues {
     if symbols > 0, lower + upper + digits > 3, value.last.map(\.isAlphanumeric) == true {
       return true
     }
-    let capitals = value.first.map { (0x41...0x5a).contains($0) } == true ? 1 : 0
+    let capitals = value.first?.isUpper == true ? 1 : 0
     return lower > 0 && upper > capitals || value.count >= 24
   }
 
@@ -225,13 +223,17 @@ package enum SecretValues {
     "APIKEY", "VALUE", "HERE", "USER", "NAME", "RIGHT", "SAME", "SERVICE",
   ]
 
+  /// Prefixes of code that reads a variable: `secret=os.environ["X"]`.
   private static let expressions = ["os.environ", "os.getenv", "process.env", "System.getenv"]
 
   /// Whether a word is a Boolean, a null or a mask.
   static func isSwitch(_ value: ArraySlice<UInt8>) -> Bool {
-    switches.contains(String(decoding: value, as: UTF8.self).lowercased())
-      || value.first.map { first in value.allSatisfy { $0 == first } && masks.contains(first) }
-        ?? true
+    switches.contains(value.lowercased) || isMask(value)
+  }
+
+  /// Whether a value is empty or repeats a byte that programs write in place of a secret: `***`.
+  private static func isMask(_ value: ArraySlice<UInt8>) -> Bool {
+    value.allSatisfy { $0 == value.first && $0.isOne(of: "*xX.#_-?") }
   }
 
   private static let switches: Set<String> = [
@@ -239,17 +241,14 @@ package enum SecretValues {
     "disabled", "enabled", "redacted", "hidden", "unset", "masked", "missing",
   ]
 
-  private static let words: Set<String> = [
-    "true", "false", "yes", "no", "null", "none", "nil", "on", "off", "~", "undefined", "required",
-    "optional", "missing", "invalid", "empty", "disabled", "enabled", "n/a", "redacted", "hidden",
-    "unset", "not", "set", "is", "was", "masked", "string", "must", "str", "filtered", "scrubbed",
-    "include", "read", "write", "same-origin", "omit", "scram-sha-256",
-  ]
+  /// Values that are no secret: `password: str`, `credentials: same-origin`.
+  private static let trivialWords = switches.union([
+    "~", "required", "optional", "invalid", "n/a", "not", "set", "is", "was", "string", "must",
+    "str", "filtered", "scrubbed", "include", "read", "write", "same-origin", "omit",
+    "scram-sha-256",
+  ])
 
-  /// Bytes that programs write in place of a secret.
-  private static let masks = Set("*xX.#_-?".utf8)
-
-  /// First words of messages about a password, a key or a token.
+  /// First words of messages about a password, a key or a token: `password: cannot be blank`.
   private static let remarks: Set<String> = Set(
     """
     a an and are argument at authentication but by cannot can't changed configured could denied did

@@ -35,6 +35,7 @@ extension SecretScanner {
     if let text = wrappedString(at: start) {
       return [Value(range: schemeless(text.content), form: .quoted)]
     }
+    // The name is inside the string: `"DB_PASSWORD=two words"`.
     if let quote = name.openQuote {
       let text = string(from: start, closedBy: quote, escapes: escapes(before: name))
       let isSentence = assignment.isColon && isRemark(text.content, of: assignment)
@@ -54,6 +55,7 @@ extension SecretScanner {
     return word(at: start, of: assignment).map { [$0] } ?? []
   }
 
+  /// The unquoted value inside a line: `{Host:db Password:abc Port:5432}`.
   private func word(at start: Int, of assignment: Assignment) -> Value? {
     let name = assignment.name
     let first = schemeless(start..<bytes.count).lowerBound
@@ -64,8 +66,8 @@ extension SecretScanner {
       end = wordEnd(from: end + 2)
     }
     // `bean 'passwordStore': creation failed` is a sentence, not a member of an object.
-    let goesOn = bytes.at(end) == 0x20 && bytes.at(end + 1).isLetter
-    guard assignment.isColon, name.quote == nil || goesOn else {
+    let continuesSentence = bytes.at(end) == 0x20 && bytes.at(end + 1).isLetter
+    guard assignment.isColon, name.quote == nil || continuesSentence else {
       // After `password= ` the next word belongs to something else.
       if start > assignment.separator + 1, bytes.at(assignment.separator - 1).isNameByte,
         !bytes.has("=>", at: assignment.separator), opensSetting(at: first)
@@ -73,7 +75,7 @@ extension SecretScanner {
         return nil
       }
       let isShellWord =
-        name.startsLine || bytes.has(oneOf: Self.shellLeads, before: name.range.lowerBound)
+        name.startsLine || bytes.has(oneOf: Self.shellPrefixes, before: name.range.lowerBound)
       return Value(range: first..<(isShellWord ? end : phraseEnd(after: first..<end)), form: .word)
     }
     let text = bytes[first..<end]
@@ -91,14 +93,16 @@ extension SecretScanner {
     return Value(range: first..<last, form: isAssigned ? .word : .prose)
   }
 
-  /// Text before a variable on a command line, where a blank ends the value.
-  private static let shellLeads: [StaticString] = [
+  /// Text before a variable on a command line, where a blank ends the value:
+  /// `docker run -e DB_PASSWORD=… postgres`.
+  private static let shellPrefixes: [StaticString] = [
     "-e ", "--env ", "env ", "-arg ", "-", "&& ", "; ", "$ ",
   ]
 
   /// The end of a value with blanks that a program printed without quotes.
   ///
-  /// It goes on over random-looking words; a plain word goes on over a few more that end the line.
+  /// It includes further random-looking words. A plain word includes a few more if they end the
+  /// line: `fallback to LDAP_BIND_PASSWORD=maple thistle violet ember`.
   private func phraseEnd(after first: Range<Int>) -> Int {
     var (end, next) = (first.upperBound, first.upperBound)
     guard !SecretValues.isTrivial(bytes[first]) else { return end }
@@ -138,7 +142,8 @@ extension SecretScanner {
       start..<(assignment.isColon && end > start && bytes.has(",", at: end - 1) ? end - 1 : end)
   }
 
-  /// The inside of ODBC's `{…}` and of the `[…]` in which Go prints a header.
+  /// The inside of ODBC's `Pwd={…};` and of the brackets in which Go prints a header:
+  /// `map[X-Api-Key:[…]]`.
   private func enclosed(at start: Int, of assignment: Assignment) -> Range<Int>? {
     let (open, close): (StaticString, UInt8) = assignment.isColon ? ("[", 0x5d) : ("{", 0x7d)
     guard start == assignment.separator + 1, bytes.has(open, at: start) else { return nil }
@@ -179,19 +184,20 @@ extension SecretScanner {
     return lines
   }
 
-  /// The start of a YAML value after its `&anchor` or `!!tag`.
+  /// The start of a YAML value after its anchor or tag: `password: &dbpass marblecobalt`.
   private func afterYAMLProperties(_ start: Int) -> Int {
     guard bytes.has(": &", at: start - 2) || bytes.has(": !!", at: start - 2) else { return start }
     let end = bytes.run(from: start + 2, limit: 64, while: \.isTokenByte)
     return bytes.at(end) == 0x20 && !bytes.at(end + 1).isLineEnd ? end + 1 : start
   }
 
+  /// The number of backslashes before the quote that precedes a name.
   private func escapes(before name: Name) -> Int {
     let quote = name.range.lowerBound - 1
     return quote - bytes.run(before: quote, limit: 8, while: \.isBackslash)
   }
 
-  /// A number or a word of JSON behind a quoted name; nil for any other value.
+  /// A JSON number, Boolean or null after a quoted name: `{"password":48151623,"a":1}`.
   private func literal(from start: Int, of name: Name) -> Range<Int>? {
     guard name.quote == UInt8(ascii: "\"") else { return nil }
     let end = bytes.run(from: start, limit: 64) { $0.isAlphanumeric || "+-.".utf8.contains($0) }
@@ -203,7 +209,7 @@ extension SecretScanner {
     return isWord || isNumber ? start..<end : nil
   }
 
-  /// Without the scheme of an `Authorization` header.
+  /// The range without a leading scheme of an `Authorization` header, such as `Bearer`.
   private func schemeless(_ range: Range<Int>) -> Range<Int> {
     let scheme = Self.schemes.first { bytes.has($0, at: range.lowerBound) }
     return range.dropFirst(scheme?.utf8CodeUnitCount ?? 0)
@@ -216,8 +222,8 @@ extension SecretScanner {
   /// The part of a value that is worth hiding: the default of `${NAME:-default}`, else all of it.
   func meaningful(_ range: Range<Int>) -> Range<Int>? {
     var range = range
-    while let first = bytes[range].first, first.isSpace { range = range.dropFirst() }
-    while let last = bytes[range].last, last.isSpace { range = range.dropLast() }
+    while bytes[range].first?.isSpace == true { range = range.dropFirst() }
+    while bytes[range].last?.isSpace == true { range = range.dropLast() }
     // The line break of a line inside a JSON string.
     while range.count > 2, bytes[range].suffix(2).elementsEqual(#"\n"#.utf8) {
       range = range.dropLast(2)

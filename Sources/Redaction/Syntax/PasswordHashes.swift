@@ -9,7 +9,7 @@ enum PasswordHashes {
     ].map { (prefix: String) in Array(prefix.utf8) }
   ) { $0[0] }
 
-  /// The hash that begins at `start`.
+  /// The hash that begins at `start`: `$2b$12$…`, `{SSHA}…`.
   static func span(in bytes: [UInt8], at start: Int) -> SecretSpan? {
     guard bytes[start].isOne(of: "${Sp") else { return hexadecimal(in: bytes, at: start) }
     guard let prefix = prefixes[bytes[start]]?.first(where: { bytes[start...].starts(with: $0) })

@@ -1,10 +1,10 @@
 /// The command-line syntax by which a known program takes a password.
 struct ProgramArguments: Sendable {
-  /// Options whose next word is the secret.
+  /// Options whose next word is the secret: `redis-cli -a redpass`.
   var options: [String] = []
-  /// Options with the secret attached: `-pword`.
+  /// Options with the secret attached: `mysqladmin ping -uroot -psecretroot`.
   var prefixes: [String] = []
-  /// Options that take a user and a password, joined by `separator`.
+  /// Options that take a user and a password, joined by `separator`: `curl -u admin:adminpw`.
   var pairs: [String] = []
   var separator = UInt8(ascii: ":")
   /// A required subcommand, such as `login`: `docker run -p` maps a port.
@@ -23,66 +23,41 @@ struct ProgramArguments: Sendable {
     var arguments: ProgramArguments
   }
 
-  /// By the first letter, because every word of a log may be a program's name.
+  /// The table indexed by first letter, because every word of a log may be a program's name.
   private static let all: [Int: [Entry]] = {
-    let attached = ProgramArguments(prefixes: ["-p"])
-    let spaced = ProgramArguments(options: ["-p"])
-    let capital = ProgramArguments(options: ["-P"])
-    let bound = ProgramArguments(options: ["-w"])
-    let login = ProgramArguments(options: ["-p"], verb: "login")
-    let store = ProgramArguments(options: ["-storepass", "-keypass", "-srcstorepass"])
-    let table: [(String, ProgramArguments)] =
-      [
-        "mysql", "mysqladmin", "mysqldump", "mysqlcheck", "mysqlimport", "mysqlshow", "mariadb",
-        "mariadb-admin", "mariadb-dump", "mariadb-check",
-      ].map { ($0, attached) }
-      + ["mongo", "mongosh", "mongodump", "mongorestore", "mongoexport", "mongoimport", "cqlsh"].map
-    {
-      ($0, spaced)
+    let entries = table.flatMap { names, arguments in
+      names.split(separator: " ").map { Entry(name: Array($0.utf8), arguments: arguments) }
     }
-      + ["cypher-shell", "clickhouse-client", "elasticsearch-users"].map { ($0, spaced) }
-      + ["sqlcmd", "bcp", "mosquitto_pub", "mosquitto_sub", "ipmitool", "zip", "unzip"].map {
-        ($0, capital)
-      }
-      + ["ldapsearch", "ldapadd", "ldapmodify", "ldapwhoami", "ldapdelete", "ldappasswd"].map {
-        ($0, bound)
-      }
-      + ["docker", "podman", "nerdctl", "helm", "skopeo", "crane", "oras", "az", "oc", "cf"].map {
-        ($0, login)
-      }
-      + ["keytool", "jarsigner"].map { ($0, store) }
-      + [
-        ("sshpass", ProgramArguments(options: ["-p"], prefixes: ["-p"])),
-        ("redis-cli", ProgramArguments(options: ["-a"])),
-        ("valkey-cli", ProgramArguments(options: ["-a"])),
-        ("keydb-cli", ProgramArguments(options: ["-a"])),
-        ("redis-benchmark", ProgramArguments(options: ["-a"])),
-        ("sentinel", ProgramArguments(positionals: [("auth-pass", 2)])),
-        ("rabbitmqadmin", spaced),
-        ("influx", ProgramArguments(options: ["-password"])),
-        ("ssh-keygen", ProgramArguments(options: ["-N", "-P"])),
-        ("curl", ProgramArguments(pairs: ["-u", "--user", "-U", "--proxy-user"])),
-        ("etcdctl", ProgramArguments(pairs: ["--user"])),
-        ("smbclient", ProgramArguments(pairs: ["-U"], separator: UInt8(ascii: "%"))),
-        (
-          "rabbitmqctl",
-          ProgramArguments(positionals: [
-            ("add_user", 2), ("change_password", 2), ("authenticate_user", 2),
-          ])
-        ),
-        ("mc", ProgramArguments(positionals: [("set", 4), ("add", 4)])),
-        ("vault", ProgramArguments(positionals: [("login", 1), ("unseal", 1)])),
-        ("neo4j-admin", ProgramArguments(positionals: [("set-initial-password", 1)])),
-        ("mosquitto_passwd", ProgramArguments(positionals: [("-b", 3)])),
-        (
-          "htpasswd",
-          ProgramArguments(positionals: [
-            ("-b", 3), ("-bc", 3), ("-cb", 3), ("-nb", 2), ("-nbB", 2),
-          ])
-        ),
-      ]
-    return Dictionary(
-      grouping: table.map { Entry(name: Array($0.0.utf8), arguments: $0.1) }
-    ) { Int($0.name[0] & 31) }
+    return Dictionary(grouping: entries) { Int($0.name[0] & 31) }
   }()
+
+  /// The names of programs, separated by blanks, with their syntax.
+  private static let table: [(names: String, arguments: ProgramArguments)] = [
+    ("mysql mysqladmin mysqldump mysqlcheck mysqlimport mysqlshow", Self(prefixes: ["-p"])),
+    ("mariadb mariadb-admin mariadb-dump mariadb-check", Self(prefixes: ["-p"])),
+    ("mongo mongosh mongodump mongorestore mongoexport mongoimport", Self(options: ["-p"])),
+    ("cqlsh cypher-shell clickhouse-client elasticsearch-users", Self(options: ["-p"])),
+    ("sqlcmd bcp mosquitto_pub mosquitto_sub ipmitool zip unzip", Self(options: ["-P"])),
+    ("ldapsearch ldapadd ldapmodify ldapwhoami ldapdelete ldappasswd", Self(options: ["-w"])),
+    ("docker podman nerdctl helm skopeo crane oras az oc cf", Self(options: ["-p"], verb: "login")),
+    ("keytool jarsigner", Self(options: ["-storepass", "-keypass", "-srcstorepass"])),
+    ("sshpass", Self(options: ["-p"], prefixes: ["-p"])),
+    ("redis-cli valkey-cli keydb-cli redis-benchmark", Self(options: ["-a"])),
+    ("sentinel", Self(positionals: [("auth-pass", 2)])),
+    ("rabbitmqadmin", Self(options: ["-p"])),
+    ("influx", Self(options: ["-password"])),
+    ("ssh-keygen", Self(options: ["-N", "-P"])),
+    ("curl", Self(pairs: ["-u", "--user", "-U", "--proxy-user"])),
+    ("etcdctl", Self(pairs: ["--user"])),
+    ("smbclient", Self(pairs: ["-U"], separator: UInt8(ascii: "%"))),
+    (
+      "rabbitmqctl",
+      Self(positionals: [("add_user", 2), ("change_password", 2), ("authenticate_user", 2)])
+    ),
+    ("mc", Self(positionals: [("set", 4), ("add", 4)])),
+    ("vault", Self(positionals: [("login", 1), ("unseal", 1)])),
+    ("neo4j-admin", Self(positionals: [("set-initial-password", 1)])),
+    ("mosquitto_passwd", Self(positionals: [("-b", 3)])),
+    ("htpasswd", Self(positionals: [("-b", 3), ("-bc", 3), ("-cb", 3), ("-nb", 2), ("-nbB", 2)])),
+  ]
 }

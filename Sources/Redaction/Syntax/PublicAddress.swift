@@ -2,19 +2,17 @@
 ///
 /// Private, loopback, link-local, shared, documentation and multicast ranges stay: they are what a
 /// diagnosis of containers needs (RFC 6890 and the IANA special-purpose registries).
-package enum PublicAddress {
-  /// The addresses of a text in order; one pass, looking at most 39 bytes ahead.
-  package static func spans(in bytes: [UInt8]) -> [SecretSpan] {
+enum PublicAddress {
+  /// The public addresses of a text, in order: `from 8.8.8.8:53`, but not `node-8.8.8.8`.
+  static func spans(in bytes: [UInt8]) -> [SecretSpan] {
     var spans: [SecretSpan] = []
     var index = 0
     while index < bytes.count {
-      guard bytes[index].isHexDigit, isStart(bytes, index) else {
+      guard bytes[index].isHexDigit, !bytes.at(index - 1).isNameByte else {
         index += 1
         continue
       }
-      let end = bytes.run(from: index, limit: 46) {
-        $0.isHexDigit || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ":")
-      }
+      let end = bytes.run(from: index, limit: 46) { $0.isHexDigit || $0.isOne(of: ".:") }
       if let length = length(of: bytes[index..<end]) {
         spans.append(SecretSpan(range: index..<(index + length), kind: .address))
       }
@@ -23,18 +21,10 @@ package enum PublicAddress {
     return spans
   }
 
-  private static func isStart(_ bytes: [UInt8], _ index: Int) -> Bool {
-    guard index > 0 else { return true }
-    let before = bytes[index - 1]
-    return !before.isAlphanumeric && before != UInt8(ascii: ".") && before != UInt8(ascii: "-")
-      && before != UInt8(ascii: "_")
-  }
-
   /// How many bytes of a run are a public address; a port behind an IPv4 one does not belong to it.
   private static func length(of run: ArraySlice<UInt8>) -> Int? {
     let text = String(decoding: run, as: UTF8.self)
-    let dots = text.filter { $0 == "." }.count
-    if dots >= 3 {
+    if text.count(where: { $0 == "." }) >= 3 {
       let host = text.prefix { $0 != ":" }
       let trimmed = host.hasSuffix(".") ? host.dropLast() : host
       return isPublicVersion4(trimmed) ? trimmed.utf8.count : nil
@@ -56,7 +46,7 @@ package enum PublicAddress {
     }
   }
 
-  /// Global unicast is 2000::/3 (RFC 4291); 2001:db8::/32 is for documentation (RFC 3849).
+  /// Whether a text is in 2000::/3 (global unicast) and outside 2001:db8::/32 (documentation).
   private static func isPublicVersion6(_ text: Substring) -> Bool {
     let groups = text.split(separator: ":", omittingEmptySubsequences: false)
     guard (3...9).contains(groups.count), groups.allSatisfy({ $0.utf8.count <= 4 }),

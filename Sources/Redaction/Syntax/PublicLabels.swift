@@ -10,7 +10,7 @@ enum PublicLabels {
 
   /// Whether the value at an index follows such a label, as in `request_id=…` and `Public key: …`.
   static func precede(_ start: Int, in bytes: [UInt8]) -> Bool {
-    // An OpenSSH public key.
+    // An OpenSSH public key: `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5…`.
     if bytes.has("AAAA", at: start) { return true }
     let end = bytes.run(before: start, limit: 8) { $0.isOne(of: " :=\"'\\[(") }
     let first = bytes.run(before: end, limit: 40) { $0.isTokenByte || $0 == 0x20 }

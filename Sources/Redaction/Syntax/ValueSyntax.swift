@@ -78,7 +78,8 @@ extension SecretScanner {
   /// The end of a value without quotes.
   ///
   /// A password may hold any punctuation, so that ends the value only where it also ends something
-  /// around it: before a blank, a quote, a closing bracket or the next setting.
+  /// around it: before a blank, a quote, a closing bracket or the next setting. So the `;` of
+  /// `REDIS_PASSWORD=Yng7b5;1yBMWX` belongs to the value.
   func wordEnd(from start: Int) -> Int {
     var (index, depth) = (start, 0)
     let bound = min(bytes.count, start + Self.maxValueLength)
@@ -103,7 +104,8 @@ extension SecretScanner {
     return bytes.run(before: index, limit: index - start) { $0.isOne(of: ".\\") }
   }
 
-  /// Whether `name=` or `name:` begins at an index; after a `;` the name may be `Two Words`.
+  /// Whether `name=` or `name:` begins at an index; after a `;` the name may have blanks:
+  /// `;User Id=sa`.
   func opensSetting(at start: Int, separators: StaticString = "=:") -> Bool {
     guard bytes.at(start).isLetter else { return false }
     var end = bytes.run(from: start, limit: Self.maxNameLength, while: \.isNameByte)

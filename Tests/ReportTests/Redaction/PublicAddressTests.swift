@@ -1,7 +1,7 @@
 @testable import Redaction
 import Testing
 
-/// Which IP addresses tell where a stack runs.
+/// Which IP addresses reveal where a stack runs.
 @Suite struct PublicAddressTests {
   private static func redact(_ text: String) -> String {
     var redactor = Redactor(hidesAddresses: true)
@@ -33,7 +33,7 @@ import Testing
     #expect(Self.redact(text) == text)
   }
 
-  @Test func theyStayUnlessThatIsAskedFor() {
+  @Test func theyStayByDefault() {
     var redactor = Redactor()
     #expect(redactor.redact("from 8.8.8.8") == "from 8.8.8.8")
   }

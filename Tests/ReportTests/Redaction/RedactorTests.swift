@@ -139,7 +139,7 @@ import TestSupport
     #expect(redactor.counts.isEmpty)
   }
 
-  /// Each word of a name that tells a secret, alone and among others.
+  /// Each word of a name that marks a secret, alone and among others.
   @Test(
     arguments: [
       "password", "passwd", "passphrase", "pass", "pw", "requirepass", "masterauth", "passwords",
@@ -148,7 +148,7 @@ import TestSupport
       "secretkey", "accesskey", "dbpwd", "authkey", "secretaccess", "api_key", "hmac-key",
       "xpassword", "mytoken", "mysql_pwd",
     ], ["NAME", "name", "x_name", "NAME_A", "app.name"])
-  func aNameTellsASecret(word: String, form: String) {
+  func aKeywordMarksASecret(word: String, form: String) {
     let isUpper = form.contains("NAME")
     let name = form.replacing(isUpper ? "NAME" : "name", with: isUpper ? word.uppercased() : word)
     var redactor = Redactor()
@@ -158,7 +158,7 @@ import TestSupport
   @Test(arguments: [
     "level", "time", "PWD", "OLDPWD", "msg", "p", "pw2l", "keyboard", "monkey", "spa", "NODE_NAME",
   ])
-  func otherNamesTellNone(name: String) {
+  func otherNamesMarkNone(name: String) {
     var redactor = Redactor()
     #expect(redactor.redact("\(name)=Xq7-Lm2z9-Vt4") == "\(name)=Xq7-Lm2z9-Vt4")
   }
@@ -184,8 +184,8 @@ import TestSupport
 
   @Test func aFileThatIsNamedAfterASecretHasLines() {
     var redactor = Redactor()
-    let place = "my-password.yaml:5:7: error: web has no image"
-    #expect(redactor.redact(place) == place)
+    let message = "my-password.yaml:5:7: error: web has no image"
+    #expect(redactor.redact(message) == message)
     #expect(
       redactor.redact("secrets.env:3:DB_PASSWORD=Kx93-a").hasSuffix("DB_PASSWORD=<password-1>"))
   }
@@ -247,7 +247,7 @@ import TestSupport
     ("DB_PASSWORD=@", "required"), ("A=1\nexport DB_PASSWORD=@\nB=2", "MY_SECRET"),
     ("DB_PASSWORD=@", "string"),
   ])
-  func whatStandsBesideAPasswordTellsIt(text: String, secret: String) {
+  func aPasswordIsFoundByItsContext(text: String, secret: String) {
     var redactor = Redactor()
     #expect(!redactor.redact(text.replacing("@", with: secret)).contains(secret))
   }

@@ -1,10 +1,11 @@
 /// Filters out false positives after a name such as `password` or `token`: mounts, ports, image
 /// tags, counts, error reasons and expressions in stack traces.
 extension SecretScanner {
+  /// Whether an assigned value is hidden.
   func isSecret(_ value: Value, of assignment: Assignment) -> Bool {
     let text = bytes[value.range]
     guard !isLookAlike(value, of: assignment) else { return false }
-    guard assignment.hint.isCertain else { return isLikely(text, assignment) }
+    guard assignment.hint.isCertain else { return isLikelySecret(text, assignment) }
     if assignment.hint.mayBeSetting, isOrdinarySetting(text) { return false }
     return value.form != .prose || SecretValues.looksRandom(text) && !SecretValues.isCamelCase(text)
   }
@@ -32,17 +33,20 @@ extension SecretScanner {
       || !SecretValues.looksRandom(words[0]) && words.contains(where: SecretValues.isRemark)
   }
 
+  /// Whether a value is a path, a date, a version, a count, an address or code, whatever its name:
+  /// `SSL_PRIVATE_KEY=/etc/ssl/private/server.key`.
   private func isLookAlike(_ value: Value, of assignment: Assignment) -> Bool {
     let (text, name) = (bytes[value.range], assignment.name)
     if SecretValues.isPath(text) || text.starts(with: "!secret ".utf8) { return true }
     if ReadableText.isSourceLocation(text) || ReadableText.isDate(text) { return true }
-    if value.form != .quoted, isNameOfSomething(text, assignment) { return true }
-    // The version of a package that is named like a secret, and the symbol that a parser calls a token.
+    if value.form != .quoted, isPublicName(text, assignment) { return true }
+    // A package's version, or a parser's symbol: `"cookie": "^0.6.0"`, `Unexpected token: }`.
     let isVersion =
       text.count { $0 == 0x2e } == 2 && text.allSatisfy { $0.isDigit || $0.isOne(of: ".^~") }
     if assignment.hint.kind != .password, isVersion || text.count < 3 { return true }
     let isPassword = assignment.hint.kind == .password && !assignment.hint.isQualified
     let isPass = bytes[name.range].lowercased == "pass" && !name.isUppercase
+    // `time to first token: 132.5ms`, `tests: pass=41 fail=0`.
     if SecretValues.isQuantity(text), !isPassword || isPass && text.count < 4 { return true }
     // nginx passes requests on with `proxy_pass` and `fastcgi_pass`.
     if SecretValues.isAddress(text, needsScheme: !bytes.has("_pass", at: name.range.upperBound - 5))
@@ -53,8 +57,9 @@ extension SecretScanner {
     return value.form != .quoted && isExpression(value.range, assignment)
   }
 
-  /// Whether an unquoted value names an algorithm, a task (`secret:rotate`) or a stack's secrets.
-  private func isNameOfSomething(_ text: ArraySlice<UInt8>, _ assignment: Assignment) -> Bool {
+  /// Whether an unquoted value names an algorithm, a task or a stack's secrets:
+  /// `signature: sha256WithRSAEncryption`, `rake secret:rotate`, `secrets: [db_password]`.
+  private func isPublicName(_ text: ArraySlice<UInt8>, _ assignment: Assignment) -> Bool {
     let name = assignment.name.range
     guard assignment.isColon, assignment.hint.kind != .password else { return false }
     if bytes.has("secrets: [", at: name.lowerBound) {
@@ -69,7 +74,8 @@ extension SecretScanner {
       && text.count <= 8 && text.allSatisfy(\.isLower)
   }
 
-  /// Whether `name:value` is the end of a path, a host with its port or an image with its tag.
+  /// Whether `name:value` is the end of a path, a host with its port or an image with its tag:
+  /// `./config/token:/app/token`, `vault-secret:8200`, `acme/jwt:latest`.
   private func isPartOfLocation(_ text: ArraySlice<UInt8>, _ assignment: Assignment) -> Bool {
     let name = assignment.name.range
     let lead = bytes.run(before: name.lowerBound, limit: 2) { $0.isOne(of: "._-") }
@@ -126,8 +132,9 @@ extension SecretScanner {
         && (isSpaced || bytes.at(end).isOne(of: ",)"))
   }
 
-  /// Whether the value of an ambiguous name looks like a key, or like a user with a password.
-  private func isLikely(_ text: ArraySlice<UInt8>, _ assignment: Assignment) -> Bool {
+  /// Whether the value of an ambiguous name looks like a key, or like a user with a password:
+  /// `STREAM_KEY=79162114fa6dda159819`, `NEO4J_AUTH=neo4j/emberlantern`.
+  private func isLikelySecret(_ text: ArraySlice<UInt8>, _ assignment: Assignment) -> Bool {
     let name = assignment.name
     if SecretValues.looksLikeKey(text) {
       // `key=` before a hash is usually a lookup key.
@@ -146,6 +153,7 @@ extension SecretScanner {
         || (mark != nil || name.isUppercase && !text.contains(0x2d))
           && SecretValues.looksRandom(password)
     }
+    // `&p=juniper73`.
     if name.range.count == 1 {
       return SecretValues.looksRandom(text) && !text.allSatisfy(\.isDigit)
     }

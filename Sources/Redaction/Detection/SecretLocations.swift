@@ -1,14 +1,15 @@
 /// Secrets recognised by their position: in URLs, addresses, paths and PEM blocks.
 extension SecretScanner {
-  /// The password of `scheme://user:password@host` whose `://` is at `colon`.
+  /// The password of a URL whose `://` is at `colon`: `amqp://guest:gu3st@rabbitmq:5672/`.
   func userInfo(at colon: Int) -> SecretSpan? {
     let start = colon + 3
     let end = authorityEnd(from: start)
     guard let at = bytes[start..<end].lastIndex(of: UInt8(ascii: "@")) else {
       return cutPassword(start, end)
     }
-    let slash = bytes[start..<at].firstIndex { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "?") }
+    let slash = bytes[start..<at].firstIndex { $0.isOne(of: "/?") }
     guard let mark = bytes[start..<at].firstIndex(of: UInt8(ascii: ":")) else {
+      // A token in place of the user: `nats://o2FEqerfN49LJsTBcQ4D@nats:4222`.
       guard slash == nil, at - start >= 16, SecretValues.looksRandom(bytes[start..<at]) else {
         return nil
       }
@@ -23,7 +24,7 @@ extension SecretScanner {
     }
     // `host:8080/path/@scope` is a port and a path, not a password.
     if let slash, bytes[(mark + 1)..<max(mark + 1, slash)].allSatisfy(\.isDigit) { return nil }
-    return meaningful((mark + 1)..<at).map { SecretSpan(range: $0, kind: .password) }
+    return span((mark + 1)..<at, .password)
   }
 
   /// The password of a URL that was cut before its `@`: what follows the colon is no port.
@@ -42,31 +43,25 @@ extension SecretScanner {
 
   /// The end of a URL's authority: a blank, a quote, a comma or the next URL.
   private func authorityEnd(from start: Int) -> Int {
-    let end = bytes.run(from: start, limit: 512) {
-      !$0.isSpace && !$0.isQuote && $0 != UInt8(ascii: "<") && $0 != UInt8(ascii: ">")
-        && $0 != UInt8(ascii: ",") && $0 != UInt8(ascii: ":")
+    func continues(_ byte: UInt8) -> Bool {
+      !byte.isSpace && !byte.isQuote && !byte.isOne(of: "<>,")
     }
-    guard end < bytes.count, bytes[end] == UInt8(ascii: ":"), !bytes.has("://", at: end) else {
-      return end
-    }
-    let near = bytes.run(from: end + 1, limit: 512) {
-      !$0.isSpace && !$0.isQuote && $0 != UInt8(ascii: "<") && $0 != UInt8(ascii: ">")
-        && $0 != UInt8(ascii: ",")
-    }
-    return oddEnd(from: end + 1, near) ?? near
+    let end = bytes.run(from: start, limit: 512) { continues($0) && $0 != UInt8(ascii: ":") }
+    guard bytes.has(":", at: end), !bytes.has("://", at: end) else { return end }
+    let near = bytes.run(from: end + 1, limit: 512, while: continues)
+    return extendedEnd(from: end + 1, near) ?? near
   }
 
-  /// The end of an authority whose password holds a comma, an apostrophe or an angle bracket.
-  private func oddEnd(from start: Int, _ near: Int) -> Int? {
+  /// The end of an authority whose password holds a comma, an apostrophe or an angle bracket:
+  /// `redis://:SJO8d5>wJAImT@cache:6379`.
+  private func extendedEnd(from start: Int, _ near: Int) -> Int? {
     guard bytes.at(near).isOne(of: ",'<>"),
       !bytes[start..<near].contains(UInt8(ascii: "@")),
       near == start || !bytes[start..<near].allSatisfy(\.isDigit),
       !bytes[start..<near].contains(UInt8(ascii: "/"))
     else { return nil }
-    let end = bytes.run(from: near, limit: 64) {
-      !$0.isSpace && $0 != UInt8(ascii: "\"") && $0 != UInt8(ascii: "@") && $0 != UInt8(ascii: "/")
-    }
-    return end < bytes.count && bytes[end] == UInt8(ascii: "@") ? end + 1 : nil
+    let end = bytes.run(from: near, limit: 64) { !$0.isSpace && !$0.isOne(of: "\"@/") }
+    return bytes.has("@", at: end) ? end + 1 : nil
   }
 
   /// The password before an `@` without a scheme: `user:password@host:5432`, Go's
@@ -104,16 +99,16 @@ extension SecretScanner {
     return span(password, .password)
   }
 
-  /// An e-mail address around the `@`; node names, package versions and `git@host` are none.
+  /// The e-mail address around an `@`: `user jane.doe@example.com signed in`.
+  ///
+  /// Node names, package versions and `git@github.com` are none.
   func address(at sign: Int) -> SecretSpan? {
-    let start = bytes.run(before: sign, limit: 64, while: \.isAddressByte)
+    let start = bytes.run(before: sign, limit: 64) { $0.isTokenByte || $0.isOne(of: ".+%") }
     guard start < sign, bytes[start].isAlphanumeric,
       !bytes.has("//", at: start - 2),
       !bytes.has(":", at: start - 1) || start < 2 || bytes[start - 2] != UInt8(ascii: "/")
     else { return nil }
-    let end = bytes.run(from: sign + 1, limit: 253) {
-      $0.isAlphanumeric || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: "-")
-    }
+    let end = bytes.run(from: sign + 1, limit: 253) { $0.isAlphanumeric || $0.isOne(of: ".-") }
     let labels = bytes[(sign + 1)..<end].split(separator: UInt8(ascii: "."))
     guard labels.count >= 2, let last = labels.last, let first = labels.first, last.count >= 2,
       last.allSatisfy(\.isLetter), first.contains(where: \.isLetter),
@@ -125,14 +120,11 @@ extension SecretScanner {
 
   /// The user's name in `/home/name`, `/Users/name` and `C:\Users\name`.
   func home(at slash: Int) -> SecretSpan? {
-    guard slash == 0 || !bytes[slash - 1].isTokenByte && bytes[slash - 1] != UInt8(ascii: ".")
-    else {
-      return nil
-    }
+    guard !bytes.at(slash - 1).isNameByte else { return nil }
     for folder in ["/home/", "/Users/", "\\Users\\", "\\\\Users\\\\"]
     where bytes[slash...].starts(with: folder.utf8) {
       let start = slash + folder.utf8.count
-      let end = bytes.run(from: start, limit: 64) { $0.isTokenByte || $0 == UInt8(ascii: ".") }
+      let end = bytes.run(from: start, limit: 64, while: \.isNameByte)
       let name = String(decoding: bytes[start..<end], as: UTF8.self)
       guard end > start, !Self.imageUsers.contains(name) else { return nil }
       return SecretSpan(range: start..<end, kind: .user)
@@ -140,15 +132,13 @@ extension SecretScanner {
     return nil
   }
 
-  /// A private key from its first dash to its last, or to the end of the text.
+  /// A private key from `-----BEGIN RSA PRIVATE KEY-----` to its last dash, or to the end of the
+  /// text.
   func pem(at dash: Int) -> SecretSpan? {
     guard bytes.has("-----BEGIN ", at: dash) else { return nil }
     let label = bytes.run(from: dash + 11, limit: 48) { $0 != UInt8(ascii: "-") && $0 != 0x0a }
-    guard
-      bytes[(dash + 11)..<label].split(separator: 0x20).contains(where: {
-        $0.elementsEqual("PRIVATE".utf8)
-      })
-    else { return nil }
+    let words = bytes[(dash + 11)..<label].split(separator: 0x20)
+    guard words.contains(where: { $0.elementsEqual("PRIVATE".utf8) }) else { return nil }
     var index = label
     while index < bytes.count, !bytes.has("-----END ", at: index) { index += 1 }
     guard index < bytes.count else {
@@ -159,26 +149,19 @@ extension SecretScanner {
     return SecretSpan(range: dash..<end, kind: .privateKey)
   }
 
-  /// Suffixes of unit and file names, which look like a domain behind an `@`.
+  /// Suffixes of unit and host names that are no mail domain: `rabbit@rabbitmq.internal`.
   private static let unitSuffixes: Set<String> = [
     "service", "socket", "timer", "mount", "target", "slice", "local", "internal", "latest",
   ]
 
-  /// Accounts of programs, before an `@` that names a host.
+  /// Accounts of programs, before an `@` that names a host: `git@github.com:acme/app.git`.
   private static let programUsers: Set<String> = ["git", "rabbit", "root", "postgres", "rabbitmq"]
 
-  /// Home folders of common images, which identify no person.
+  /// Home folders of common images, which identify no person: `WORKDIR /home/node/app`.
   private static let imageUsers: Set<String> = [
     "node", "app", "appuser", "coder", "abc", "ruby", "rails", "opc", "steam", "minecraft", "user",
     "ubuntu", "runner", "git", "jovyan", "nonroot", "nobody",
     "weaviate", "postgres", "redis", "www-data", "airflow", "jenkins", "elasticsearch", "vscode",
     "Public", "Shared", "nginx", "rabbitmq", "mysql", "web", "api", "worker", "service", "python",
   ]
-}
-
-extension UInt8 {
-  fileprivate var isAddressByte: Bool {
-    isTokenByte || self == UInt8(ascii: ".") || self == UInt8(ascii: "+")
-      || self == UInt8(ascii: "%")
-  }
 }
