@@ -37,16 +37,16 @@ package struct ContainerEvent: Equatable, Sendable {
   /// The limit in bytes; longer lines are counted as unread.
   package static let maxLineLength = 256 << 10
 
+  /// INT, QUIT, KILL and TERM; HUP and USR1 are not stop requests.
+  package static let stopSignals: Set<Int> = [2, 3, 9, 15]
+
   /// Reads all events, oldest first; lines that are no event are counted.
   ///
   /// - Returns: The events in the order of their times, and how many lines were none.
-  package static func list(
-    lines bytes: [UInt8]
-  ) -> (events: [ContainerEvent], unread: Int) {
+  package static func list(lines bytes: [UInt8]) -> (events: [ContainerEvent], unread: Int) {
     var events: [ContainerEvent] = []
     var unread = 0
-    let mark = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
-    let text = bytes.dropFirst(mark)
+    let text = bytes.withoutByteOrderMark
     if let whole = objects(text) {
       // One list, or one object over several lines.
       return (whole.compactMap(ContainerEvent.init(json:)), 0)
@@ -68,6 +68,7 @@ package struct ContainerEvent: Equatable, Sendable {
     return (stamped.map(\.element), unread)
   }
 
+  /// The objects of a JSON list or of indented JSON; nil for one event a line.
   private static func objects(_ text: ArraySlice<UInt8>) -> [JSONValue]? {
     guard let first = text.first(where: { $0 > 32 }), text.count <= 32 << 20 else { return nil }
     if first == UInt8(ascii: "[") { return JSONValue(text)?.elements }
@@ -144,7 +145,8 @@ package struct ContainerEvent: Equatable, Sendable {
     time = Self.time(json)
   }
 
-  /// `2026-11-22T20:23:12.873181290Z container oom b3b3… (image=bb:2, name=oom1)`.
+  /// Parses the text form:
+  /// `2026-11-22T20:22:58.5Z container die abc (exitCode=3, image=bb:2, name=e1)`.
   init?(plain text: String) {
     let podman = Self.podmanLine(text)
     let text = podman ?? text
@@ -167,7 +169,8 @@ package struct ContainerEvent: Equatable, Sendable {
     take(attributes: attributes)
   }
 
-  /// Podman's `2026-12-18 21:04:09.5 +0000 UTC container …` with the time as one word.
+  /// Rewrites Podman's `2026-12-18 14:35:11.5 +0100 CET container died …` with the time as one
+  /// word.
   private static func podmanLine(_ text: String) -> String? {
     let words = text.split(separator: " ", maxSplits: 4)
     guard words.count == 5, words[0].utf8.count == 10, words[1].contains(":"),

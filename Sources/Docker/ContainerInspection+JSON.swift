@@ -4,7 +4,7 @@ import Findings
 extension ContainerInspection {
   /// The size limit of one `docker inspect` output.
   package static let maxBytes = 32 << 20
-  package static let maxContainers = 2000
+  private static let maxContainers = 2000
 
   /// Parses the output of `docker inspect` (a list, or one object; engine 1.13 and later).
   ///
@@ -23,7 +23,7 @@ extension ContainerInspection {
 
   /// Reads one object; nil when it describes no container.
   init?(json: JSONValue) {
-    guard json["State"].members.isEmpty == false else { return nil }
+    guard !json["State"].members.isEmpty else { return nil }
     let config = json["Config"]
     let host = json["HostConfig"]
     id = json["Id"].text ?? ""

@@ -37,7 +37,7 @@ package struct ContainerInspection: Equatable, Sendable {
   package var limits = ContainerLimits()
   package var mounts: [ContainerMount] = []
   /// The paths of `tmpfs:`, which the engine does not list among the mounts.
-  package var tmpfsPaths: [String] = []
+  var tmpfsPaths: [String] = []
   /// The folders of the image's layers on the engine's host; empty unless the driver is overlay.
   package var imageLayers: [String] = []
   package var networks: [ContainerNetwork] = []
@@ -45,12 +45,12 @@ package struct ContainerInspection: Equatable, Sendable {
   /// The configured port bindings; the host port may be empty or a range.
   package var publishedPorts: [PublishedPort] = []
   /// The ports as the engine bound them; empty unless the container runs.
-  package var boundPorts: [PublishedPort] = []
+  var boundPorts: [PublishedPort] = []
   package var droppedCapabilities: [String] = []
   package var hasReadOnlyRoot = false
   package var extraHosts: [String] = []
   package var logDriver = ""
-  package var logOptions: [String: String] = [:]
+  var logOptions: [String: String] = [:]
 
   package init() {}
 
@@ -70,15 +70,12 @@ package struct ContainerInspection: Equatable, Sendable {
 
   /// The value of an environment variable; nil where it is not set at all.
   package func variable(_ name: String) -> String? {
-    for entry in environment where entry.hasPrefix(name + "=") {
-      return String(entry.dropFirst(name.utf8.count + 1))
-    }
-    return nil
+    environment.first { $0.hasPrefix(name + "=") }.map { String($0.dropFirst(name.utf8.count + 1)) }
   }
 
   /// The log driver, if `docker logs` can show nothing: `none`, or a remote one without the local
   /// cache of engine 20.10.
-  package var unreadableLogDriver: String? {
+  var unreadableLogDriver: String? {
     if logDriver == "none" { return logDriver }
     let isKept = ["", "json-file", "local", "journald", "k8s-file"].contains(logDriver)
     return !isKept && logOptions["cache-disabled"] == "true" ? logDriver : nil

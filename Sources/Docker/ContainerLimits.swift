@@ -4,11 +4,6 @@ package struct ContainerLimits: Equatable, Sendable {
   package struct Ulimit: Equatable, Sendable {
     package var name: String
     package var soft: Int
-
-    package init(name: String, soft: Int) {
-      self.name = name
-      self.soft = soft
-    }
   }
 
   /// Bytes.
@@ -19,6 +14,4 @@ package struct ContainerLimits: Equatable, Sendable {
   /// Bytes of `/dev/shm`; the engine's default is 64 MiB.
   package var sharedMemory: Int?
   package var ulimits: [Ulimit] = []
-
-  package init() {}
 }

@@ -29,12 +29,6 @@ package struct ContainerNetwork: Hashable, Sendable {
   package var aliases: [String]
   /// IPv4 and IPv6 addresses; empty while the container does not run.
   package var addresses: [String]
-
-  package init(name: String, aliases: [String] = [], addresses: [String] = []) {
-    self.name = name
-    self.aliases = aliases
-    self.addresses = addresses
-  }
 }
 
 /// A port of the container that the host publishes.

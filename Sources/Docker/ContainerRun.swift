@@ -11,18 +11,15 @@ struct ContainerRun: Equatable {
   /// Signals that the engine was asked to send, in order.
   var signals: [Int] = []
   var wasOutOfMemory = false
-  /// `docker stop`, `restart`, `kill` or `rm -f` ended it; a crash has none of these.
-  var wasAskedToEnd: Bool { signals.contains { Self.ending.contains($0) } }
-  /// SIGTERM was sent first and SIGKILL after the grace period.
+  /// Whether `docker stop`, `restart`, `kill` or `rm -f` ended it, rather than a crash.
+  var isStopRequested: Bool { signals.contains(where: ContainerEvent.stopSignals.contains) }
+  /// Whether SIGKILL followed a stop signal after the grace period.
   var hitStopTimeout: Bool {
-    guard exitCode == 137, let last = signals.last, last == 9 else { return false }
-    return signals.dropLast().contains { $0 != 9 && Self.ending.contains($0) }
+    guard exitCode == 137, signals.last == 9 else { return false }
+    return signals.dropLast().contains { $0 != 9 && ContainerEvent.stopSignals.contains($0) }
   }
   /// The line of the event that ended it.
   var endLine: Int?
-
-  /// INT, QUIT, KILL and TERM; HUP and USR1 are not stop requests.
-  private static let ending: Set<Int> = [2, 3, 9, 15]
 }
 
 /// The runs of all containers of an event stream.
@@ -32,16 +29,15 @@ struct ContainerHistory {
   private(set) var created: [String: [ContainerEvent]] = [:]
   private(set) var destroyed: Set<String> = []
   private(set) var restartedByHand: [String: [ContainerEvent]] = [:]
-  private(set) var last: Timestamp?
+  /// The time of the latest event.
+  let last: Timestamp?
 
   init(_ events: [ContainerEvent]) {
     var open: [String: Position] = [:]
-    for event in events {
-      last = max(last ?? Timestamp(nanoseconds: .min), event.time ?? Timestamp(nanoseconds: .min))
-      guard event.type == "container", !event.service.isEmpty else { continue }
+    last = events.lazy.compactMap(\.time).max()
+    for event in events where event.type == "container" && !event.service.isEmpty {
       take(event, &open)
     }
-    if last == Timestamp(nanoseconds: .min) { last = nil }
   }
 
   /// The position of an open run in `runs`; `docker rename` can change an event's service.

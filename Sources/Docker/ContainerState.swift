@@ -14,13 +14,11 @@ package struct ContainerState: Equatable, Sendable {
   package var exitCode = 0
   /// Why the engine could not start it; empty when it could.
   package var error = ""
-  /// nil when it never started.
+  /// Nil when it never started.
   package var started: Timestamp?
-  /// nil while it has never ended.
+  /// Nil while it has never ended.
   package var finished: Timestamp?
   package var health: ContainerHealth?
-
-  package init() {}
 }
 
 /// The status and last probes of a container's health check.
@@ -30,12 +28,6 @@ package struct ContainerHealth: Equatable, Sendable {
     package var exitCode: Int
     package var output: String
     package var end: Timestamp?
-
-    package init(exitCode: Int, output: String, end: Timestamp? = nil) {
-      self.exitCode = exitCode
-      self.output = output
-      self.end = end
-    }
   }
 
   /// starting, healthy, unhealthy.

@@ -3,12 +3,12 @@ import BuiltInPatterns
 import Matching
 import YAML
 
-/// Something that `docker compose up` (v1 or v2) or the engine said about a service.
+/// An error or warning of `docker compose up` (v1 or v2) or of the engine.
 package struct EngineMessage: Equatable, Sendable {
-  /// What was said.
+  /// The kind of message.
   package enum Meaning: Equatable, Sendable {
     case failure(StartFailure)
-    /// A variable of the compose file has no value, so an empty text stands in its place.
+    /// A variable of the compose file has no value, so compose uses an empty string.
     case variableNotSet(String)
   }
 
@@ -19,10 +19,10 @@ package struct EngineMessage: Equatable, Sendable {
   /// The 1-based line in its input.
   package var line: Int
 
-  /// The most bytes that are read of one such output.
+  /// The size limit of one output.
   package static let maxBytes = 4 << 20
 
-  /// Reads the messages of an output; progress and build lines say nothing here.
+  /// Parses an output; progress and build lines are left out.
   package static func list(output bytes: [UInt8]) -> [EngineMessage] {
     let lines = bytes.prefix(maxBytes).split(separator: 10, omittingEmptySubsequences: false)
     return lines.enumerated().compactMap { index, line in
@@ -32,11 +32,14 @@ package struct EngineMessage: Equatable, Sendable {
   }
 
   private static func read(_ text: String, line: Int) -> EngineMessage? {
-    // v1 writes `The X variable`, and v2 `The \"X\" variable`.
+    // v1 writes `The DB_PASSWORD variable is not set`, and v2
+    // `The \"API_KEY\" variable is not set`.
     if let word = captures("unset-variable", in: text)?.first {
       let variable = word.filter { $0 != "\"" && $0 != "\\" }
       return EngineMessage(meaning: .variableNotSet(variable), name: "", text: text, line: line)
     }
+    // A progress mark may precede the error:
+    // `Container job-migrate-1 Error service "migrate" didn't …`.
     let words = text.split(separator: " ", maxSplits: 4)
     let start = words.prefix(3).firstIndex(of: "Error").map { $0 + 1 } ?? 0
     let unmarked = words.dropFirst(start).joined(separator: " ")
@@ -52,7 +55,7 @@ package struct EngineMessage: Equatable, Sendable {
       (row["id"]?.text ?? "", (row["match"]?.texts ?? []).compactMap { try? Template($0) })
     }, uniquingKeysWith: +)
 
-  /// What the first matching template of a row of the table takes.
+  /// The captures of the first matching template in a row of the table `compose-output`.
   private static func captures(_ row: String, in text: String) -> [String]? {
     for template in templates[row] ?? [] {
       if let captures = template.captures(in: text) { return captures }

@@ -30,8 +30,7 @@ package struct ListedContainer: Equatable, Sendable {
   ///
   /// JSON is one list, as Podman prints it, one object, or an object a line.
   package static func list(_ bytes: [UInt8]) -> [ListedContainer] {
-    let mark = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
-    let text = bytes.dropFirst(mark).prefix(maxBytes)
+    let text = bytes.withoutByteOrderMark.prefix(maxBytes)
     let first = text.first { $0 > 32 }
     if first == UInt8(ascii: "[") || first == UInt8(ascii: "{"), let whole = JSONValue(text) {
       let objects = whole.members.isEmpty ? whole.elements : [whole]
@@ -58,12 +57,14 @@ package struct ListedContainer: Equatable, Sendable {
   }
 
   /// Converts Podman's JSON array to Docker's form, one container per line.
-  package static func lines(_ answer: [UInt8]) -> [UInt8] {
-    guard answer.first == UInt8(ascii: "["), let list = JSONValue(answer) else { return answer }
+  package static func lines(_ output: [UInt8]) -> [UInt8] {
+    guard output.first == UInt8(ascii: "["), let list = JSONValue(output) else { return output }
     return list.elements.flatMap { $0.bytes + [UInt8(ascii: "\n")] }
   }
 
-  /// Titles and where they start; a title ends at two blanks, and `STATUS` is required.
+  /// The titles of a table and their columns: `CONTAINER ID   STATUS   NAMES`.
+  ///
+  /// A title ends at two blanks. Without `STATUS` the line is no header.
   private static func header(_ line: [Character]) -> [(name: String, start: Int)] {
     var columns: [(name: String, start: Int)] = []
     var index = 0
@@ -119,7 +120,7 @@ package struct ListedContainer: Equatable, Sendable {
     if let health = json["Health"].text, !health.isEmpty { self.health = health }
   }
 
-  /// `PROJECT-SERVICE-run-1f2e3d4c5b6a`, as compose names them.
+  /// Whether a name is that of a `docker compose run` container: `shop-db-run-1f2e3d4c5b6a`.
   private static func isOneOff(_ name: String) -> Bool {
     let parts = name.split(whereSeparator: { "-_".contains($0) })
     return parts.count > 2 && parts[parts.count - 2] == "run"
@@ -141,7 +142,7 @@ package struct ListedContainer: Equatable, Sendable {
     return ([first.dropFirst(key.count + 1)] + rest).joined(separator: ",")
   }
 
-  /// `Up 18 seconds (healthy)`, `Exited (137) 1 second ago`, `Restarting (1) 8 seconds ago`.
+  /// Parses a status: `Up About a minute (healthy)`, `Exited (137) 1 second ago`.
   private mutating func take(status text: String) {
     let words = text.split(separator: " ").map(String.init)
     switch words.first {
@@ -174,5 +175,11 @@ package struct ListedContainer: Equatable, Sendable {
       if let number = Int(before), number >= 0, number < 1_000_000 { return number * scale }
     }
     return nil
+  }
+}
+
+extension [UInt8] {
+  var withoutByteOrderMark: ArraySlice<UInt8> {
+    dropFirst(starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0)
   }
 }

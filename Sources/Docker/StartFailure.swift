@@ -2,7 +2,7 @@ import BuiltInPatterns
 import Matching
 import YAML
 
-/// Why the engine or compose could not start a container, read from its own words.
+/// The reason why the engine or compose could not start a container, classified by its error text.
 package enum StartFailure: String, CaseIterable, Sendable {
   case portTaken = "start-port-taken"
   case mountNotDirectory = "start-mount-not-directory"
@@ -23,10 +23,11 @@ package enum StartFailure: String, CaseIterable, Sendable {
   case dependencyFailed = "start-dependency-failed"
   case other = "start-failed"
 
-  /// What the finding of this failure is called.
+  /// The id of its finding.
   package var id: String { "container/" + rawValue }
 
-  /// Reads an error text of the engine (20.10 to 28) or of compose (v1 and v2).
+  /// Classifies an error of the engine (20.10 to 28) or of compose (v1 and v2):
+  /// `Bind for 0.0.0.0:80 failed: port is already allocated`.
   package init(_ text: String) {
     let row = Self.rows.first { row in row.match.contains { $0.captures(in: text) != nil } }
     self = row.flatMap { StartFailure(rawValue: $0.id) } ?? .other
@@ -38,10 +39,10 @@ package enum StartFailure: String, CaseIterable, Sendable {
       return (row["id"]?.text ?? "", row["title"]?.text ?? "", match)
     }
 
-  /// What it is, in one line.
+  /// The title of its finding.
   var title: String { Self.rows.first { $0.id == rawValue }?.title ?? rawValue }
 
-  /// What the engine's text names: the host port that is taken.
+  /// The values of its finding: the host port that is taken.
   package func values(in text: String) -> [String: [String]] {
     guard self == .portTaken else { return [:] }
     // `0.0.0.0:80`, `[::]:80:`, or `0.0.0.0:80:172.18.0.2:8080/tcp`, whose first port is the host's.

@@ -44,7 +44,7 @@ import Testing
     (ListeningSocket(scope: .loopback, port: 80), ["check/loopback-only"]),
     (ListeningSocket(scope: .all, port: 80), []),
   ])
-  mutating func socketsExplainARefusal(socket: ListeningSocket, expected: [String]) {
+  mutating func socketsExplainARefusedConnection(socket: ListeningSocket, expected: [String]) {
     check.listeners = [socket]
     #expect(ids(refused) == expected)
   }
@@ -111,7 +111,7 @@ import Testing
     (DiskSpace(totalBytes: 1 << 20, freeBytes: 1 << 19), false),
     (DiskSpace(totalBytes: 1 << 40, freeBytes: 1 << 30), false),
   ])
-  mutating func aFullDiskIsACauseOnlyWithAComplaint(space: DiskSpace, isFull: Bool) {
+  mutating func aFullDiskIsACauseOnlyWithALoggedError(space: DiskSpace, isFull: Bool) {
     check.paths["/data", default: PathCheck()].space = space
     #expect(ids(log("failure/disk-full", "web")) == (isFull ? ["check/disk-full"] : []))
     #expect(ids() == (isFull ? ["check/disk-nearly-full"] : []))

@@ -51,7 +51,7 @@ import Testing
         == ["peer-not-running"])
   }
 
-  @Test func listenerOnLoopbackIsTold() throws {
+  @Test func listenerOnLoopbackIsReported() throws {
     #expect(
       try ids(["refused": ["api:5000"]], listening: ["http://127.0.0.1:5000"])
         == ["peer-listens-on-loopback"])
@@ -62,13 +62,13 @@ import Testing
         == ["peer-refuses"])
   }
 
-  @Test func aListenerInWordsIsOneToo() throws {
+  @Test func aListenerMayBeWrittenAsHostPortNumber() throws {
     #expect(
       try ids(["refused": ["api:8000"]], listening: ["127.0.0.1 port 8000"])
         == ["peer-listens-on-loopback"])
   }
 
-  /// A refusal after which nothing more is heard still holds; one before quiet minutes may be over.
+  /// A connection refused at the end of the logs still is; one refused minutes earlier may work now.
   @Test(arguments: [(62, Severity.error), (300, .warning)] as [(Int64, Severity)])
   func aRefusalUntilTheEndIsAnError(end: Int64, severity: Severity) throws {
     let inspect = """
@@ -105,7 +105,7 @@ import Testing
   }
 
   @Test(arguments: [([], Finding.Kind.log), (["web"], .container)])
-  func whatLogsAloneTellIsNoSecondWitness(services: [String], kind: Finding.Kind) {
+  func logsAloneAreNoSecondKindOfEvidence(services: [String], kind: Finding.Kind) {
     let found = Self.fromLogsAlone(["refused": ["127.0.0.1:5432"]], services: services)
     #expect(found.map(\.kind) == [kind])
   }
@@ -118,7 +118,7 @@ import Testing
     #expect(try ids(["unreachable": ["http://203.0.113.9:443/"]], apiState: ended).isEmpty)
   }
 
-  @Test func otherNetworkIsTold() throws {
+  @Test func otherNetworkIsReported() throws {
     #expect(try ids(["unresolved": ["api"]], apiNetwork: "m") == ["peer-no-shared-network"])
   }
 

@@ -47,12 +47,12 @@ struct CurrentEngineTests {
     (#"{"8080/tcp":[{"HostIp":"0.0.0.0","HostPort":"49153"}]}"#, "", ["49153"]),
     ("{}", "8081", ["8081"]), ("{}", "8081-8090", []), ("{}", "0", []),
   ])
-  func `The port that the engine bound goes before the one that was asked for`(
-    bound: String, asked: String, ports: [String]
+  func `The port that the engine bound goes before the one that was configured for`(
+    bound: String, configured: String, ports: [String]
   ) throws {
     let json = """
       {"Id":"a1","State":{"Running":true},"NetworkSettings":{"Ports":\(bound)},
-       "HostConfig":{"PortBindings":{"8080/tcp":[{"HostIp":"","HostPort":"\(asked)"}]}}}
+       "HostConfig":{"PortBindings":{"8080/tcp":[{"HostIp":"","HostPort":"\(configured)"}]}}}
       """
     let container = try ContainerInspection.list(json: Array(json.utf8)).first
     #expect(container?.reachablePorts.map(\.hostPort) == ports)

@@ -43,7 +43,7 @@ import Testing
     #expect(Set(found.compactMap(\.subject?.name)) == ["shop-job-1"])
   }
 
-  @Test func aLogThatTheEngineDoesNotKeepIsSaid() throws {
+  @Test func aLogThatTheEngineDoesNotKeepIsReported() throws {
     let id = "container/log-unreadable"
     #expect(try Self.findings(log: #"{"Type":"none"}"#).contains(id))
     let remote = #"{"Type":"syslog","Config":{"cache-disabled":"true"}}"#
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(arguments: ["%", "[%]", "\u{FEFF}[%]", "\u{FEFF}%"])
-  func oneObjectAndAMarkMakeNoDifference(form: String) throws {
+  func oneObjectAndAByteOrderMarkMakeNoDifference(form: String) throws {
     let found = try Self.findings(status: "restarting", code: 139, policy: "always", form: form)
     #expect(!found.isEmpty)
     #expect(try found == Self.findings(status: "restarting", code: 139, policy: "always"))

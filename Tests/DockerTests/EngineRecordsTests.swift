@@ -31,7 +31,7 @@ import Testing
     return Set(records.findings().map { String($0.id.dropFirst("container/".count)) })
   }
 
-  @Test func eventsAloneTellThatAContainerEndsAgainAndAgain() {
+  @Test func eventsAloneShowARestartLoop() {
     let once = event("01", "start") + event("02", "die", ", exitCode=3")
     #expect(ids(eventsAlone: once).isSuperset(of: ["exited-nonzero", "not-running"]))
     let again = once + event("03", "start") + event("04", "die", ", exitCode=3")
@@ -65,7 +65,7 @@ import Testing
     #expect(found.isDisjoint(with: ["oom-killed", "exited-nonzero", "restart-loop"]))
   }
 
-  @Test func memoryKillIsToldFromTheEvent() throws {
+  @Test func memoryKillIsDetectedFromTheEvent() throws {
     let events = event("01", "start") + event("10", "oom") + event("10.1", "die", ", exitCode=137")
     let state = #""Status":"exited","ExitCode":137,"OOMKilled":true"#
     let found = try ids(events: events, inspect: inspect(state, policy: "no"))
@@ -84,7 +84,7 @@ import Testing
     #expect(found.intersection(["restart-loop", "restarted-and-stays"]).count == 1)
   }
 
-  @Test func eventsBehindTheInspectionTellThatTheLoopGoesOn() throws {
+  @Test func eventsAfterTheInspectionShowThatTheLoopContinues() throws {
     let events = (1...9).map {
       event("0\($0)", "start") + event("0\($0).5", "die", ", exitCode=1")
     }
@@ -101,7 +101,7 @@ import Testing
     #expect(found.contains("restart-loop-exit-zero") && !found.contains("restart-loop"))
   }
 
-  @Test func withoutEventsTheStateAloneTellsALoop() throws {
+  @Test func withoutEventsTheStateAloneShowsALoop() throws {
     let waiting = #""Status":"restarting","Running":true,"Restarting":true,"ExitCode":"#
     let clean = try ids(events: "", inspect: inspect(waiting + "0", restarts: 8))
     #expect(clean.contains("restart-loop-exit-zero") && !clean.contains("crashes"))
@@ -110,7 +110,7 @@ import Testing
   }
 
   @Test(arguments: [(Int64(3), true), (60, false)])
-  func lastLogLineTellsHowLongItHasBeenUp(_ seconds: Int64, _ loops: Bool) throws {
+  func lastLogLineGivesTheUptime(_ seconds: Int64, _ loops: Bool) throws {
     let state = #""Status":"running","Running":true,"StartedAt":"2026-01-01T00:00:12Z""#
     var records = EngineRecords(
       inspections: .init(
@@ -151,7 +151,7 @@ import Testing
     ("wget: server returned error: HTTP/1.1 404 Not Found", 1, "healthcheck-http-error"),
     ("Health check exceeded timeout (3s)", -1, "healthcheck-timeout"),
   ])
-  func probeOutputTellsWhyItFails(_ output: String, _ code: Int, _ expected: String) throws {
+  func probeOutputIsClassified(_ output: String, _ code: Int, _ expected: String) throws {
     let state = """
       "Status":"running","Running":true,"Health":{"Status":"unhealthy","FailingStreak":3,
       "Log":[{"ExitCode":\(code),"Output":"\(output)"}]}
@@ -165,9 +165,9 @@ import Testing
     let folder = try #require(Repository.shared).appending(path: "recordings")
     for recording in try FileManager.default.contentsOfDirectory(atPath: folder.path())
     where recording.hasPrefix("healthy") && !recording.contains("beside-broken") {
-      let place = folder.appending(path: recording)
+      let recordingFolder = folder.appending(path: recording)
       func bytes(_ name: String) -> [UInt8] {
-        (try? Data(contentsOf: place.appending(path: name))).map(Array.init) ?? []
+        (try? Data(contentsOf: recordingFolder.appending(path: name))).map(Array.init) ?? []
       }
       let records = EngineRecords(
         inspections: .init(try ContainerInspection.list(json: bytes("inspect.json"))),

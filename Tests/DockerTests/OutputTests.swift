@@ -33,7 +33,7 @@ import Testing
     ),
     ("something else entirely", .other),
   ])
-  func engineWordsAreUnderstood(_ text: String, _ failure: StartFailure) {
+  func engineErrorsAreClassified(_ text: String, _ failure: StartFailure) {
     #expect(StartFailure(text) == failure)
   }
 

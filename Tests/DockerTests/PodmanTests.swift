@@ -16,7 +16,7 @@ import Testing
     ContainerEvent.list(lines: Array(lines.joined(separator: "\n").utf8)).events
   }
 
-  @Test func anEndIsToldInTheSameWordsAsDockers() throws {
+  @Test func anExitHasTheSameActionAsInDocker() throws {
     let event = try #require(
       Self.list(Self.event("died", 1, more: #","ContainerExitCode":2"#)).first)
     #expect(event.action == "die" && event.exitCode == 2 && event.service == "api")
@@ -31,14 +31,14 @@ import Testing
       event.action == "start" && event.time == Timestamp(nanoseconds: 1_781_740_800_000_000_000))
   }
 
-  @Test func itsOwnRestartsAreNobodys() {
-    var ends: [String] = []
-    for life in 0..<3 {
-      ends.append(Self.event("start", life * 3))
-      ends.append(Self.event("died", life * 3 + 1, more: #","ContainerExitCode":2"#))
-      ends.append(Self.event("restart", life * 3 + 2))
+  @Test func automaticRestartsAreNotManual() {
+    var lines: [String] = []
+    for run in 0..<3 {
+      lines.append(Self.event("start", run * 3))
+      lines.append(Self.event("died", run * 3 + 1, more: #","ContainerExitCode":2"#))
+      lines.append(Self.event("restart", run * 3 + 2))
     }
-    let events = ContainerEvent.list(lines: Array(ends.joined(separator: "\n").utf8)).events
+    let events = ContainerEvent.list(lines: Array(lines.joined(separator: "\n").utf8)).events
     let found = EngineRecords(events: .init(events)).findings().map(\.id)
     #expect(!found.contains("container/restarted-by-hand"))
   }
@@ -55,7 +55,7 @@ import Testing
   @Test(arguments: [
     ("always", 3, 2, "restarting"), ("always", 3, 0, "running"), ("no", 0, 2, "exited"),
   ])
-  func betweenTwoLivesAContainerIsStopped(
+  func theStatusBetweenTwoRunsIsNormalized(
     policy: String, restarts: Int, code: Int, status: String
   ) throws {
     let text =

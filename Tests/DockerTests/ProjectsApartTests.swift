@@ -1,4 +1,3 @@
-import Findings
 import Docker
 import Findings
 import Testing
@@ -6,9 +5,9 @@ import Testing
 /// Services of the same name in several compose projects.
 @Suite struct ProjectsApartTests {
   private static func services(_ projects: [String], home: String?) throws -> [String] {
-    let list = projects.enumerated().map { place, project in
+    let list = projects.enumerated().map { index, project in
       """
-      {"Id":"\(place)","Name":"/\(project)-db-1","State":{"Status":"running"},"Config":{"Labels":
+      {"Id":"\(index)","Name":"/\(project)-db-1","State":{"Status":"running"},"Config":{"Labels":
       {"com.docker.compose.project":"\(project)","com.docker.compose.service":"db"}}}
       """
     }
@@ -18,7 +17,7 @@ import Testing
     return records.separatingProjects(home: home).inspections.values.map(\.service)
   }
 
-  @Test func namesakesGetTheProjectIntoTheirNames() throws {
+  @Test func servicesOfOneNameGetTheirProjectAsPrefix() throws {
     #expect(try Self.services(["shop", "blog"], home: nil) == ["shop/db", "blog/db"])
   }
 

@@ -75,7 +75,7 @@ package struct DiskSpace: Codable, Equatable, Sendable {
     totalBytes > 0 && (freeInodes == 0 || freeBytes < min(64 << 20, totalBytes / 5))
   }
 
-  /// Reads the output of `df -Pk`, by mount point.
+  /// Parses the output of `df -Pk`, by mount point: `tmpfs 64 60 4 94% /my data`.
   package static func list(df text: String) -> [String: DiskSpace] {
     rows(text).mapValues { DiskSpace(totalBytes: $0.total << 10, freeBytes: $0.free << 10) }
   }

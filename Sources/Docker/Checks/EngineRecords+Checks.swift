@@ -19,7 +19,7 @@ extension EngineRecords {
   /// Empty for evidence that was saved without checks.
   package func checkCoverage(for findings: [Finding]) -> [Coverage] {
     let refusing = Set(
-      findings.filter { Self.undecidedRefusals.contains($0.id) }
+      findings.filter { Self.undecidedRefusedIDs.contains($0.id) }
         .flatMap { $0.values["service"] ?? [$0.subject?.name ?? ""] })
     let full = Set(findings.filter(Self.reportsFullDisk).compactMap(\.subject?.name))
     var missing: Set<String> = []
@@ -42,7 +42,8 @@ extension EngineRecords {
     checked.first { $0.container.service == service }?.check.user
   }
 
-  private static let undecidedRefusals: Set<String> = [
+  /// The findings about refused connections that a list of sockets would explain.
+  private static let undecidedRefusedIDs: Set<String> = [
     "container/peer-refuses", "container/peer-port-not-exposed", "container/healthcheck-refused",
   ]
 
@@ -59,11 +60,11 @@ extension EngineRecords {
   /// One that confirms a log finding takes its times, so that both expire together.
   func checkFinding(
     _ name: String, _ observed: String, service: String,
-    values: [String: [String]], severity: Severity = .warning, confirming complaint: Finding? = nil
+    values: [String: [String]], severity: Severity = .warning, confirming logFinding: Finding? = nil
   ) -> Finding {
     Finding(
       id: "check/" + name, kind: .container, severity: severity, title: observed,
-      subject: .service(service), first: complaint?.first, last: complaint?.last,
+      subject: .service(service), first: logFinding?.first, last: logFinding?.last,
       samples: [Evidence(source: checks.source, text: observed)], values: values)
   }
 }

@@ -6,11 +6,11 @@ extension EngineRecords {
   /// Most programs never write to their mounted code, so the mode alone is no fault. Only the mode
   /// bits of the mount point count: files below it, ACLs and SELinux are not seen.
   func permissionFindings(for findings: [Finding]) -> [Finding] {
-    let complaints = findings.filter { $0.kind == .log && PathComplaint($0.id) == .denied }
+    let errors = findings.filter { $0.kind == .log && PathErrorKind($0.id) == .denied }
     return checked.flatMap { container, check -> [Finding] in
       guard let user = check.user else { return [] }
-      return complaints.filter { $0.subject?.name == container.service }.flatMap { complaint in
-        Self.mounts(namedBy: complaint, in: container).compactMap { mount in
+      return errors.filter { $0.subject?.name == container.service }.flatMap { error in
+        Self.mounts(namedBy: error, in: container).compactMap { mount in
           guard let status = check.paths[mount.destination]?.status else { return nil }
           let isReadable = status.isReadable(by: user)
           let isForWriting = mount.isWritable && (status.isFolder || isReadable)
@@ -24,9 +24,8 @@ extension EngineRecords {
             service: container.service,
             values: [
               "path": [mount.destination], "mount": [mount.destination], "current-owner": [owner],
-              "mode": [mode],
-              "user": [user.text],
-            ], confirming: complaint)
+              "mode": [mode], "user": [user.text],
+            ], confirming: error)
         }
       }
     }
@@ -34,19 +33,19 @@ extension EngineRecords {
 
   /// The mounts that hold the paths in a log finding.
   private static func mounts(
-    namedBy complaint: Finding, in container: ContainerInspection
+    namedBy error: Finding, in container: ContainerInspection
   ) -> [ContainerMount] {
-    let paths = (complaint.values["path"] ?? []) + (complaint.values["file"] ?? [])
-    return paths.compactMap { container.mount(holding: container.absolutePath($0)) }
+    error.paths.compactMap { container.mount(holding: container.absolutePath($0)) }
   }
 
+  /// Whether a log finding is about a lack of space, by the suffix of its id: `app/no-space`.
   static func reportsFullDisk(_ finding: Finding) -> Bool {
     finding.kind == .log && ["no-space", "disk-full"].contains(where: finding.id.hasSuffix)
   }
 
   /// Full file systems: a cause if a log reports failed writes, otherwise a risk.
   func spaceFindings(for findings: [Finding]) -> [Finding] {
-    let complaints = findings.filter(Self.reportsFullDisk)
+    let errors = findings.filter(Self.reportsFullDisk)
     let full = checked.flatMap { container, check in
       check.paths.sorted { $0.key < $1.key }.compactMap { path, result in
         result.space.flatMap {
@@ -54,21 +53,21 @@ extension EngineRecords {
         }
       }
     }
-    let isFoundAtComplainer = full.contains { disk in
-      complaints.contains { $0.subject?.name == disk.service }
+    let isFullAtReporter = full.contains { disk in
+      errors.contains { $0.subject?.name == disk.service }
     }
     return full.map { service, path, space in
       // Only the client may log that its server is full. All containers share the root disk.
-      let complaint =
-        complaints.first { $0.subject?.name == service }
-        ?? (isFoundAtComplainer || path == "/" ? nil : complaints.first)
+      let error =
+        errors.first { $0.subject?.name == service }
+        ?? (isFullAtReporter || path == "/" ? nil : errors.first)
       let free =
         space.freeInodes == 0
         ? "no free inodes" : "\(space.freeBytes >> 20) of \(space.totalBytes >> 20) MiB free"
       return checkFinding(
-        complaint == nil ? "disk-nearly-full" : "disk-full",
+        error == nil ? "disk-nearly-full" : "disk-full",
         "\(path) has \(free)", service: service, values: ["mount": [path]],
-        confirming: complaint)
+        confirming: error)
     }
   }
 
@@ -113,8 +112,7 @@ extension EngineRecords {
     return suspects.map { container, _ in
       checkFinding(
         "mount-hides-nothing", "Its image has no files in \(container.workingDirectory)",
-        service: container.service,
-        values: [:], severity: .neutral)
+        service: container.service, values: [:], severity: .neutral)
     }
   }
 }

@@ -14,7 +14,8 @@ extension EngineRecords {
 
   /// Whether a container may still open more ports.
   ///
-  /// Brokers and databases open their cluster ports long before the one for clients.
+  /// Brokers and databases open their cluster ports, such as `4369/tcp`, long before the one for
+  /// clients.
   private static func isStarting(_ container: ContainerInspection, _ check: ContainerCheck) -> Bool
   {
     let uptime = check.uptimeSeconds ?? 0
@@ -36,9 +37,9 @@ extension EngineRecords {
       else { return nil }
       let server = finding.values["service"]?.first ?? subject
       guard let sockets = listeners[server] else { return nil }
-      let asked = (finding.values["peer"] ?? finding.values["port"] ?? []).prefix(1).joined()
+      let target = (finding.values["peer"] ?? finding.values["port"] ?? []).prefix(1).joined()
       return checkFinding(
-        name, "It connects to \(asked), but \(Self.describe(server, sockets))", service: subject,
+        name, "It connects to \(target), but \(Self.describe(server, sockets))", service: subject,
         values: finding.values, confirming: finding)
     }
     return confirmed

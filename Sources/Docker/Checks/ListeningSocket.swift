@@ -19,7 +19,8 @@ package struct ListeningSocket: Codable, Hashable, Sendable {
 
   /// Reads `/proc/net/tcp` and `/proc/net/tcp6` of a little-endian machine, sorted by port.
   ///
-  /// Docker's own resolver on 127.0.0.11 is left out. Returns nil for text that is no such table.
+  /// `1: 0100007F:0BB8 00000000:0000 0A` listens on 127.0.0.1:3000. Docker's own resolver on
+  /// 127.0.0.11 is left out. Returns nil for text that is no such table.
   package static func list(procNetTCP text: String) -> [ListeningSocket]? {
     var hasHeader = false
     var sockets: Set<ListeningSocket> = []

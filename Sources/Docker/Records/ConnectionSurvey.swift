@@ -45,11 +45,11 @@ struct ConnectionSurvey {
   }
 
   /// The findings that explain the connection errors of one log finding.
-  func judge(_ finding: Finding) -> [Finding] {
+  func explain(_ finding: Finding) -> [Finding] {
     guard let client = finding.subject?.name, finding.kind == .log else { return [] }
     let named = (finding.values["unresolved"] ?? []).compactMap(PeerEndpoint.init)
     var list = named.compactMap { unresolved($0, by: client, finding) }
-    // HAProxy names its servers freely; most are called like the service.
+    // HAProxy names its servers freely, but mostly like the service: `Server app/app1 is DOWN`.
     for server in finding.id == "haproxy/check-refused" ? finding.values["server"] ?? [] : [] {
       let name = server.split(separator: "/").last.map { $0.lowercased() } ?? ""
       let peer = PeerEndpoint(host: name, port: nil)
@@ -57,17 +57,15 @@ struct ConnectionSurvey {
       list += [failed(peer, by: client, finding, isRefused: true)].compactMap { $0 }
     }
     for kind in ["refused", "unreachable"] {
-      for peer in endpoints(kind, of: finding) {
-        if let verdict = failed(peer, by: client, finding, isRefused: kind == "refused") {
-          list.append(verdict)
-        }
+      list += endpoints(kind, of: finding).compactMap {
+        failed($0, by: client, finding, isRefused: kind == "refused")
       }
     }
     return list
   }
 
   /// Health checks that probe a port on which their service does not listen.
-  func misplacedProbes() -> [Finding] {
+  func wrongPortProbes() -> [Finding] {
     records.inspections.values.compactMap { container in
       guard container.state.health?.status == "unhealthy",
         let port = records.probedPort(container), let listeners = listening[container.service],
@@ -87,7 +85,7 @@ struct ConnectionSurvey {
   }
 
   /// Services that publish a port on which only their own loopback listens.
-  func hiddenListeners() -> [Finding] {
+  func loopbackPublishers() -> [Finding] {
     records.inspections.values.compactMap { container in
       let listeners = listening[container.service] ?? []
       let hidden = container.publishedPorts.compactMap { port in
@@ -122,11 +120,11 @@ struct ConnectionSurvey {
     let whole = (finding.values[kind] ?? []).compactMap(PeerEndpoint.init)
     let hosts = finding.values[kind + "-host"] ?? []
     let ports = (finding.values[kind + "-port"] ?? []).compactMap { Int($0) }
-    guard !hosts.isEmpty else { return whole }
     return whole
       + hosts.map { PeerEndpoint(host: $0.lowercased(), port: ports.count == 1 ? ports[0] : nil) }
   }
 
+  /// Explains a host name that did not resolve.
   private func unresolved(_ peer: PeerEndpoint, by client: String, _ finding: Finding) -> Finding? {
     guard !peer.host.isEmpty, !peer.isAddress else { return nil }
     if peer.host == "host.docker.internal" || peer.host == "gateway.docker.internal" {
@@ -148,6 +146,7 @@ struct ConnectionSurvey {
     return earlyOrRefused(peer, by: client, finding, service)
   }
 
+  /// Explains a connection that was refused or timed out.
   private func failed(
     _ peer: PeerEndpoint, by client: String, _ finding: Finding, isRefused: Bool
   ) -> Finding? {
@@ -161,9 +160,10 @@ struct ConnectionSurvey {
       return makeFinding(
         "peer-is-self", "It connects to its own container (localhost)", peer, finding)
     }
-    guard let service = service(of: peer), service != client else {
-      return service(of: peer) == nil ? unassignedAddress(peer, by: client, finding) : nil
+    guard let service = service(of: peer) else {
+      return unassignedAddress(peer, by: client, finding)
     }
+    guard service != client else { return nil }
     if isDown(service) { return down(peer, finding, service) }
     // An error that is older than the container does not show that the address is stale.
     let isReplaced = container(service)?.created.flatMap { time in finding.last.map { $0 < time } }
@@ -173,15 +173,14 @@ struct ConnectionSurvey {
     {
       return makeFinding(
         "peer-address-changed", "It connects to an address that has since gone to another service",
-        peer,
-        finding, service)
+        peer, finding, service)
     }
     // nginx resolves its upstreams when it starts; a container made later cannot have been meant.
     if mayBeStale, finding.id.hasPrefix("nginx/"), startedAfter(service, client) {
       return makeFinding(
         "peer-address-changed",
-        "It connects to an address that has since gone to another container", peer,
-        finding, service)
+        "It connects to an address that has since gone to another container",
+        peer, finding, service)
     }
     if !shareNetwork(client, service) { return noNetwork(peer, finding, service) }
     guard isRefused else { return nil }
@@ -191,15 +190,9 @@ struct ConnectionSurvey {
     {
       return makeFinding(
         "peer-listens-elsewhere", "It connects to a port on which the service does not listen",
-        peer,
-        finding,
-        service, more: ["listening": listeners.compactMap(\.port).map(String.init)])
+        peer, finding, service, more: ["listening": listeners.compactMap(\.port).map(String.init)])
     }
-    if isOnLoopback(listeners, peer.port) {
-      return makeFinding(
-        "peer-listens-on-loopback", "The service listens on localhost only", peer, finding,
-        service)
-    }
+    if isOnLoopback(listeners, peer.port) { return onLoopback(peer, finding, service) }
     if isReplaced == true {
       return makeFinding(
         "peer-replaced-since", "It failed to connect to a service that was replaced afterwards",
@@ -237,9 +230,7 @@ struct ConnectionSurvey {
     guard servers.count == 1, let (service, listeners) = servers.first,
       isOnLoopback(listeners, port)
     else { return nil }
-    return makeFinding(
-      "peer-listens-on-loopback", "The service listens on localhost only", peer, finding,
-      service)
+    return onLoopback(peer, finding, service)
   }
 
   /// Distinguishes a connection attempt before the peer was ready from a lasting refusal.
@@ -248,9 +239,7 @@ struct ConnectionSurvey {
   ) -> Finding? {
     guard let last = finding.last else { return nil }
     if let ready = listeningSince[service] {
-      guard last.seconds(since: ready) < 2 else {
-        return refusing(peer, finding, service, since: ready)
-      }
+      guard last.seconds(since: ready) < 2 else { return refusing(peer, finding, service) }
       if isEnded(client) {
         return makeFinding(
           "gave-up-before-peer",
@@ -260,9 +249,7 @@ struct ConnectionSurvey {
     } else {
       // Without a ready line, the start time has to do.
       guard let start = container(service)?.state.started else { return nil }
-      guard last.seconds(since: start) < 15 else {
-        return refusing(peer, finding, service, since: start)
-      }
+      guard last.seconds(since: start) < 15 else { return refusing(peer, finding, service) }
       if isEnded(client) {
         return makeFinding(
           "gave-up-early", "It gave up soon after its dependency was started", peer, finding,
@@ -276,32 +263,29 @@ struct ConnectionSurvey {
   }
 
   /// The finding for a peer that has long been running and refuses connections.
-  private func refusing(
-    _ peer: PeerEndpoint, _ finding: Finding, _ service: String, since: Timestamp
-  ) -> Finding? {
+  private func refusing(_ peer: PeerEndpoint, _ finding: Finding, _ service: String) -> Finding {
     let exposed = container(service)?.exposedPorts ?? []
     if let port = peer.port, !exposed.isEmpty, (listening[service] ?? []).isEmpty,
       !exposed.contains(where: { $0.hasPrefix("\(port)/") })
     {
       return makeFinding(
         "peer-port-not-exposed", "It connects to a port that the service does not expose", peer,
-        finding,
-        service, more: ["exposed": exposed])
+        finding, service, more: ["exposed": exposed])
     }
-    var refusal = makeFinding(
+    var result = makeFinding(
       "peer-refuses", "It is refused by a service that has long been running", peer, finding,
       service)
-    // The refusals continue until the end of the logs.
+    // It is still refused at the end of the logs.
     if let last = finding.last, let end = records.lastLogTime, end.seconds(since: last) < 5 {
-      refusal.severity = .error
+      result.severity = .error
     }
-    return refusal
+    return result
   }
 
   // MARK: Services
 
   private func container(_ service: String) -> ContainerInspection? {
-    records.inspections.values.first { $0.service == service }
+    records.container(of: service)
   }
 
   private func service(of peer: PeerEndpoint) -> String? {
@@ -343,7 +327,7 @@ struct ConnectionSurvey {
     return !Set(names).isDisjoint(with: others)
   }
 
-  /// Addresses of the ranges that engines give to containers.
+  /// Whether an address is in the ranges that engines give to containers: `172.18.0.2`.
   private func isPrivate(_ address: String) -> Bool {
     let parts = address.split(separator: ".").compactMap { Int($0) }
     guard parts.count == 4 else { return false }
@@ -356,6 +340,11 @@ struct ConnectionSurvey {
   private func down(_ peer: PeerEndpoint, _ finding: Finding, _ service: String) -> Finding {
     makeFinding(
       "peer-not-running", "It connects to a service that does not run", peer, finding, service)
+  }
+
+  private func onLoopback(_ peer: PeerEndpoint, _ finding: Finding, _ service: String) -> Finding {
+    makeFinding(
+      "peer-listens-on-loopback", "The service listens on localhost only", peer, finding, service)
   }
 
   private func noNetwork(_ peer: PeerEndpoint, _ finding: Finding, _ service: String) -> Finding {

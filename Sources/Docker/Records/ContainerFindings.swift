@@ -25,8 +25,7 @@ struct ContainerFindings {
       list.append(loop())
       if list.last?.id == "container/restart-loop" { list.append(crash()) }
     } else if state.isRunning && !state.isPaused && !state.isRestarting {
-      list.append(
-        finding("running", .info, "The container runs", values: ["address": addresses]))
+      list.append(finding("running", .info, "The container runs", values: ["address": addresses]))
       if container.restartCount > 0 || !crashes.isEmpty { list.append(restartedAndStays()) }
     }
     if state.isPaused {
@@ -51,9 +50,7 @@ struct ContainerFindings {
     let times = max(container.restartCount, crashes.count)
     return finding(
       isClean ? "restart-loop-exit-zero" : "restart-loop", .error,
-      isClean
-        ? "It keeps exiting with code 0 and restarting"
-        : "It keeps exiting and restarting",
+      isClean ? "It keeps exiting with code 0 and restarting" : "It keeps exiting and restarting",
       values: ["code": codes.map(String.init), "restarts": [String(times)]],
       text: "RestartCount \(times), restart: \(policyText), exit code \(codeText(codes))",
       first: crashes.first?.end, last: crashes.last?.end)
@@ -84,8 +81,7 @@ struct ContainerFindings {
     let code = state.exitCode
     let text = "exited with \(code), restart: \(policyText)"
     if wasStopped {
-      list.append(
-        finding("stopped", .neutral, "Somebody stopped it", text: text))
+      list.append(finding("stopped", .neutral, "Somebody stopped it", text: text))
     } else if code == 0 {
       list.append(finding("exited-zero", .info, "It exited with code 0", text: text))
     } else {
@@ -113,7 +109,7 @@ struct ContainerFindings {
     return [
       finding("not-started", .error, "The engine could not start it", text: state.error),
       finding(
-        String(failure.rawValue), .error, failure.title, values: failure.values(in: state.error),
+        failure.rawValue, .error, failure.title, values: failure.values(in: state.error),
         text: state.error),
       finding("not-running", .warning, "The container is not running", text: state.error),
     ]
@@ -122,26 +118,16 @@ struct ContainerFindings {
   // MARK: Kills
 
   private func memory() -> [Finding] {
-    let reported = state.wasOutOfMemory || runs.contains { $0.wasOutOfMemory }
-    guard reported else { return [] }
+    guard state.wasOutOfMemory || runs.contains(where: \.wasOutOfMemory) else { return [] }
     let limit = container.limits.memory.map { "\($0 >> 20)m" }
     let values = ["limit": [limit].compactMap { $0 }]
     let killed =
       runs.contains { $0.wasOutOfMemory && $0.exitCode == 137 }
       || (state.wasOutOfMemory && (state.exitCode == 137 || container.restartCount > 0))
     let text = "OOMKilled \(state.wasOutOfMemory), memory limit \(limit ?? "none")"
-    if killed {
-      return [
-        finding(
-          "oom-killed", .error, "The kernel killed it for its memory limit",
-          values: values, text: text)
-      ]
-    }
-    return [
-      finding(
-        "memory-limit-reached", .error, "The kernel killed a process in it for its memory limit",
-        values: values, text: text)
-    ]
+    let (id, victim) = killed ? ("oom-killed", "it") : ("memory-limit-reached", "a process in it")
+    let title = "The kernel killed \(victim) for its memory limit"
+    return [finding(id, .error, title, values: values, text: text)]
   }
 
   private func kills() -> [Finding] {
@@ -151,8 +137,7 @@ struct ContainerFindings {
         list.append(
           event(
             "stop-timeout", .warning,
-            "It did not end on SIGTERM and was killed after its grace time",
-            run))
+            "It did not end on SIGTERM and was killed after its grace time", run))
       } else if run.signals.contains(9) {
         list.append(event("killed-by-hand", .neutral, "Somebody sent it SIGKILL", run))
       }
@@ -198,12 +183,12 @@ struct ContainerFindings {
     _ id: String, _ severity: Severity, _ title: String, values: [String: [String]] = [:],
     text: String = "", first: Timestamp? = nil, last: Timestamp? = nil
   ) -> Finding {
-    let words = text.isEmpty ? "status \(state.status)" : text
+    let sample = text.isEmpty ? "status \(state.status)" : text
     return Finding(
       id: "container/" + id, kind: .container, severity: severity, title: title,
       subject: .service(container.service), first: first, last: last,
       samples: [
-        Evidence(source: inspectSource, time: state.finished ?? state.started, text: words)
+        Evidence(source: inspectSource, time: state.finished ?? state.started, text: sample)
       ],
       values: values.filter { !$0.value.isEmpty })
   }

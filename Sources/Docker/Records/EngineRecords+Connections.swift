@@ -39,7 +39,8 @@ extension EngineRecords {
   ) -> [Finding] {
     let survey = ConnectionSurvey(
       records: self, findings: findings, services: services, loggedServices: loggedServices)
-    var list = findings.flatMap(survey.judge) + survey.misplacedProbes() + survey.hiddenListeners()
+    var list =
+      findings.flatMap(survey.explain) + survey.wrongPortProbes() + survey.loopbackPublishers()
     // If one client gave up, the start order is wrong even though another succeeded.
     if list.contains(where: { $0.id == "container/gave-up-before-peer" }) {
       list.removeAll { $0.id == "container/peer-came-up" }

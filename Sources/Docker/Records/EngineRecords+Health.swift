@@ -5,7 +5,6 @@ extension EngineRecords {
   /// The findings about a container's health check and the reason why it fails.
   func healthFindings(_ container: ContainerInspection) -> [Finding] {
     guard let health = container.state.health, container.state.isRunning else { return [] }
-    // The engine starts the probe in the container's own network, so an output belongs to the service.
     let probe = health.probes.last { $0.exitCode != 0 } ?? health.probes.last
     let output = probe?.output.trimmingBlanks ?? ""
     func finding(_ id: String, _ severity: Severity, _ title: String, _ text: String) -> Finding {
@@ -38,9 +37,13 @@ extension EngineRecords {
 
 /// The reason for a failed health probe, classified by its output.
 enum ProbeFailure: String {
+  /// `curl: executable file not found in $PATH`.
   case commandMissing = "healthcheck-command-missing"
+  /// `curl: (7) Failed to connect to localhost port 80: Connection refused`.
   case refused = "healthcheck-refused"
-  case answer = "healthcheck-http-error"
+  /// `wget: server returned error: HTTP/1.1 404 Not Found`.
+  case httpError = "healthcheck-http-error"
+  /// `Health check exceeded timeout (3s)`.
   case timeout = "healthcheck-timeout"
 
   init?(output: String, exitCode: Int) {
@@ -63,7 +66,7 @@ enum ProbeFailure: String {
       "http error", "server returned error", "requested url returned error", "http/1.1 4",
       "http/1.1 5", "http/1.0 4", "status code 4", "status code 5")
     {
-      self = .answer
+      self = .httpError
     } else if hasAny("command not found", ": not found") {
       self = .commandMissing
     } else {
@@ -75,7 +78,7 @@ enum ProbeFailure: String {
     switch self {
     case .commandMissing: "The health check's command does not exist in the container"
     case .refused: "The health check cannot connect"
-    case .answer: "The health check gets an error response"
+    case .httpError: "The health check gets an error response"
     case .timeout: "The health check takes too long"
     }
   }

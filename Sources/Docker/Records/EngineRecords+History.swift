@@ -10,52 +10,58 @@ extension EngineRecords {
           "restarted-by-hand", .neutral, "Somebody restarted it", service, events,
           text: "\(events.count) × restart"))
     }
-    for (service, made) in history.created {
+    for (service, created) in history.created {
       let old = history.runs[service, default: []].filter {
         history.destroyed.contains($0.container)
       }
-      let replaced = made.filter { new in
+      let replacement = created.last { new in
         old.contains { run in
           // If the events begin in the middle of a run, its end shows that it existed before.
           run.container != new.container
-            && (run.start ?? run.end ?? .distant) < (new.time ?? .distant)
+            && (run.start ?? run.end ?? .distantFuture) < (new.time ?? .distantFuture)
         }
       }
-      guard let last = replaced.last, let before = old.last else { continue }
+      guard let replacement, let before = old.last else { continue }
+      list += replacementFindings(service, oldImage: before.image, replacement)
+      list += outlived(service, replacedAt: replacement, history)
+    }
+    return list
+  }
+
+  /// The findings about a service whose container was replaced by that of a `create` event.
+  private func replacementFindings(
+    _ service: String, oldImage: String, _ event: ContainerEvent
+  ) -> [Finding] {
+    func change(_ id: String, _ severity: Severity, _ title: String, fixes: [SettingChange] = [])
+      -> Finding
+    {
+      finding(
+        id, severity, title, service, [event],
+        values: ["before": [oldImage], "after": [event.image]],
+        text: "\(oldImage) → \(event.image)", fixes: fixes)
+    }
+    var list = [change("recreated", .neutral, "Its container was replaced by a new one")]
+    if oldImage != event.image {
+      list.append(change("image-changed", .info, "Its image was changed"))
+    }
+    if let old = ImageVersion(oldImage), let new = ImageVersion(event.image), old.name == new.name,
+      new < old
+    {
+      list.append(
+        change(
+          "image-downgraded", .warning, "Its image was changed to an older version",
+          fixes: [SettingChange(service: service, path: "image", value: oldImage)]))
+    }
+    // RabbitMQ keeps its data under its host name.
+    if let current = container(of: service), !current.hostname.isEmpty,
+      current.id.hasPrefix(current.hostname), event.image.contains("rabbitmq")
+    {
       list.append(
         finding(
-          "recreated", .neutral, "Its container was replaced by a new one", service, [last],
-          values: ["before": [before.image], "after": [last.image]],
-          text: "\(before.image) → \(last.image)"))
-      if before.image != last.image {
-        list.append(
-          finding(
-            "image-changed", .info, "Its image was changed", service, [last],
-            values: ["before": [before.image], "after": [last.image]],
-            text: "\(before.image) → \(last.image)"))
-        if let old = ImageVersion(before.image), let new = ImageVersion(last.image),
-          old.name == new.name, new < old
-        {
-          list.append(
-            finding(
-              "image-downgraded", .warning, "Its image was changed to an older version", service,
-              [last], values: ["before": [before.image], "after": [last.image]],
-              text: "\(before.image) → \(last.image)",
-              fixes: [SettingChange(service: service, path: "image", value: before.image)]))
-        }
-      }
-      let now = inspections.values.first { $0.service == service }
-      // RabbitMQ keeps its data under its host name.
-      if let now, !now.hostname.isEmpty, now.id.hasPrefix(now.hostname),
-        last.image.contains("rabbitmq")
-      {
-        list.append(
-          finding(
-            "node-name-changed", .warning,
-            "Its node is named after the container, which is a new one",
-            service, [last], values: ["name": [now.hostname]], text: "host name \(now.hostname)"))
-      }
-      list += outlived(service, replacedAt: last, history)
+          "node-name-changed", .warning,
+          "Its node is named after the container, which is a new one",
+          service, [event], values: ["name": [current.hostname]],
+          text: "host name \(current.hostname)"))
     }
     return list
   }
@@ -92,11 +98,11 @@ extension EngineRecords {
 
   /// The findings about running containers that were disconnected from a network.
   func networkFindings(_ history: ContainerHistory) -> [Finding] {
-    var cut: [String: ContainerEvent] = [:]
+    var disconnects: [String: ContainerEvent] = [:]
     for event in events.values where event.type == "network" && !event.container.isEmpty {
       let key = event.container + " " + event.network
-      if event.action == "disconnect" { cut[key] = event }
-      if event.action == "connect" { cut[key] = nil }
+      if event.action == "disconnect" { disconnects[key] = event }
+      if event.action == "connect" { disconnects[key] = nil }
     }
     var list: [Finding] = []
     for container in inspections.values where container.state.isRunning {
@@ -104,7 +110,7 @@ extension EngineRecords {
         !["host", "none"].contains(container.networkMode)
         && !container.networkMode.hasPrefix("container:")
       // The engine disconnects a container that ends and connects it again at its next start.
-      let lost = cut.values.filter { event in
+      let lost = disconnects.values.filter { event in
         event.container == container.id && !container.networks.contains { $0.name == event.network }
           && event.time.map { $0 > container.state.started ?? .distantPast } ?? true
       }
@@ -132,10 +138,10 @@ extension EngineRecords {
   func endFindings(_ history: ContainerHistory, _ now: Timestamp?) -> [Finding] {
     guard inspections.isEmpty else { return [] }
     return history.containers.flatMap { container, runs in
-      let life = ContainerFindings(
+      let state = ContainerFindings(
         container: container, runs: runs, now: now, inspectSource: events.source,
         eventSource: events.source)
-      return life.findings().filter { finding in
+      return state.findings().filter { finding in
         finding.severity >= .warning
           && (listed.isEmpty || finding.id.hasPrefix("container/restart-loop"))
       }
@@ -144,10 +150,9 @@ extension EngineRecords {
 
   /// The findings from a listing, for containers without inspect output.
   func listingFindings() -> [Finding] {
-    let known = Set(inspections.values.map(\.name))
-    return listed.values.filter { !$0.isOneOff && !known.contains($0.name) }.flatMap { row in
-      let service = row.service.isEmpty ? service(named: row.name) : row.service
-      func one(_ id: String, _ severity: Severity, _ title: String) -> Finding {
+    uninspectedRows.flatMap { row in
+      let service = service(of: row)
+      func rowFinding(_ id: String, _ severity: Severity, _ title: String) -> Finding {
         Finding(
           id: "container/" + id, kind: .container, severity: severity, title: title,
           subject: .service(service),
@@ -156,23 +161,23 @@ extension EngineRecords {
       }
       var list: [Finding] = []
       switch row.status {
-      case "running": list.append(one("running", .info, "The container runs"))
-      case "restarting": list.append(one("restart-loop", .error, "It is restarting"))
-      case "paused": list.append(one("paused", .warning, "The container is paused"))
+      case "running": list.append(rowFinding("running", .info, "The container runs"))
+      case "restarting": list.append(rowFinding("restart-loop", .error, "It is restarting"))
+      case "paused": list.append(rowFinding("paused", .warning, "The container is paused"))
       case "exited" where row.exitCode == 0:
-        list.append(one("exited-zero", .info, "It exited with code 0"))
+        list.append(rowFinding("exited-zero", .info, "It exited with code 0"))
       case "exited":
-        list.append(one("exited-nonzero", .error, "It exited with an error"))
-        list.append(one("not-running", .warning, "The container is not running"))
+        list.append(rowFinding("exited-nonzero", .error, "It exited with an error"))
+        list.append(rowFinding("not-running", .warning, "The container is not running"))
       case "created":
-        list.append(one("created-not-started", .info, "It was created and never started"))
+        list.append(rowFinding("created-not-started", .info, "It was created and never started"))
       default: break
       }
       if row.health == "unhealthy" {
-        list.append(one("unhealthy", .error, "Its health check fails"))
+        list.append(rowFinding("unhealthy", .error, "Its health check fails"))
       }
       if row.health == "healthy" {
-        list.append(one("running-healthy", .info, "Its health check passes"))
+        list.append(rowFinding("running-healthy", .info, "Its health check passes"))
       }
       return list
     }
@@ -212,7 +217,7 @@ extension EngineRecords {
 }
 
 extension Timestamp {
-  fileprivate static let distant = Timestamp(nanoseconds: .max)
+  fileprivate static let distantFuture = Timestamp(nanoseconds: .max)
   fileprivate static let distantPast = Timestamp(nanoseconds: .min)
 }
 

@@ -10,32 +10,25 @@ extension EngineRecords {
   /// - Returns: `container/denied-on-mount`, `denied-in-image`, `missing-in-mount`,
   ///   `missing-in-image` and `folder-is-mount`, one per service.
   package func pathFindings(for findings: [Finding]) -> [Finding] {
-    var results: FindingSet = FindingSet()
+    var results: [Finding] = []
     for finding in findings where finding.kind == .log && finding.severity != .neutral {
-      guard let complaint = PathComplaint(finding.id), let service = finding.subject?.name,
-        let container = inspections.values.first(where: { $0.service == service })
+      guard let kind = PathErrorKind(finding.id), let service = finding.subject?.name,
+        let container = container(of: service)
       else { continue }
-      for path in (finding.values["path"] ?? []) + (finding.values["file"] ?? []) {
-        if let result = judged(path, of: container, complaint, finding) { results.insert(result) }
-      }
+      results += finding.paths.compactMap { pathFinding($0, of: container, kind, finding) }
     }
-    return results.all
+    return FindingSet(results).all
   }
 
-  private func judged(
-    _ path: String, of container: ContainerInspection, _ complaint: PathComplaint,
+  private func pathFinding(
+    _ path: String, of container: ContainerInspection, _ kind: PathErrorKind,
     _ finding: Finding
   ) -> Finding? {
-    let whole: String
-    if path.hasPrefix("/") {
-      whole = path
-    } else if !container.workingDirectory.isEmpty, !path.isEmpty {
-      whole = container.workingDirectory + "/" + path
-    } else {
-      return nil
-    }
+    let isAbsolute = path.hasPrefix("/")
+    guard isAbsolute || !container.workingDirectory.isEmpty && !path.isEmpty else { return nil }
+    let whole = isAbsolute ? path : container.workingDirectory + "/" + path
     let mount = container.mount(holding: whole)
-    if complaint == .folder {
+    if kind == .folder {
       guard let mount, mount.type == "bind", mount.destination == whole else { return nil }
       return Finding(
         id: "container/folder-is-mount", kind: .container, severity: .warning,
@@ -44,11 +37,11 @@ extension EngineRecords {
         samples: [Evidence(source: inspections.source, text: "\(whole) from \(mount.identity)")],
         values: ["path": [whole]])
     }
-    let side = mount == nil ? "in-image" : complaint == .denied ? "on-mount" : "in-mount"
+    let side = mount == nil ? "in-image" : kind == .denied ? "on-mount" : "in-mount"
     let location = mount.map { "\($0.destination) from \($0.identity)" } ?? "no mount"
     return Finding(
-      id: "container/\(complaint.rawValue)-\(side)", kind: .container, severity: .warning,
-      title: complaint == .denied
+      id: "container/\(kind.rawValue)-\(side)", kind: .container, severity: .warning,
+      title: kind == .denied
         ? "A path that may not be used lies \(mount == nil ? "in the image" : "on a mount")"
         : "A missing file belongs \(mount == nil ? "into the image" : "into a mount")",
       subject: finding.subject, first: finding.first, last: finding.last,
@@ -58,8 +51,13 @@ extension EngineRecords {
   }
 }
 
-/// The kind of path error, derived from the suffix of a finding's id.
-enum PathComplaint: String {
+extension Finding {
+  /// The paths that a log finding names.
+  var paths: [String] { (values["path"] ?? []) + (values["file"] ?? []) }
+}
+
+/// The kind of path error, derived from the suffix of a finding's id: `mongodb/data-not-writable`.
+enum PathErrorKind: String {
   case denied, missing, folder
 
   init?(_ id: String) {

@@ -4,7 +4,7 @@ extension EngineRecords {
   /// Otherwise their states and events would mix. The services of the home project, the one that
   /// the compose file describes, keep their plain names.
   package func separatingProjects(home: String?) -> EngineRecords {
-    let shared = Self.sharedServices(inspections.values, events.values)
+    let shared = sharedServices
     guard !shared.isEmpty else { return self }
     func name(_ service: String, _ project: String?) -> String {
       guard let project, project != home, shared.contains(service) else { return service }
@@ -29,18 +29,12 @@ extension EngineRecords {
   }
 
   /// The names of services that more than one project has.
-  private static func sharedServices(
-    _ inspections: [ContainerInspection], _ events: [ContainerEvent]
-  ) -> Set<String> {
+  private var sharedServices: Set<String> {
+    let pairs =
+      inspections.values.map { ($0.service, $0.project) }
+      + events.values.map { ($0.service, $0.project) }
     var projects: [String: Set<String>] = [:]
-    for container in inspections {
-      if let project = container.project {
-        projects[container.service, default: []].insert(project)
-      }
-    }
-    for event in events {
-      if let project = event.project { projects[event.service, default: []].insert(project) }
-    }
+    for case (let service, let project?) in pairs { projects[service, default: []].insert(project) }
     return Set(projects.filter { $0.value.count > 1 }.keys)
   }
 }

@@ -17,7 +17,7 @@ extension EngineRecords {
     }
     if let processors = limits.processors {
       add("cpu-limit", "It has a processor limit", "\(processors) cores")
-      // Half a core leaves a busy service 50 ms of every 100 ms.
+      // A busy service then runs for less than 30 ms of every 100 ms.
       if processors < 0.3 {
         add("cpu-limit-low", "It may use very little processor time", "\(processors) cores")
       }
@@ -77,12 +77,13 @@ extension EngineRecords {
     return list
   }
 
-  /// The port of the first local URL in the health check.
+  /// The port of a local URL in the health check:
+  /// `curl -f http://localhost:8080/v1/.well-known/ready`.
   func probedPort(_ container: ContainerInspection) -> String? {
     let test = container.healthcheck.joined(separator: " ")
     for host in ["localhost:", "127.0.0.1:", "0.0.0.0:", "[::1]:"] {
-      let parts = test.components(after: host)
-      let port = parts.prefix { $0.isNumber }
+      guard let range = test.firstRange(of: host) else { continue }
+      let port = test[range.upperBound...].prefix(while: \.isNumber)
       if !port.isEmpty { return String(port) }
     }
     return nil
@@ -100,7 +101,7 @@ extension EngineRecords {
     var list: [Finding] = []
     for (identity, users) in users.sorted(by: { $0.key < $1.key }) {
       let services = Set(users.map(\.service)).sorted()
-      guard services.count > 1, !Self.isSocket(identity) else { continue }
+      guard services.count > 1, !Self.isSystemPath(identity) else { continue }
       // The same mount point suggests two instances of one server on the same data.
       let hasSameTarget = Dictionary(grouping: users, by: \.mount.destination)
         .contains { _, group in
@@ -109,17 +110,13 @@ extension EngineRecords {
       let id = hasSameTarget ? "container/shared-volume" : "container/volume-handed-over"
       for service in services {
         let mount = users.first { $0.service == service }?.mount.destination ?? ""
+        let others = services.filter { $0 != service }.joined(separator: ", ")
+        let text = "\(identity) at \(mount), also in \(others)"
         list.append(
           Finding(
             id: id, kind: .container, severity: hasSameTarget ? .warning : .neutral,
             title: "Several services write to one volume", subject: .service(service),
-            samples: [
-              Evidence(
-                source: inspections.source,
-                text:
-                  "\(identity) at \(mount), also in \(services.filter { $0 != service }.joined(separator: ", "))"
-              )
-            ],
+            samples: [Evidence(source: inspections.source, text: text)],
             values: ["volume": [identity], "service": services]))
       }
     }
@@ -135,11 +132,10 @@ extension EngineRecords {
   ]
   private static let dataVariables = ["PERSISTENCE_DATA_PATH", "PGDATA", "ETCD_DATA_DIR"]
 
+  /// Whether a mount is a server's data folder, by its path or by a variable such as `PGDATA`.
   private func holdsData(_ mount: ContainerMount, _ service: String) -> Bool {
     if Self.dataFolders.contains(where: { mount.destination.hasPrefix($0) }) { return true }
-    guard let container = inspections.values.first(where: { $0.service == service }) else {
-      return false
-    }
+    guard let container = container(of: service) else { return false }
     if mount.destination == "/data", container.image.contains("redis") { return true }
     return Self.dataVariables.contains { name in
       guard let path = container.variable(name), !path.isEmpty else { return false }
@@ -147,20 +143,9 @@ extension EngineRecords {
     }
   }
 
-  private static func isSocket(_ path: String) -> Bool {
+  /// Whether a host path is one that services share by design: `/var/run/docker.sock`.
+  private static func isSystemPath(_ path: String) -> Bool {
     path.hasSuffix(".sock") || path.hasPrefix("/etc/") || path.hasPrefix("/var/run/")
       || path == "/sys" || path == "/proc"
-  }
-}
-
-extension String {
-  /// What follows the first occurrence of `mark`; empty when it does not occur.
-  func components(after mark: String) -> Substring {
-    var rest = Substring(self)
-    while !rest.isEmpty {
-      if rest.hasPrefix(mark) { return rest.dropFirst(mark.count) }
-      rest = rest.dropFirst()
-    }
-    return ""
   }
 }

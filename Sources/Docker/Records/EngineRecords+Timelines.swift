@@ -19,10 +19,8 @@ extension EngineRecords {
         \.inTimeline)
       return (container.service, timeline)
     }
-    let inspected = Set(inspections.values.map(\.name))
-    for row in listed.values where !row.isOneOff && !inspected.contains(row.name) {
-      guard let timeline = ContainerTimeline(row) else { continue }
-      all.append((row.service.isEmpty ? service(named: row.name) : row.service, timeline))
+    for row in uninspectedRows {
+      if let timeline = ContainerTimeline(row) { all.append((service(of: row), timeline)) }
     }
     if inspections.isEmpty {
       all += history.containers.map { ($0.service, ContainerTimeline($0, runs: $1)) }
@@ -46,10 +44,10 @@ extension ContainerHistory {
       let own = runs.filter { $0.container == last.container }
       var container = ContainerInspection()
       (container.id, container.service, container.image) = (last.container, service, last.image)
-      let ends = own.count { $0.end != nil && !$0.wasAskedToEnd }
+      let ends = own.count { $0.end != nil && !$0.isStopRequested }
       let isDown = last.end != nil
       container.state.isRunning = !isDown
-      container.state.isRestarting = isDown && ends > 1 && !last.wasAskedToEnd
+      container.state.isRestarting = isDown && ends > 1 && !last.isStopRequested
       container.state.status =
         container.state.isRestarting ? "restarting" : isDown ? "exited" : "running"
       container.state.started = last.start
@@ -108,6 +106,7 @@ extension ContainerTimeline.Probe {
 
 extension ContainerRun {
   fileprivate var inTimeline: ContainerTimeline.Run {
-    ContainerTimeline.Run(start: start, end: end, exitCode: exitCode, wasAskedToEnd: wasAskedToEnd)
+    ContainerTimeline.Run(
+      start: start, end: end, exitCode: exitCode, wasAskedToEnd: isStopRequested)
   }
 }

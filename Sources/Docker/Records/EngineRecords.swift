@@ -40,24 +40,18 @@ package struct EngineRecords: Sendable {
   package func findings() -> [Finding] {
     let history = ContainerHistory(events.values)
     let now = lastMoment(history)
-    var all = FindingSet()
+    var list: [Finding] = []
     for container in inspections.values where !container.isOneOff {
       let runs = history.runs[container.service, default: []]
         .filter { $0.container == container.id || container.id.isEmpty }
-      let life = ContainerFindings(
+      let state = ContainerFindings(
         container: container, runs: runs, now: now, inspectSource: inspections.source,
         eventSource: events.source)
-      for finding in life.findings() { all.insert(finding) }
-      for finding in healthFindings(container) { all.insert(finding) }
-      for finding in settingFindings(container) { all.insert(finding) }
+      list += state.findings() + healthFindings(container) + settingFindings(container)
     }
-    for finding in listingFindings() { all.insert(finding) }
-    for finding in endFindings(history, now) { all.insert(finding) }
-    for finding in historyFindings(history) { all.insert(finding) }
-    for finding in networkFindings(history) { all.insert(finding) }
-    for finding in sharingFindings() { all.insert(finding) }
-    for finding in messageFindings() { all.insert(finding) }
-    return all.all
+    list += listingFindings() + endFindings(history, now) + historyFindings(history)
+    list += networkFindings(history) + sharingFindings() + messageFindings()
+    return FindingSet(list).all
   }
 
   /// The latest time in any record, including `Up 18 seconds` in a listing.
@@ -77,6 +71,21 @@ package struct EngineRecords: Sendable {
       }
     }
     return moments.max()
+  }
+
+  /// The first inspected container of a service.
+  func container(of service: String) -> ContainerInspection? {
+    inspections.values.first { $0.service == service }
+  }
+
+  /// The listed containers of services for which there is no inspect output.
+  var uninspectedRows: [ListedContainer] {
+    let inspected = Set(inspections.values.map(\.name))
+    return listed.values.filter { !$0.isOneOff && !inspected.contains($0.name) }
+  }
+
+  func service(of row: ListedContainer) -> String {
+    row.service.isEmpty ? service(named: row.name) : row.service
   }
 
   /// The service of a container that is named by service, container name or the start of its id.

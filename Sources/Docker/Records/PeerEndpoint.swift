@@ -18,7 +18,7 @@ struct PeerEndpoint: Hashable {
       guard scheme != "unix:" else { return nil }
       rest = rest.dropFirst(scheme.count)
     }
-    rest = rest.prefix { $0 != "/" && $0 != "?" && $0 != "," && $0 != "\"" && $0 != "'" }
+    rest = rest.prefix { !"/?,\"'".contains($0) }
     if let at = rest.lastIndex(of: "@") { rest = rest[rest.index(after: at)...] }
     guard !rest.isEmpty else { return nil }
     if rest.first == "[", let close = rest.firstIndex(of: "]") {
@@ -33,10 +33,11 @@ struct PeerEndpoint: Hashable {
     } else if let number = Int(rest) {
       host = ""
       port = number
-    } else if let words = rest.firstRange(of: " port "), let number = Int(rest[words.upperBound...])
+    } else if let separator = rest.firstRange(of: " port "),
+      let number = Int(rest[separator.upperBound...])
     {
       // `127.0.0.1 port 8000`, as Python's http.server logs it.
-      host = String(rest[..<words.lowerBound])
+      host = String(rest[..<separator.lowerBound])
       port = number
     } else {
       host = String(rest)
