@@ -4,23 +4,15 @@ import Platform
 
 /// One file of the evidence, or a member of an archive.
 package struct EvidenceEntry: Sendable, Equatable {
-  /// Relative to what the user named, `/` between parts, never `..`; the file's own name when a
-  /// single file was named.
+  /// The path below the input, without `..`; the file's own name where the input is one file.
   package var path: String
-  /// Bytes as stored; for a compressed file that is before unpacking.
+  /// The size in bytes as stored, which for a compressed file is before unpacking.
   package var size: Int
   var location: Location
 
-  /// Whether `size` is a compressed size.
-  package var isCompressed: Bool {
-    if case .unpacked = location { return true }
-    return false
-  }
-
   /// The path of the file, if it is stored unencoded and so allows seeking.
   package var plainFile: String? {
-    if case .file(let path) = location { return path }
-    return nil
+    if case .file(let path) = location { path } else { nil }
   }
 
   /// Whether the log is unwrapped from the format in which it was saved.
@@ -64,9 +56,7 @@ package struct EvidenceEntry: Sendable, Equatable {
 
   /// Returns the entry that reads the log unwrapped from a saved format.
   package func saved(as form: SavedForm) -> EvidenceEntry {
-    var entry = self
-    entry.location = .saved(location, form)
-    return entry
+    EvidenceEntry(path: path, size: size, location: .saved(location, form))
   }
 
   /// Whether reading gives exactly `size` bytes, if it comes to the end.
@@ -112,13 +102,6 @@ package struct EvidenceError: Sendable, Equatable {
   var target: String?
   /// Whether evidence may be missing; false for special files and for links to listed entries.
   package var isLost = true
-
-  init(path: String, reason: String, target: String? = nil, isLost: Bool = true) {
-    self.path = path
-    self.reason = reason
-    self.target = target
-    self.isLost = isLost
-  }
 }
 
 extension EvidenceEntry.Location {

@@ -1,11 +1,10 @@
 /// Sanitises the names of archive members.
 enum EvidencePath {
-  /// The parts of a name joined by `/`, or why it is refused.
+  /// The parts of a name joined by `/`, or why it is rejected: `top/../../escape.log`.
   static func normalise(_ name: String) -> (path: String?, reason: String?) {
     // Zip archives from Windows hold backslashes.
     let name = name.contains("/") ? name : name.replacing("\\", with: "/")
-    if name.hasPrefix("/") { return (nil, "absolute path") }
-    if name.dropFirst().hasPrefix(":/") { return (nil, "absolute path") }
+    if name.hasPrefix("/") || name.dropFirst().hasPrefix(":/") { return (nil, "absolute path") }
     if name.unicodeScalars.contains(where: { $0.value < 0x20 || $0.value == 0x7F }) {
       return (nil, "control characters in the name")
     }

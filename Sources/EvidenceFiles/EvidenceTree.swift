@@ -21,8 +21,9 @@ package struct EvidenceTree: Sendable {
     package init() {}
   }
 
-  /// Sorted by path.
+  /// The files and archive members, sorted by path.
   package private(set) var entries: [EvidenceEntry] = []
+  /// What was not listed, sorted by path.
   package private(set) var refusals: [EvidenceError] = []
   private let limits: Limits
 
@@ -45,9 +46,9 @@ package struct EvidenceTree: Sendable {
     entries.sort { $0.path < $1.path }
     if refusals.contains(where: { $0.target != nil }) {
       let targets = LinkTargets(entries)
-      for at in refusals.indices {
-        guard let target = refusals[at].target else { continue }
-        refusals[at].isLost = !targets.holds(target, of: refusals[at].path)
+      for index in refusals.indices {
+        guard let target = refusals[index].target else { continue }
+        refusals[index].isLost = !targets.holds(target, of: refusals[index].path)
       }
     }
     refusals.sort { ($0.path, $0.reason) < ($1.path, $1.reason) }
@@ -70,21 +71,21 @@ package struct EvidenceTree: Sendable {
     try entry.location.open(path: entry.path)
   }
 
-  private mutating func refuse(_ path: String, _ reason: String) {
+  private mutating func skip(_ path: String, _ reason: String) {
     refusals.append(EvidenceError(path: path, reason: reason))
   }
 
   private mutating func list(_ folder: String, relative: String, depth: Int) {
-    guard depth < limits.depth else { return refuse(relative, "folders nested too deep") }
+    guard depth < limits.depth else { return skip(relative, "folders nested too deep") }
     let names: [String]
     do {
       names = try FileSystem.names(in: folder)
     } catch {
-      return refuse(relative, error.reason)
+      return skip(relative, error.reason)
     }
     for name in names.sorted() {
       guard entries.count < limits.entries else {
-        return refuse(relative, "more than \(limits.entries) files")
+        return skip(relative, "more than \(limits.entries) files")
       }
       let path = folder + "/" + name
       let inner = relative.isEmpty ? name : relative + "/" + name
@@ -96,7 +97,7 @@ package struct EvidenceTree: Sendable {
           add(path, status, relative: inner, isNamed: false)
         }
       } catch {
-        refuse(inner, error.reason)
+        skip(inner, error.reason)
       }
     }
   }
@@ -113,7 +114,7 @@ package struct EvidenceTree: Sendable {
         let pipe = try FileDescriptor(reading: path)
         entries.append(EvidenceEntry(path: relative, size: 0, location: .pipe(pipe)))
       } catch {
-        refuse(relative, error.reason)
+        skip(relative, error.reason)
       }
     } else if status.kind == .link {
       let target = FileSystem.target(ofLink: path)
@@ -133,12 +134,7 @@ package struct EvidenceTree: Sendable {
     var location = location
     let nesting = Nesting(level: outer.level, size: outer.size ?? size)
     do throws(LogStreamError) {
-      var head: [UInt8]
-      if let known {
-        head = known
-      } else {
-        head = try Self.head(of: location, path)
-      }
+      var head = if let known { known } else { try Self.head(of: location, path) }
       if let compression = head.withUnsafeBytes({ Compression(ByteText($0)) }) {
         location = .unpacked(location, compression, limit: unpackedLimit(size, nesting))
         head = try Self.head(of: location, path)
@@ -146,15 +142,13 @@ package struct EvidenceTree: Sendable {
       if head.starts(with: [0xFF, 0xFE]) || head.starts(with: [0xFE, 0xFF]) {
         location = .wide(location, isBigEndian: head[0] == 0xFE)
       }
-      let isTar =
-        head.count >= 512
-        && head.withUnsafeBytes({ TarHeader.isOne(ByteText($0)) })
+      let isTar = head.withUnsafeBytes { TarHeader.isOne(ByteText($0)) }
       let isZip = head.starts(with: [0x50, 0x4B, 3, 4])
       guard isTar || isZip else {
         entries.append(EvidenceEntry(path: path, size: size, location: location))
         return
       }
-      guard nesting.level < 2 else { return refuse(path, "archive nested too deep") }
+      guard nesting.level < 2 else { return skip(path, "archive nested too deep") }
       let inside = isNamed ? "" : path + "/"
       if isTar {
         try addTar(location, path, inside: inside, nesting)
@@ -163,7 +157,7 @@ package struct EvidenceTree: Sendable {
       }
     } catch {
       switch error {
-      case .unreadable(_, let reason), .refused(_, let reason): refuse(path, reason)
+      case .unreadable(_, let reason), .refused(_, let reason): skip(path, reason)
       }
     }
   }
@@ -200,10 +194,10 @@ package struct EvidenceTree: Sendable {
     let isPacked = if case .unpacked = location { true } else { false }
     let listing = TarListing.read(
       try location.open(path: path), limit: limits.entries - entries.count, keepsHeads: isPacked)
-    if let damage = listing.damage { refuse(path, damage) }
-    for var refusal in listing.refusals {
-      refusal.path = inside + refusal.path
-      refusals.append(refusal)
+    if let damage = listing.damage { skip(path, damage) }
+    for var entry in listing.skipped {
+      entry.path = inside + entry.path
+      refusals.append(entry)
     }
     let top = EvidencePath.commonTop(listing.members.map(\.path))?.count ?? 0
     let copy =
@@ -233,15 +227,15 @@ package struct EvidenceTree: Sendable {
   ) throws(LogStreamError) {
     let listing = try ZipListing.read(
       ArchiveBytes(location, path: path), limit: limits.entries - entries.count)
-    if let damage = listing.damage { refuse(path, damage) }
-    for refusal in listing.refusals { refuse(inside + refusal.path, refusal.reason) }
+    if let damage = listing.damage { skip(path, damage) }
+    for entry in listing.skipped { skip(inside + entry.path, entry.reason) }
     let top = EvidencePath.commonTop(listing.members.map(\.path))?.count ?? 0
     for member in Self.lastOfEach(listing.members, by: \.path) {
       let name = inside + member.path.dropFirst(top)
       let part = EvidenceEntry.Location.part(
         location, offset: member.offset, size: member.packedSize)
       guard member.size <= unpackedLimit(member.packedSize, nesting) else {
-        refuse(name, "unpacks to \(member.size) bytes, which is no log")
+        skip(name, "unpacks to \(member.size) bytes, which is no log")
         continue
       }
       addFile(

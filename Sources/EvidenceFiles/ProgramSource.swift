@@ -1,10 +1,9 @@
 package import LogStream
 import Platform
 
-/// What a program makes of its input, read while it runs.
+/// The output of a program, such as a decompressor, read while it runs.
 ///
-/// The input is a file that the program opens as its standard input, or another source that is fed
-/// to it piece by piece.
+/// Its standard input is a file or another source.
 package final class ProgramSource: ByteSource {
   private let program: String
   private let child: ChildProcess
@@ -14,7 +13,7 @@ package final class ProgramSource: ByteSource {
 
   /// Starts `program` on a file, or on nothing.
   ///
-  /// After `limit` bytes reading is refused (a bomb).
+  /// Reading fails after `limit` bytes, as a guard against compression bombs.
   package convenience init(
     program: String, arguments: [String], inputPath: String? = nil, limit: Int
   ) throws(LogStreamError) {

@@ -27,9 +27,9 @@ package enum RotatedSet {
       let sorted = (parts[base] ?? []).sorted {
         ($1.number, $0.isPacked ? 1 : 0) < ($0.number, $1.isPacked ? 1 : 0)
       }
-      return sorted.indices.filter { at in
-        at == 0 || sorted[at].number != sorted[at - 1].number
-          || sorted[at].number == 0 || sorted[at].number == .max
+      return sorted.indices.filter { index in
+        index == 0 || sorted[index].number != sorted[index - 1].number
+          || sorted[index].number == 0 || sorted[index].number == .max
       }.map { sorted[$0].entry }
     }
   }
@@ -40,31 +40,27 @@ package enum RotatedSet {
     return paths.prefix { currentRun(of: $0, among: present) != nil }.count
   }
 
-  private static let packings = [".gz", ".zst", ".xz", ".bz2"]
+  private static let compressionSuffixes = [".gz", ".zst", ".xz", ".bz2"]
 
-  /// The log that a file of `kubectl logs --previous` precedes; nil for any other file.
+  /// The log that a file of `kubectl logs --previous` precedes: `web.log` for `web.previous.log`;
+  /// nil for any other file.
   private static func currentRun(of path: String, among present: Set<String>) -> String? {
     guard let word = path.ranges(of: "previous").last,
       let mark = path[..<word.lowerBound].last, ".-_".contains(mark)
     else { return nil }
     var ending = path[word.upperBound...]
     guard ending.isEmpty || ending.first == ".", !ending.contains("/") else { return nil }
-    if let packing = packings.first(where: ending.hasSuffix) {
-      ending = ending.dropLast(packing.count)
+    if let suffix = compressionSuffixes.first(where: ending.hasSuffix) {
+      ending = ending.dropLast(suffix.count)
     }
     let plain = String(path[..<word.lowerBound].dropLast() + ending)
-    return ([""] + packings).map { plain + $0 }.first(where: present.contains)
+    return ([""] + compressionSuffixes).map { plain + $0 }.first(where: present.contains)
   }
 
-  /// The log that a name belongs to, and how many rotations ago it was written; 0 is the newest.
+  /// The log that a name belongs to, and its rotation number: 1 for `web.log.1`, 0 for the newest.
   private static func part(of path: String) -> (base: String, number: Int, isPacked: Bool) {
-    var rest = Substring(path)
-    var isPacked = false
-    for suffix in packings where rest.hasSuffix(suffix) {
-      rest = rest.dropLast(suffix.count)
-      isPacked = true
-      break
-    }
+    let suffix = compressionSuffixes.first(where: path.hasSuffix)
+    let (rest, isPacked) = (path.dropLast(suffix?.count ?? 0), suffix != nil)
     let digits = rest.reversed().prefix { $0.isASCII && $0.isNumber }.count
     let stem = rest.dropLast(digits)
     guard (1...4).contains(digits), stem.last == ".", stem.count > 1,

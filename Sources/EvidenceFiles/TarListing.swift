@@ -13,17 +13,16 @@ struct TarListing {
   }
 
   /// The bytes cached per member, while the total stays within its limit.
-  static let keptBytes = 1 << 16
-  static let allKeptBytes = 16 << 20
+  private static let maxHeadBytes = 1 << 16
+  private static let maxTotalHeadBytes = 16 << 20
 
   private(set) var members: [Member] = []
-  private(set) var refusals: [EvidenceError] = []
+  private(set) var skipped: [EvidenceError] = []
   /// Why the listing ends before the archive does.
   private(set) var damage: String?
 
-  private static let block = 512
   /// The size limit of an extended header.
-  private static let headerLimit = 1 << 20
+  private static let maxHeaderBytes = 1 << 20
 
   /// Lists what `source` gives; at most `limit` members.
   ///
@@ -49,22 +48,22 @@ struct TarListing {
     var longName: String?
     var longSize: Int?
     while true {
-      let header = try source.bytes(limit: Self.block)
+      let header = try source.bytes(limit: TarHeader.size)
       position += header.count
       // An archive ends with empty blocks: without them, whole members may be missing.
-      guard header.count == Self.block else { return "the archive is cut off" }
+      guard header.count == TarHeader.size else { return "the archive is cut off" }
       if header.allSatisfy({ $0 == 0 }) { return nil }
       guard let entry = header.withUnsafeBytes({ Header(ByteText($0)) }) else {
-        return "no tar header at offset \(position - Self.block)"
+        return "no tar header at offset \(position - TarHeader.size)"
       }
       let size = longSize ?? entry.size
       guard size >= 0, size < Int.max / 2 - position else {
-        return "impossible size at offset \(position - Self.block)"
+        return "impossible size at offset \(position - TarHeader.size)"
       }
-      let padded = (size + Self.block - 1) / Self.block * Self.block
+      let padded = (size + TarHeader.size - 1) / TarHeader.size * TarHeader.size
       var done = 0
       if entry.kind == UInt8(ascii: "L") || entry.kind == UInt8(ascii: "x") {
-        guard size <= Self.headerLimit else { return "extended header too large" }
+        guard size <= Self.maxHeaderBytes else { return "extended header too large" }
         let bytes = Array(try source.bytes(limit: padded).prefix(size))
         done = padded
         if entry.kind == UInt8(ascii: "L") {
@@ -76,9 +75,9 @@ struct TarListing {
         }
       } else {
         if add(entry, name: longName ?? entry.name, offset: position, size: size) {
-          let keeps = keepsHeads && kept < Self.allKeptBytes
+          let keeps = keepsHeads && kept < Self.maxTotalHeadBytes
           let (head, failure) = source.readableBytes(
-            limit: min(size, keeps ? Self.keptBytes : Self.block))
+            limit: min(size, keeps ? Self.maxHeadBytes : TarHeader.size))
           if keeps { kept += head.count }
           members[members.count - 1].head = head
           if let failure { throw failure }
@@ -93,18 +92,18 @@ struct TarListing {
     }
   }
 
-  /// Adds a member or a refusal; true if there is a new member.
+  /// Adds a member or a skipped entry; true if there is a new member.
   private mutating func add(_ entry: Header, name: String, offset: Int, size: Int) -> Bool {
     let count = members.count
     let reason: String?
     switch entry.kind {
     case UInt8(ascii: "0"), 0, UInt8(ascii: "7"):
-      let (path, refused) = EvidencePath.normalise(name)
+      let (path, rejection) = EvidencePath.normalise(name)
       // Old archives mark a folder only by the slash at its name's end.
       if let path, !name.hasSuffix("/") {
         members.append(Member(path: path, offset: offset, size: size))
       }
-      reason = refused
+      reason = rejection
     case UInt8(ascii: "1"): reason = "hard link, not followed"
     case UInt8(ascii: "2"): reason = "symbolic link, not followed"
     case UInt8(ascii: "3"), UInt8(ascii: "4"), UInt8(ascii: "6"): reason = "device or pipe"
@@ -118,7 +117,7 @@ struct TarListing {
       let isFile = !(UInt8(ascii: "3")...UInt8(ascii: "6")).contains(entry.kind)
       // A hard link's target counts from the archive's root.
       let isHardLink = entry.kind == UInt8(ascii: "1")
-      refusals.append(
+      skipped.append(
         EvidenceError(
           path: name, reason: reason, target: entry.link.map { isHardLink ? "/" + $0 : $0 },
           isLost: isFile))
@@ -140,7 +139,7 @@ struct TarListing {
     return true
   }
 
-  /// `<length> <key>=<value>\n`, as often as there are fields.
+  /// The path and size in a pax header, whose fields are `LENGTH KEY=VALUE\n`.
   private static func paxFields(_ text: ByteText) -> (path: String?, size: Int?) {
     var path: String?
     var size: Int?

@@ -13,7 +13,7 @@ package struct TarWriter {
   /// Creates a file that only its owner can read.
   ///
   /// - Parameters:
-  ///   - path: Its place; a file that is there is replaced.
+  ///   - path: Its path; an existing file is replaced.
   ///   - time: Seconds since 1970 that every member is stamped with.
   /// - Throws: Why it cannot be created.
   package init(path: String, time: Int) throws(Failure) {
@@ -57,8 +57,8 @@ package struct TarWriter {
     [UInt8](repeating: 0, count: (512 - count % 512) % 512)
   }
 
-  /// `length key=value\n`, where the length counts itself.
-  static func pax(_ key: String, _ value: String) -> [UInt8] {
+  /// A pax field, `LENGTH KEY=VALUE\n`, whose length counts its own digits.
+  private static func pax(_ key: String, _ value: String) -> [UInt8] {
     let rest = " \(key)=\(value)\n".utf8.count
     var length = rest + 1
     while String(length).utf8.count + rest != length {
@@ -67,27 +67,27 @@ package struct TarWriter {
     return Array("\(length) \(key)=\(value)\n".utf8)
   }
 
-  static func header(_ name: String, _ size: Int, _ time: Int, kind: String) -> [UInt8] {
+  private static func header(_ name: String, _ size: Int, _ time: Int, kind: String) -> [UInt8] {
     var block = [UInt8](repeating: 0, count: 512)
-    func put(_ text: String, _ place: Int, _ room: Int) {
-      for (offset, byte) in text.utf8.prefix(room).enumerated() { block[place + offset] = byte }
+    func set(_ text: String, _ offset: Int, _ length: Int) {
+      for (index, byte) in zip(offset..., text.utf8.prefix(length)) { block[index] = byte }
     }
     func octal(_ value: Int, _ digits: Int) -> String {
       let text = String(max(0, value), radix: 8)
       return String(repeating: "0", count: max(0, digits - text.count)) + text
     }
-    put(name, 0, 100)
-    put(octal(0o600, 7), 100, 7)
-    put(octal(0, 7), 108, 7)
-    put(octal(0, 7), 116, 7)
-    put(octal(size, 11), 124, 11)
-    put(octal(time, 11), 136, 11)
-    put("        ", 148, 8)
-    put(kind, 156, 1)
-    put("ustar", 257, 5)
-    put("00", 263, 2)
+    set(name, 0, 100)
+    set(octal(0o600, 7), 100, 7)
+    set(octal(0, 7), 108, 7)
+    set(octal(0, 7), 116, 7)
+    set(octal(size, 11), 124, 11)
+    set(octal(time, 11), 136, 11)
+    set("        ", 148, 8)
+    set(kind, 156, 1)
+    set("ustar", 257, 5)
+    set("00", 263, 2)
     let sum = block.reduce(0) { $0 + Int($1) }
-    put(octal(sum, 6), 148, 6)
+    set(octal(sum, 6), 148, 6)
     block[154] = 0
     block[155] = 0x20
     return block

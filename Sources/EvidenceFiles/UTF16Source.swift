@@ -36,13 +36,10 @@ final class UTF16Source: ByteSource {
         odd = nil
         output += Self.replacement
       }
-      for at in 0..<count { take(input[at]) }
+      for byte in input[..<count] { take(byte) }
     }
     let length = min(buffer.count, output.count - position)
-    output.withUnsafeBytes { bytes in
-      buffer.copyMemory(
-        from: UnsafeRawBufferPointer(rebasing: bytes[position..<(position + length)]))
-    }
+    output[position..<(position + length)].withUnsafeBytes { buffer.copyMemory(from: $0) }
     position += length
     return length
   }
@@ -55,9 +52,7 @@ final class UTF16Source: ByteSource {
       return
     }
     odd = nil
-    let unit =
-      isBigEndian
-      ? UInt16(first) << 8 | UInt16(byte) : UInt16(byte) << 8 | UInt16(first)
+    let unit = isBigEndian ? UInt16(first) << 8 | UInt16(byte) : UInt16(byte) << 8 | UInt16(first)
     defer { isFirst = false }
     if isFirst, unit == 0xFEFF { return }
     if let lead = high {

@@ -14,17 +14,18 @@ struct ZipListing {
   }
 
   private(set) var members: [Member] = []
-  private(set) var refusals: [EvidenceError] = []
+  private(set) var skipped: [EvidenceError] = []
   private(set) var damage: String?
 
-  private static let directoryLimit = 64 << 20
+  private static let maxDirectoryBytes = 64 << 20
 
   /// Reads the directory of an archive; at most `limit` members.
   static func read(_ archive: ArchiveBytes, limit: Int) throws(LogStreamError) -> ZipListing {
     var listing = ZipListing()
+    // The end record with the longest comment, and the two ZIP64 records before it.
     let (tail, size) = try archive.tail(65_557 + 76)
     guard let end = tail.withUnsafeBytes({ endRecord(ByteText($0)) }),
-      end.directory >= 0, end.length >= 0, end.length <= directoryLimit,
+      end.directory >= 0, end.length >= 0, end.length <= maxDirectoryBytes,
       end.directory <= size - min(end.length, size), end.length <= size
     else {
       listing.damage = "no central directory: damaged or cut off"
@@ -58,27 +59,27 @@ struct ZipListing {
       starts[at] = local.withUnsafeBytes { raw -> Int? in
         let text = ByteText(raw)
         guard text.hasPrefix("PK\u{3}\u{4}") else { return nil }
-        return header + 30 + Self.little(text, 26, 2) + Self.little(text, 28, 2)
+        return header + 30 + Self.littleEndian(text, 26, 2) + Self.littleEndian(text, 28, 2)
       }
     }
     let overlapping = Self.overlapping(located, starts)
     for (at, ((member, header), start)) in zip(located, starts).enumerated() {
       if overlapping.contains(at) {
-        refusals.append(EvidenceError(path: member.path, reason: "lies over another member"))
-        continue
+        skip(member.path, "lies over another member")
+      } else if header < 0 || header >= size {
+        skip(member.path, "outside the archive")
+      } else if let start, start <= size, member.packedSize <= size - start {
+        var member = member
+        member.offset = start
+        members.append(member)
+      } else {
+        skip(member.path, "cut off")
       }
-      guard header >= 0, header < size else {
-        refusals.append(EvidenceError(path: member.path, reason: "outside the archive"))
-        continue
-      }
-      guard let start, start <= size, member.packedSize <= size - start else {
-        refusals.append(EvidenceError(path: member.path, reason: "cut off"))
-        continue
-      }
-      var member = member
-      member.offset = start
-      members.append(member)
     }
+  }
+
+  private mutating func skip(_ path: String, _ reason: String) {
+    skipped.append(EvidenceError(path: path, reason: reason))
   }
 
   /// The members that overlap an earlier one, as in a zip bomb.
@@ -99,10 +100,10 @@ struct ZipListing {
     let (path, reason) = EvidencePath.normalise(entry.name)
     if entry.name.hasSuffix("/"), reason == nil { return nil }
     guard let path else {
-      refusals.append(EvidenceError(path: entry.name, reason: reason ?? "bad name"))
+      skip(entry.name, reason ?? "bad name")
       return nil
     }
-    let refusal: String? =
+    let problem: String? =
       if entry.isEncrypted {
         "encrypted"
       } else if entry.isLink {
@@ -112,8 +113,8 @@ struct ZipListing {
       } else {
         nil
       }
-    if let refusal {
-      refusals.append(EvidenceError(path: path, reason: refusal))
+    if let problem {
+      skip(path, problem)
       return nil
     }
     return Member(
@@ -121,25 +122,23 @@ struct ZipListing {
       isDeflated: entry.method == 8, check: entry.check)
   }
 
+  /// The offset and length of the central directory, from the last bytes of an archive.
   private static func endRecord(_ tail: ByteText) -> (directory: Int, length: Int)? {
     var at = tail.count - 22
-    while at >= 0 {
-      if tail.hasPrefix("PK\u{5}\u{6}", at: at) { break }
-      at -= 1
-    }
+    while at >= 0, !tail.hasPrefix("PK\u{5}\u{6}", at: at) { at -= 1 }
     guard at >= 0 else { return nil }
-    let length = little(tail, at + 12, 4)
-    let directory = little(tail, at + 16, 4)
+    let length = littleEndian(tail, at + 12, 4)
+    let directory = littleEndian(tail, at + 16, 4)
     guard directory == 0xFFFF_FFFF || length == 0xFFFF_FFFF else { return (directory, length) }
     // ZIP64: its end record precedes the locator, which precedes this record.
-    var wide = at - 20 - 56
-    while wide >= 0, !tail.hasPrefix("PK\u{6}\u{6}", at: wide) { wide -= 1 }
-    guard wide >= 0 else { return nil }
-    return (little(tail, wide + 48, 8), little(tail, wide + 40, 8))
+    var zip64 = at - 20 - 56
+    while zip64 >= 0, !tail.hasPrefix("PK\u{6}\u{6}", at: zip64) { zip64 -= 1 }
+    guard zip64 >= 0 else { return nil }
+    return (littleEndian(tail, zip64 + 48, 8), littleEndian(tail, zip64 + 40, 8))
   }
 
   /// A little-endian number of up to 8 bytes; those that do not fit become negative.
-  fileprivate static func little(_ text: ByteText, _ start: Int, _ length: Int) -> Int {
+  fileprivate static func littleEndian(_ text: ByteText, _ start: Int, _ length: Int) -> Int {
     var value: UInt64 = 0
     for at in 0..<length { value |= UInt64(text.byte(start + at)) << (8 * UInt64(at)) }
     return Int(truncatingIfNeeded: value)
@@ -160,38 +159,38 @@ private struct DirectoryEntry {
   var length: Int
 
   init?(_ text: ByteText, at start: Int) {
-    func little(_ offset: Int, _ length: Int) -> Int {
-      ZipListing.little(text, start + offset, length)
+    func littleEndian(_ offset: Int, _ length: Int) -> Int {
+      ZipListing.littleEndian(text, start + offset, length)
     }
     guard text.hasPrefix("PK\u{1}\u{2}", at: start), text.count - start >= 46 else { return nil }
-    let nameLength = little(28, 2)
-    let extraLength = little(30, 2)
-    length = 46 + nameLength + extraLength + little(32, 2)
+    let nameLength = littleEndian(28, 2)
+    let extraLength = littleEndian(30, 2)
+    length = 46 + nameLength + extraLength + littleEndian(32, 2)
     guard text.count - start >= length else { return nil }
     name = text[(start + 46)..<(start + 46 + nameLength)].string
-    isEncrypted = little(8, 2) & 1 != 0
-    method = little(10, 2)
-    check = UInt32(truncatingIfNeeded: little(16, 4))
-    packedSize = little(20, 4)
-    size = little(24, 4)
-    headerOffset = little(42, 4)
+    isEncrypted = littleEndian(8, 2) & 1 != 0
+    method = littleEndian(10, 2)
+    check = UInt32(truncatingIfNeeded: littleEndian(16, 4))
+    packedSize = littleEndian(20, 4)
+    size = littleEndian(24, 4)
+    headerOffset = littleEndian(42, 4)
     // Made on Unix, and the mode says link.
-    isLink = little(5, 1) == 3 && (little(38, 4) >> 28) & 0xF == 0xA
-    readWideSizes(text, from: start + 46 + nameLength, length: extraLength)
+    isLink = littleEndian(5, 1) == 3 && (littleEndian(38, 4) >> 28) & 0xF == 0xA
+    readZIP64Fields(text, from: start + 46 + nameLength, length: extraLength)
     guard packedSize >= 0, size >= 0, headerOffset >= 0 else { return nil }
   }
 
   /// Reads the ZIP64 extra field, which holds the sizes and the offset that overflow 32 bits.
-  private mutating func readWideSizes(_ text: ByteText, from start: Int, length: Int) {
+  private mutating func readZIP64Fields(_ text: ByteText, from start: Int, length: Int) {
     var at = start
     while at + 4 <= start + length {
-      let kind = ZipListing.little(text, at, 2)
-      let size = ZipListing.little(text, at + 2, 2)
+      let kind = ZipListing.littleEndian(text, at, 2)
+      let size = ZipListing.littleEndian(text, at + 2, 2)
       if kind == 1 {
         var value = at + 4
         func next() -> Int {
           defer { value += 8 }
-          return ZipListing.little(text, value, 8)
+          return ZipListing.littleEndian(text, value, 8)
         }
         if self.size == 0xFFFF_FFFF { self.size = next() }
         if packedSize == 0xFFFF_FFFF { packedSize = next() }

@@ -2,6 +2,9 @@ import Platform
 
 /// Follows the log of one container through its runs: each line once, none left out.
 final class ContainerFollower {
+  /// Receives whole lines, which are valid only during the call.
+  typealias Consumer = (UnsafeRawBufferPointer) -> Void
+
   let id: String
   private(set) var child: ChildProcess?
   /// Until a line was read: how many of the last lines are wanted, and the earliest time.
@@ -22,8 +25,6 @@ final class ContainerFollower {
   private(set) var breaks = 0
   /// Whether the container restarted while its last run was still being read.
   private var isDue = false
-  /// The number of lines emitted.
-  private(set) var lines = 0
 
   /// Longer lines are emitted in parts.
   private static let maxLineLength = 1 << 20
@@ -43,19 +44,15 @@ final class ContainerFollower {
     }
   }
 
-  /// Starts or resumes reading; false if the program cannot be started.
-  func start(_ program: DockerProgram) -> Bool {
-    guard child == nil else {
-      isDue = true
-      return true
-    }
+  /// Starts or resumes reading; while a run is still read, only notes that the next one is due.
+  func start(_ program: DockerProgram) {
+    guard child == nil else { return isDue = true }
     (isDue, retryAt, filter) = (false, nil, LogLineFilter())
     let resumeTime = window.resume()
     // The engine reads a log from its start even with `--since`; only `--tail 0` passes damage.
     let wanted = isDamaged ? 0 : resumeTime == nil ? tail : nil
     child = program.start(
       .logs(id, since: resumeTime ?? since, tail: wanted, isFollowed: search == nil))
-    return child != nil
   }
 
   /// The result of one read.
@@ -71,9 +68,7 @@ final class ContainerFollower {
   }
 
   /// Reads at most one chunk, and emits its whole lines as one buffer.
-  func read(
-    _ chunk: UnsafeMutableRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Void
-  ) -> Outcome {
+  func read(_ chunk: UnsafeMutableRawBufferPointer, _ body: Consumer) -> Outcome {
     guard let child else { return .ended }
     switch child.read(into: chunk) {
     case .nothing: return .idle
@@ -88,11 +83,7 @@ final class ContainerFollower {
       (self.child, search) = (nil, nil)
       return .searched
     case .end:
-      if !partial.isEmpty {
-        let rest = partial + [0x0a]
-        partial = []
-        rest.withUnsafeBytes { take($0, body) }
-      }
+      if !partial.isEmpty { emitPartial(body) }
       child.wait()
       self.child = nil
       return end(status: child.status)
@@ -100,7 +91,8 @@ final class ContainerFollower {
   }
 
   private func end(status: Int32?) -> Outcome {
-    // A response of the engine is final: the container is gone, or its driver keeps no log.
+    // The container is gone, or its driver keeps no log:
+    // `Error response from daemon: No such container`.
     let isFinal = ["Error response from daemon", "Error: "].contains {
       filter.message?.hasPrefix($0) == true
     }
@@ -120,55 +112,50 @@ final class ContainerFollower {
     (child, retryAt) = (nil, nil)
   }
 
-  private func take(
-    _ bytes: UnsafeRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Void
-  ) {
+  /// Emits the whole lines of a chunk, and keeps the rest.
+  private func take(_ bytes: UnsafeRawBufferPointer, _ body: Consumer) {
     var start = 0
     if !partial.isEmpty {
       guard let end = bytes.firstIndex(of: 0x0a) else { return keep(bytes[...], body) }
-      partial += bytes[...end]
-      let whole = partial
-      partial = []
-      whole.withUnsafeBytes { emit($0, body) }
+      partial += bytes[..<end]
+      emitPartial(body)
       start = end + 1
     }
-    guard let last = bytes[start...].lastIndex(of: 0x0a) else {
-      return keep(bytes[start...], body)
-    }
+    guard let last = bytes[start...].lastIndex(of: 0x0a) else { return keep(bytes[start...], body) }
     emit(UnsafeRawBufferPointer(rebasing: bytes[start...last]), body)
     keep(bytes[(last + 1)...], body)
   }
 
-  private func keep(
-    _ rest: Slice<UnsafeRawBufferPointer>, _ body: (UnsafeRawBufferPointer) -> Void
-  ) {
+  private func keep(_ rest: Slice<UnsafeRawBufferPointer>, _ body: Consumer) {
     partial += rest
     guard partial.count > Self.maxLineLength else { return }
-    let cut = partial + [0x0a]
-    partial = []
-    cut.withUnsafeBytes { emit($0, body) }
+    emitPartial(body)
     isInLine = true
   }
 
+  /// Ends the partial line and emits it.
+  private func emitPartial(_ body: Consumer) {
+    let line = partial + [0x0a]
+    partial = []
+    line.withUnsafeBytes { emit($0, body) }
+  }
+
   /// Emits the lines not seen before; adjacent lines share one buffer.
-  private func emit(
-    _ bytes: UnsafeRawBufferPointer, _ body: (UnsafeRawBufferPointer) -> Void
-  ) {
-    var stretch = 0
+  private func emit(_ bytes: UnsafeRawBufferPointer, _ body: Consumer) {
+    var unemitted = 0
     var line = 0
     while line < bytes.count, let end = bytes[line...].firstIndex(of: 0x0a) {
       let text = UnsafeRawBufferPointer(rebasing: bytes[line..<end])
       let isContinued = isInLine
       isInLine = false
       if isContinued || filter.admits(text), window.admits(text) {
-        lines += 1
         breaks = 0
       } else {
-        if stretch < line { body(UnsafeRawBufferPointer(rebasing: bytes[stretch..<line])) }
-        stretch = end + 1
+        if unemitted < line { body(UnsafeRawBufferPointer(rebasing: bytes[unemitted..<line])) }
+        unemitted = end + 1
       }
       line = end + 1
     }
-    if stretch < line { body(UnsafeRawBufferPointer(rebasing: bytes[stretch..<line])) }
+    if unemitted < line { body(UnsafeRawBufferPointer(rebasing: bytes[unemitted..<line])) }
   }
 }

@@ -14,7 +14,6 @@ package enum DockerInvocation: Hashable, Sendable {
   case logs(String, since: String?, tail: Int?, isFollowed: Bool)
   /// Events of containers as they happen, or those of a span.
   case events(ContainerChoice, since: String?, until: String?)
-
   /// The CPU and memory usage of running containers, one JSON object a line.
   case load([String])
   /// A path of a container as a tar archive; it need not run or have a shell.
@@ -60,33 +59,21 @@ package enum DockerInvocation: Hashable, Sendable {
     if case .logs = self { true } else { false }
   }
 
-  /// The commands for the README, with placeholders.
-  package static let all = [
-    "docker version", "docker info", "docker ps --all", "docker inspect ID...",
-    "docker logs --timestamps [--follow] [--since TIME] [--tail N] ID",
-    "docker events --filter type=container [--since TIME] [--until TIME]",
-    "docker stats --no-stream ID...", "docker cp ID:PATH -",
-  ]
+  /// Whether a text is a name or id as the engine allows it (`moby/moby daemon/names/names.go`).
+  static func isName(_ text: String) -> Bool { isOperand(text, symbols: "_.-", maxLength: 255) }
 
-  /// Names and ids as the engine allows them (`moby/moby daemon/names/names.go`): they begin with
-  /// a letter or digit, so that none can be an option.
-  static func isName(_ text: String) -> Bool {
-    guard let first = text.utf8.first, isAlphanumeric(first), text.utf8.count <= 255 else {
-      return false
-    }
-    return text.utf8.allSatisfy { isAlphanumeric($0) || "_.-".utf8.contains($0) }
+  /// Whether a text may be a time or a duration.
+  private static func isTime(_ text: String) -> Bool {
+    isOperand(text, symbols: "-+:.", maxLength: 64)
   }
 
-  private static func isAlphanumeric(_ byte: UInt8) -> Bool {
-    (0x30...0x39).contains(byte) || (0x41...0x5a).contains(byte) || (0x61...0x7a).contains(byte)
-  }
-
-  /// Times and durations as docker takes them.
-  static func isTime(_ text: String) -> Bool {
-    guard let first = text.utf8.first, isAlphanumeric(first), text.utf8.count <= 64 else {
-      return false
+  /// Whether a text has only letters, digits and some symbols, and cannot be taken for an option.
+  private static func isOperand(_ text: String, symbols: String, maxLength: Int) -> Bool {
+    func isAlphanumeric(_ byte: UInt8) -> Bool {
+      (0x30...0x39).contains(byte) || (0x41...0x5a).contains(byte) || (0x61...0x7a).contains(byte)
     }
-    return text.utf8.allSatisfy { isAlphanumeric($0) || "-+:.".utf8.contains($0) }
+    return text.utf8.first.map(isAlphanumeric) == true && text.utf8.count <= maxLength
+      && text.utf8.allSatisfy { isAlphanumeric($0) || symbols.utf8.contains($0) }
   }
 }
 
@@ -104,15 +91,15 @@ package struct ContainerChoice: Hashable, Sendable {
 
   /// The filter arguments; nil if a name is invalid.
   var filters: [String]? {
-    var words: [String] = []
+    var arguments: [String] = []
     if let project {
       guard DockerInvocation.isName(project) else { return nil }
-      words += ["--filter", "label=com.docker.compose.project=\(project)"]
+      arguments += ["--filter", "label=com.docker.compose.project=\(project)"]
     }
     for label in labels {
       guard !label.isEmpty, label.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x7f }) else { return nil }
-      words += ["--filter", "label=\(label)"]
+      arguments += ["--filter", "label=\(label)"]
     }
-    return words
+    return arguments
   }
 }

@@ -1,17 +1,17 @@
 import Platform
 
 extension DockerProgram {
-  /// What a call of the program gave.
+  /// The exit status and output of a run.
   package struct Result: Sendable {
     /// Nil where it could not be started, took too long or printed more than the limit.
     package var status: Int32?
     package var output: [UInt8]
 
     /// The last line that it printed.
-    package var lastLine: String { DockerProgram.words(output, "docker") }
+    package var lastLine: String { DockerProgram.errorMessage(output, "docker") }
   }
 
-  /// Runs the program with any arguments, which unlike `ask` may change containers.
+  /// Runs the program with any arguments, which unlike a `DockerInvocation` may change containers.
   ///
   /// The environment is passed whole, since compose reads variables from it.
   package func run(

@@ -22,7 +22,9 @@ extension DockerProgram {
       case .nothing: ChildProcess.awaitOutput(of: [child])
       case .end:
         child.wait()
-        guard child.status == 0 else { throw Failure(reason: Self.words(child.errors, name)) }
+        guard child.status == 0 else {
+          throw Failure(reason: Self.errorMessage(child.errors, name))
+        }
         return
       }
     }

@@ -12,7 +12,7 @@ package struct DockerProgram: Sendable {
   }
 
   package let name: String
-  /// The variables that a question gets.
+  /// The variables that an invocation gets.
   let environment: [String: String]
 
   /// Variables that choose the engine, and what the program needs to reach it or find its settings.
@@ -30,31 +30,31 @@ package struct DockerProgram: Sendable {
     }
   }
 
-  /// Starts a question whose answer goes on; nil where it cannot be started.
-  func start(_ question: DockerInvocation) -> ChildProcess? {
-    question.arguments.flatMap {
+  /// Starts an invocation whose output is streamed; nil where it cannot be started.
+  func start(_ invocation: DockerInvocation) -> ChildProcess? {
+    invocation.arguments.flatMap {
       try? ChildProcess(
         [name] + $0, environment: environment,
-        errors: question.includesStandardError ? .joined : .kept)
+        errors: invocation.includesStandardError ? .joined : .kept)
     }
   }
 
   /// Runs an invocation and waits for the whole response.
   ///
   /// - Parameters:
-  ///   - question: What is asked.
-  ///   - seconds: After so many the program is killed.
-  ///   - limit: Bytes of the answer at most.
+  ///   - invocation: The command.
+  ///   - seconds: The timeout, after which the program is killed.
+  ///   - limit: The maximum size of the response in bytes.
   /// - Returns: What it printed on standard output.
-  /// - Throws: Why there is no answer, in its own words where it has any.
+  /// - Throws: The reason for the failure, with the program's message if it has one.
   package func ask(
-    _ question: DockerInvocation, seconds: Double = 20, limit: Int = 64 << 20
+    _ invocation: DockerInvocation, seconds: Double = 20, limit: Int = 64 << 20
   ) throws(Failure) -> [UInt8] {
-    guard let arguments = question.arguments else {
+    guard let arguments = invocation.arguments else {
       throw Failure(reason: "this is no name of a container or project")
     }
     return try output(
-      of: arguments, seconds: seconds, limit: limit, joinsErrors: question.includesStandardError)
+      of: arguments, seconds: seconds, limit: limit, joinsErrors: invocation.includesStandardError)
   }
 
   /// Runs the program with the environment of an invocation, and waits for its output.
@@ -68,7 +68,8 @@ package struct DockerProgram: Sendable {
     switch result.end {
     case .exited(0): return result.output
     case .exited:
-      throw Failure(reason: Self.words(result.errors.isEmpty ? result.output : result.errors, name))
+      throw Failure(
+        reason: Self.errorMessage(result.errors.isEmpty ? result.output : result.errors, name))
     case .timedOut: throw Failure(reason: "\(name) gave no answer within \(Int(seconds)) s")
     case .tooLong: throw Failure(reason: "the answer of \(name) is longer than \(limit) bytes")
     case .notStarted:
@@ -79,7 +80,7 @@ package struct DockerProgram: Sendable {
   }
 
   /// The last line that a failed program printed.
-  static func words(_ output: [UInt8], _ name: String) -> String {
+  static func errorMessage(_ output: [UInt8], _ name: String) -> String {
     let text = String(decoding: output.suffix(2000), as: UTF8.self)
     let line = text.split(separator: "\n").last.map(String.init) ?? ""
     return line.isEmpty ? "\(name) failed and said nothing" : "\(name): \(line.prefix(300))"

@@ -92,7 +92,7 @@ package enum EngineLocation: Equatable, Sendable {
     enum CodingKeys: String, CodingKey { case host = "Host" }
   }
 
-  /// Nil for a context that is not stored.
+  /// The engine's address, such as `tcp://build.test:2376`; nil for a context that is not stored.
   private static func dockerAddress(_ settings: [String: String]) -> String? {
     func read<Value: Decodable>(_ path: String, as type: Value.Type) -> Value? {
       FileManager.default.contents(atPath: path).flatMap {
@@ -118,12 +118,11 @@ package enum EngineLocation: Equatable, Sendable {
   private static func sshHost(_ name: String, _ environment: [String: String]) -> String? {
     let ssh = DockerProgram(environment: environment.merging(["LOGTRIAGE_DOCKER": "ssh"]) { $1 })
     guard isHost(name), let output = try? ssh.output(of: ["-G", name], seconds: 5, limit: 1 << 20)
-    else {
-      return nil
-    }
+    else { return nil }
     return host(inSSHSettings: String(decoding: output, as: UTF8.self))
   }
 
+  /// The `hostname` in the output of `ssh -G`; nil with a line such as `proxyjump gate`.
   static func host(inSSHSettings text: String) -> String? {
     let lines = text.split(separator: "\n").map { $0.split(separator: " ", maxSplits: 1) }
     let isProxied = lines.contains { words in

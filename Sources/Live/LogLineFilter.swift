@@ -6,8 +6,9 @@ struct LogLineFilter {
   private(set) var message: String?
   private var hasTimestamps = false
 
-  /// The prefixes of the program's messages; only these count before the first timestamp, so that a
-  /// log without timestamps is not lost.
+  /// The prefixes of the program's messages: `WARNING: Error parsing config file`.
+  ///
+  /// Only these count before the first timestamp, so that a log without timestamps is not lost.
   private static let messageStarts = [
     "WARNING: ", "WARN[", "Error response from daemon", "error from daemon in stream",
     "Error grabbing logs", "error during connect", "Cannot connect to the Docker daemon",
@@ -21,6 +22,7 @@ struct LogLineFilter {
 
   /// Whether a line, without its line feed, is the container's.
   mutating func admits(_ line: UnsafeRawBufferPointer) -> Bool {
+    // The punctuation of `2026-01-02T03:04:05`.
     if line.count >= 20, line[4] == 0x2d, line[7] == 0x2d, line[10] == 0x54, line[13] == 0x3a {
       hasTimestamps = true
       return true

@@ -14,20 +14,20 @@ final class LogRun: ByteSource {
   private var filter = LogLineFilter()
   private var chunk = [UInt8](repeating: 0, count: 1 << 17)
   private var lastArrival = ContinuousClock.now
-  /// The end of what the program printed, for its last words.
+  /// The end of what the program printed, for its error message.
   private var lastOutput: [UInt8] = []
-  /// The bytes of `part` that are whole lines of the container, and those that `read` gave out.
+  /// The bytes of `part` that are whole lines of the container, and those that `read` returned.
   private var accepted = 0
-  private var handedOut = 0
+  private var delivered = 0
 
   /// Starts the program.
   ///
   /// - Parameters:
-  ///   - invocation: Its arguments.
-  ///   - program: Speaks to the engine.
-  ///   - limit: Bytes that are kept at most.
+  ///   - invocation: The `docker logs` command.
+  ///   - program: The engine's client.
+  ///   - limit: The maximum bytes that are kept.
   ///   - progress: Is called with the bytes so far, once for each MiB.
-  ///   - isOver: Tells by the bytes so far and the time since the last ones whether to give up.
+  ///   - isOver: Decides whether to give up, from the bytes so far and the time since the last ones.
   init(
     _ invocation: DockerInvocation, _ program: DockerProgram, limit: Int,
     progress: @escaping (Int) -> Void, isOver: @escaping (Int, Duration) -> Bool
@@ -38,11 +38,11 @@ final class LogRun: ByteSource {
 
   /// Fills the buffer as a file would; the source ends early once the log has outgrown the limit.
   func read(into buffer: UnsafeMutableRawBufferPointer) -> Int {
-    while part.total <= limit, accepted - handedOut < buffer.count, receive() {}
+    while part.total <= limit, accepted - delivered < buffer.count, receive() {}
     guard part.total <= limit else { return 0 }
-    let count = min(buffer.count, accepted - handedOut)
-    part.bytes[handedOut..<(handedOut + count)].withUnsafeBytes { buffer.copyMemory(from: $0) }
-    handedOut += count
+    let count = min(buffer.count, accepted - delivered)
+    part.bytes[delivered..<(delivered + count)].withUnsafeBytes { buffer.copyMemory(from: $0) }
+    delivered += count
     return count
   }
 
@@ -61,9 +61,9 @@ final class LogRun: ByteSource {
       end = .timeout
       part.problem = "not read to its end within the time limit; --since skips older lines"
     } else if child.status != 0 {
-      (end, part.problem) = (.failure, DockerProgram.words(lastOutput, program))
+      (end, part.problem) = (.failure, DockerProgram.errorMessage(lastOutput, program))
     }
-    part.isStreamed = end == .complete && handedOut == part.total
+    part.isStreamed = end == .complete && delivered == part.total
     child.end()
     return (part, end)
   }

@@ -5,7 +5,7 @@ import Basics
 /// `2026-01-02T03:04:05.000000000Z`: fixed width with nine digits
 /// (`moby/moby pkg/jsonmessage RFC3339NanoFixed`), so that it is read without a formatter. The host's
 /// offset stands in place of `Z` with the driver `local` of engines before 25 and with Podman.
-struct LogStamp {
+enum LogStamp {
   private static let length = 30
 
   /// Nanoseconds since 1970; nil where the line does not begin with such a stamp.

@@ -2,7 +2,7 @@ package import LogStream
 
 /// The newest part of a container's log, bounded in size and time.
 package enum LogTail {
-  /// What was read.
+  /// The lines that were read, and whether they are complete.
   package struct Part: Sendable {
     package var bytes: [UInt8] = []
     /// Bytes that the whole log has, as far as it was read.
@@ -20,11 +20,11 @@ package enum LogTail {
   ///
   /// - Parameters:
   ///   - id: The container.
-  ///   - program: Speaks to the engine.
+  ///   - program: The engine's client.
   ///   - driver: The container's log driver.
   ///   - since: The earliest time that is wanted, as docker takes it.
-  ///   - limit: Bytes that are kept at most; memory is a few times as much.
-  ///   - seconds: After so many reading ends.
+  ///   - limit: The maximum bytes that are kept; memory is a few times as much.
+  ///   - seconds: The timeout.
   ///   - progress: Is called with the bytes so far, once for each MiB.
   ///   - stream: May read the log while it arrives; see `Part.isStreamed`.
   /// - Returns: What was read, also when something went wrong on the way.
@@ -34,20 +34,15 @@ package enum LogTail {
     stream: (any ByteSource) -> Void = { _ in }
   ) -> Part {
     let start = ContinuousClock.now
+    func makeRun(tail: Int?, isOver: @escaping (Int, Duration) -> Bool) -> LogRun {
+      let logs = DockerInvocation.logs(id, since: since, tail: tail, isFollowed: false)
+      return LogRun(logs, program, limit: limit, progress: progress, isOver: isOver)
+    }
     func run(tail: Int) -> (part: Part, end: LogRun.End) {
-      LogRun(
-        .logs(id, since: since, tail: tail, isFollowed: false), program, limit: limit,
-        progress: progress
-      ) {
-        _, _ in .now - start >= .seconds(seconds)
-      }.finish()
+      makeRun(tail: tail) { _, _ in .now - start >= .seconds(seconds) }.finish()
     }
     let isTailSafe = TailSearch.isTailSafe(driver: driver)
-    let first = LogRun(
-      .logs(id, since: since, tail: nil, isFollowed: false), program, limit: limit,
-      progress: progress
-    ) {
-      total, silence in
+    let first = makeRun(tail: nil) { total, silence in
       // A tail would have to deliver as much again, so a log that flows and still fits gets more time.
       let isPromising = total <= limit && silence < .seconds(1)
       return .now - start >= .seconds(isTailSafe ? seconds / (isPromising ? 2 : 10) : seconds)

@@ -5,7 +5,7 @@ import Platform
 /// No shell is used. At most four run at once, each for ten seconds, and sixty start in a minute. A
 /// few more are queued; the rest are counted and dropped.
 package final class NotificationRunner {
-  private let words: [String]
+  private let arguments: [String]
   private let environment: [String: String]
   private var running: [(child: ChildProcess, until: ContinuousClock.Instant)] = []
   private var waiting: [String] = []
@@ -18,15 +18,15 @@ package final class NotificationRunner {
   private static let maxAtOnce = 4
   private static let maxWaiting = 100
   private static let maxInMinute = 60
-  private static let longestRun = Duration.seconds(10)
+  private static let runTimeout = Duration.seconds(10)
   private static let maxTextLength = 32 << 10
 
   /// - Parameters:
   ///   - command: A program, or a program and its arguments, with blanks between them.
-  ///   - environment: What it is given.
+  ///   - environment: The program's variables.
   package init(_ command: String, environment: [String: String]) {
     // A program's path may contain spaces.
-    words =
+    arguments =
       FileSystem.isExecutable(command) ? [command] : command.split(separator: " ").map(String.init)
     self.environment = environment
   }
@@ -75,20 +75,20 @@ package final class NotificationRunner {
     return true
   }
 
-  private var name: String { words.first ?? "" }
+  private var name: String { arguments.first ?? "" }
 
   private func start(_ text: String, _ now: ContinuousClock.Instant) {
     starts.append(now)
     let input = ChildProcess.Input.bytes(Array((text + "\n").utf8))
-    guard let child = try? ChildProcess(words, environment: environment, input: input) else {
+    guard let child = try? ChildProcess(arguments, environment: environment, input: input) else {
       return problem = "the program `\(name)` cannot be run"
     }
-    running.append((child, now + Self.longestRun))
+    running.append((child, now + Self.runTimeout))
   }
 
   /// Waits for queued notifications, up to the timeout of one run.
   package func finish() {
-    let end = ContinuousClock.now + Self.longestRun
+    let end = ContinuousClock.now + Self.runTimeout
     while !running.isEmpty || !waiting.isEmpty, ContinuousClock.now < end,
       !running.isEmpty || starts.count < Self.maxInMinute
     {

@@ -24,7 +24,7 @@ struct ResumeWindow {
   private static let span: Int64 = 1_000_000_000
   private let maxLines: Int
 
-  /// - Parameter maxLines: The most lines that are remembered.
+  /// - Parameter maxLines: The maximum number of lines that are remembered.
   init(maxLines: Int = 1 << 16) {
     self.maxLines = maxLines
   }

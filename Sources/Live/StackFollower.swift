@@ -42,8 +42,8 @@ package final class StackFollower {
   private static let maxDelay = 10.0
 
   /// - Parameters:
-  ///   - program: Speaks to the engine.
-  ///   - choice: Which containers are meant.
+  ///   - program: The engine's client.
+  ///   - choice: The filter on containers.
   ///   - names: Of those, only containers or compose services with these names; all if empty.
   ///   - tail: How many of the last lines a container begins with; nil for all.
   ///   - since: The earliest time that is wanted, as docker takes it.
@@ -69,11 +69,11 @@ package final class StackFollower {
   /// Starts following the existing containers, without missing events from before the listing.
   ///
   /// - Returns: All containers of the choice, those with other names too.
-  /// - Throws: Why the engine does not answer.
+  /// - Throws: Why the engine does not respond.
   package func start() throws(DockerProgram.Failure) -> [ListedContainer] {
     events = program.start(.events(choice, since: nil, until: nil))
     let listed = ListedContainer.list(try program.ask(.list(choice)))
-    let ids = listed.filter { isWanted([$0.name, $0.service, $0.id]) }.map(\.id)
+    let ids = listed.filter { isWanted($0.identity) }.map(\.id)
     let drivers = tail == nil ? [:] : logDrivers(of: ids)
     for id in ids where !id.isEmpty {
       followers[id] = ContainerFollower(id: id, driver: drivers[id] ?? "", tail: tail, since: since)
@@ -92,11 +92,11 @@ package final class StackFollower {
   package func history() -> [ContainerEvent] {
     // Docker counts `--until` back from now; Podman counts forward, and returns nothing for 0s.
     for until in ["0s", "1s"] {
-      let question = DockerInvocation.events(choice, since: "60m", until: until)
-      guard let lines = try? program.ask(question, seconds: 3) else { return [] }
+      let invocation = DockerInvocation.events(choice, since: "60m", until: until)
+      guard let lines = try? program.ask(invocation, seconds: 3) else { return [] }
       let events = ContainerEvent.list(lines: lines).events
       guard events.isEmpty else {
-        return events.filter { isWanted([$0.name, $0.service, $0.container]) }
+        return events.filter { isWanted($0.identity) }
       }
     }
     return []
@@ -104,9 +104,7 @@ package final class StackFollower {
 
   /// The names that no listed container has.
   package func unknownNames(_ listed: [ListedContainer]) -> [String] {
-    names.filter { name in
-      !listed.contains { Self.isMeant(name, [$0.name, $0.service, $0.id]) }
-    }
+    names.filter { name in !listed.contains { Self.matches(name, $0.identity) } }
   }
 
   /// Ends every program that was started.
@@ -116,13 +114,14 @@ package final class StackFollower {
     for follower in followers.values { follower.stop() }
   }
 
-  private func isWanted(_ words: [String]) -> Bool {
-    names.isEmpty || names.contains { Self.isMeant($0, words) }
+  private func isWanted(_ container: Identity) -> Bool {
+    names.isEmpty || names.contains { Self.matches($0, container) }
   }
 
   /// Whether a name is one of a container's: its own, its service's, or the start of its id.
-  private static func isMeant(_ name: String, _ words: [String]) -> Bool {
-    words.contains(name) || words[2].hasPrefix(name) && name.count >= 6
+  private static func matches(_ name: String, _ container: Identity) -> Bool {
+    [container.name, container.service, container.id].contains(name)
+      || container.id.hasPrefix(name) && name.count >= 6
   }
 
   private func follow(_ id: String) {
@@ -130,7 +129,7 @@ package final class StackFollower {
     // A container that was made during the watch has no earlier lines to leave out.
     let follower = followers[id] ?? ContainerFollower(id: id, driver: "", tail: nil, since: since)
     followers[id] = follower
-    _ = follower.start(program)
+    follower.start(program)
   }
 
   // MARK: Polling
@@ -140,7 +139,7 @@ package final class StackFollower {
   /// - Parameters:
   ///   - milliseconds: The longest wait.
   ///   - others: Descriptors to wait for as well, such as standard input; their owner reads them.
-  ///   - body: Is given what happened.
+  ///   - body: Receives each event.
   /// - Returns: Which of the others are ready.
   package func turn(
     _ milliseconds: Int, others: [FileDescriptor] = [], _ body: (StackEvent) -> Void
@@ -149,7 +148,7 @@ package final class StackFollower {
     // While the engine is away, its return restarts every log.
     for follower in followers.values where retryAt == nil {
       guard let time = follower.retryAt, ContinuousClock.now >= time else { continue }
-      _ = follower.start(program)
+      follower.start(program)
     }
     let open = followers.values.filter { $0.child != nil }
     let outputs = (open.map(\.child) + [events]).compactMap { $0?.output }
@@ -165,9 +164,7 @@ package final class StackFollower {
     let outcome = follower.read(chunk) { body(.lines(container: follower.id, $0)) }
     switch outcome {
     case .more, .idle: return
-    case .searched:
-      _ = follower.start(program)
-      return
+    case .searched: return follower.start(program)
     case .ended: body(.runEnded(container: follower.id))
     case .broken(let why, let losesLines):
       // Only the first of repeated breaks is reported, and none while the engine is unreachable.
@@ -176,7 +173,7 @@ package final class StackFollower {
       }
     }
     if leaving.remove(follower.id) != nil { followers[follower.id] = nil }
-    if follower.needsRestart { _ = follower.start(program) }
+    if follower.needsRestart { follower.start(program) }
   }
 
   // MARK: Events
@@ -196,14 +193,12 @@ package final class StackFollower {
     case .end:
       events.wait()
       self.events = nil
-      lose("the stream of events has ended", body)
+      reportEngineLost("the stream of events has ended", body)
     }
   }
 
   private func take(_ line: [UInt8], _ body: (StackEvent) -> Void) {
-    for event in ContainerEvent.list(lines: line).events {
-      let words = [event.name, event.service, event.container]
-      guard isWanted(words) else { continue }
+    for event in ContainerEvent.list(lines: line).events where isWanted(event.identity) {
       if event.action == "start" { follow(event.container) }
       body(.event(event, line: line))
       if event.action == "destroy", let follower = followers[event.container] {
@@ -219,7 +214,7 @@ package final class StackFollower {
 
   // MARK: The engine
 
-  private func lose(_ why: String, _ body: (StackEvent) -> Void) {
+  private func reportEngineLost(_ why: String, _ body: (StackEvent) -> Void) {
     retryAt = .now + .seconds(delay)
     body(.engineLost(retryIn: delay, why: why))
     delay = min(Self.maxDelay, delay * 2)
@@ -232,14 +227,25 @@ package final class StackFollower {
       let listed = ListedContainer.list(try program.ask(.list(choice), seconds: 3))
       delay = 0.25
       body(.engineBack(containers: listed.map(\.id)))
-      for container in listed where isWanted([container.name, container.service, container.id]) {
+      for container in listed where isWanted(container.identity) {
         // Running followers need no restart.
         if followers[container.id]?.child == nil { follow(container.id) }
       }
     } catch {
       events?.end()
       events = nil
-      lose(error.reason, body)
+      reportEngineLost(error.reason, body)
     }
   }
+}
+
+/// The names by which a user can select a container.
+private typealias Identity = (name: String, service: String, id: String)
+
+extension ListedContainer {
+  fileprivate var identity: Identity { (name, service, id) }
+}
+
+extension ContainerEvent {
+  fileprivate var identity: Identity { (name, service, container) }
 }

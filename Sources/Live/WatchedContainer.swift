@@ -94,7 +94,7 @@ package struct WatchedContainer: Equatable, Sendable {
     inspection.state.status = isPaused ? "paused" : "running"
   }
 
-  mutating func health(_ status: String) {
+  mutating func setHealth(_ status: String) {
     inspection.state.health = ContainerHealth(
       status: status, failingStreak: inspection.state.health?.failingStreak ?? 0,
       probes: inspection.state.health?.probes ?? [])

@@ -17,7 +17,7 @@ package struct WatchedStack: Sendable {
 
   package init() {}
 
-  /// Sorted by service.
+  /// The containers, sorted by service.
   package var inspections: [ContainerInspection] {
     byID.values.map(\.inspection).sorted { ($0.service, $0.id) < ($1.service, $1.id) }
   }
@@ -55,14 +55,13 @@ package struct WatchedStack: Sendable {
     case "create": break
     case "start": container.start(at: event.time)
     case "kill":
-      // Only INT, QUIT, KILL and TERM are stop requests.
-      if [2, 3, 9, 15].contains(event.signal ?? 9) { container.wasAskedToEnd = true }
+      if ContainerEvent.stopSignals.contains(event.signal ?? 9) { container.wasAskedToEnd = true }
     case "oom": container.wasOutOfMemory = true
     case "die":
       container.end(event.exitCode, at: event.time)
       if container.wasAskedToEnd { lastStop = event.time }
     case "pause", "unpause": container.pause(event.action == "pause")
-    case "health_status": container.health(event.detail)
+    case "health_status": container.setHealth(event.detail)
     default: return
     }
     byID[event.container] = container
@@ -81,6 +80,6 @@ extension ContainerState {
 }
 
 extension Timestamp {
-  /// `10:27:03`, UTC.
+  /// The time of day in UTC: `10:27:03`.
   package var clock: String { String(description.dropFirst(11).prefix(8)) }
 }

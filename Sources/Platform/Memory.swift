@@ -12,7 +12,7 @@ package func findByte(_ byte: UInt8, from start: UnsafeRawPointer, count: Int) -
   UnsafeRawPointer(memchr(start, Int32(byte), count))
 }
 
-/// Whether two places hold the same `count` bytes (`memcmp`).
+/// Whether two addresses hold the same `count` bytes (`memcmp`).
 @inlinable @inline(__always)
 package func bytesEqual(_ left: UnsafeRawPointer, _ right: UnsafeRawPointer, count: Int) -> Bool {
   memcmp(left, right, count) == 0

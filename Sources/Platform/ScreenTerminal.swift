@@ -4,17 +4,18 @@ import Darwin
 import Glibc
 #endif
 
-/// The terminal while a screen is drawn on it: taken over, drawn on, and given back as it was found,
-/// also when a signal ends the program.
+/// The terminal in full-screen mode.
+///
+/// Its settings are restored at the end, also when a signal ends the program.
 package final class ScreenTerminal {
-  /// What a signal handler may touch: nothing that allocates.
+  // State that signal handlers use, which must not allocate.
   nonisolated(unsafe) private static var descriptor: Int32 = -1
-  nonisolated(unsafe) private static var found = termios()
-  nonisolated(unsafe) private static var isTaken: sig_atomic_t = 0
+  nonisolated(unsafe) private static var originalSettings = termios()
+  nonisolated(unsafe) private static var isActive: sig_atomic_t = 0
   nonisolated(unsafe) private static var wasExitRequested: sig_atomic_t = 0
   nonisolated(unsafe) private static var wasSuspendRequested: sig_atomic_t = 0
 
-  /// Another screen, no cursor, no wrapping at the edge; and back.
+  /// The escape sequences that switch to and from the alternate screen without cursor and wrapping.
   private static let enter = "\u{1b}[?1049h\u{1b}[?25l\u{1b}[?7l\u{1b}[2J"
   private static let leave: StaticString = "\u{1b}[?7h\u{1b}[?25h\u{1b}[0m\u{1b}[?1049l"
 
@@ -28,33 +29,33 @@ package final class ScreenTerminal {
   package init?() {
     // A program in the background would be stopped for touching it.
     guard let device = try? FileDescriptor(path: "/dev/tty", flags: O_RDWR | O_NOCTTY),
-      tcgetpgrp(device.number) == getpgrp(), tcgetattr(device.number, &Self.found) == 0
+      tcgetpgrp(device.number) == getpgrp(), tcgetattr(device.number, &Self.originalSettings) == 0
     else { return nil }
     self.device = device
     Self.descriptor = device.number
-    Self.hold()
-    take()
+    Self.installSignalHandlers()
+    activate()
   }
 
   deinit { giveBack() }
 
-  private func take() {
-    var raw = Self.found
+  private func activate() {
+    var raw = Self.originalSettings
     raw.c_lflag &= ~tcflag_t(ICANON | ECHO)
     _ = tcsetattr(Self.descriptor, TCSANOW, &raw)
-    Self.isTaken = 1
+    Self.isActive = 1
     write(Self.enter)
     drawn = []
   }
 
-  /// Gives it back as it was found.
+  /// Leaves full-screen mode and restores the terminal's settings.
   package func giveBack() { Self.restore() }
 
   private static func restore() {
-    guard isTaken != 0 else { return }
-    isTaken = 0
+    guard isActive != 0 else { return }
+    isActive = 0
     leave.withUTF8Buffer { _ = systemWrite(descriptor, UnsafeRawBufferPointer($0)) }
-    _ = tcsetattr(descriptor, TCSANOW, &found)
+    _ = tcsetattr(descriptor, TCSANOW, &originalSettings)
   }
 
   // MARK: Signals
@@ -65,16 +66,16 @@ package final class ScreenTerminal {
   /// Whether ctrl-Z was pressed.
   package var isSuspendRequested: Bool { Self.wasSuspendRequested != 0 }
 
-  /// Stops the program where ctrl-Z asked for it, and takes the terminal again when it goes on.
+  /// Suspends the program after ctrl-Z, and returns to full-screen mode when it continues.
   package func suspendIfRequested() {
     guard Self.wasSuspendRequested != 0 else { return }
     Self.wasSuspendRequested = 0
     giveBack()
     kill(0, SIGSTOP)
-    take()
+    activate()
   }
 
-  private static func hold() {
+  private static func installSignalHandlers() {
     for number in [SIGINT, SIGTERM, SIGHUP] {
       signal(number) { number in
         // The second one ends the program at once.
@@ -95,7 +96,7 @@ package final class ScreenTerminal {
 
   // MARK: Drawing
 
-  /// The size of the window; the usual one where it is not known.
+  /// The size of the window; 80 by 24 where it is not known.
   private var windowSize: (columns: Int, rows: Int) {
     guard let size = device.windowSize, size.rows > 0 else { return (80, 24) }
     return size
@@ -113,9 +114,9 @@ package final class ScreenTerminal {
       text = "\u{1b}[2J"
     }
     let lines = frame(now.columns, now.rows)
-    for (place, line) in lines.enumerated()
-    where !drawn.indices.contains(place) || drawn[place] != line {
-      text += "\u{1b}[\(place + 1);1H\u{1b}[2K\(line)\u{1b}[0m"
+    for (row, line) in lines.enumerated()
+    where !drawn.indices.contains(row) || drawn[row] != line {
+      text += "\u{1b}[\(row + 1);1H\u{1b}[2K\(line)\u{1b}[0m"
     }
     drawn = lines
     if !text.isEmpty { write(text) }

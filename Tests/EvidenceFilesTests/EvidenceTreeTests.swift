@@ -132,7 +132,7 @@ struct EvidenceTreeTests {
     #expect(deep.refusals.map(\.reason) == ["archive nested too deep"])
   }
 
-  @Test("H19: hostile members of a tar are refused, the others are read")
+  @Test("hostile members of a tar are refused, the others are read")
   func hostileTar() throws {
     let folder = try TemporaryFolder()
     let script = """
@@ -163,7 +163,7 @@ struct EvidenceTreeTests {
       ])
   }
 
-  @Test("H19: a bomb is refused while it is read, and everything else goes on")
+  @Test("a bomb is refused while it is read, and everything else goes on")
   func bomb() throws {
     let folder = try TemporaryFolder()
     try folder.shell(

@@ -39,12 +39,12 @@ struct NestedArchiveTests {
     for entry in tree.entries {
       let found = try tree.open(entry).bytes(limit: 1 << 20)
       let name = entry.path.split(separator: "/").last.map(String.init) ?? ""
-      let place = entry.path.contains("/") ? "bundle/" : "outer/"
-      #expect(found == (try Array(Data(contentsOf: folder.url.appending(path: place + name)))))
+      let parent = entry.path.contains("/") ? "bundle/" : "outer/"
+      #expect(found == (try Array(Data(contentsOf: folder.url.appending(path: parent + name)))))
     }
   }
 
-  @Test("H19: zips two levels deep and bombs inside a zip are refused, the rest is read")
+  @Test("zips two levels deep and bombs inside a zip are refused, the rest is read")
   func refusals() throws {
     guard TemporaryFolder.has("zip") else { return }
     let folder = try folder()
@@ -81,7 +81,7 @@ struct NestedArchiveTests {
       ])
   }
 
-  @Test("H19: layers of packing do not multiply how large a file may become")
+  @Test("layers of packing do not multiply how large a file may become")
   func layers() throws {
     guard TemporaryFolder.has("zip") else { return }
     let folder = try TemporaryFolder()
@@ -100,7 +100,7 @@ struct NestedArchiveTests {
     #expect(300_000_000 > size * 400)
   }
 
-  @Test("H19: members of a zip that share their bytes are refused but for one")
+  @Test("members of a zip that share their bytes are refused but for one")
   func overlapping() throws {
     let folder = try TemporaryFolder()
     try folder.write(

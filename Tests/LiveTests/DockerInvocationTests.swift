@@ -3,7 +3,7 @@ import Testing
 @testable import Live
 
 /// Every command that is given to the engine.
-@Suite struct DockerQuestionTests {
+@Suite struct DockerInvocationTests {
   @Test(
     arguments: [
       (.version, ["version", "--format", "{{.Server.Version}}"]),
@@ -35,8 +35,8 @@ import Testing
         ["events", "--format", "{{json .}}", "--filter", "type=container", "--until", "0s"]
       ),
     ] as [(DockerInvocation, [String])])
-  func isTheseWords(question: DockerInvocation, words: [String]) {
-    #expect(question.arguments == words)
+  func hasTheseArguments(invocation: DockerInvocation, arguments: [String]) {
+    #expect(invocation.arguments == arguments)
   }
 
   @Test(
@@ -47,7 +47,7 @@ import Testing
       .logs("a", since: "$(x)", tail: nil, isFollowed: false),
       .list(ContainerChoice(project: "--all")), .list(ContainerChoice(labels: ["a\nb"])),
     ] as [DockerInvocation])
-  func namesThatAreNoneAreRefused(question: DockerInvocation) {
-    #expect(question.arguments == nil)
+  func invalidNamesAreRejected(invocation: DockerInvocation) {
+    #expect(invocation.arguments == nil)
   }
 }

@@ -2,25 +2,25 @@ import Foundation
 import Live
 import Testing
 
-/// What reaches the docker program, and what is taken as its answer.
+/// What reaches the docker program, and what is taken as its response.
 struct DockerProgramTests {
-  private func answer(_ script: String, _ variables: [String: String] = [:]) throws -> String {
+  private func response(_ script: String, _ variables: [String: String] = [:]) throws -> String {
     let engine = try ScriptedEngine(script)
     defer { withExtendedLifetime(engine) {} }
     return String(decoding: try engine.program(variables).ask(.info), as: UTF8.self)
   }
 
-  @Test func `A warning is no part of the answer`() throws {
-    #expect(try answer("echo 'WARNING: Error parsing config file' >&2; echo '[]'") == "[]\n")
+  @Test func `A warning is no part of the response`() throws {
+    #expect(try response("echo 'WARNING: Error parsing config file' >&2; echo '[]'") == "[]\n")
   }
 
-  @Test func `More warnings than a pipe holds do not block the answer`() throws {
-    #expect(try answer("head -c 300000 /dev/zero >&2; echo '[]'") == "[]\n")
+  @Test func `More warnings than a pipe holds do not block the response`() throws {
+    #expect(try response("head -c 300000 /dev/zero >&2; echo '[]'") == "[]\n")
   }
 
-  @Test func `A failure is told by standard error`() {
+  @Test func `A failure is reported with its standard error`() {
     let failure = #expect(throws: DockerProgram.Failure.self) {
-      try answer("echo 'Error: No such container: x' >&2; echo '[]'; exit 1")
+      try response("echo 'Error: No such container: x' >&2; echo '[]'; exit 1")
     }
     #expect(failure?.reason.hasSuffix("No such container: x") == true)
   }
@@ -30,6 +30,6 @@ struct DockerProgramTests {
     ("no_proxy", true), ("WEAVIATE_API_KEY", false), ("AWS_SECRET_ACCESS_KEY", false),
   ])
   func `It gets the variables that it needs, and no others`(name: String, isPassed: Bool) throws {
-    #expect(try answer("echo \"$\(name)\"", [name: "x"]) == (isPassed ? "x\n" : "\n"))
+    #expect(try response("echo \"$\(name)\"", [name: "x"]) == (isPassed ? "x\n" : "\n"))
   }
 }

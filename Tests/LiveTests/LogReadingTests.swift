@@ -24,7 +24,7 @@ struct LogReadingTests {
       "echo 'WARNING: Error parsing config file' >&2; echo '\(Self.stamp) WARNING: own' >&2")
     let log = read(engine)
     #expect(log.lines == ["WARNING: own"] && log.problem == nil)
-    #expect(engine.asked == ["logs --timestamps a1"])
+    #expect(engine.invocations == ["logs --timestamps a1"])
   }
 
   @Test(arguments: [(1 << 20, true), (1000, false)])
@@ -72,7 +72,7 @@ struct LogReadingTests {
   @Test func `A slow log of the driver local is never read with --tail`() throws {
     let engine = try ScriptedEngine("echo '\(Self.stamp) 1'; exec sleep 600")
     #expect(read(engine, driver: "local", seconds: 1).problem?.contains("--since") == true)
-    #expect(!engine.asked.contains { $0.contains("--tail") })
+    #expect(!engine.invocations.contains { $0.contains("--tail") })
   }
 
   @Test(arguments: [
@@ -101,17 +101,20 @@ struct LogReadingTests {
     _ = try follower.start()
     var text = ""
     for _ in 0..<1200 where follower.active > 0 {
-      _ = follower.turn(50) { news in
-        if case .lines(_, let bytes) = news { text += String(decoding: bytes, as: UTF8.self) }
+      _ = follower.turn(50) { event in
+        if case .lines(_, let bytes) = event { text += String(decoding: bytes, as: UTF8.self) }
       }
     }
     #expect(text == "\(Self.stamp) followed\n")
     #expect(
-      engine.asked.filter { $0.hasPrefix("logs") } == expected.map { "logs --timestamps " + $0 })
+      engine.invocations.filter { $0.hasPrefix("logs") }
+        == expected.map { "logs --timestamps " + $0 })
   }
 
-  /// Follows one container until a line says "after", or its log has ended for good.
-  private func follow(ending: String) throws -> (text: String, breaks: [Bool], asked: [String]) {
+  /// Follows one container until the line "after", or its log has ended for good.
+  private func follow(ending: String) throws -> (
+    text: String, breaks: [Bool], invocations: [String]
+  ) {
     let engine = try ScriptedEngine(
       """
       case "$*" in
@@ -127,27 +130,27 @@ struct LogReadingTests {
     _ = try follower.start()
     var (text, breaks) = ("", [Bool]())
     for _ in 0..<1200 where !text.contains("after") && (follower.active > 0 || !breaks.isEmpty) {
-      _ = follower.turn(50) { news in
-        if case .lines(_, let bytes) = news { text += String(decoding: bytes, as: UTF8.self) }
-        if case .logBroken(_, _, let losesLines) = news { breaks.append(losesLines) }
+      _ = follower.turn(50) { event in
+        if case .lines(_, let bytes) = event { text += String(decoding: bytes, as: UTF8.self) }
+        if case .logBroken(_, _, let losesLines) = event { breaks.append(losesLines) }
       }
     }
-    return (text.replacing(Self.stamp + " ", with: ""), breaks, engine.asked)
+    return (text.replacing(Self.stamp + " ", with: ""), breaks, engine.invocations)
   }
 
   @Test(arguments: [
     "echo 'error from daemon in stream: \(damage)' >&2; exit 1", "echo '\(damage)'",
   ])
-  func `A followed log goes on behind damage, and the loss is told`(ending: String) throws {
+  func `A followed log goes on behind damage, and the loss is reported`(ending: String) throws {
     let log = try follow(ending: ending)
     #expect(log.text == "before\nafter\n" && log.breaks == [true])
-    #expect(log.asked.last?.contains("--tail 0") == true)
+    #expect(log.invocations.last?.contains("--tail 0") == true)
   }
 
   @Test func `A followed log whose connection breaks resumes where it was`() throws {
     let log = try follow(ending: "echo 'read: connection reset by peer' >&2; exit 1")
     #expect(log.text == "before\nafter\n" && log.breaks == [false])
-    #expect(log.asked.last?.contains("--tail") == false)
+    #expect(log.invocations.last?.contains("--tail") == false)
   }
 
   @Test(arguments: ["exit 0", "echo 'Error response from daemon: No such container' >&2; exit 1"])

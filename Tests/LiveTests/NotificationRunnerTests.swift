@@ -3,13 +3,13 @@ import Testing
 
 @testable import Live
 
-/// A program of the user's that is told of findings.
-@Suite struct AnnouncerTests {
+/// Running the user's program for notifications.
+@Suite struct NotificationRunnerTests {
   /// A program that writes what it reads and its arguments into a file beside it.
   private static func program(_ body: String) throws -> (folder: URL, path: String) {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "announcer-\(UUID())")
+    let folder = FileManager.default.temporaryDirectory.appending(path: "notify-\(UUID())")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    let path = folder.appending(path: "tell").path()
+    let path = folder.appending(path: "notify").path()
     try Data("#!/bin/sh\ncd \"$(dirname \"$0\")\"\n\(body)\n".utf8).write(to: URL(filePath: path))
     try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
     // Another test may just be starting a program, and holds the new file open: it cannot be run then,
@@ -20,24 +20,24 @@ import Testing
   private static let environment = ["PATH": "/usr/bin:/bin"]
 
   @Test func theProgramReadsEachTextOnItsInput() throws {
-    let (folder, path) = try Self.program("cat >> told")
+    let (folder, path) = try Self.program("cat >> received")
     defer { try? FileManager.default.removeItem(at: folder) }
     let notifications = NotificationRunner(path, environment: Self.environment)
     for number in 1...6 { notifications.announce("text \(number)") }
     notifications.finish()
-    let told = try String(contentsOf: folder.appending(path: "told"), encoding: .utf8)
-    #expect(Set(told.split(separator: "\n")) == Set((1...6).map { Substring("text \($0)") }))
+    let received = try String(contentsOf: folder.appending(path: "received"), encoding: .utf8)
+    #expect(Set(received.split(separator: "\n")) == Set((1...6).map { Substring("text \($0)") }))
     #expect(notifications.dropped == 0 && notifications.problem == nil)
   }
 
-  @Test func noShellReadsItsWords() throws {
-    let (folder, path) = try Self.program("printf '%s\\n' \"$@\" > words")
+  @Test func noShellExpandsItsArguments() throws {
+    let (folder, path) = try Self.program("printf '%s\\n' \"$@\" > arguments")
     defer { try? FileManager.default.removeItem(at: folder) }
     let notifications = NotificationRunner("\(path) a;b $HOME *", environment: Self.environment)
     notifications.announce("x")
     notifications.finish()
-    let words = try String(contentsOf: folder.appending(path: "words"), encoding: .utf8)
-    #expect(words == "a;b\n$HOME\n*\n")
+    let arguments = try String(contentsOf: folder.appending(path: "arguments"), encoding: .utf8)
+    #expect(arguments == "a;b\n$HOME\n*\n")
   }
 
   @Test func whatIsTooMuchIsCounted() throws {

@@ -9,7 +9,7 @@ final class ScriptedEngine {
   static let stamp = "2026-01-02T03:04:05.000000000Z"
 
   init(_ script: String) throws {
-    try write("script", "#!/bin/sh\necho \"$@\" >> '\(folder.path())/asked'\n\(script)\n")
+    try write("script", "#!/bin/sh\necho \"$@\" >> '\(folder.path())/invocations'\n\(script)\n")
     // A file that this process wrote cannot be run while another test's child inherits it open.
     let install = Process()
     install.executableURL = URL(filePath: "/usr/bin/install")
@@ -35,8 +35,9 @@ final class ScriptedEngine {
   }
 
   /// The arguments of each run.
-  var asked: [String] {
-    let text = (try? String(contentsOf: folder.appending(path: "asked"), encoding: .utf8)) ?? ""
+  var invocations: [String] {
+    let text =
+      (try? String(contentsOf: folder.appending(path: "invocations"), encoding: .utf8)) ?? ""
     return text.split(separator: "\n").map(String.init)
   }
 }

@@ -84,7 +84,7 @@ import Testing
   @Test(
     arguments: [("root", "/data", true), ("root", "/app", false), ("gone", "/app", nil)]
       as [(String, String, Bool?)])
-  func layersTellWhatAMountCovers(layer: String, path: String, covers: Bool?) {
+  func layersShowWhatAMountCovers(layer: String, path: String, covers: Bool?) {
     #expect(HostCheck.hasFiles(at: path, in: [folder.path + "/" + layer]) == covers)
   }
 }

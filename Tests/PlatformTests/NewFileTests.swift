@@ -29,7 +29,7 @@ import Testing
     }
   }
 
-  @Test func whatIsFinishedTakesItsPlaceForItsOwnerAlone() throws {
+  @Test func aFinishedFileReplacesTheOldOneAndIsPrivate() throws {
     try Self.withFile { folder, file in
       let new = try NewFile(path: file.path(), isPrivate: true)
       try new.write("new".utf8)
@@ -60,7 +60,7 @@ import Testing
     #expect(FileManager.default.fileExists(atPath: "/dev/null"))
   }
 
-  @Test func aFolderThatIsNotThereIsSaid() {
+  @Test func aMissingFolderIsAnError() {
     #expect(throws: SystemError.self) {
       try NewFile(path: "/no/such/folder/file", isPrivate: true)
     }

@@ -2,11 +2,11 @@ import Platform
 
 /// A command of which only the first bytes are wanted.
 struct BatchRequest {
-  var question: DockerInvocation
+  var invocation: DockerInvocation
   var maxBytes: Int
 
   var readsSockets: Bool {
-    if case .exec(_, .sockets) = question { true } else { false }
+    if case .exec(_, .sockets) = invocation { true } else { false }
   }
 }
 
@@ -31,14 +31,14 @@ extension DockerProgram {
   /// Runs commands concurrently, started in order.
   ///
   /// Those not finished at the deadline are killed and left out.
-  func ask(
+  func query(
     _ requests: [BatchRequest], until deadline: ContinuousClock.Instant
   ) -> [DockerInvocation: BatchResponse] {
-    let valid = requests.filter { $0.question.arguments != nil }
+    let valid = requests.filter { $0.invocation.arguments != nil }
     let jobs = valid.map { request in
       ProcessBatch.Job(
-        [name] + (request.question.arguments ?? []),
-        errors: request.question.includesStandardError ? .joined : .kept,
+        [name] + (request.invocation.arguments ?? []),
+        errors: request.invocation.includesStandardError ? .joined : .kept,
         maxOutputBytes: request.maxBytes)
     }
     let batch = ProcessBatch(environment: environment, maxPerGroup: Self.maxRunning)
@@ -46,11 +46,11 @@ extension DockerProgram {
     for (request, result) in zip(valid, batch.run(jobs, until: deadline)) {
       switch result.end {
       case .notStarted, .timedOut: continue
-      case .tooLong: responses[request.question] = BatchResponse(output: result.output)
+      case .tooLong: responses[request.invocation] = BatchResponse(output: result.output)
       case .exited(let status):
-        responses[request.question] = BatchResponse(
+        responses[request.invocation] = BatchResponse(
           output: result.output, isComplete: true,
-          failure: status == 0 ? "" : Self.words(result.errors, name))
+          failure: status == 0 ? "" : Self.errorMessage(result.errors, name))
       }
     }
     return responses

@@ -2,7 +2,7 @@ import Docker
 
 /// The checks of one container that go through the engine: `docker cp`, and `docker exec` if allowed.
 ///
-/// They ask only for what the host did not show.
+/// They request only what the host did not show.
 struct EngineCheck {
   let container: ContainerInspection
   /// What is known from the host.
@@ -16,8 +16,8 @@ struct EngineCheck {
   var requests: [BatchRequest] {
     let heads = ([entrypoint].compactMap { $0 } + mountsWithoutStatus).map(archive)
     let texts = (needsAccounts ? ["/etc/passwd", "/etc/group"] : []).map(archive) + execs.map(exec)
-    return heads.map { BatchRequest(question: $0, maxBytes: Self.headBytes) }
-      + texts.map { BatchRequest(question: $0, maxBytes: Self.textBytes) }
+    return heads.map { BatchRequest(invocation: $0, maxBytes: Self.headBytes) }
+      + texts.map { BatchRequest(invocation: $0, maxBytes: Self.textBytes) }
   }
 
   private func archive(_ path: String) -> DockerInvocation { .archive(container.id, path: path) }

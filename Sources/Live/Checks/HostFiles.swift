@@ -1,14 +1,11 @@
 import Docker
 import Platform
 
-/// The reads of files behind `HostCheck`.
-///
-/// Each returns nil where it is refused.
+/// File access for `HostCheck`; each function returns nil where access is denied.
 enum HostFiles {
   /// The longest text that is read; a busy server's socket table takes 150 bytes a connection.
   private static let maxBytes = 16 << 20
 
-  /// The whole text of a file, or nil.
   static func text(_ path: String) -> String? {
     let bytes = try? FileDescriptor(reading: path, isBlocking: false).contents(limit: maxBytes)
     return bytes.flatMap { $0.count <= maxBytes ? String(decoding: $0, as: UTF8.self) : nil }

@@ -5,8 +5,8 @@ import Synchronization
 
 /// Runs the read-only checks of a stack's containers within one time limit.
 ///
-/// It reads what it can from the host, then asks the engine for the rest. Whatever is refused or too
-/// slow stays nil in the result.
+/// It reads what it can from the host, then queries the engine for the rest. Whatever is denied or
+/// too slow stays nil in the result.
 package struct StackChecker {
   private let program: DockerProgram
   private let allowsExec: Bool
@@ -42,7 +42,7 @@ package struct StackChecker {
     }
     // Sockets decide the most faults, so on a slow engine they are read before the rest.
     let requests = checks.flatMap(\.requests)
-    let responses = program.ask(
+    let responses = program.query(
       requests.filter(\.readsSockets) + requests.filter { !$0.readsSockets }, until: deadline)
     return checks.map { $0.completed(with: responses) }.sorted { $0.container < $1.container }
   }

@@ -27,7 +27,7 @@ package struct Socket {
     self.descriptor = descriptor
   }
 
-  /// Whether connecting has failed; ask once, when the descriptor is writable.
+  /// Whether connecting has failed; check once, when the descriptor is writable.
   package var hasFailed: Bool {
     var code: Int32 = 0
     var size = socklen_t(MemoryLayout<Int32>.size)

@@ -30,7 +30,7 @@ package final class ChildProcess {
   }
 
   /// The result of one read.
-  package enum Reading: Equatable {
+  package enum ReadResult: Equatable {
     case bytes(Int)
     case nothing
     case end
@@ -59,19 +59,19 @@ package final class ChildProcess {
   /// Starts a program without a shell.
   ///
   /// - Parameters:
-  ///   - words: Its name, which is looked up in PATH, and its arguments.
+  ///   - command: The program, which is looked up in PATH, and its arguments.
   ///   - environment: Its variables; it inherits no others.
   ///   - input: What it reads.
   ///   - errors: What becomes of its standard error.
   ///   - attachment: What it can read from `/dev/fd/3`.
   /// - Throws: Why it cannot be started.
   package init(
-    _ words: [String], environment: [String: String], input: Input = .nothing,
+    _ command: [String], environment: [String: String], input: Input = .nothing,
     errors: Errors = .discarded, attachment: [UInt8]? = nil
   ) throws(SystemError) {
     let attached = try attachment.map(Self.file)
     (process, output, errorPipe, inputPipe) = try Self.starting.withLock {
-      [words, environment] _ throws(SystemError) in
+      [command, environment] _ throws(SystemError) in
       let output = try Self.makePipe()
       let errorPipe = errors == .kept ? try Self.makePipe() : nil
       var inputPipe: Pipe?
@@ -84,12 +84,12 @@ package final class ChildProcess {
         streams[0] = inputPipe?.reader
       }
       if let attached { streams.append(attached) }
-      let process = try Self.spawn(words, environment, streams)
+      let process = try Self.spawn(command, environment, streams)
       return (process, output.reader, errorPipe?.reader, inputPipe)
     }
     for end in [output, errorPipe, inputPipe?.writer] { end?.makeNonBlocking() }
     #if os(Linux)
-    // F_SETPIPE_SZ: more than twice as fast as the usual 64 KiB; a refusal does no harm.
+    // F_SETPIPE_SZ: more than twice as fast as the usual 64 KiB; a failure does no harm.
     _ = fcntl(output.number, 1031, 1 << 20)
     #endif
     if case .stream(let next) = input { nextInput = next }
@@ -104,7 +104,7 @@ package final class ChildProcess {
   // MARK: Reading
 
   /// Takes the output that is there without waiting; also serves standard input and error.
-  package func read(into buffer: UnsafeMutableRawBufferPointer) -> Reading {
+  package func read(into buffer: UnsafeMutableRawBufferPointer) -> ReadResult {
     writeInput()
     readErrors()
     do {
@@ -189,9 +189,9 @@ package final class ChildProcess {
 
   /// Starts a program with `streams` as its descriptors from 0 on; nil stands for `/dev/null`.
   private static func spawn(
-    _ words: [String], _ environment: [String: String], _ streams: [FileDescriptor?]
+    _ command: [String], _ environment: [String: String], _ streams: [FileDescriptor?]
   ) throws(SystemError) -> Int32 {
-    guard let program = words.first else { throw SystemError(code: ENOENT) }
+    guard let program = command.first else { throw SystemError(code: ENOENT) }
     #if canImport(Darwin)
     var actions: posix_spawn_file_actions_t?
     #else
@@ -207,7 +207,7 @@ package final class ChildProcess {
       }
     }
     let settings = environment.map { "\($0.key)=\($0.value)" }.sorted()
-    let arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) } + [nil]
+    let arguments: [UnsafeMutablePointer<CChar>?] = command.map { strdup($0) } + [nil]
     let variables: [UnsafeMutablePointer<CChar>?] = settings.map { strdup($0) } + [nil]
     defer { for text in arguments + variables { free(text) } }
     var process: pid_t = 0

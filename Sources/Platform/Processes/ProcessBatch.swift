@@ -2,7 +2,7 @@
 package struct ProcessBatch {
   /// One program to run; ``ChildProcess`` describes its first properties.
   package struct Job {
-    let words: [String]
+    let command: [String]
     let input: ChildProcess.Input
     let errors: ChildProcess.Errors
     let attachment: [UInt8]?
@@ -12,11 +12,13 @@ package struct ProcessBatch {
     let group: String
 
     package init(
-      _ words: [String], input: ChildProcess.Input = .nothing,
+      _ command: [String], input: ChildProcess.Input = .nothing,
       errors: ChildProcess.Errors = .discarded, attachment: [UInt8]? = nil,
       timeout: Double = 86_400, maxOutputBytes: Int, group: String = ""
     ) {
-      (self.words, self.input, self.errors, self.attachment) = (words, input, errors, attachment)
+      (self.command, self.input, self.errors, self.attachment) = (
+        command, input, errors, attachment
+      )
       (self.timeout, self.maxOutputBytes, self.group) = (timeout, maxOutputBytes, group)
     }
   }
@@ -64,7 +66,7 @@ package struct ProcessBatch {
         let busy = running.count { jobs[$0.index].group == job.group }
         guard running.count < Self.maxRunning, busy < maxPerGroup else { return true }
         let child = try? ChildProcess(
-          job.words, environment: environment, input: job.input, errors: job.errors,
+          job.command, environment: environment, input: job.input, errors: job.errors,
           attachment: job.attachment)
         if let child {
           running.append((index, child, .now + .seconds(job.timeout)))
