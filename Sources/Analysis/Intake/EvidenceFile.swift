@@ -5,7 +5,7 @@ package import LogStream
 package struct EvidenceFile {
   let tree: EvidenceTree
   let entry: EvidenceEntry
-  let kind: EvidenceKind
+  var kind: EvidenceKind
   /// The container that the log's path in a bundle names.
   var container: String?
   /// The position of a log among the pieces of a paste, which share one path.

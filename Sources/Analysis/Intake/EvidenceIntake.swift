@@ -55,10 +55,23 @@ package struct EvidenceIntake {
       add(file)
     }
     files.sort { $0.path < $1.path }
+    markEnvironmentFiles()
     let empty = files(.empty)
     if !hasEvidence, problems.isEmpty, let first = empty.first {
       let rest = empty.count > 1 ? " and \(empty.count - 1) more" : ""
       problems.append("\(first.path)\(rest): \(Self.empty)")
+    }
+  }
+
+  /// Classifies the files that services name under `env_file`, whose names prove nothing.
+  private mutating func markEnvironmentFiles() {
+    let named = EvidenceReader(self).environmentFilesOfServices
+    for (index, file) in files.enumerated() where named.contains(file.path) {
+      switch file.kind {
+      case .other, .empty, .log: files[index].kind = .environmentFile
+      default: continue
+      }
+      refused.removeAll { $0.path == file.path }
     }
   }
 

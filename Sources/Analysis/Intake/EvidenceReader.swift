@@ -149,6 +149,14 @@ package struct EvidenceReader {
     return try? file.contents(limit: 4 << 20).bytes
   }
 
+  /// The paths that the services of the compose file name under `env_file`.
+  var environmentFilesOfServices: Set<String> {
+    let files = Self.projectFiles(intake.files(.composeFile).map(\.path))
+    guard !files.isEmpty else { return [] }
+    let services = ComposeProject(files: files, readFile: fileReader).services
+    return Set(services.flatMap(\.environmentFiles).map(\.path))
+  }
+
   package func composeProject(
     _ labels: ProjectLabels, _ inputs: inout [TriageReport.Input], _ problems: inout [String]
   ) -> ComposeProject? {

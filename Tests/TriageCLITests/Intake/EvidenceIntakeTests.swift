@@ -52,6 +52,26 @@ import Testing
       ])
   }
 
+  @Test(arguments: ["app.env", "conf/variables"], [true, false])
+  func aFileIsAnEnvFileIfAServiceNamesIt(name: String, isNamed: Bool) throws {
+    let folder = try TemporaryFolder()
+    let setting = isNamed ? ", env_file: ./\(name)" : ""
+    try folder.write("shop/compose.yaml", "services:\n  app: {image: shop\(setting)}\n")
+    try folder.write("shop/" + name, "MODE=fast\n")
+    let inputs = try outcome(folder).report.inputs.filter { $0.path == "shop/" + name }
+    #expect(inputs.map { $0.used && $0.format == "env-file" } == [isNamed])
+  }
+
+  @Test(arguments: [("DB_PASSWORD", false), ("COLOUR", true)])
+  func aPasswordOfAnEnvFileIsHiddenInALog(variable: String, isShown: Bool) throws {
+    var stack = MadeStack()
+    stack.add("app", exit: 1)
+    stack.files["compose.yaml"] = "services:\n  app: {image: shop, env_file: app.env}\n"
+    stack.files["app.env"] = "\(variable)=Walnut49c258e\n"
+    stack.log("app", at: 1, "FATAL zork Walnut49c258e blorb")
+    #expect(try stack.report().contains("Walnut49c258e") == isShown)
+  }
+
   @Test func proseAloneIsNoEvidence() throws {
     #expect(try kinds("a.md", "### Bug\nI think no space is left on device.\n") == ["a.md other"])
   }
