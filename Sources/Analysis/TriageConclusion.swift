@@ -92,7 +92,7 @@ package struct TriageConclusion {
       composeSettings: evidence.project.map(StackSettings.written),
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))
-    outcome.ended = judged.ended
+    (outcome.ended, outcome.projectFolders) = (judged.ended, knowledge.projectFolders)
     return outcome
   }
 

@@ -44,6 +44,8 @@ package struct TriageRun {
     package var logs: [ServiceLog] = []
     /// The resolved findings.
     package var ended = FindingSet()
+    /// The `.logtriage` folders whose rules were used.
+    package var projectFolders: [String] = []
     /// The kinds of evidence that were there.
     package var kinds: Set<String> = []
     /// What the compose file sets; nil without one.

@@ -15,7 +15,7 @@ import Foundation
 ///
 /// One analyzer loads the patterns once and serves any number of analyses, also at the same time.
 public struct Analyzer: Sendable {
-  /// What an analysis is asked for beside its inputs.
+  /// The options of one analysis.
   public struct Options: Sendable {
     /// Whether passwords, keys and tokens are replaced by placeholders.
     public var redacts: Bool = true
@@ -23,8 +23,13 @@ public struct Analyzer: Sendable {
     public var redactsAddresses: Bool = false
     /// Findings and causes to accept, each as `ID` or `ID@SERVICE`.
     public var ignored: [String] = []
+    /// Whether to add the rules of a `.logtriage` folder, as the command line does.
+    ///
+    /// The folder is looked for in or beside the inputs, else in the current folder. It comes with
+    /// the input, so the commands in its fixes are not trusted: show them, and do not run them.
+    public var usesProjectRules: Bool = false
 
-    /// The defaults of the command line.
+    /// The default options.
     public init() {}
   }
 
@@ -36,6 +41,7 @@ public struct Analyzer: Sendable {
     public let totalBytes: Int
   }
 
+  private let sources: PatternSources
   private let knowledge: TriageKnowledge
 
   /// Loads the built-in patterns and those of some folders; later folders override earlier ones.
@@ -44,10 +50,11 @@ public struct Analyzer: Sendable {
       throw .patternsNotFound("no folder of patterns at \(missing)")
     }
     do {
-      knowledge = try TriageKnowledge([:], adding: folders)
+      sources = try PatternSources(named: nil, adding: folders)
     } catch {
       throw .patternsNotFound(error.message)
     }
+    knowledge = TriageKnowledge(sources)
   }
 
   /// Analyses the files, folders and archives at some paths as the evidence of one stack.
@@ -57,7 +64,7 @@ public struct Analyzer: Sendable {
   ///
   /// - Parameters:
   ///   - paths: Logs, compose files, saved `docker inspect` output, or folders and bundles of them.
-  ///   - options: Redaction, and what to ignore.
+  ///   - options: Redaction, what to ignore, and whether to read `.logtriage`.
   ///   - progress: Is called from several threads while logs are read.
   /// - Returns: The report. Inputs that are damaged in part are named in its `problems`.
   /// - Throws: ``TriageError/noEvidence(_:)`` or ``TriageError/cancelled``.
@@ -81,7 +88,9 @@ public struct Analyzer: Sendable {
     on paths: [String], _ options: Options, _ progress: (@Sendable (Progress) -> Void)?,
     _ cancellation: Cancellation
   ) -> Result<Report, TriageError> {
-    var knowledge = knowledge
+    var sources = sources
+    if options.usesProjectRules { sources.addProjectFolders(of: paths) }
+    var knowledge = sources.ofProject.isEmpty ? knowledge : TriageKnowledge(sources)
     knowledge.ignored = options.ignored
     var analysis = AnalysisOptions()
     analysis.temporaryFolder = ProcessInfo.processInfo.environment["TMPDIR"]

@@ -1,8 +1,9 @@
-import Diagnosis
 import Analysis
+import Diagnosis
+import Foundation
 import ReportModel
-import TestSupport
 import Testing
+import TestSupport
 
 @testable import TriageCLI
 
@@ -45,6 +46,29 @@ import Testing
     let report = Self.run(folder.path).output
     #expect(report.prefix { $0 != "\n" }.contains("Epoch 7 lacks its tariffs"), "\(report)")
     #expect(report.contains("exec ledger import 7") && report.contains(".logtriage"), "\(report)")
+  }
+
+  @Test(arguments: [true, false])
+  func compareUsesTheRulesOfEachInput(isTaught: Bool) throws {
+    if isTaught { try teach() }
+    let before = try TemporaryFolder()
+    try before.write("ledger.log", "2026-01-02T03:04:01Z INFO starting\n")
+    let outcome = withExtendedLifetime(before) {
+      Self.run("compare", before.path, folder.path, "--json")
+    }
+    #expect(outcome.output.contains("Epoch 7 lacks its tariffs") == isTaught)
+    #expect(outcome.errors.contains(".logtriage were used") == isTaught)
+  }
+
+  @Test func compareFindsTheRulesOfANamedStack() throws {
+    try teach()
+    let log = try String(contentsOfFile: folder.path + "/logs/ledger.log", encoding: .utf8)
+    let engine = try FakeEngine(["ledger": log], startedIn: folder.path)
+    defer { engine.remove() }
+    let outcome = CommandLineProgram.dispatch(
+      ["compare", "ledger", "ledger"],
+      terminal: Terminal(environment: engine.environment, outputIsTerminal: false))
+    #expect(outcome.errors.contains("note: ledger: the rules in "), "\(outcome)")
   }
 
   @Test func aDraftFailsTheCheckUntilItIsFilledIn() throws {

@@ -34,6 +34,18 @@ import TriageKit
     #expect(!plain.text(.json).contains("<password-1>"))
   }
 
+  @Test(arguments: [true, false])
+  func theRulesOfAProjectAreReadOnRequest(isRequested: Bool) async throws {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    try folder.write("ledger.log", "2026-01-02T03:04:02Z ERROR E4012 epoch 7 is behind\n")
+    try folder.write(".logtriage/behind.yaml", "match: E4012 epoch\nmeaning: Tariffs are missing\n")
+    var options = Analyzer.Options()
+    options.usesProjectRules = isRequested
+    let report = try await Self.analyzer.get().analyze([folder.path], options: options)
+    #expect(report.causes.contains { $0.id == "behind" } == isRequested)
+  }
+
   @Test func progressCountsTheBytesOfLogs() async throws {
     let steps = Mutex<[Analyzer.Progress]>([])
     _ = try await Self.analyzer.get().analyze(Self.sample("postgres-wrong-password")) { step in

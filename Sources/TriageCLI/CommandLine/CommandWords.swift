@@ -14,6 +14,8 @@ package struct CommandWords: Sendable {
   /// Options in the order in which they were given; an empty value for one that takes none.
   package private(set) var options: [(name: String, value: String)] = []
   package internal(set) var operands: [String] = []
+  /// For each temporary bundle among the operands, where the `.logtriage` folder of its stack is.
+  var ruleLocations: [String: [String]] = [:]
   /// Whether `--help` was given; the other arguments are then not validated.
   package private(set) var wantsHelp = false
 

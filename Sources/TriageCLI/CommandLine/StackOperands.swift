@@ -20,6 +20,7 @@ enum StackOperands {
         { path, problems in
           var words = words
           words.operands[index] = path
+          words.ruleLocations[path] = stack.composeFolders
           var outcome = resolving(words, from: index + 1, terminal, body)
           outcome.output.replace(path, with: name)
           outcome.errors.replace(path, with: name)

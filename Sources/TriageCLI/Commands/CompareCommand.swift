@@ -40,31 +40,35 @@ package struct CompareCommand: Command {
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    let knowledge: TriageKnowledge
-    do {
-      knowledge = try TriageKnowledge(
-        commandContext.environment, adding: words.all("--patterns"))
-    } catch {
-      return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
-    }
-    var readings: [BundleReading] = []
-    for path in words.operands {
-      switch knowledge.analyze([path], terminal: commandContext.terminal) {
+    var inputs: [Input] = []
+    for name in words.operands {
+      let knowledge: TriageKnowledge
+      do {
+        knowledge = try TriageKnowledge(
+          commandContext.environment, adding: words.all("--patterns"),
+          inputs: words.ruleLocations[name] ?? [name])
+      } catch {
+        return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
+      }
+      switch knowledge.analyze([name], terminal: commandContext.terminal) {
       case .failure(let nothing): return nothing.outcome
-      case .success(let reading): readings.append(reading)
+      case .success(let reading): inputs.append((name, knowledge, reading))
       }
     }
-    return outcome(words, readings, knowledge, commandContext.terminal)
+    return outcome(words, inputs, commandContext.terminal)
   }
 
+  /// One side of the comparison, analysed with the same rules as by `analyze`.
+  private typealias Input = (name: String, knowledge: TriageKnowledge, reading: BundleReading)
+
   private static func outcome(
-    _ words: CommandWords, _ readings: [BundleReading], _ knowledge: TriageKnowledge,
-    _ terminal: Terminal
+    _ words: CommandWords, _ inputs: [Input], _ terminal: Terminal
   ) -> CommandLineProgram.Outcome {
+    let readings = inputs.map(\.reading)
     let options = ReportOptions(words)
     var redaction = options.redaction
     for reading in readings { redaction.learn(from: reading) }
-    let runs = zip(words.operands, readings).map { name, reading in
+    let runs = inputs.map { name, _, reading in
       redaction.redacted(
         ComparedRun(
           name: name, report: reading.outcome.report, logs: reading.outcome.logs,
@@ -73,8 +77,9 @@ package struct CompareCommand: Command {
     }
     let comparison = ReportComparison(before: runs[0], after: runs[1])
     var status = readings.contains { $0.status == .incomplete } ? .incomplete : readings[1].status
-    var messages = knowledge.problems
-    for (name, reading) in zip(words.operands, readings) {
+    var messages = inputs[0].knowledge.problems
+    messages += inputs[1].knowledge.problems.filter { !messages.contains($0) }
+    for (name, _, reading) in inputs {
       messages += (reading.outcome.problems + reading.outcome.notices).map { "\(name): \($0)" }
     }
     messages = redaction.redacted(lines: messages) + redaction.warnings
@@ -83,7 +88,10 @@ package struct CompareCommand: Command {
       status = .incomplete
     }
     let text = text(comparison, options, terminal, isFile: words.has("--output"))
-    let errors = messages.map { "warning: \($0)\n" }.joined()
+    let notes = inputs.flatMap { name, _, reading in
+      reading.outcome.projectFolders.map { "note: \(name): the rules in \($0) were used\n" }
+    }
+    let errors = (messages.map { "warning: \($0)\n" } + notes).joined()
     return OutputFile.deliver(text, errors: errors, status, to: words["--output"])
   }
 

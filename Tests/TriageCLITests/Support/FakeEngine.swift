@@ -9,11 +9,12 @@ struct FakeEngine {
   }
 
   /// Makes the folder; `containers` are services with what their containers printed.
-  init(_ containers: [String: String]) throws {
+  init(_ containers: [String: String], startedIn projectFolder: String? = nil) throws {
     folder = FileManager.default.temporaryDirectory.appending(path: "engine-\(UUID())")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     let names = containers.keys.sorted()
-    try write("ps", names.map { Self.listed($0) + "\n" }.joined())
+    let label = projectFolder.map { ",com.docker.compose.project.working_dir=\($0)" } ?? ""
+    try write("ps", names.map { Self.listed($0, moreLabels: label) + "\n" }.joined())
     try write("inspect", "[" + names.map(Self.inspected).joined(separator: ",") + "]")
     for (name, text) in containers { try write("log-id\(name)", text) }
     try write("events", "")
@@ -46,10 +47,10 @@ struct FakeEngine {
     try Data(text.utf8).write(to: folder.appending(path: name))
   }
 
-  private static func listed(_ service: String) -> String {
+  private static func listed(_ service: String, moreLabels: String) -> String {
     """
     {"ID":"id\(service)","Names":"stack-\(service)-1","Image":"\(service):1","State":"running",\
-    "Status":"Up 2 minutes","Labels":"com.docker.compose.service=\(service)"}
+    "Status":"Up 2 minutes","Labels":"com.docker.compose.service=\(service)\(moreLabels)"}
     """
   }
 
