@@ -15,9 +15,7 @@ package struct BundleReading {
 
   /// Adds the secrets of the bundle's settings to a redactor, since a log may print them
   /// unlabelled.
-  package func learn(into redactor: inout Redactor) {
-    intake.learn(into: &redactor)
-  }
+  package func learn(into redactor: inout Redactor) { intake.learn(into: &redactor) }
 }
 
 extension EvidenceIntake {

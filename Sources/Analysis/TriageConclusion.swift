@@ -128,15 +128,12 @@ package struct TriageConclusion {
     guard let project = evidence.project else { return findings }
     findings.merge(
       evidence.product.composeChecks.findings(in: project, readFile: evidence.readFile))
-    findings.merge(
-      FindingSet(
-        DataBesideVolume.findings(
-          in: project, library, inspections: engine.inspections.values,
-          readFile: evidence.readFile)))
-    findings.merge(
-      FindingSet(
-        ContainerDifferences.findings(
-          project: project, inspections: engine.inspections.values)))
+    let inspections = engine.inspections.values
+    let misplaced = DataBesideVolume.findings(
+      in: project, library, inspections: inspections, readFile: evidence.readFile)
+    let outdated = ContainerDifferences.findings(project: project, inspections: inspections)
+    findings.merge(FindingSet(misplaced))
+    findings.merge(FindingSet(outdated))
     return findings
   }
 
@@ -149,8 +146,7 @@ package struct TriageConclusion {
       findings: findings,
       coverage: coverage(product.coverage, stack, pass.logs, isPart: evidence.selection != nil),
       services: stack.services, logs: pass.logs, products: products,
-      inputs: kinds(evidence, pass.logs),
-      lineIDs: Set(library.signatures.map(\.id)),
+      inputs: kinds(evidence, pass.logs), lineIDs: Set(library.signatures.map(\.id)),
       lineLevels: lineLevels(findings))
   }
 
@@ -177,17 +173,12 @@ package struct TriageConclusion {
     _ stack: StackFacts, _ pass: LogPass, _ findings: FindingSet, loggingVersions logger: String
   ) -> [String: [SoftwareVersion]] {
     var result: [String: Set<String>] = [:]
-    for container in stack.inspections {
-      guard let product = ImageProduct.of(image: container.ownImage) else { continue }
+    let written = (stack.project?.services ?? []).compactMap { $0.image?.value }
+    for (own, tagged) in stack.inspections.map({ ($0.ownImage, $0.image) }) + zip(written, written)
+    {
+      guard let product = ImageProduct.of(image: own) else { continue }
       result[product, default: []].formUnion(
-        [ImageProduct.version(inImage: container.image)].compactMap { $0 })
-    }
-    for service in stack.project?.services ?? [] {
-      guard let image = service.image?.value, let product = ImageProduct.of(image: image) else {
-        continue
-      }
-      result[product, default: []].formUnion(
-        [ImageProduct.version(inImage: image)].compactMap { $0 })
+        [ImageProduct.version(inImage: tagged)].compactMap { $0 })
     }
     for log in pass.logs {
       if let version = log.versions.last { result[logger, default: []].insert(version) }

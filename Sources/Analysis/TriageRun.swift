@@ -64,7 +64,7 @@ package struct TriageRun {
     evidence.notices += chosen?.notices ?? []
     var outcome = TriageConclusion(knowledge, explained: options.explained)
       .outcome(of: evidence, pass, novelty)
-    outcome.error = chosen?.refusal(pass)
+    outcome.error = chosen?.error(pass)
     outcome.problems += earlierProblems
     outcome.report.markIncomplete(by: outcome.problems)
     intake.noteSkippedText(in: &outcome.report.inputs)

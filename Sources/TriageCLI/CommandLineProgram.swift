@@ -34,7 +34,7 @@ package enum CommandLineProgram {
       switch DockerPlugin.call(words) {
       case .outcome(let response): response
       case .arguments(let arguments):
-        dispatch(arguments, terminal: terminal, put: { write($0, to: .standardOutput) })
+        dispatch(arguments, terminal: terminal, writeOutput: { write($0, to: .standardOutput) })
       }
     write(outcome.errors, to: .standardError)
     if let reason = write(outcome.output, to: .standardOutput) {
@@ -48,38 +48,29 @@ package enum CommandLineProgram {
   package static func dispatch(
     _ arguments: [String], terminal: Terminal,
     readFile: @escaping @Sendable (String) throws -> [UInt8] = Self.readFile,
-    put: (@Sendable ([UInt8]) -> String?)? = nil
+    writeOutput: (@Sendable ([UInt8]) -> String?)? = nil
   ) -> Outcome {
     var words = arguments
+    let commandContext = CommandContext(
+      terminal: terminal, readFile: readFile, writeOutput: writeOutput,
+      isInterrupted: { Interruption.isAsked })
     if words == ["help", "all"] { return (HelpPage.overview(ofAll: true), "", 0) }
     if words.first == "help", words.count > 1 { words = Array(words.dropFirst()) + ["--help"] }
     guard let first = words.first else {
-      let isPlain = (try? AnalyzeInput.of([], terminal)) == nil
-      return isPlain ? (HelpPage.overview(), "", 2) : analyze([], terminal, readFile, put)
+      guard (try? AnalyzeInput.of([], terminal)) != nil else { return (HelpPage.overview(), "", 2) }
+      return AnalyzeCommand.run(arguments: [], commandContext)
     }
     if ["help", "--help", "-h"].contains(first) { return (HelpPage.overview(), "", 0) }
     if ["--version", "version"].contains(first) {
       return ("logtriage \(Release.version)\n", "", 0)
     }
     if let (command, rest) = CommandRegistry.find(words) {
-      let commandContext = CommandContext(
-        terminal: terminal, readFile: readFile, put: put, isInterrupted: { Interruption.isAsked })
       return command.run(arguments: rest, commandContext)
     }
     guard CommandRegistry.group(first).isEmpty, isInput(first, terminal) else {
       return group(first, Array(words.dropFirst()))
     }
-    return analyze(words, terminal, readFile, put)
-  }
-
-  /// Runs `analyze`, which is meant where no command is named.
-  private static func analyze(
-    _ words: [String], _ terminal: Terminal,
-    _ readFile: @escaping @Sendable (String) throws -> [UInt8],
-    _ put: (@Sendable ([UInt8]) -> String?)?
-  ) -> Outcome {
-    AnalyzeCommand.run(
-      arguments: words, CommandContext(terminal: terminal, readFile: readFile, put: put))
+    return AnalyzeCommand.run(arguments: words, commandContext)
   }
 
   /// Whether a first word that is no command is something to analyse, or an option of `analyze`.
@@ -104,7 +95,7 @@ package enum CommandLineProgram {
         hint.isEmpty
         ? ", and no file or container of this name was found; check `docker ps -a`, "
           + "or see logtriage --help" : hint
-      return ("", "error: unknown command `\(first)`\(help)\n", ExitStatus.usage.rawValue)
+      return ExitStatus.usage.error("unknown command `\(first)`\(help)")
     }
     guard let second = rest.first else {
       let text = "error: `\(first)` needs a subcommand\n\(HelpPage.group(first))"
@@ -113,17 +104,12 @@ package enum CommandLineProgram {
     if second == "--help" || second == "-h" { return (HelpPage.group(first), "", 0) }
     let hint = Spelling.hint(second, among: members.compactMap { $0.syntax.name.last })
     let help = hint.isEmpty ? "; see logtriage \(first) --help" : hint
-    return (
-      "", "error: unknown command `\(first) \(second)`\(help)\n", ExitStatus.usage.rawValue
-    )
+    return ExitStatus.usage.error("unknown command `\(first) \(second)`\(help)")
   }
 
   /// Reads a file for commands that take one; `-` is standard input.
   package static func readFile(_ path: String) throws -> [UInt8] {
-    if path == "-" {
-      let input = DescriptorSource(.standardInput, path: "-")
-      return try input.bytes(limit: .max)
-    }
+    if path == "-" { return try DescriptorSource(.standardInput, path: "-").bytes(limit: .max) }
     guard let data = try? Data(contentsOf: URL(filePath: path)) else { throw Unreadable() }
     return Array(data)
   }

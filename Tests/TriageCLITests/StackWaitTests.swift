@@ -21,8 +21,8 @@ import Testing
 
   /// What the stack is before second 3 and from then on; the result and its second.
   static let cases: [(Assessment?, Assessment?, StackWait.Result, Int)] = [
-    (well, well, .well, 5), (starting, well, .well, 8), (nil, well, .well, 8),
-    (looping, well, .well, 8), (well, crashed, .failed, 3), (well, looping, .failed, 33),
+    (well, well, .healthy, 5), (starting, well, .healthy, 8), (nil, well, .healthy, 8),
+    (looping, well, .healthy, 8), (well, crashed, .failed, 3), (well, looping, .failed, 33),
     (starting, starting, .timedOut, 60), (nil, nil, .timedOut, 60),
   ]
 

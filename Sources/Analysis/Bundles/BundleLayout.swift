@@ -4,7 +4,7 @@
 /// only to that folder. Other files are classified by name and content.
 package struct BundleLayout {
   /// The role of a path in a bundle.
-  package enum Place: Equatable {
+  package enum Role: Equatable {
     /// The log of a container, as the path names it: by its name, its id, or a pod's.
     case log(container: String)
     case events
@@ -34,7 +34,7 @@ package struct BundleLayout {
     }
   }
 
-  /// The folder that a marker lies in: a folder's name with a slash, or a file's.
+  /// The folder that holds a marker; the marker of a folder ends in a slash.
   private static func root(of path: String, _ marker: String) -> String? {
     if path.hasPrefix(marker), marker.hasSuffix("/") || path == marker { return "" }
     guard let found = path.firstRange(of: "/" + marker),
@@ -43,18 +43,15 @@ package struct BundleLayout {
     return String(path[...found.lowerBound])
   }
 
-  /// Whether no tool's layout was recognised.
-  var isPlain: Bool { roots.isEmpty }
-
   /// The role of a path; nil if it depends on name and content.
-  package func place(of path: String) -> Place? {
+  package func role(of path: String) -> Role? {
     let parts = path.split(separator: "/").map(String.init)
     if let container = EngineFolder.container(parts) { return .log(container: container) }
     guard let (folder, tool) = roots.first(where: { path.hasPrefix($0.folder) }) else {
       return KubernetesPaths.dumped(parts).map { .log(container: $0) }
     }
-    let place = tool.place(Array(parts.dropFirst(folder.split(separator: "/").count)))
-    return place == .anything ? nil : place
+    let role = tool.role(Array(parts.dropFirst(folder.split(separator: "/").count)))
+    return role == .anything ? nil : role
   }
 }
 
@@ -85,13 +82,15 @@ enum EngineFolder {
 
 /// The paths of pod logs in Kubernetes and its tools.
 enum KubernetesPaths {
-  /// The name for a pod's container; the pod's name for its main container.
+  /// The name of a pod's container: `weaviate-0` for the main one, else `weaviate-0/sidecar`.
   static func container(_ name: String, ofPod pod: String) -> String {
     pod == name || pod.hasPrefix(name + "-") ? pod : pod + "/" + name
   }
 
-  /// `var/log/containers/POD_NAMESPACE_CONTAINER-ID.log` and
-  /// `var/log/pods/NAMESPACE_POD_UID/CONTAINER/0.log` (kubelet).
+  /// The container of a log in kubelet's folders.
+  ///
+  /// They are `var/log/containers/POD_NAMESPACE_CONTAINER-ID.log` and
+  /// `var/log/pods/NAMESPACE_POD_UID/CONTAINER/0.log`.
   static func onHost(_ parts: [String]) -> String? {
     guard let name = parts.last else { return nil }
     if parts.suffix(3).dropLast() == ["log", "containers"], name.hasSuffix(".log") {
@@ -107,7 +106,7 @@ enum KubernetesPaths {
     return container(parts[parts.count - 2], ofPod: words[1])
   }
 
-  /// `NAMESPACE/POD/logs.txt` of `kubectl cluster-info dump`.
+  /// The pod of a log that `kubectl cluster-info dump` wrote: `dump/shop/weaviate-0/logs.txt`.
   static func dumped(_ parts: [String]) -> String? {
     guard parts.last == "logs.txt", parts.count >= 2 else { return nil }
     return parts[parts.count - 2]

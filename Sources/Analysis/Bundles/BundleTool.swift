@@ -15,7 +15,7 @@ enum BundleTool: Int, CaseIterable {
   }
 
   /// The role of a path relative to the bundle's root.
-  func place(_ parts: [String]) -> BundleLayout.Place {
+  func role(_ parts: [String]) -> BundleLayout.Role {
     switch self {
     case .sos: Self.sos(parts)
     case .troubleshoot: Self.troubleshoot(parts)
@@ -24,11 +24,11 @@ enum BundleTool: Int, CaseIterable {
     }
   }
 
-  // MARK: sos
-
-  /// `sos_commands/docker/containers/docker_logs_-t_NAME` (sosreport/sos
+  /// The role of a path in a report of sos.
+  ///
+  /// A log is `sos_commands/docker/containers/docker_logs_-t_NAME` (sosreport/sos
   /// `sos/report/plugins/docker.py`, `podman.py`, `crio.py`, `kubernetes.py`).
-  private static func sos(_ parts: [String]) -> BundleLayout.Place {
+  private static func sos(_ parts: [String]) -> BundleLayout.Role {
     guard let name = parts.last, parts.first == "sos_commands", parts.count >= 3 else {
       return .foreign("a file of the host, collected by sos")
     }
@@ -50,7 +50,7 @@ enum BundleTool: Int, CaseIterable {
     return .foreign("the output of a command, collected by sos")
   }
 
-  private static func engineCommand(_ name: String, of program: String) -> BundleLayout.Place {
+  private static func engineCommand(_ name: String, of program: String) -> BundleLayout.Role {
     if let logged = container(ofCommand: name, program + "_logs") { return .log(container: logged) }
     if name.hasPrefix(program + "_inspect_") || name.hasPrefix(program + "_ps") {
       return .engineResponse
@@ -71,11 +71,11 @@ enum BundleTool: Int, CaseIterable {
     return rest.isEmpty ? nil : String(rest)
   }
 
-  // MARK: troubleshoot
-
-  /// `cluster-resources/pods/logs/NAMESPACE/POD/CONTAINER.log`, and `NAME/POD/CONTAINER.log` of a
-  /// collector that the spec calls NAME (replicatedhq/troubleshoot `pkg/collect/logs.go`).
-  private static func troubleshoot(_ parts: [String]) -> BundleLayout.Place {
+  /// The role of a path in a bundle of troubleshoot.
+  ///
+  /// A log is `cluster-resources/pods/logs/NAMESPACE/POD/CONTAINER.log`, or `NAME/POD/CONTAINER.log`
+  /// of a collector that the spec calls NAME (replicatedhq/troubleshoot `pkg/collect/logs.go`).
+  private static func troubleshoot(_ parts: [String]) -> BundleLayout.Role {
     let isPodLog = parts.starts(with: ["cluster-resources", "pods", "logs"]) && parts.count == 6
     let isCollected = parts.first != "cluster-resources" && (2...4).contains(parts.count)
     guard isPodLog || isCollected, let name = parts.last, name.hasSuffix(".log"),
@@ -87,11 +87,10 @@ enum BundleTool: Int, CaseIterable {
     return .log(container: KubernetesPaths.container(stem, ofPod: parts[parts.count - 2]))
   }
 
-  // MARK: rancher
-
-  /// `rancher/containerlogs/NAME`, `k3s/podlogs/NAME`, `docker/dockerpsa` (rancherlabs/support-tools
-  /// `rancher2_logs_collector.sh`).
-  private static func rancher(_ parts: [String]) -> BundleLayout.Place {
+  /// The role of a path in the output of Rancher's `rancher2_logs_collector.sh`.
+  ///
+  /// A log is `rancher/containerlogs/NAME` or `k3s/podlogs/NAME`.
+  private static func rancher(_ parts: [String]) -> BundleLayout.Role {
     guard let name = parts.last, parts.count >= 3 else {
       return parts == ["docker", "dockerpsa"]
         ? .engineResponse : .foreign("the output of a command, collected by Rancher's script")
@@ -103,11 +102,10 @@ enum BundleTool: Int, CaseIterable {
     }
   }
 
-  // MARK: elastic
-
-  /// `docker/docker-logs-ID.txt` (elastic/support-diagnostics `CollectDockerInfo.java`,
-  /// `diags.yml`), and `logs/CLUSTER.log` beside the answers of the API.
-  private static func elastic(_ parts: [String]) -> BundleLayout.Place {
+  /// The role of a path in Elastic's support-diagnostics.
+  ///
+  /// A log is `docker/docker-logs-ID.txt` (`CollectDockerInfo.java`) or `logs/CLUSTER.log`.
+  private static func elastic(_ parts: [String]) -> BundleLayout.Role {
     guard let name = parts.last else { return .foreign("no name") }
     switch parts.first {
     case "docker" where parts.count == 2:

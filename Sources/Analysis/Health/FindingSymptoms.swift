@@ -34,6 +34,7 @@ struct FindingSymptoms {
     return all.contains(.run) && !Self.namesPeer(finding) ? .run : .attempt
   }
 
+  /// Whether a finding captured a peer that cannot be reached, such as the value `unresolved`.
   private static func namesPeer(_ finding: Finding) -> Bool {
     finding.values.keys.contains { key in
       ["refused", "unresolved", "unreachable"].contains(where: key.hasPrefix)
@@ -42,14 +43,14 @@ struct FindingSymptoms {
 
   /// Adds a symptom for a finding of the service's log.
   ///
-  /// - Returns: Its index; nil for a finding that states a fact, or that cannot be placed in the log.
+  /// - Returns: Its index; nil for a finding that states a fact, or that has no position in the log.
   func add(_ finding: Finding, to timeline: inout ServiceTimeline, _ log: LogAnalysis) -> Int? {
     let indexes = log.symptoms(matchedBy: finding.id)
     let lines = indexes.map { timeline.symptoms[$0] }
     let maxLevel = lines.map(\.level).max() ?? .note
     let isTrouble = finding.severity >= .warning
-    let isComplaint = maxLevel >= .error || Self.namesPeer(finding) || finding.id.hasPrefix("http/")
-    guard isTrouble || finding.severity == .neutral && isComplaint,
+    let isFailure = maxLevel >= .error || Self.namesPeer(finding) || finding.id.hasPrefix("http/")
+    guard isTrouble || finding.severity == .neutral && isFailure,
       let first = moment(finding.first, lines.map(\.first).min { $0.record < $1.record }, timeline),
       let last = moment(finding.last, lines.map(\.last).max { $0.record < $1.record }, timeline)
     else { return nil }

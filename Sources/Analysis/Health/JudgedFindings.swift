@@ -11,12 +11,12 @@ struct JudgedFindings {
   private(set) var all: FindingSet
   private(set) var ended = FindingSet()
   private(set) var background = FindingSet()
-  private let ignored: IgnoreList
   /// Single errors of services that work.
   private(set) var incidental = FindingSet()
   /// The decisive line of each service that has one.
   private(set) var decisive: [String: DecisiveLine] = [:]
 
+  private let ignored: IgnoreList
   private let timelines: StackTimelines
 
   init(_ findings: FindingSet, _ timelines: StackTimelines, _ signatures: FindingSymptoms) {

@@ -40,14 +40,14 @@ struct StackTimelines {
     var tallies = Self.withExits(pass.failures)
     // The lines of a combined log that name no container are compose's own.
     if !own.isEmpty, containers["unknown"] == nil { tallies["unknown"] = nil }
-    let answering = Set(evidence.product.readyServices)
+    let ready = Set(evidence.product.readyServices)
     let reported = findings.all.filter { Self.isFault($0, containers) }.compactMap(\.service)
     // Compose's output is resolved once the containers exist, and belongs to the service it names.
     let started = reported.min() ?? ServiceTimeline.composeName
     if own.isEmpty, tallies[started] == nil {
       tallies[started] = Self.tally(of: evidence.composeOutput)
     }
-    let names = Set(containers.keys).union(tallies.keys).union(answering).union(reported)
+    let names = Set(containers.keys).union(tallies.keys).union(ready).union(reported)
     let addresses = ServiceAddresses(services: names.union(composed.keys), evidence.project, own)
     let running = own.filter(\.state.isRunning)
     let runningProjects = running.isEmpty ? nil : Set(running.compactMap(\.project))
@@ -56,7 +56,7 @@ struct StackTimelines {
       var timeline = ServiceTimeline(name)
       let own = byService[name] ?? []
       timeline.container = containers[name]
-      timeline.answers = answering.contains(name)
+      timeline.answers = ready.contains(name)
       timeline.cluster = clusterNodes.contains(name) ? evidence.product.name : nil
       timeline.isAccepted = signatures.ignored.acceptsState(of: timeline, at: now)
       timeline.faults = own.filter {
@@ -153,13 +153,8 @@ struct StackTimelines {
 
   private func dependencies(of name: String, _ addresses: ServiceAddresses) -> Set<String> {
     let (written, container) = (composed[name], inspections[name])
-    let running = container?.environment.map { entry in
-      (
-        name: String(entry.prefix { $0 != "=" }),
-        value: String(entry.drop { $0 != "=" }.dropFirst())
-      )
-    }
-    let variables = running ?? written?.environment.map { (name: $0.name, value: $0.value) } ?? []
+    let variables =
+      container?.assignments ?? written?.environment.map { (name: $0.name, value: $0.value) } ?? []
     let command = container?.command ?? written?.command?.value ?? []
     // Compose notes `db:service_healthy:false,cache:service_started:false` on each container.
     let labelled = container?.labels["com.docker.compose.depends_on"]?.split(separator: ",")
@@ -184,6 +179,8 @@ struct StackTimelines {
     }
   }
 
+  /// Moves each exit to the tally of its service.
+  ///
   /// Compose v1 writes `db_1 | …` before a line and `shop_db_1 exited with code 1` after the last.
   private static func withExits(_ tallies: [String: FailureTally]) -> [String: FailureTally] {
     var result = tallies

@@ -1,6 +1,6 @@
 /// A saved engine response, without the comments and error lines around its JSON.
 ///
-/// `docker inspect a b > file 2>&1` puts `Error: No such object: b` there.
+/// `docker inspect a b > file 2>&1` writes such a line for each unknown container.
 struct EngineResponse {
   /// The text, with blanks in place of the lines that were left out.
   private(set) var bytes: [UInt8]
@@ -25,6 +25,7 @@ struct EngineResponse {
     return rest
   }
 
+  /// Whether a line is no part of the response, such as `Error: No such object: b` or `Output:`.
   private static func isNote(_ line: Substring) -> Bool {
     guard let first = line.first, first != "{", !first.isNumber else { return false }
     return noteStarts.contains(where: line.hasPrefix) || line.hasSuffix(":")

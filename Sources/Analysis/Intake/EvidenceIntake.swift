@@ -36,9 +36,9 @@ package struct EvidenceIntake {
       found += tree.entries.map { entry in
         Found(
           root: path, tree: tree, entry: entry, isNamed: isNamed,
-          place: layout.place(of: entry.path).map { place in
-            guard case .log(let id) = place else { return place }
-            return .log(container: containers.name(of: id) ?? id)
+          role: layout.role(of: entry.path).map { role in
+            guard case .log(let id) = role else { return role }
+            return .log(container: containers.names[id] ?? id)
           })
       }
     }
@@ -51,7 +51,7 @@ package struct EvidenceIntake {
     for (file, name) in zip(found, names) {
       var file = file
       file.entry.path = name
-      file.place = file.place ?? layout?.place(of: name)
+      file.role = file.role ?? layout?.role(of: name)
       add(file)
     }
     files.sort { $0.path < $1.path }
@@ -88,8 +88,8 @@ package struct EvidenceIntake {
       refused.append(Self.unused(path, "missing", Self.words(error)))
       return nil
     }
-    for refusal in tree.refusals {
-      refused.append(Self.unused(refusal.path, "refused", refusal.reason))
+    for skipped in tree.refusals {
+      refused.append(Self.unused(skipped.path, "refused", skipped.reason))
     }
     problems += LeftOut(tree).problems
     if tree.entries.isEmpty, tree.refusals.isEmpty {
@@ -104,16 +104,16 @@ package struct EvidenceIntake {
     var tree: EvidenceTree
     var entry: EvidenceEntry
     var isNamed: Bool
-    var place: BundleLayout.Place?
+    var role: BundleLayout.Role?
   }
 
   private mutating func add(_ found: Found) {
     do {
-      if case .foreign(let why) = found.place {
+      if case .foreign(let why) = found.role {
         return add(found.entry, .other(why: why), found, isNamed: false)
       }
-      let known = try recognise(found)
-      if let known { add(known.entry, known.kind, found, isNamed: found.isNamed) }
+      guard let known = try recognise(found) else { return }
+      add(known.entry, known.kind, found, isNamed: found.isNamed)
     } catch {
       let (entry, why) = (found.entry, Self.words(error))
       problems.append("\(entry.path): \(why); the rest is analysed without it")
@@ -126,15 +126,15 @@ package struct EvidenceIntake {
     _ found: Found
   ) throws(LogStreamError) -> (entry: EvidenceEntry, kind: EvidenceKind)? {
     var start = try EvidenceStart(found.entry, of: found.tree)
-    var known = RecognisedFile(start, isNamed: found.isNamed, found.place)
+    var known = RecognisedFile(start, isNamed: found.isNamed, found.role)
     let mayBePaste =
-      takesPastesApart && found.place == nil
+      takesPastesApart && found.role == nil
       && (known.kind.isLog || known.kind.isEngineResponse || known.kind == .composeOutput)
     let style = mayBePaste ? PasteStyle(head: start.text, path: found.entry.path) : nil
     // Anything but a log is read more than once, which a pipe allows only from memory.
     if !start.isComplete, style != nil || found.entry.isPipe && !known.kind.isLog {
       start = try start.extended(to: Paste.maxBytes, of: found.tree)
-      known = RecognisedFile(start, isNamed: found.isNamed, found.place)
+      known = RecognisedFile(start, isNamed: found.isNamed, found.role)
     }
     if let style, let paste = PastedFile(start, style: style, kind: known.kind, of: found.tree) {
       guard !paste.files.isEmpty else { return (start.entry, .other(why: Self.prose)) }
@@ -161,7 +161,7 @@ package struct EvidenceIntake {
     case .other(let why):
       refused.append(Self.unused(entry.path, "other", why, bytes: entry.size))
       if isNamed { problems.append("\(entry.path): \(why); nothing in it can be analysed") }
-    default: if case .log(let container) = found.place { file.container = container }
+    default: if case .log(let container) = found.role { file.container = container }
     }
     files.append(file)
   }
@@ -209,6 +209,7 @@ package struct EvidenceIntake {
     TriageReport.Input(path: path, format: format, bytes: bytes, used: false, note: note)
   }
 
+  /// The reason of an error, without its path.
   package static func words(_ error: LogStreamError) -> String {
     switch error {
     case .unreadable(_, let reason), .refused(_, let reason): reason

@@ -37,17 +37,14 @@ package enum EvidenceKind: Equatable {
     }
   }
 
-  /// How many first bytes `init(path:head:isNamed:)` wants to see.
+  /// The number of first bytes that classification needs.
   static let headBytes = 64 << 10
 
-  /// - Parameters:
-  ///   - path: Relative to what the user named.
-  ///   - head: The first bytes, at most `headBytes`.
-  ///   - isNamed: Whether the user named this very file, which is then taken for a log when it is
-  ///     nothing else.
-  ///   - place: What the layout of a support tool's bundle says of the path.
-  init(path: String, head: [UInt8], isNamed: Bool, _ place: BundleLayout.Place? = nil) {
-    if let known = Self.inBundle(head, place) {
+  /// Classifies a file by its path, its first `headBytes` and its role in a bundle.
+  ///
+  /// A file that the user named (`isNamed`) is taken for a log when it is nothing else.
+  init(path: String, head: [UInt8], isNamed: Bool, _ role: BundleLayout.Role? = nil) {
+    if let known = Self.inBundle(head, role) {
       self = known
       return
     }
@@ -61,7 +58,7 @@ package enum EvidenceKind: Equatable {
       self = .empty
     } else if let recorder = LogReader.recorder(head: head) {
       self = recorder.namesContainers ? .composeLog : .log
-    } else if head.prefix(4096).filter({ $0 == 0 }).count * 10 > min(head.count, 4096) {
+    } else if head.prefix(4096).count(where: { $0 == 0 }) * 10 > min(head.count, 4096) {
       self = .other(why: "binary content")
     } else {
       let hasMark = head.starts(with: [0xEF, 0xBB, 0xBF])
@@ -73,8 +70,8 @@ package enum EvidenceKind: Equatable {
   }
 
   /// The kind of a file that its path in a bundle determines.
-  private static func inBundle(_ head: [UInt8], _ place: BundleLayout.Place?) -> EvidenceKind? {
-    switch place {
+  private static func inBundle(_ head: [UInt8], _ role: BundleLayout.Role?) -> EvidenceKind? {
+    switch role {
     case nil, .anything: nil
     case .foreign(let why): .other(why: why)
     case _ where head.isEmpty: .empty
@@ -122,6 +119,7 @@ package enum EvidenceKind: Equatable {
     "schema", "schema-local", "sharding-state",
   ]
 
+  /// Whether a path is that of a saved API response, such as `api/weaviate-node1/meta.json`.
   private static func isResponse(_ name: String, _ folders: [String]) -> Bool {
     guard !folders.isEmpty, let dot = name.lastIndex(of: "."),
       ["json", "txt", "status"].contains(name[name.index(after: dot)...])
@@ -132,7 +130,7 @@ package enum EvidenceKind: Equatable {
       || (folders.count >= 2 && folders[folders.count - 2] == "api")
   }
 
-  /// Detects logtriage's own output, whose reports quote log lines.
+  /// Detects logtriage's own output, whose reports quote log lines: `"schema": "logtriage.report/1"`.
   private static func ownOutput(_ text: String) -> EvidenceKind? {
     let start = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }.prefix(200)
     guard start.first == "{" else { return nil }
@@ -142,15 +140,18 @@ package enum EvidenceKind: Equatable {
     return isOwn ? .other(why: "a report of logtriage: name the logs that it was made of") : nil
   }
 
+  /// The kind of the output of `docker inspect`, `ps` or `events`; nil for any other text.
+  ///
+  /// Keys decide, as in `[{"Name":"a","Status":"died","Type":"container"}]`, or a table's header.
   private static func engineResponse(_ text: String) -> EvidenceKind? {
     let whole = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }
     let start = EngineResponse.start(of: whole)
     // A JSON log may also follow an error line; every response names an image.
     guard
       start.startIndex == whole.startIndex
-        || ["\"Image\"", "\"Actor\"", " IMAGE ", "image="].contains(where: start.contains)
+        || ["\"Image\"", "\"Actor\"", " IMAGE ", "image="].contains(where: start.contains),
+      let first = start.first
     else { return nil }
-    guard let first = start.first else { return nil }
     if first.isNumber { return areEvents(start) ? .events : nil }
     guard "[{CN".contains(first) else { return nil }
     // `docker inspect` prints a list, with `--format '{{json .}}'` an object.
@@ -172,17 +173,13 @@ package enum EvidenceKind: Equatable {
     {
       return .events
     }
-    if firstLine.hasPrefix("CONTAINER ID")
-      || (firstLine.hasPrefix("NAME ") && firstLine.contains("STATUS"))
-    {
-      return .containerList
-    }
-    if firstLine.hasPrefix("{"),
-      firstLine.contains("\"Names\"") || firstLine.contains("\"RunningFor\"")
-    {
-      return .containerList
-    }
-    return nil
+    let isTable =
+      firstLine.hasPrefix("CONTAINER ID")
+      || firstLine.hasPrefix("NAME ") && firstLine.contains("STATUS")
+    let isListed =
+      firstLine.hasPrefix("{")
+      && ["\"Names\"", "\"RunningFor\""].contains(where: firstLine.contains)
+    return isTable || isListed ? .containerList : nil
   }
 
   private static func isSpreadEvent(_ text: Substring) -> Bool {
@@ -216,30 +213,32 @@ package enum EvidenceKind: Equatable {
       return hasServices ? .composeFile : .other(why: "a YAML file without services")
     }
     if folders.contains("files") { return .other(why: "mounted configuration or source") }
-    if lower.hasPrefix("compose-up") || looksLikeComposeOutput(text) { return .composeOutput }
+    if lower.hasPrefix("compose-up") || startsLikeComposeOutput(text) { return .composeOutput }
     if isPrefixed(text) { return .composeLog }
     let isLogName =
       [".log", ".txt", ".out", ".err", ".jsonl", ".ndjson"].contains { lower.contains($0) }
       || !lower.contains(".")
-    if lower.hasSuffix(".json"), looksLikeResponse(text) { return .apiResponse }
+    if lower.hasSuffix(".json"), startsLikeResponse(text) { return .apiResponse }
     if isLogName || isNamed { return .log }
     if lower.hasSuffix(".json") { return .other(why: unknownJSON) }
     return .other(why: unknown)
   }
 
-  /// Whether the text starts like a saved response of Weaviate's API.
-  private static func looksLikeResponse(_ text: String) -> Bool {
+  /// Whether the text starts like a response of Weaviate's API: `{"grpcMaxMessageSize":104858000,…`.
+  private static func startsLikeResponse(_ text: String) -> Bool {
     let starts = text.split(maxSplits: 2, whereSeparator: \.isNewline).prefix(2).compactMap(\.first)
     // Two lines that each begin an object are a log of JSON records.
     guard starts != ["{", "{"] else { return false }
     return [
       "\"leaderId\"", "\"vectorIndexingStatus\"", "\"batchStats\"", "\"classes\"",
-      "\"shardingState\"",
-      "\"activityStatus\"", "\"Aggregate\"", "\"grpcMaxMessageSize\"",
+      "\"shardingState\"", "\"activityStatus\"", "\"Aggregate\"", "\"grpcMaxMessageSize\"",
     ].contains { text.contains($0) }
   }
 
-  private static func looksLikeComposeOutput(_ text: String) -> Bool {
+  /// Whether the text starts with compose's progress lines.
+  ///
+  /// `Creating network "orders_default" with the default driver` is one.
+  private static func startsLikeComposeOutput(_ text: String) -> Bool {
     let lines = text.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 40).prefix(40)
     // The first byte rules out most log lines.
     let progress = lines.filter { $0.first == UInt8(ascii: "C") || $0.first == UInt8(ascii: " ") }

@@ -1,4 +1,5 @@
 package import ComposeFile
+import Diagnosis
 package import Docker
 import EvidenceFiles
 import Findings
@@ -68,14 +69,14 @@ package struct EvidenceReader {
       }
       return bytes
     } catch {
+      let why = EvidenceIntake.words(error)
       // Each line is an event of its own, so those before the damage count.
       if file.kind == .events, let source = try? file.tree.open(file.entry) {
-        problems.append(EvidenceIntake.damaged(file.path, EvidenceIntake.words(error)))
+        problems.append(EvidenceIntake.damaged(file.path, why))
         return source.readableBytes(limit: Self.maxFileBytes).bytes
       }
-      problems.append("\(file.path): \(EvidenceIntake.words(error))")
-      inputs.append(
-        EvidenceIntake.unused(file.path, file.kind.format, EvidenceIntake.words(error)))
+      problems.append("\(file.path): \(why)")
+      inputs.append(EvidenceIntake.unused(file.path, file.kind.format, why))
       return nil
     }
   }
@@ -89,11 +90,8 @@ package struct EvidenceReader {
   ) -> (records: EngineRecords, folders: ProjectFolders) {
     var folders = ProjectFolders()
     var records = EngineRecords()
-    for file in intake.files {
-      switch file.kind {
-      case .inspect, .events, .containerList, .composeOutput, .checks: break
-      default: continue
-      }
+    for file in intake.files
+    where file.kind.isEngineResponse || [.composeOutput, .checks].contains(file.kind) {
       guard let bytes = contents(file, &inputs, &problems) else { continue }
       do {
         let known = records.inspections.values.count
@@ -185,18 +183,15 @@ package struct EvidenceReader {
 
   /// The file that compose itself would take, with its override; else the first one.
   private static func projectFiles(_ paths: [String]) -> [String] {
-    let standard = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"]
-    let shallow = paths.sorted { left, right in
-      let (one, other) = (left.split(separator: "/").count, right.split(separator: "/").count)
-      return one == other ? left < right : one < other
+    let shallow = paths.sorted {
+      ($0.split(separator: "/").count, $0) < ($1.split(separator: "/").count, $1)
     }
     func name(_ path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
-    let base = shallow.first { standard.contains(name($0)) } ?? shallow.first
+    let base = shallow.first { KnownStack.standardFiles.contains(name($0)) } ?? shallow.first
     guard let base else { return [] }
     let folder = base.dropLast(name(base).count)
-    let overrides = shallow.filter { path in
-      path.hasPrefix(folder) && name(path).contains(".override.")
-        && path.dropLast(name(path).count) == folder
+    let overrides = shallow.filter {
+      name($0).contains(".override.") && $0.dropLast(name($0).count) == folder
     }
     return [base] + overrides.prefix(1)
   }

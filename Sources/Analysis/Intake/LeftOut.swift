@@ -7,9 +7,7 @@ struct LeftOut {
   private static let maxNames = 5
 
   init(_ tree: EvidenceTree) {
-    refusals = tree.refusals.filter { refusal in
-      refusal.isLost && Self.mayHoldLogs(refusal.path)
-    }
+    refusals = tree.refusals.filter { $0.isLost && Self.mayHoldLogs($0.path) }
   }
 
   /// One message for each reason, with the number of files and the first names.
@@ -35,7 +33,7 @@ struct LeftOut {
     "node_modules", "site-packages", "vendor", "__pycache__", "venv",
   ]
 
-  /// Whether logs may be in a file or folder of that name.
+  /// Whether logs may be in a file or folder: in `logs/db.log`, not in `node_modules/.bin/tsc`.
   private static func mayHoldLogs(_ path: String) -> Bool {
     let parts = path.split(separator: "/")
     guard let name = parts.last,

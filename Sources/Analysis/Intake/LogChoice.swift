@@ -1,3 +1,5 @@
+import ComposeFile
+
 /// Chooses which log to read when a container's log is present in several formats.
 ///
 /// `docker logs -t` output is preferred to the engine's own file, and both to a log of all
@@ -11,10 +13,7 @@ struct LogChoice {
   /// Skipped files, with the reason.
   private(set) var left: [(path: String, why: String)] = []
 
-  /// - Parameters:
-  ///   - logs: All logs of the evidence.
-  ///   - projects: Which project the files of a folder belong to.
-  ///   - service: The service of a container name, where inspect tells it.
+  /// Chooses among all logs; `service` returns the service of a container name, if it is known.
   init(_ logs: [LogName], projects: ProjectFolders = ProjectFolders(), service: (String) -> String?)
   {
     let alone = logs.filter { !$0.isCombined }
@@ -23,7 +22,7 @@ struct LogChoice {
       hosts[log] ?? Self.service(of: log) { projects.service($0, in: log.first, service) }
     }
     for (name, candidates) in byService.sorted(by: { $0.key < $1.key }) {
-      let folders = Dictionary(grouping: candidates) { Self.folder($0.first) }
+      let folders = Dictionary(grouping: candidates) { ProjectPath.folder(of: $0.first) }
       let best = folders.keys.min { (Self.rank($0), $0) < (Self.rank($1), $1) } ?? ""
       for (folder, group) in folders.sorted(by: { $0.key < $1.key }) {
         let group = group.sorted()
@@ -43,13 +42,9 @@ struct LogChoice {
   /// The services that have a log of their own.
   var covered: Set<String> { Set(singles.map(\.service)) }
 
-  private static func folder(_ path: String) -> String {
-    path.lastIndex(of: "/").map { String(path[..<$0]) } ?? ""
-  }
-
+  /// The rank of a folder, lower is better; `json-file` holds the engine's own files.
   private static func rank(_ folder: String) -> Int {
-    let name = folder.split(separator: "/").last.map(String.init) ?? ""
-    return name.contains("json") ? 1 : 0
+    folder.split(separator: "/").last?.contains("json") == true ? 1 : 0
   }
 
   private static func service(of log: LogName, _ known: (String) -> String?) -> String {
@@ -79,12 +74,15 @@ struct LogChoice {
     var alike: [String: [LogName]] = [:]
     for log in logs where log.container == nil {
       let name = service(of: log, known)
-      guard known(name) == nil, !folder(log.first).isEmpty else { continue }
-      alike[name + "\n" + withoutNumbers(folder(log.first)), default: []].append(log)
+      guard known(name) == nil, !ProjectPath.folder(of: log.first).isEmpty else { continue }
+      alike[name + "\n" + withoutNumbers(ProjectPath.folder(of: log.first)), default: []].append(
+        log)
     }
     var hosts: [LogName: String] = [:]
     for logs in alike.values {
-      let folders = logs.map { folder($0.first).split(separator: "/").map(String.init) }
+      let folders = logs.map {
+        ProjectPath.folder(of: $0.first).split(separator: "/").map(String.init)
+      }
       guard let first = folders.first,
         let position = first.indices.first(where: { at in folders.contains { $0[at] != first[at] } }
         ),

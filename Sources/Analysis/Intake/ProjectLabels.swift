@@ -30,9 +30,6 @@ package struct ProjectLabels {
   /// The compose options that select the project's original files; nil if the labels lack them.
   var composeOptions: [String]? {
     guard name != nil, !files.isEmpty else { return nil }
-    func relative(_ file: String) -> String {
-      file.hasPrefix(folder + "/") ? String(file.dropFirst(folder.count + 1)) : file
-    }
     let names = files.map(relative)
     let isFound =
       KnownStack.standardFiles.contains(names[0]) && names.count <= 2
@@ -47,9 +44,11 @@ package struct ProjectLabels {
 
   /// The environment files in a copy of the project's folder; nil where it does not have them all.
   func environmentFiles(in copy: String, exists: (String) -> Bool) -> [String]? {
-    let files = environmentFiles?.map { file in
-      copy + (file.hasPrefix(folder + "/") ? String(file.dropFirst(folder.count + 1)) : file)
-    }
+    let files = environmentFiles?.map { copy + relative($0) }
     return files.flatMap { $0.allSatisfy(exists) ? $0 : nil }
+  }
+
+  private func relative(_ file: String) -> String {
+    file.hasPrefix(folder + "/") ? String(file.dropFirst(folder.count + 1)) : file
   }
 }

@@ -11,26 +11,21 @@ package enum ReplayedText {
   /// The bytes of standard input kept in memory; longer input goes to a file in TMPDIR.
   private static let maxHeld = 32 << 20  // bytes
 
-  /// - Parameters:
-  ///   - path: A file, or `-` for standard input.
-  ///   - folder: Where a long standard input may be kept.
-  /// - Throws: Why it cannot be read or kept.
+  /// Opens a file, or `-`; long standard input is kept in `folder`.
   package init(path: String, folder: String) throws(LogStreamError) {
     if path != "-", FileSystem.kind(of: path) == .file {
       self = .file(path)
       return
     }
     let source =
-      path == "-"
-      ? DescriptorSource(.standardInput, path: "-")
-      : try DescriptorSource(path: path)
-    var start = try EvidenceFile.start(of: source, Self.maxHeld)
+      path == "-" ? DescriptorSource(.standardInput, path: "-") : try DescriptorSource(path: path)
+    var start = try source.bytes(limit: Self.maxHeld)
     guard start.count >= Self.maxHeld else {
       self = .held(start)
       return
     }
     let file = try UnnamedFile(in: folder) { () throws(LogStreamError) -> [UInt8] in
-      guard !start.isEmpty else { return try EvidenceFile.start(of: source, 1 << 20) }
+      guard !start.isEmpty else { return try source.bytes(limit: 1 << 20) }
       defer { start = [] }
       return start
     }
@@ -39,18 +34,18 @@ package enum ReplayedText {
 
   func open() throws(LogStreamError) -> any ByteSource {
     switch self {
-    case .file(let path): return try DescriptorSource(path: path)
-    case .held(let bytes): return HeldSource(bytes)
-    case .spooled(let file): return file.source()
+    case .file(let path): try DescriptorSource(path: path)
+    case .held(let bytes): MemorySource(bytes)
+    case .spooled(let file): file.source()
     }
   }
 
   /// The length in bytes; 0 if unknown.
   var size: Int {
     switch self {
-    case .file(let path): return (try? FileMetadata(path: path).size) ?? 0
-    case .held(let bytes): return bytes.count
-    case .spooled(let file): return file.size
+    case .file(let path): (try? FileMetadata(path: path).size) ?? 0
+    case .held(let bytes): bytes.count
+    case .spooled(let file): file.size
     }
   }
 

@@ -12,28 +12,31 @@ package enum JSONTexts {
     let bytes = Array(document.utf8)
     var result: [UInt8] = []
     result.reserveCapacity(bytes.count)
-    var at = 0
-    while at < bytes.count {
-      guard bytes[at] == UInt8(ascii: "\"") else {
-        result.append(bytes[at])
-        at += 1
+    var index = 0
+    while index < bytes.count {
+      guard bytes[index] == UInt8(ascii: "\"") else {
+        result.append(bytes[index])
+        index += 1
         continue
       }
-      var end = at + 1
-      while end < bytes.count, bytes[end] != UInt8(ascii: "\"") {
-        end += bytes[end] == UInt8(ascii: "\\") ? 2 : 1
-      }
-      end = min(end + 1, bytes.count)
-      result += changed(Array(bytes[at..<end]), change)
-      at = end
+      let end = min(closingQuote(in: bytes, from: index + 1) + 1, bytes.count)
+      result += changed(Array(bytes[index..<end]), change)
+      index = end
     }
     return String(decoding: result, as: UTF8.self)
   }
 
-  private static func changed(_ literal: [UInt8], _ change: (String) -> String) -> [UInt8] {
-    guard let text = JSONValue(literal)?.string else {
-      return literal
+  /// The index of the quote that ends a string, or the end of the document.
+  static func closingQuote(in json: [UInt8], from start: Int) -> Int {
+    var index = start
+    while index < json.count, json[index] != UInt8(ascii: "\"") {
+      index += json[index] == UInt8(ascii: "\\") ? 2 : 1
     }
+    return min(index, json.count)
+  }
+
+  private static func changed(_ literal: [UInt8], _ change: (String) -> String) -> [UInt8] {
+    guard let text = JSONValue(literal)?.string else { return literal }
     let new = change(text)
     return new == text ? literal : JSONValue.string(new).bytes
   }

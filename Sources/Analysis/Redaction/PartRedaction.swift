@@ -44,7 +44,7 @@ package struct PartRedaction {
         }
         continue
       }
-      let end = Self.endOfText(json, index + 1)
+      let end = JSONTexts.closingQuote(in: json, from: index + 1)
       let raw = json[(index + 1)..<end]
       index = min(end + 1, json.count)
       if index < json.count, json[index] == UInt8(ascii: ":") {
@@ -62,8 +62,7 @@ package struct PartRedaction {
 
   /// Redacts a raw JSON string.
   ///
-  /// Pseudonyms hold nothing that would have to be escaped, and an
-  /// escaped quote is read as one.
+  /// Pseudonyms hold nothing that would have to be escaped, and an escaped quote is read as one.
   private mutating func hidden(_ raw: ArraySlice<UInt8>, named name: String) -> [UInt8] {
     let text = String(decoding: raw, as: UTF8.self)
     let shown = redactor.redact(text)
@@ -72,7 +71,7 @@ package struct PartRedaction {
     return Array(marked.utf8.dropFirst(name.utf8.count + 1))
   }
 
-  /// `99,97,110`: bytes of a text, because a cut may go through a character.
+  /// Redacts a text that is stored as bytes (`99,97,110`), because a cut may split a character.
   private mutating func hidden(numbers: ArraySlice<UInt8>) -> [UInt8] {
     let bytes = numbers.split(separator: UInt8(ascii: ",")).compactMap {
       UInt8(String(decoding: $0, as: UTF8.self))
@@ -83,14 +82,6 @@ package struct PartRedaction {
       shown == text
       ? Array(numbers) : Array(shown.utf8.map(String.init).joined(separator: ",").utf8)
     return [UInt8(ascii: "[")] + list + [UInt8(ascii: "]")]
-  }
-
-  private static func endOfText(_ json: [UInt8], _ start: Int) -> Int {
-    var index = start
-    while index < json.count, json[index] != UInt8(ascii: "\"") {
-      index += json[index] == UInt8(ascii: "\\") ? 2 : 1
-    }
-    return min(index, json.count)
   }
 
   /// Where a list that holds nothing but numbers ends; nil for others and for an empty one.

@@ -28,7 +28,7 @@ package final class SeenFiles: Sendable {
   }
 
   /// The `file:line` of a secret's first occurrence, with files sorted by name.
-  package func place(of secret: String) -> String? {
+  package func location(of secret: String) -> String? {
     let first = secret.split(whereSeparator: \.isNewline).first.map(String.init) ?? secret
     for (path, text) in files.withLock({ $0 }).sorted(by: { $0.key < $1.key }) {
       let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)

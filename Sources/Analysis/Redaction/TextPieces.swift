@@ -28,24 +28,10 @@ package struct TextPieces {
         return piece
       }
       if isOver { return nil }
-      try fill()
+      let chunk = try source.bytes(limit: min(size, 1 << 18))
+      held += chunk
+      isOver = chunk.count < min(size, 1 << 18)
     }
-  }
-
-  private mutating func fill() throws(LogStreamError) {
-    var chunk = [UInt8](repeating: 0, count: min(size, 1 << 18))
-    var failure: LogStreamError?
-    let count = chunk.withUnsafeMutableBytes { buffer -> Int in
-      do throws(LogStreamError) {
-        return try source.read(into: buffer)
-      } catch {
-        failure = error
-        return 0
-      }
-    }
-    if let failure { throw failure }
-    held += chunk[..<count]
-    isOver = count == 0
   }
 
   /// Where the piece ends; nil when more has to be read first.
@@ -71,21 +57,5 @@ package struct TextPieces {
       rest = rest[..<position]
     }
     return nil
-  }
-}
-
-/// A source that reads buffered bytes.
-package final class HeldSource: ByteSource {
-  private var rest: ArraySlice<UInt8>
-
-  package init(_ bytes: [UInt8]) {
-    rest = bytes[...]
-  }
-
-  package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-    let count = min(buffer.count, rest.count)
-    buffer.copyBytes(from: rest.prefix(count))
-    rest = rest.dropFirst(count)
-    return count
   }
 }

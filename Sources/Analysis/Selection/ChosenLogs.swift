@@ -13,7 +13,7 @@ package struct ChosenLogs {
   private var starts: [LogName: Timestamp] = [:]
   private let logs: [LogName]
   /// Each requested service with all its aliases.
-  private let services: [(asked: String, names: Set<String>)]
+  private let services: [(requested: String, names: Set<String>)]
 
   /// Creates the selection; `names` maps containers to services.
   init(_ selection: LineSelection, _ sets: [LogSet], names: [String: String]) {
@@ -35,7 +35,7 @@ package struct ChosenLogs {
     until = selection.until?.time(end: end)
   }
 
-  /// Whether the log of a service is wanted.
+  /// Whether `--service` selects the log of a service.
   func isWanted(_ service: String) -> Bool {
     services.isEmpty || services.contains { $0.names.contains(service) }
   }
@@ -69,7 +69,7 @@ package struct ChosenLogs {
   }
 
   /// The error for a selection that leaves nothing to analyse; nil otherwise.
-  func refusal(_ pass: LogPass) -> AnalysisError? {
+  func error(_ pass: LogPass) -> AnalysisError? {
     let known = pass.services.sorted()
     guard !known.isEmpty else {
       return .noEvidence(["there are no logs to filter"])
@@ -78,9 +78,9 @@ package struct ChosenLogs {
     let names = SanitizedText.line(known.prefix(20).joined(separator: ", "))
     let more = known.count > 20 ? " and \(known.count - 20) more" : ""
     if let missing = services.first(where: { $0.names.isDisjoint(with: pass.services) }) {
-      let hint = Spelling.hint(missing.asked, among: known)
+      let hint = Spelling.hint(missing.requested, among: known)
       return .invalidSelection(
-        "--service \(missing.asked): no such log\(hint); available: \(names)\(more)")
+        "--service \(missing.requested): no such log\(hint); available: \(names)\(more)")
     }
     guard pass.chosen == 0 else { return nil }
     if selection.hasTimes, first == nil {

@@ -18,7 +18,7 @@ struct LogTimes {
     {
       return
     }
-    let reader = LogReader(options: .init(container: Self.container), prefilter: EmptyPrefilter())
+    let reader = LogReader(options: .init(container: LogPart.unnamed), prefilter: EmptyPrefilter())
     for file in set.files {
       // The analysis reports the read error.
       guard let source = try? file.tree.open(file.entry) else { continue }
@@ -27,8 +27,6 @@ struct LogTimes {
     add(reader.statistics)
   }
 
-  private static let container = LogPart.unnamed
-
   /// Reads both ends of a file; returns whether both have a timestamp.
   private mutating func readEnds(of file: EvidenceFile, _ path: String) -> Bool {
     let size = file.entry.size
@@ -36,21 +34,19 @@ struct LogTimes {
       let division = LogReader.division(head: head)
     else { return false }
     for range in [0..<Self.head, (size - Self.tail)..<size] {
-      var options = LogReader.Options(container: Self.container)
+      var options = LogReader.Options(container: LogPart.unnamed)
       options.head = head
       let reader = LogReader(options: options)
       guard let source = try? RangeSource(path: path, range, size: size, division),
         (try? reader.read(from: source) { _ in }) != nil, reader.statistics.lastTime != nil
       else {
-        self = LogTimes()
+        (first, last) = (nil, nil)
         return false
       }
       add(reader.statistics)
     }
     return true
   }
-
-  private init() {}
 
   private mutating func add(_ statistics: SourceStatistics) {
     let times = [statistics.firstTime, statistics.lastTime].compactMap { $0 }

@@ -4,7 +4,7 @@ import LogStream
 /// Filters the records of one log by time and by words.
 package struct RecordChoice: Sendable {
   /// The result of filtering a record.
-  enum Answer {
+  enum Decision {
     case isAnalysed
     case isOutsideTime
     case hasOtherWords
@@ -20,7 +20,6 @@ package struct RecordChoice: Sendable {
   /// The log's first timestamp; without one, no record is filtered by time.
   private let start: Int64?
 
-  /// The start is the first time that the log has; nil where its lines have none.
   init(since: Timestamp?, until: Timestamp?, words: [String], start: Timestamp?) {
     self.since = since?.nanoseconds ?? .min
     self.until = until?.nanoseconds ?? .max
@@ -28,16 +27,16 @@ package struct RecordChoice: Sendable {
     self.start = start?.nanoseconds
   }
 
-  mutating func answer(_ record: Record, container: String) -> Answer {
+  mutating func answer(_ record: Record, container: String) -> Decision {
     if let time = record.time { times[container] = time }
     if let time = record.time ?? times[container] ?? start, time < since || time > until {
       return .isOutsideTime
     }
-    return words.isEmpty || words.contains { Self.holds(record.text, $0) }
+    return words.isEmpty || words.contains { Self.contains(record.text, $0) }
       ? .isAnalysed : .hasOtherWords
   }
 
-  private static func holds(_ text: ByteText, _ word: [UInt8]) -> Bool {
+  private static func contains(_ text: ByteText, _ word: [UInt8]) -> Bool {
     text.withBytes { bytes in
       guard let first = word.first, bytes.count >= word.count else { return word.isEmpty }
       for start in 0...(bytes.count - word.count) where folded(bytes[start]) == first {

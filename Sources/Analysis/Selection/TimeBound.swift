@@ -24,8 +24,8 @@ package enum TimeBound: Equatable {
     if let seconds = Self.secondsOfDay(text) {
       self = .clock(seconds * Self.second)
     } else if let seconds = Int64(text.prefix { $0 != "." }),
-      (100_000_000...9_000_000_000)
-        .contains(seconds), text.allSatisfy({ $0.isASCII && $0.isNumber || $0 == "." })
+      (100_000_000...9_000_000_000).contains(seconds),
+      text.allSatisfy({ $0.isASCII && $0.isNumber || $0 == "." })
     {
       self = .time(Timestamp(nanoseconds: seconds * Self.second))
     } else if let seconds = Self.span(text) {
@@ -63,11 +63,6 @@ package enum TimeBound: Equatable {
       guard sum <= maxSeconds, number ?? 0 <= maxSeconds else { return nil }
     }
     return number == nil && sum > 0 ? sum : nil
-  }
-
-  /// Whether the end of the logs has to be known.
-  var isRelative: Bool {
-    if case .time = self { false } else { true }
   }
 
   /// Resolves the bound against the end of the logs.

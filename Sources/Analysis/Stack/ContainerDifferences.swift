@@ -15,7 +15,8 @@ enum ContainerDifferences {
   ) -> [Finding] {
     let observed = inspections.map { container in
       ObservedService(
-        service: container.service, environment: variables(container.environment),
+        service: container.service,
+        environment: Dictionary(container.assignments) { first, _ in first },
         image: container.image, command: container.command.isEmpty ? nil : container.command,
         mounts: container.mounts.map { mount in
           ObservedService.Mount(
@@ -36,21 +37,12 @@ enum ContainerDifferences {
     }
   }
 
-  /// The values are left out: they may be secrets, and the setting's name is what helps.
+  /// The evidence of a difference, without its values, which may be secrets.
   private static func sample(_ difference: SettingDifference) -> Evidence {
     Evidence(
       source: difference.origin?.file ?? "inspect.json", line: difference.origin?.line,
       text: "\(difference.path): "
         + (difference.observed == nil
           ? "the container lacks it" : "the container has another value"))
-  }
-
-  private static func variables(_ list: [String]) -> [String: String] {
-    Dictionary(
-      list.compactMap { entry in
-        guard let equals = entry.firstIndex(of: "=") else { return nil }
-        return (String(entry[..<equals]), String(entry[entry.index(after: equals)...]))
-      }
-    ) { first, _ in first }
   }
 }

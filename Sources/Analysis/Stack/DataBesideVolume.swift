@@ -15,9 +15,8 @@ enum DataBesideVolume {
     in project: ComposeProject, _ library: RuleLibrary,
     inspections: [ContainerInspection] = [], readFile: ComposeProject.FileReader = { _ in nil }
   ) -> [Finding] {
-    let folder = project.mainFiles.first.map { file in
-      file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
-    }
+    let file = project.mainFiles.first ?? ""
+    let folder = file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
     return project.services.compactMap { service in
       let container = inspections.first { $0.service == service.name }
       let paths =
@@ -28,10 +27,9 @@ enum DataBesideVolume {
       }
       guard let data = (declared + paths).first,
         !paths.contains(where: { isKept($0, in: service) }),
-        let settings = settings(
-          of: service, container, readFile: { readFile((folder ?? "") + $0) }),
+        let settings = settings(of: service, container, readFile: { readFile(folder + $0) }),
         let mount = service.volumes.first(where: { mount in
-          looksLikeData(mount) && !settings.contains { mentions(mount.target, in: $0) }
+          isForData(mount) && !settings.contains { mentions(mount.target, in: $0) }
         })
       else { return nil }
       return Finding(
@@ -49,7 +47,8 @@ enum DataBesideVolume {
       || service.volumes.contains { $0.target.hasPrefix(path + "/") }
   }
 
-  private static func looksLikeData(_ mount: VolumeMount) -> Bool {
+  /// Whether a mount is probably meant for data, such as `goods:/other/storage`.
+  private static func isForData(_ mount: VolumeMount) -> Bool {
     [.volume, .bind].contains(mount.kind) && !isFile(mount) && !mount.isReadOnly
       && !words(of: mount).isDisjoint(with: ["data", "storage", "db", "lib"])
   }
@@ -85,6 +84,7 @@ enum DataBesideVolume {
     return texts
   }
 
+  /// Whether a mount is probably configuration, such as `./shop.hcl:/shop/shop.hcl`.
   private static func isConfiguration(_ mount: VolumeMount) -> Bool {
     let formats: Set<String> = [
       "conf", "config", "cfg", "cnf", "hcl", "ini", "toml", "yaml", "yml", "xml", "json",

@@ -59,6 +59,8 @@ struct FailureContext {
   }
 
   /// Whether a line contains a variable's name or a distinctive part of its value.
+  ///
+  /// A word is distinctive if it has punctuation: `10.0.0.2:5432` in `dial tcp 10.0.0.2:5432`.
   private static func isMeant(_ variable: EnvironmentVariable, by words: Set<String>) -> Bool {
     words.contains(variable.name)
       || words.contains { word in

@@ -17,6 +17,7 @@ enum LoggedProducts {
     return result.compactMapValues { $0.count == 1 ? $0.first : nil }
   }
 
+  /// Whether the product wrote the line itself, as `] FATAL:` shows; clients quote its errors.
   private static func isOwn(_ finding: Finding, of product: String) -> Bool {
     let marks = ImageProduct.logMarks(of: product)
     guard !marks.isEmpty else { return true }

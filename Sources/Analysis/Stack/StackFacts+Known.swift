@@ -16,8 +16,7 @@ extension StackFacts {
     var stack = KnownStack(
       services: services.map { identity in
         let name = identity.service
-        var service = Self.service(
-          name, written[name], containers[name], logged: products[name])
+        var service = Self.service(name, written[name], containers[name], logged: products[name])
         service.keepsDataInMemory =
           written[name].flatMap { project?.keepsDataInMemory($0) } ?? false
         service.names["node"] = identity.node.map { [$0] }
@@ -47,7 +46,7 @@ extension StackFacts {
     service.environment =
       written.map { written in
         Dictionary(written.environment.map { ($0.name, $0.value) }) { $1 }
-      } ?? container.map(Self.environment)
+      } ?? container.map { Dictionary($0.assignments) { $1 } }
     service.command = written?.command?.value ?? container?.command ?? []
     service.names = names(written, container).merging(limits(written, container)) { $1 }
     service.mounts = mounts(written, container)
@@ -151,14 +150,4 @@ extension StackFacts {
     "mongodb": "mongodb", "elasticsearch": "1000:0", "prometheus": "nobody",
     "mosquitto": "mosquitto", "kafka": "appuser",
   ]
-
-  private static func environment(_ container: ContainerInspection) -> [String: String] {
-    Dictionary(
-      container.environment.compactMap { entry in
-        entry.firstIndex(of: "=").map {
-          (String(entry[..<$0]), String(entry[entry.index(after: $0)...]))
-        }
-      }
-    ) { $1 }
-  }
 }

@@ -23,11 +23,7 @@ enum StackSettings {
         ("network_mode", container.networkMode),
         ("command", container.command.joined(separator: " ")),
       ]
-      settings += container.environment.compactMap { entry in
-        entry.firstIndex(of: "=").map { equals in
-          ("environment.\(entry[..<equals])", String(entry[entry.index(after: equals)...]))
-        }
-      }
+      settings += container.assignments.map { ("environment.\($0.name)", $0.value) }
       settings += container.mounts.map { ("volumes.\($0.destination)", $0.identity) }
       return settings.map { path, value in
         ComparedRun.Setting(

@@ -48,6 +48,7 @@ struct EditableFiles {
     mount.kind == .bind ? mount.source.flatMap { ProjectPath.joined("", $0) } : nil
   }
 
+  /// Whether a file is configuration, or a script that starts the container (`entrypoint.sh`).
   private static func isWanted(_ name: String, _ named: Set<String>) -> Bool {
     // In a folder, JSON and XML are mostly data.
     ConfigurationFile.isOne(name) && !name.hasSuffix(".json") && !name.hasSuffix(".xml")

@@ -9,7 +9,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// What of the machine matters for its containers: memory, disk, load, limits, clock.
+/// The state of the engine's host: memory, disk, load, limits and clock.
 struct HostFacts: Encodable {
   var kernel: String
   var time: String
@@ -27,19 +27,16 @@ struct HostFacts: Encodable {
   }
 
   /// The facts of the engine's host; nil for a remote or virtual machine.
+  ///
+  /// What cannot be read is left out.
   static func read(
     of engine: EngineInfo, at location: EngineLocation, ownName: String = Machine.hostName
   ) -> HostFacts? {
     guard Machine.runsContainers, location == .local, !engine.isDesktop,
       (engine.hostName ?? ownName) == ownName
     else { return nil }
-    return read(folders: [engine.dataFolder].compactMap { $0 })
-  }
-
-  /// Reads them; what is not there is left out.
-  private static func read(folders: [String]) -> HostFacts {
     var disks: [String: Disk] = [:]
-    for folder in Set(["/"] + folders) {
+    for folder in Set(["/", engine.dataFolder ?? "/"]) {
       disks[folder] = FileSystem.space(at: folder).map {
         Disk(bytes: $0.totalBytes, free: $0.freeBytes, inodesFree: $0.freeInodes ?? 0)
       }

@@ -1,12 +1,12 @@
-import WeaviateTriage
 import Analysis
 import ComposeChecks
 import ComposeFile
 import Docker
 import EvidenceFiles
-package import Live
+import Live
 import LogStream
 import Weaviate
+import WeaviateTriage
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -16,24 +16,19 @@ import Foundation
 
 /// Collects a stack's evidence, other than logs, from a running engine and running nodes.
 package struct LiveEvidence {
-  package let program: DockerProgram
-  package let environment: [String: String]
+  let program: DockerProgram
+  let environment: [String: String]
   /// Compose files that the user named; else those that the containers' labels name.
-  package var composeFiles: [String] = []
+  let composeFiles: [String]
   /// The API key for nodes, if any.
   package var bearer: String?
   /// Whether a node that refuses a request gets the key from its own container.
   package var usesContainerKeys = true
 
-  package init(
-    program: DockerProgram, environment: [String: String], composeFiles: [String] = [],
-    bearer: String? = nil, usesContainerKeys: Bool = true
-  ) {
-    self.program = program
+  package init(environment: [String: String], composeFiles: [String] = []) {
+    program = DockerProgram(environment: environment)
     self.environment = environment
     self.composeFiles = composeFiles
-    self.bearer = bearer
-    self.usesContainerKeys = usesContainerKeys
   }
 
   /// The responses of the engine and the nodes at one time.
@@ -112,11 +107,10 @@ package struct LiveEvidence {
       let fullPath = path.hasPrefix("/") ? path : folder + path
       return (try? DescriptorSource(path: fullPath).bytes(limit: 4 << 20)).map(PlainText.utf8)
     }
+    let labels = ProjectLabels(inspections)
     let project = ComposeProject(
-      files: names, environment: environment,
-      environmentFiles: ProjectLabels(inspections).environmentFiles,
-      folder: ProjectLabels(inspections).name ?? folder.split(separator: "/").last.map(String.init),
-      readFile: read)
+      files: names, environment: environment, environmentFiles: labels.environmentFiles,
+      folder: labels.name ?? folder.split(separator: "/").last.map(String.init), readFile: read)
     evidence.notices += project.warnings.prefix(20).map { "\($0)" }
     guard !project.services.isEmpty else { return }
     evidence.project = project
@@ -135,8 +129,7 @@ package struct LiveEvidence {
     let members = evidence.project?.weaviateClusters.max { $0.count < $1.count } ?? []
     let containers = inspections.filter { container in
       container.state.isRunning
-        && (container.isWeaviate
-          || members.contains { $0.service == container.service })
+        && (container.isWeaviate || members.contains { $0.service == container.service })
     }
     guard !containers.isEmpty else { return [] }
     let routes = NodeRoutes(program, environment)
@@ -150,14 +143,9 @@ package struct LiveEvidence {
     }
   }
 
-  /// The running nodes that this machine reaches.
-  func endpoints(_ inspections: [ContainerInspection]) -> [NodeEndpoint] {
-    nodes(inspections).compactMap(\.endpoint)
-  }
-
   /// The responses of the running nodes, with a timeout in seconds for each.
   func responses(of inspections: [ContainerInspection], timeout: Double) -> [SavedResponse] {
-    let endpoints = endpoints(inspections)
+    let endpoints = nodes(inspections).compactMap(\.endpoint)
     guard !endpoints.isEmpty else { return [] }
     var query = NodeQuery(
       endpoints, transport: WebTransport(environment: environment), bearer: bearer)

@@ -45,7 +45,7 @@ enum ProjectMembers {
     return members
   }
 
-  /// Whether a container path is used for credentials, in any format.
+  /// Whether a container path is used for credentials of any format, such as `/run/secrets/db`.
   private static func holdsCredentials(_ target: String) -> Bool {
     target.hasPrefix("/run/secrets/") || target.contains("kubeconfig")
       || target.split(separator: "/").contains { [".kube", ".ssh", ".aws"].contains($0) }

@@ -33,7 +33,7 @@ package struct RunningStack {
 
   /// The containers that match a container name or id, a compose service or a project.
   ///
-  /// - Throws: Why the engine does not say.
+  /// - Throws: Why the engine cannot list them.
   package init?(named word: String, _ environment: [String: String]) throws(DockerProgram.Failure) {
     source = Self.source(environment)
     folder = nil
@@ -65,29 +65,24 @@ package struct RunningStack {
   }
 
   private static func source(_ environment: [String: String]) -> LiveEvidence {
-    LiveEvidence(
-      program: DockerProgram(environment: environment), environment: environment,
-      bearer: environment["WEAVIATE_API_KEY"] ?? environment["WEAVIATE_TOKEN"])
+    var source = LiveEvidence(environment: environment)
+    source.bearer = environment["WEAVIATE_API_KEY"] ?? environment["WEAVIATE_TOKEN"]
+    return source
   }
 
-  /// Collects a temporary bundle, and calls `body` with its path.
-  ///
-  /// - Parameters:
-  ///   - progress: Is told what is read.
-  ///   - body: Also takes what could not be read.
-  /// - Returns: What `body` gives.
-  /// - Throws: Why nothing can be collected.
-  package func withBundle<Value>(
-    progress: @escaping (String) -> Void, _ body: (String, [String]) -> Value
-  ) throws(DockerProgram.Failure) -> Value {
-    try withBundle(analysingBy: nil, progress: progress) { path, problems, _ in body(path, problems)
-    }
+  /// A collected bundle, which exists only during `withBundle`.
+  package struct TemporaryBundle {
+    package let path: String
+    /// One message for each member that could not be read.
+    package let problems: [String]
+    /// The logs that were analysed while they arrived; empty without an index.
+    package let streamedLogs: [LogPart]
   }
 
-  /// The same; with an index, `body` also takes the logs that were analysed while they arrived.
+  /// Collects a temporary bundle, and returns what `body` makes of it.
   package func withBundle<Value>(
-    analysingBy index: SignatureIndex?, progress: @escaping (String) -> Void,
-    _ body: (String, [String], [LogPart]) -> Value
+    analysingBy index: SignatureIndex? = nil, progress: @escaping (String) -> Void = { _ in },
+    body: (TemporaryBundle) -> Value
   ) throws(DockerProgram.Failure) -> Value {
     // The report hides secrets; the bundle is for this process alone.
     var collection = SupportBundle(
@@ -114,8 +109,7 @@ package struct RunningStack {
       throw DockerProgram.Failure(reason: "\(error.reason); TMPDIR names another folder")
     }
     return body(
-      path,
-      collection.members.compactMap { member in member.problem.map { "\(member.name): \($0)" } },
-      collection.streamedLogs)
+      TemporaryBundle(
+        path: path, problems: collection.problems, streamedLogs: collection.streamedLogs))
   }
 }

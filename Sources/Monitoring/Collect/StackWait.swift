@@ -8,7 +8,7 @@ import WeaviateTriage
 /// `--wait`: repeats the analysis until a running stack is healthy or has failed permanently.
 package struct StackWait {
   package enum Result: Equatable {
-    case well, failed, timedOut
+    case healthy, failed, timedOut
   }
 
   /// Seconds for which the stack must stay healthy: a program may crash just after it starts.
@@ -19,43 +19,37 @@ package struct StackWait {
   private static let finalRules = ["start-failed", "crashed", "health-check-fails"]
 
   let timeout: Double
-  private var wellSince: Double?
+  private var healthySince: Double?
   private var failingSince: Double?
 
   package init(timeout: Double) { self.timeout = timeout }
 
   /// Evaluates one analysis; nil while the result is undecided.
   ///
-  /// - Parameters:
-  ///   - assessment: Nil where there are no containers yet.
-  ///   - elapsed: The seconds since the wait began.
-  /// - Returns: The result, once it is certain.
+  /// `assessment` is nil while there are no containers; `elapsed` is in seconds.
   mutating func take(_ assessment: Assessment?, elapsed: Double) -> Result? {
     let services = assessment?.services ?? []
-    let isWell = assessment?.verdict == .healthy || assessment?.verdict == .recovered
+    let isHealthy = assessment?.verdict == .healthy || assessment?.verdict == .recovered
     let isStarting = services.contains { $0.state == .starting }
-    wellSince = isWell ? wellSince ?? elapsed : nil
+    healthySince = isHealthy ? healthySince ?? elapsed : nil
     failingSince = assessment?.verdict == .faulty && !isStarting ? failingSince ?? elapsed : nil
-    if let wellSince, elapsed - wellSince >= min(Self.settleTime, timeout) { return .well }
+    if let healthySince, elapsed - healthySince >= min(Self.settleTime, timeout) { return .healthy }
     if services.contains(where: { Self.finalRules.contains($0.rule) }) { return .failed }
     if let failingSince, elapsed - failingSince >= Self.graceTime { return .failed }
-    return elapsed < timeout ? nil : isWell ? .well : .timedOut
+    return elapsed < timeout ? nil : isHealthy ? .healthy : .timedOut
   }
 
   /// Polls the engine once a second until the result is decided.
   package mutating func run(
     _ stack: RunningStack, _ knowledge: TriageKnowledge, _ environment: [String: String]
-  )
-    -> Result
-  {
+  ) -> Result {
     var options = AnalysisOptions()
     options.temporaryFolder = environment["TMPDIR"]
     let start = ContinuousClock.now
     while true {
-      let assessment = try? stack.withBundle(progress: { _ in }) { path, _ in
-        try? knowledge.analyze([path], options, product: WeaviateAnalyzer()).outcome.report
-          .assessment
-      }
+      let assessment = try? stack.withBundle { bundle in
+        try? knowledge.analyze([bundle.path], options, product: WeaviateAnalyzer())
+      }?.outcome.report.assessment
       if let result = take(assessment, elapsed: (ContinuousClock.now - start) / .seconds(1)) {
         return result
       }

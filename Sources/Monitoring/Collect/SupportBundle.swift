@@ -22,7 +22,7 @@ package struct SupportBundle {
     package var name: String
     package var bytes: [UInt8]
     /// Why the member is incomplete or missing.
-    package var problem: String?
+    var problem: String?
     /// Bytes of the source before older ones were left out; nil where it is whole.
     var total: Int?
     /// Whether all of it is a secret, such as a password file.
@@ -44,9 +44,9 @@ package struct SupportBundle {
   /// Whether checks may run read-only programs inside containers.
   package var allowsExec = false
 
-  /// With it, logs are analysed while the engine delivers them.
+  /// The rules by which logs are analysed while the engine delivers them; nil to only save them.
   var index: SignatureIndex?
-  /// What these logs say, of those that are members as they were delivered.
+  /// The analysed logs, of those that were kept exactly as they were delivered.
   private(set) var streamedLogs: [LogPart] = []
 
   package private(set) var members: [Member] = []
@@ -71,9 +71,14 @@ package struct SupportBundle {
     self.isRedacted = isRedacted
   }
 
+  /// One message for each member that is incomplete or missing.
+  package var problems: [String] {
+    members.compactMap { member in member.problem.map { "\(member.name): \($0)" } }
+  }
+
   /// Reads all parts.
   ///
-  /// - Throws: Why the engine does not answer: without containers there is nothing to collect.
+  /// - Throws: Why the engine does not respond: without containers there is nothing to collect.
   package mutating func read(progress: @escaping (String) -> Void) throws(DockerProgram.Failure) {
     var list = try source.program.ask(.list(choice))
     if let folder {
@@ -136,20 +141,20 @@ package struct SupportBundle {
   }
 
   private func readChecks() -> [Member] {
-    let now = Timestamp(nanoseconds: Int64(Date().timeIntervalSince1970 * 1e9))
-    let checks = StackChecker(source.program, allowsExec: allowsExec).check(inspections, now: now)
+    let checks = StackChecker(source.program, allowsExec: allowsExec)
+      .check(inspections, now: .systemTime)
     return checks.isEmpty ? [] : [Member(name: ChecksFile.name, bytes: ChecksFile(checks).json)]
   }
 
   private func readEngine() -> [Member] {
-    let questions: [(String, DockerInvocation)] = [
+    let requests: [(String, DockerInvocation)] = [
       // Podman gives nothing until "0s".
       ("events.jsonl", .events(choice, since: since ?? "24h", until: "1s")),
       ("engine-info.json", .info), ("engine-version.json", .version),
     ]
-    return questions.map { name, question in
+    return requests.map { name, request in
       do throws(DockerProgram.Failure) {
-        return Member(name: name, bytes: try source.program.ask(question))
+        return Member(name: name, bytes: try source.program.ask(request))
       } catch {
         return Member(name: name, bytes: [], problem: error.reason)
       }
@@ -159,8 +164,8 @@ package struct SupportBundle {
   private mutating func readLog(
     _ container: ListedContainer, _ limit: Int, progress: @escaping (Int) -> Void
   ) -> Member {
-    let driver = inspections.first { $0.id == container.id }?.logDriver ?? ""
-    let service = inspections.first { $0.id == container.id }?.service ?? container.service
+    let inspection = inspections.first { $0.id == container.id }
+    let (driver, service) = (inspection?.logDriver ?? "", inspection?.service ?? container.service)
     let isAlone = inspections.count { $0.service == service } <= 1
     let name = service.isEmpty || !isAlone ? container.name : service
     let path = "logs/\(Self.fileName(name)).log"
@@ -222,7 +227,7 @@ package struct SupportBundle {
         part.bytes = Array(redactor.hide(lines: String(decoding: part.bytes, as: UTF8.self)).utf8)
         return part
       }
-      var pieces = TextPieces(HeldSource(part.bytes))
+      var pieces = TextPieces(MemorySource(part.bytes))
       part.bytes = []
       while let piece = try? pieces.next() { part.bytes += redactor.redact(piece) }
       part.problem = part.problem.map { redactor.redact($0) }
@@ -260,9 +265,7 @@ package struct SupportBundle {
   }
 
   private static func json(_ value: some Encodable) -> [UInt8] {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    return (try? encoder.encode(value)).map { Array($0) + [0x0a] } ?? []
+    Array((value.prettyJSON ?? "").utf8)
   }
 
   /// A file name that cannot escape its folder.

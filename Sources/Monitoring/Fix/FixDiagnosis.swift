@@ -1,13 +1,13 @@
-import Remedies
 package import Analysis
 package import Diagnosis
 package import Docker
 package import Redaction
+import Remedies
 import ReportModel
 
 /// One analysis, as `fix` needs it.
 package struct FixDiagnosis {
-  /// With its secrets, for the files and the commands.
+  /// The assessment with its secrets, for the files and the commands.
   package var assessment: Assessment
   /// The same without secrets, for the screen.
   package var shown: Assessment
@@ -15,7 +15,7 @@ package struct FixDiagnosis {
   /// The containers of a running stack; none for saved input.
   package var containers: [ContainerInspection] = []
   package var problems: [String] = []
-  package var checks: [ContainerCheck] = []
+  var checks: [ContainerCheck] = []
 
   /// The causes whose steps come from a `.logtriage` folder.
   package var untrusted: Set<String> = []

@@ -81,12 +81,11 @@ package struct FixJournal {
 
   /// Restores the files of the last application to a folder or project, and returns what to print.
   package func undo(_ target: String) throws(FixFailure) -> [String] {
-    let resolvedTarget = ProjectSite.resolved(target)
+    let resolvedTarget = FolderProject.resolved(target)
     let names = folder.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0) } ?? []
     for path in names.sorted(by: >).map({ "\(folder ?? "")/\($0)" }) {
-      guard
-        let entry = Self.contents(path).flatMap({ try? JSONDecoder().decode(Entry.self, from: $0) }
-        ),
+      guard let json = Self.contents(path),
+        let entry = try? JSONDecoder().decode(Entry.self, from: json),
         entry.folder == resolvedTarget || entry.project == target
       else { continue }
       if let file = entry.files.first(where: {

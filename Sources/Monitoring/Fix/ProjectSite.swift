@@ -2,12 +2,6 @@ import Analysis
 package import Docker
 package import Live
 
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
 /// A running compose project with local files, on which `fix --apply` acts.
 package struct ProjectSite {
   package let name: String
@@ -33,7 +27,7 @@ package struct ProjectSite {
           + "in the folder of the compose file", kind: .usage)
     }
     self.name = name
-    folder = Self.resolved(first.lastIndex(of: "/").map { String(first[...$0]) } ?? ".")
+    folder = FolderProject.resolved(first.lastIndex(of: "/").map { String(first[...$0]) } ?? ".")
     compose =
       ["compose", "-p", name]
       + (labels.folder.isEmpty ? [] : ["--project-directory", labels.folder])
@@ -44,15 +38,9 @@ package struct ProjectSite {
     self.environment = environment.merging(["COMPOSE_REMOVE_ORPHANS": "false"]) { $1 }
   }
 
-  static func resolved(_ path: String) -> String {
-    var text = URL(filePath: path).absoluteURL.resolvingSymlinksInPath().path(percentEncoded: false)
-    while text.count > 1, text.hasSuffix("/") { text.removeLast() }
-    return text
-  }
-
   /// The resolved path of an edited file; nil if it is outside the folder, also through a link.
   package func resolvedPath(of path: String) -> String? {
-    let resolvedPath = Self.resolved(path.hasPrefix("/") ? path : "\(folder)/\(path)")
+    let resolvedPath = FolderProject.resolved(path.hasPrefix("/") ? path : "\(folder)/\(path)")
     return resolvedPath.hasPrefix(folder + "/") ? resolvedPath : nil
   }
 
@@ -64,7 +52,7 @@ package struct ProjectSite {
   // MARK: Unsaved data
 
   /// Why a new container would lose data; nil where the container has written none into itself.
-  package func unsavedData(in container: ContainerInspection) -> String? {
+  func unsavedData(in container: ContainerInspection) -> String? {
     // Some storage drivers compare every file of the image.
     let diff = program.run(["diff", container.id], environment: environment, seconds: 180)
     guard diff.status == 0 else {
@@ -102,6 +90,8 @@ struct ContainerChanges {
   }
 
   /// The files and empty folders that were added or changed, other than scratch and mount points.
+  ///
+  /// `A /app/shop.db` may be data; `A /app/__pycache__/a.pyc` is not.
   func possibleData(beside mounts: [String]) -> [String] {
     let parents = Set(paths.map { $0[..<($0.lastIndex(of: "/") ?? $0.startIndex)] })
     return paths.filter { path in

@@ -6,11 +6,7 @@ struct ErrorRates {
 
   private static let maxMinutes = 10
 
-  /// Records the cumulative counts.
-  ///
-  /// - Parameters:
-  ///   - counts: All errors of each service.
-  ///   - minute: Counted from any moment.
+  /// Records each service's total of errors at a minute, counted from any fixed time.
   mutating func take(_ counts: [String: Int], minute: Int) {
     let passed = min(Self.maxMinutes, max(0, minute - self.minute))
     self.minute = minute

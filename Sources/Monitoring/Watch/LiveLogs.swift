@@ -6,12 +6,6 @@ import LogStream
 import ReportModel
 import Rules
 
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
 /// Feeds the logs of followed containers into the analysis.
 struct LiveLogs {
   private let index: SignatureIndex
@@ -25,7 +19,7 @@ struct LiveLogs {
   private var paste = PasteStream()
   private var namesContainers = false
   /// When each container last wrote, to flush records that wait for a next line.
-  private var touched: [String: ContinuousClock.Instant] = [:]
+  private var lastWrites: [String: ContinuousClock.Instant] = [:]
   /// Records so far.
   private(set) var records = 0
   /// A counter of records that match a signature or are unmatched errors.
@@ -34,7 +28,7 @@ struct LiveLogs {
   private(set) var ends: [(service: String, status: Int)] = []
 
   /// The idle time after which a pending record is flushed.
-  private static let silence = Duration.milliseconds(250)
+  private static let idleTime = Duration.milliseconds(250)
   /// The container name for piped input that has none.
   private static let unnamed = "input"
 
@@ -73,11 +67,9 @@ struct LiveLogs {
 
   /// Errors so far, by service.
   var errors: [String: Int] {
-    Dictionary(part.spans.map { ($0.service, Self.errors($0)) }) { $0 + $1 }
-  }
-
-  private static func errors(_ span: ServiceLog) -> Int {
-    (span.levels["error"] ?? 0) + (span.levels["fatal"] ?? 0)
+    Dictionary(
+      part.spans.map { ($0.service, ($0.levels["error"] ?? 0) + ($0.levels["fatal"] ?? 0)) },
+      uniquingKeysWith: +)
   }
 
   /// Registers the service and the image of a container.
@@ -111,7 +103,7 @@ struct LiveLogs {
     let service = service(of: id)
     let reader = readers[id] ?? LogReader(options: Self.options(service))
     readers[id] = reader
-    touched[id] = .now
+    lastWrites[id] = .now
     recent[service, default: RecentLines()].add(bytes)
     self.bytes[service, default: 0] += bytes.count
     reader.consume(ByteText(bytes)) { accept($0, service) }
@@ -125,7 +117,7 @@ struct LiveLogs {
   private mutating func readCombined(_ bytes: UnsafeRawBufferPointer) {
     let reader = readers["-"] ?? LogReader(options: Self.options(nil))
     readers["-"] = reader
-    touched["-"] = .now
+    lastWrites["-"] = .now
     if paste.hasPrefixes { reader.expectComposePrefixes() }
     reader.consume(ByteText(bytes)) { acceptCombined($0) }
   }
@@ -134,7 +126,7 @@ struct LiveLogs {
   mutating func endRun(of id: String) {
     let service = service(of: id)
     readers[id]?.flush { accept($0, service) }
-    touched[id] = nil
+    lastWrites[id] = nil
   }
 
   /// Releases a removed container; its records stay in the analysis.
@@ -144,9 +136,9 @@ struct LiveLogs {
   }
 
   /// Flushes the records of idle containers.
-  mutating func settle(_ now: ContinuousClock.Instant = .now) {
-    for (id, time) in touched where now - time > Self.silence {
-      touched[id] = nil
+  mutating func flushIdle(_ now: ContinuousClock.Instant = .now) {
+    for (id, time) in lastWrites where now - time > Self.idleTime {
+      lastWrites[id] = nil
       let service = service(of: id)
       readers[id]?.flush { record in
         if id == "-" { acceptCombined(record) } else { accept(record, service) }
@@ -191,7 +183,7 @@ struct LiveLogs {
     }
     // A record without a timestamp gets the current time.
     var record = record
-    record.time = record.time ?? Int64(Date().timeIntervalSince1970 * 1e9)
+    record.time = record.time ?? Timestamp.systemTime.nanoseconds
     accept(record, service)
   }
 

@@ -34,12 +34,12 @@ package struct PresentDiagnosis {
   }
 
   /// The time of recovery; nil if the stack is still failing or never failed.
-  var wellSince: Timestamp? {
+  var healthySince: Timestamp? {
     assessment.verdict == .recovered ? assessment.recovered.compactMap(\.last).max() : nil
   }
 
   /// A fingerprint that changes when the diagnosis does.
-  var mark: String {
+  var fingerprint: String {
     let causes = assessment.causes.filter { $0.confidence > .possible }
     return "\(assessment.verdict.rawValue) "
       + causes.map { "\($0.id)=\($0.confidence.rawValue)" }.joined(separator: " ")

@@ -13,19 +13,20 @@ struct RecentLines {
       return
     }
     bytes += lines
-    guard bytes.count > 2 * Self.maxBytes else { return }
-    bytes.removeFirst(bytes.count - Self.maxBytes)
-    dropBrokenLine()
+    trim()
   }
 
   /// Appends one line that has no line feed.
   mutating func add(line: UnsafeRawBufferPointer) {
     bytes += line.prefix(Self.maxBytes / 4)
     bytes.append(0x0A)
-    if bytes.count > 2 * Self.maxBytes {
-      bytes.removeFirst(bytes.count - Self.maxBytes)
-      dropBrokenLine()
-    }
+    trim()
+  }
+
+  private mutating func trim() {
+    guard bytes.count > 2 * Self.maxBytes else { return }
+    bytes.removeFirst(bytes.count - Self.maxBytes)
+    dropBrokenLine()
   }
 
   private mutating func dropBrokenLine() {
@@ -44,7 +45,7 @@ struct RecentLines {
     }
   }
 
-  /// The length of an engine timestamp.
+  /// The length of an engine timestamp such as `2026-11-23T00:28:44.822492444Z`.
   private static let stamp = 30
 
   private static func plain(_ line: ArraySlice<UInt8>) -> String {

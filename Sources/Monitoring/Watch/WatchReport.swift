@@ -4,11 +4,7 @@ import ReportModel
 
 /// The report of a watch, in the format that the file's extension selects.
 enum WatchReport {
-  /// - Parameters:
-  ///   - report: What the watch knows.
-  ///   - path: The file's name.
-  ///   - redactor: Knows the secrets of the stack's settings; nil to leave secrets in.
-  /// - Returns: The file's text.
+  /// The text of the file at a path; without a redactor, secrets stay in it.
   static func text(_ report: TriageReport, for path: String, _ redactor: Redactor?) -> String {
     var report = report
     if var redactor {

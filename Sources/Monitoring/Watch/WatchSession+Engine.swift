@@ -1,4 +1,3 @@
-import WeaviateTriage
 import Analysis
 import ComposeFile
 import Diagnosis
@@ -7,6 +6,7 @@ import Findings
 import Live
 import Redaction
 import Rendering
+import WeaviateTriage
 
 /// Engine input: containers, their events and their resource usage.
 extension WatchSession {
@@ -22,10 +22,10 @@ extension WatchSession {
   func begin(_ listed: [ListedContainer], _ follower: StackFollower) -> String? {
     let unknown = follower.unknownNames(listed)
     if !unknown.isEmpty {
-      let there = Set(listed.map { $0.service.isEmpty ? $0.name : $0.service }).sorted()
-      let names = there.prefix(20).joined(separator: ", ")
-      let rest = there.count > 20 ? " and \(there.count - 20) more" : ""
-      let found = there.isEmpty ? "there are no containers" : "available: \(names)\(rest)"
+      let existing = Set(listed.map { $0.service.isEmpty ? $0.name : $0.service }).sorted()
+      let names = existing.prefix(20).joined(separator: ", ")
+      let rest = existing.count > 20 ? " and \(existing.count - 20) more" : ""
+      let found = existing.isEmpty ? "there are no containers" : "available: \(names)\(rest)"
       let text = "no container or service is called \(unknown.joined(separator: ", ")); \(found)"
       // Without names, containers that are created later are followed too.
       guard unknown.count < options.names.count else { return text }
@@ -34,10 +34,10 @@ extension WatchSession {
       display.note("no containers yet; new ones will be added automatically")
     }
     // Containers that were removed before the watch began are no part of this stack.
-    let there = Set(listed.map(\.id))
-    for event in follower.history() where there.contains(event.container) { keep(event) }
-    let asked = now
-    take(source.read(follower.containers, queriesNodes: false), asked: asked)
+    let existing = Set(listed.map(\.id))
+    for event in follower.history() where existing.contains(event.container) { keep(event) }
+    let requestedAt = now
+    take(source.read(follower.containers, queriesNodes: false), requestedAt: requestedAt)
     wantsInspection = true
     return nil
   }
@@ -55,11 +55,11 @@ extension WatchSession {
     guard !options.readsInput else { return }
     if let read = inspecting.take() {
       stack.drop(read.gone)
-      take(read.reading, asked: read.asked)
+      take(read.reading, requestedAt: read.requestedAt)
     }
     if let read = nodeQuery.take() {
       evidence.product = WeaviateAnalyzer(responses: read.responses)
-      changes()
+      markStale()
     }
     if let list = measuring.take() {
       loads = Dictionary(list.map { ($0.id, $0) }) { first, _ in first }
@@ -70,23 +70,24 @@ extension WatchSession {
       (lastEventTime, wantsInspection) = (nil, true)
     }
     if wantsInspection, moment - inspected >= Self.inspectEvery {
-      let asked = now
+      let requestedAt = now
       let isBegun = inspecting.begin { [source] in
         let reading = source.read(containers, queriesNodes: false)
         guard reading.inspections.isEmpty,
           let listed = try? source.program.ask(.list(ContainerChoice()))
-        else { return (reading, asked, []) }
+        else { return (reading, requestedAt, []) }
         // One removed container makes the engine reject the whole request.
-        let there = Set(ListedContainer.list(listed).map(\.id))
-        let left = containers.filter(there.contains)
+        let existing = Set(ListedContainer.list(listed).map(\.id))
+        let left = containers.filter(existing.contains)
         return (
-          source.read(left, queriesNodes: false), asked, containers.filter { !there.contains($0) }
+          source.read(left, queriesNodes: false), requestedAt,
+          containers.filter { !existing.contains($0) }
         )
       }
       if isBegun { (inspected, wantsInspection) = (moment, false) }
     }
-    let isWell = present?.assessment.verdict == .healthy
-    if options.queriesNodes, wantsNodes || !isWell,
+    let isHealthy = present?.assessment.verdict == .healthy
+    if options.queriesNodes, wantsNodes || !isHealthy,
       lastNodeQuery.map({ moment - $0 >= Self.nodesEvery }) ?? true,
       nodeQuery.begin({ [source] in source.read(containers, queriesNodes: true) })
     {
@@ -102,7 +103,7 @@ extension WatchSession {
   }
 
   /// Applies a response about containers.
-  func take(_ reading: LiveEvidence.Reading, asked: Timestamp) {
+  func take(_ reading: LiveEvidence.Reading, requestedAt: Timestamp) {
     guard !reading.inspections.isEmpty else {
       evidence.problems = reading.problems
       return
@@ -114,8 +115,8 @@ extension WatchSession {
     for container in reading.inspections {
       logs.note(container.id, service: container.service, image: container.image)
     }
-    stack.take(reading.inspections, askedAt: asked)
-    changes()
+    stack.take(reading.inspections, askedAt: requestedAt)
+    markStale()
   }
 
   /// Learns the passwords in settings, which a log may print unlabelled.
@@ -132,8 +133,8 @@ extension WatchSession {
 
   // MARK: Events
 
-  func take(_ news: StackEvent) {
-    switch news {
+  func take(_ input: StackEvent) {
+    switch input {
     case .lines(let id, let bytes): logs.take(bytes, of: id)
     case .runEnded(let id): logs.endRun(of: id)
     case .logBroken(let id, let why, let losesLines):
@@ -144,7 +145,7 @@ extension WatchSession {
         if damagedLogs[id] == nil { display.note(text) }
         damagedLogs[id] = text
         problem = text
-        changes()
+        markStale()
       } else {
         display.note("the log of \(name) broke off (\(reason)); it continues where it stopped")
       }
@@ -159,10 +160,10 @@ extension WatchSession {
   }
 
   private func take(_ event: ContainerEvent) {
-    if let time = event.time { clock.sees(time, at: Self.ownTime) }
+    if let time = event.time { clock.sees(time, at: .systemTime) }
     let before = stack.container(event.container)
     keep(event)
-    changes()
+    markStale()
     lastEventTime = .now
     logs.note(event.container, service: event.service, image: event.image)
     if let change = change(event, before) { display.show(change) }
@@ -215,7 +216,7 @@ extension WatchSession {
     for (service, records) in recordsAtExit where logs.records(of: service) > records {
       recordsAtExit[service] = nil
       keep(.derived("start", of: service, at: now))
-      changes()
+      markStale()
     }
     for end in logs.takeEnds() { take(end: end.status, of: end.service) }
   }
@@ -231,7 +232,7 @@ extension WatchSession {
       WatchChange(
         time: now, service: service, container: service, change: "ended", exitCode: status,
         text: "\(service): exit \(status)"))
-    changes()
+    markStale()
   }
 }
 

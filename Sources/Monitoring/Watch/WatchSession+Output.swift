@@ -34,12 +34,12 @@ extension WatchSession {
     let time = now
     let new = reportedFindings.new(of: present, minSeverity: options.minSeverity)
     for finding in new.sorted(by: { ($0.first ?? time) < ($1.first ?? time) }) {
-      var news = WatchFinding(finding, &redactor)
-      news.first = news.first ?? time
-      newest.insert(news, at: 0)
+      var entry = WatchFinding(finding, &redactor)
+      entry.first = entry.first ?? time
+      newest.insert(entry, at: 0)
       if newest.count > Self.maxShown { newest.removeLast() }
-      display.show(news)
-      notifications?.announce(WatchJSON.line(news))
+      display.show(entry)
+      notifications?.announce(WatchJSON.line(entry))
     }
   }
 
@@ -60,7 +60,7 @@ extension WatchSession {
 
   /// Reports a diagnosis if it differs from the last one.
   func announce(_ diagnosis: PresentDiagnosis) {
-    let isNew = diagnosis.mark != shownMark
+    let isNew = diagnosis.fingerprint != shownFingerprint
     var next = WatchDiagnosis(
       diagnosis.assessment, complaints: diagnosis.failureSummaries,
       isTakenDown: diagnosis.isTakenDown,
@@ -70,12 +70,12 @@ extension WatchSession {
     shown = next
     if next.isFault, !diagnosis.isRecovering || worst == nil { worst = next }
     guard isNew else { return }
-    let isFirst = shownMark.isEmpty
+    let isFirst = shownFingerprint.isEmpty
     // A partial recovery was already reported.
     let isLess =
       before.map { $0.verdict == next.verdict && $0.causes.map(\.id) == next.causes.map(\.id) }
       ?? false && !next.isTakenDown && shownTroubles.isSuperset(of: diagnosis.troubled)
-    (shownMark, shownTroubles) = (diagnosis.mark, Set(diagnosis.troubled))
+    (shownFingerprint, shownTroubles) = (diagnosis.fingerprint, Set(diagnosis.troubled))
     if let before { remember(before, next) }
     // A healthy start is not reported.
     if isFirst, next.verdict == .healthy, next.causes.isEmpty, !options.showsObjects { return }
@@ -84,7 +84,7 @@ extension WatchSession {
 
   /// The start time of the current state, as far as it is known.
   private func beginning(of next: WatchDiagnosis, _ diagnosis: PresentDiagnosis) -> Timestamp {
-    if let well = diagnosis.wellSince { return well }
+    if let recovery = diagnosis.healthySince { return recovery }
     // A refined diagnosis of the same fault keeps its start time.
     if let shown, let since = shown.since, shown.isFault, next.isFault {
       return since
@@ -110,7 +110,7 @@ extension WatchSession {
 
   // MARK: Current state
 
-  func showMoment(_ moment: ContinuousClock.Instant) {
+  func showSnapshot(_ moment: ContinuousClock.Instant) {
     let seconds = (moment - traffic.at) / .seconds(1)
     if seconds >= 0.9 {
       traffic = (logs.records, moment, Int(Double(logs.records - traffic.records) / seconds))

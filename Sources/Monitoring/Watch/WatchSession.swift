@@ -10,16 +10,9 @@ import ReportModel
 import Rules
 import WeaviateTriage
 
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
-/// One watch: containers followed, findings told within a second, the diagnosis kept up to date.
+/// One watch: it follows containers, reports findings within a second and updates the diagnosis.
 ///
-/// What the engine tells is in `WatchSession+Engine`, what is told to the user in
-/// `WatchSession+Output`.
+/// Input from the engine is in `WatchSession+Engine`, output in `WatchSession+Output`.
 package final class WatchSession {
   package let options: WatchOptions
   let source: LiveEvidence
@@ -38,7 +31,7 @@ package final class WatchSession {
   var recordsAtExit: [String: Int] = [:]
 
   let inspecting = BackgroundReading<
-    (reading: LiveEvidence.Reading, asked: Timestamp, gone: [String])
+    (reading: LiveEvidence.Reading, requestedAt: Timestamp, gone: [String])
   >()
   let nodeQuery = BackgroundReading<LiveEvidence.Reading>()
   let measuring = BackgroundReading<[ContainerLoad]>()
@@ -57,7 +50,7 @@ package final class WatchSession {
   var newest: [WatchFinding] = []
   package var present: PresentDiagnosis?
   var shown: WatchDiagnosis?
-  var shownMark = ""
+  var shownFingerprint = ""
   var shownTroubles: Set<String> = []
   /// The last diagnosis in which a service was failing, not only recovering.
   var worst: WatchDiagnosis?
@@ -68,7 +61,7 @@ package final class WatchSession {
   package var problem: String?
 
   private let began = ContinuousClock.now
-  private var looked = ContinuousClock.now
+  private var lastFindingsCheck = ContinuousClock.now
   private var concluded = ContinuousClock.now
   /// The record count at the last diagnosis: requests may fail without any error line.
   private var concludedRecords = 0
@@ -98,11 +91,7 @@ package final class WatchSession {
   }
 
   /// The engine's time.
-  var now: Timestamp { clock.time(Self.ownTime) }
-
-  static var ownTime: Timestamp {
-    Timestamp(nanoseconds: Int64(Date().timeIntervalSince1970 * 1e9))
-  }
+  var now: Timestamp { clock.time(.systemTime) }
 
   // MARK: The loop
 
@@ -114,7 +103,7 @@ package final class WatchSession {
     if !options.readsInput {
       defer { follower.stop() }
       do {
-        if let refusal = begin(try follower.start(), follower) { return refusal }
+        if let message = begin(try follower.start(), follower) { return message }
       } catch {
         return "\(error.reason); for a saved log: logtriage analyze FILE"
       }
@@ -136,7 +125,7 @@ package final class WatchSession {
       if let keys = display.keys, ready.contains(keys), display.readKeys() {
         writeRequestedReport()
       }
-      logs.settle()
+      logs.flushIdle()
       if options.readsInput { takeRunsOfInput() }
       update()
       if takeReportRequest() { writeReport() }
@@ -148,7 +137,7 @@ package final class WatchSession {
     if let duration = options.duration, ContinuousClock.now - began >= .seconds(duration) {
       return true
     }
-    if let until = options.until, Self.ownTime >= until { return true }
+    if let until = options.until, Timestamp.systemTime >= until { return true }
     guard let wanted = options.exitConfidence else { return false }
     return present?.assessment.causes.contains { $0.confidence >= wanted } == true
   }
@@ -170,14 +159,14 @@ package final class WatchSession {
     let now = ContinuousClock.now
     readEngine(now)
     notifications?.turn(now)
-    if logs.notableRecords != reportedErrors, now - looked >= Self.findingsEvery {
+    if logs.notableRecords != reportedErrors, now - lastFindingsCheck >= Self.findingsEvery {
       reportedErrors = logs.notableRecords
-      looked = now
+      lastFindingsCheck = now
       isStale = true
       announce(logs.pass.matcher.findings.all)
     }
     if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
-    if display.isDue { showMoment(now) }
+    if display.isDue { showSnapshot(now) }
   }
 
   /// How long after the last diagnosis the next one is due; nil while nothing can change.
@@ -187,8 +176,7 @@ package final class WatchSession {
       ? nil : Self.againEvery
   }
 
-  /// Marks the diagnosis as stale.
-  func changes() { isStale = true }
+  func markStale() { isStale = true }
 
   /// Diagnoses the current state, exactly as `analyze` would.
   func conclude() {
@@ -209,11 +197,11 @@ package final class WatchSession {
     reportRecoveries(diagnosis)
     present = diagnosis
     announce(diagnosis.outcome.report.findings)
-    if stack.isBetweenRuns(at: now) { changes() } else { announce(diagnosis) }
+    if stack.isBetweenRuns(at: now) { markStale() } else { announce(diagnosis) }
   }
 
   private func finish() {
-    if let read = inspecting.take() { take(read.reading, asked: read.asked) }
+    if let read = inspecting.take() { take(read.reading, requestedAt: read.requestedAt) }
     conclude()
     display.close()
     notifications?.finish()

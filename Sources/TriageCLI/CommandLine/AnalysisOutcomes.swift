@@ -8,9 +8,7 @@ extension TriageKnowledge {
   /// Analyses some paths, with a line of progress where standard error is a terminal.
   func analyze(
     _ paths: [String], _ options: AnalysisOptions = AnalysisOptions(), terminal: Terminal
-  )
-    -> Result<BundleReading, AnalysisError>
-  {
+  ) throws(AnalysisError) -> BundleReading {
     var options = options
     options.temporaryFolder = terminal.environment["TMPDIR"]
     let line = ProgressLine(columns: terminal.width, show: CommandLineProgram.writeError)
@@ -18,10 +16,13 @@ extension TriageKnowledge {
     if terminal.errorsAreTerminal, terminal.environment["TERM"] != "dumb" {
       options.progress = line.update
     }
-    return Result { () throws(AnalysisError) in
-      try analyze(paths, options, product: WeaviateAnalyzer())
-    }
+    return try analyze(paths, options, product: WeaviateAnalyzer())
   }
+}
+
+extension [String] {
+  /// The messages as lines for standard error.
+  var warningLines: String { map { "warning: \($0)\n" }.joined() }
 }
 
 extension AnalysisError {

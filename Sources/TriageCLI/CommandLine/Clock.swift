@@ -9,7 +9,7 @@ import Foundation
 /// The time at which a report is made.
 enum Clock {
   /// Now in UTC to the second, RFC 3339; the variable SOURCE_DATE_EPOCH (seconds since 1970,
-  /// reproducible-builds.org/specs/source-date-epoch) takes the clock's place.
+  /// reproducible-builds.org/specs/source-date-epoch) replaces the clock.
   static func now(_ environment: [String: String]) -> String {
     let fixed = environment["SOURCE_DATE_EPOCH"].flatMap { Int64($0) }
     let seconds = fixed ?? Int64(Date().timeIntervalSince1970)

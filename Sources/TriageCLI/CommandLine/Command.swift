@@ -1,4 +1,8 @@
 import Analysis
+import EvidenceFiles
+import Live
+import Monitoring
+import Rules
 
 /// A subcommand: its syntax and its implementation.
 ///
@@ -9,7 +13,9 @@ package protocol Command: SendableMetatype {
   static var redactsItself: Bool { get }
 
   /// Runs the command and returns its output, except what it has already streamed.
-  static func run(_ words: CommandWords, _ commandContext: CommandContext)
+  ///
+  /// `outcome(of:)` turns what it throws into a message and an exit status.
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws
     -> CommandLineProgram.Outcome
 }
 
@@ -19,20 +25,9 @@ package struct CommandContext: Sendable {
   /// Reads a file; `-` is standard input.
   package var readFile: @Sendable (String) throws -> [UInt8]
   /// Streams output and returns an error message on failure; nil if streaming is unavailable.
-  package var put: (@Sendable ([UInt8]) -> String?)?
+  package var writeOutput: (@Sendable ([UInt8]) -> String?)?
   /// Whether ctrl-C was pressed; polled between steps by commands that must clean up.
   package var isInterrupted: @Sendable () -> Bool = { false }
-
-  package init(
-    terminal: Terminal, readFile: @escaping @Sendable (String) throws -> [UInt8],
-    put: (@Sendable ([UInt8]) -> String?)? = nil,
-    isInterrupted: @escaping @Sendable () -> Bool = { false }
-  ) {
-    self.terminal = terminal
-    self.readFile = readFile
-    self.put = put
-    self.isInterrupted = isInterrupted
-  }
 
   var environment: [String: String] { terminal.environment }
 }
@@ -58,7 +53,7 @@ extension Command {
       }
       return StackOperands.resolving(words, commandContext.terminal) { outcome($0, commandContext) }
     } catch {
-      return refusal("\(error)")
+      return outcome(of: error)
     }
   }
 
@@ -71,11 +66,11 @@ extension Command {
     let writesItself = syntax.options.contains { $0.name == "--output" }
     let path = writesItself ? nil : words["--output"]
     if path != nil {
-      commandContext.put = nil
+      commandContext.writeOutput = nil
       commandContext.terminal.outputIsTerminal = false
     }
     if words.has("--quiet") {
-      commandContext.put = { _ in nil }
+      commandContext.writeOutput = { _ in nil }
       // Progress is shown only to a terminal.
       commandContext.terminal.errorsAreTerminal = false
     }
@@ -99,8 +94,22 @@ extension Command {
 
   /// The outcome of a usage error.
   static func refusal(_ reason: String) -> CommandLineProgram.Outcome {
-    (
-      "", "error: \(reason)\nsee logtriage \(syntax.title) --help\n", ExitStatus.usage.rawValue
-    )
+    ExitStatus.usage.error("\(reason)\nsee logtriage \(syntax.title) --help")
+  }
+
+  /// The message and exit status of an error that ends a command.
+  static func outcome(of error: any Error) -> CommandLineProgram.Outcome {
+    switch error {
+    case let error as UsageError: refusal(error.description)
+    case let error as AnalysisError: error.outcome
+    case let error as FixFailure: error.status.error(error.reason)
+    case let error as PatternSources.Missing: ExitStatus.usage.error(error.message)
+    case let error as BaselineFile.Unreadable: ExitStatus.usage.error(error.reason)
+    case let error as ScanRange.Refusal: ExitStatus.usage.error(error.reason)
+    case let error as PartFile.Unreadable: ExitStatus.incomplete.error(error.reason)
+    case let error as DockerProgram.Failure: ExitStatus.incomplete.error(error.reason)
+    case let error as TarWriter.Failure: ExitStatus.incomplete.error(error.reason)
+    default: ExitStatus.incomplete.error("\(error)")
+    }
   }
 }

@@ -119,6 +119,19 @@ package struct OptionSyntax: Sendable {
   }
 }
 
+extension OptionSyntax {
+  /// The option of every command that checks a running stack.
+  static let exec: OptionSyntax = OptionSyntax(
+    "--exec",
+    summary: "let checks run cat and df inside containers (for Docker Desktop and remote engines)")
+  static let ignore: OptionSyntax = OptionSyntax(
+    "--ignore", .text("ID[@SERVICE]"), isRepeatable: true,
+    summary: "accept a known finding or cause, in all services or in one")
+  static let patterns: OptionSyntax = OptionSyntax(
+    "--patterns", .folder, isRepeatable: true,
+    summary: "add signatures and causes; later folders override earlier ones")
+}
+
 /// What an option's value may be, and how a shell can complete it.
 package enum ValueSyntax: Sendable {
   /// One of a list of values; case-insensitive if the list is in capitals.
@@ -143,7 +156,7 @@ package enum ValueSyntax: Sendable {
   }
 
   /// The error message for an invalid value; nil for a valid one.
-  func refusal(of value: String, for name: String) -> String? {
+  func problem(of value: String, for name: String) -> String? {
     switch self {
     case .choice(let label, let known):
       if known.contains(value) || known.contains(value.uppercased()) { return nil }

@@ -71,7 +71,7 @@ package struct CommandWords: Sendable {
     guard let value = parts.count > 1 ? String(parts[1]) : rest.popFirst() else {
       throw UsageError("\(name) needs a value")
     }
-    if let refusal = kind.refusal(of: value, for: name) { throw UsageError(refusal) }
+    if let problem = kind.problem(of: value, for: name) { throw UsageError(problem) }
     options.append((option.name, value))
   }
 

@@ -23,9 +23,8 @@ enum DockerPlugin {
     if arguments == ["help", "triage"] { return .arguments(["--help"]) }
     if arguments.first == "triage" { return .arguments(Array(arguments.dropFirst())) }
     // Ignoring `--context` or `--host` would analyse another engine than the one that was meant.
-    let message =
-      "error: docker triage takes no docker options; set DOCKER_HOST or DOCKER_CONTEXT instead\n"
-    return .outcome(("", message, ExitStatus.usage.rawValue))
+    let message = "docker triage takes no docker options; set DOCKER_HOST or DOCKER_CONTEXT instead"
+    return .outcome(ExitStatus.usage.error(message))
   }
 
   private static let metadata = """

@@ -8,4 +8,9 @@ package enum ExitStatus: Int32, Sendable {
   case usage = 2
   /// Input was missing, unreadable or damaged, so the result may be incomplete.
   case incomplete = 3
+
+  /// The outcome of a command that prints only an error and ends with this status.
+  func error(_ message: String) -> CommandLineProgram.Outcome {
+    ("", "error: \(message)\n", rawValue)
+  }
 }

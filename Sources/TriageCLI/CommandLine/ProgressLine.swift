@@ -19,11 +19,9 @@ final class ProgressLine: Sendable {
   private static let firstAfter = Duration.milliseconds(500)
   private static let every = Duration.milliseconds(200)
   /// Returns to the start of the line and erases it (ECMA-48 EL).
-  private static let erase = "\r\u{1b}[2K"
+  static let erase = "\r\u{1b}[2K"
 
-  /// - Parameters:
-  ///   - columns: The width of the terminal.
-  ///   - show: Writes to standard error.
+  /// Creates a line for a terminal of some width; `show` writes to standard error.
   init(columns: Int, show: @escaping @Sendable (String) -> Void) {
     self.columns = max(20, columns)
     self.show = show

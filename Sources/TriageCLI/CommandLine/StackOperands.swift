@@ -15,20 +15,18 @@ enum StackOperands {
       let stack = try? RunningStack(named: name, terminal.environment)
     else { return resolving(words, from: index + 1, terminal, body) }
     do {
-      return try stack.withBundle(
-        progress: { _ in },
-        { path, problems in
-          var words = words
-          words.operands[index] = path
-          words.ruleLocations[path] = stack.composeFolders
-          var outcome = resolving(words, from: index + 1, terminal, body)
-          outcome.output.replace(path, with: name)
-          outcome.errors.replace(path, with: name)
-          outcome.errors += problems.map { "warning: \($0)\n" }.joined()
-          return outcome
-        })
+      return try stack.withBundle { bundle in
+        var words = words
+        words.operands[index] = bundle.path
+        words.ruleLocations[bundle.path] = stack.composeFolders
+        var outcome = resolving(words, from: index + 1, terminal, body)
+        outcome.output.replace(bundle.path, with: name)
+        outcome.errors.replace(bundle.path, with: name)
+        outcome.errors += bundle.problems.warningLines
+        return outcome
+      }
     } catch {
-      return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
+      return ExitStatus.incomplete.error(error.reason)
     }
   }
 }

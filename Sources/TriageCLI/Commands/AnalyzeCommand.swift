@@ -68,73 +68,56 @@ package struct AnalyzeCommand: Command {
     ])
 
   private let paths: [String]
-  private var ruleLocations: [String] = []
   private var options: ReportOptions
   private let output: String?
-  private let patterns: [String]
-  private let explained: String?
-  private let baseline: String?
-  private let threads: Int
-  private var selection: LineSelection?
-  private let linesAround: Int
-  private let ignored: [String]
-  /// In seconds; nil without `--wait`.
+  private var analysis = AnalysisOptions()
+  private var knowledge: TriageKnowledge
+  private let input: AnalyzeInput
+  /// The time of `--wait` in seconds; nil without it.
   private let timeout: Double?
   /// The logs of running containers that could not be read, one message each.
   private var lostLogs: [String] = []
-  /// The logs of running containers that were read while they arrived, and by what.
-  private var streamedLogs: [LogPart] = []
-  private var loaded: TriageKnowledge?
 
-  private init(_ words: CommandWords) throws(UsageError) {
+  private init(_ words: CommandWords, _ terminal: Terminal) throws {
     paths = words.operands
     options = ReportOptions(words)
     output = words["--output"]
-    patterns = words.all("--patterns")
-    explained = words["--explain"]
-    baseline = words["--baseline"]
-    threads = words["--threads"].flatMap(Int.init) ?? LogReading.processors
-    selection = try LineSelection(words)
-    linesAround = words["--context"].flatMap(Int.init) ?? 0
-    ignored = words.all("--ignore")
+    analysis.explained = words["--explain"]
+    analysis.threads = words["--threads"].flatMap(Int.init) ?? LogReading.processors
+    analysis.selection = try LineSelection(words)
+    analysis.linesAround = words["--context"].flatMap(Int.init) ?? 0
     timeout = words["--wait"].flatMap(WaitTime.seconds)
     if words.has("--wait"), timeout == nil {
       throw UsageError("--wait needs a time such as 90s or 5m")
     }
+    input = try AnalyzeInput.of(paths, terminal)
+    if case .paths = input, timeout != nil {
+      throw UsageError(
+        "--wait needs a running stack: run it beside a compose file, or name a project")
+    }
+    let patterns = words.all("--patterns")
+    knowledge = try TriageKnowledge(
+      terminal.environment, adding: patterns, inputs: input.ruleLocations(operands: paths))
+    knowledge.ignored = words.all("--ignore")
+    analysis.baseline = try words["--baseline"].map { try BaselineFile.read($0) }
     // `fix` has no filters, so it would diagnose something else.
-    if selection == nil, ignored.isEmpty {
+    if analysis.selection == nil, knowledge.ignored.isEmpty {
       options.fix = FixInvocation(operands: paths, patterns: patterns)
     }
   }
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  ) throws -> CommandLineProgram.Outcome {
     let terminal = commandContext.terminal
-    var command: AnalyzeCommand
-    let keys: ClusterKeyOptions
-    do throws(UsageError) {
-      keys = try ClusterKeyOptions(words, commandContext)
-      command = try AnalyzeCommand(words)
-    } catch {
-      return refusal("\(error)")
-    }
-    do throws(AnalyzeInput.Missing) {
-      let input = try AnalyzeInput.of(command.paths, terminal)
-      command.ruleLocations = input.ruleLocations(operands: command.paths)
-      switch input {
-      case .paths where command.timeout != nil:
-        return refusal(
-          "--wait needs a running stack: run it beside a compose file, or name a project")
-      case .paths(let paths): return command.run(paths, terminal)
-      case .running(var stack, let file):
-        stack.allowsExec = words.has("--exec")
-        return command.waitAndRun(
-          stack.using(key: keys.key, usesContainerKeys: keys.usesContainerKeys), orElse: file,
-          terminal)
-      }
-    } catch {
-      return refusal(error.reason)
+    let keys = try ClusterKeyOptions(words, commandContext)
+    let command = try AnalyzeCommand(words, terminal)
+    switch command.input {
+    case .paths(let paths): return command.run(paths, terminal)
+    case .running(var stack, let file):
+      stack.allowsExec = words.has("--exec")
+      stack = stack.using(key: keys.key, usesContainerKeys: keys.usesContainerKeys)
+      return command.waitAndRun(stack, orElse: file, terminal)
     }
   }
 
@@ -143,49 +126,38 @@ package struct AnalyzeCommand: Command {
   private func waitAndRun(
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
   ) -> CommandLineProgram.Outcome {
-    guard let timeout,
-      var knowledge = try? TriageKnowledge(
-        terminal.environment, adding: patterns, inputs: ruleLocations)
-    else { return run(stack, orElse: composeFile, terminal) }
-    knowledge.ignored = ignored
+    guard let timeout else { return run(stack, orElse: composeFile, terminal) }
     var wait = StackWait(timeout: timeout)
     let result = wait.run(stack, knowledge, terminal.environment)
     var outcome = run(stack, orElse: composeFile, terminal)
     if result == .timedOut {
       outcome.errors += "error: the stack was not well after \(Int(timeout)) s\n"
     }
-    if result != .well { outcome.status = max(outcome.status, ExitStatus.found.rawValue) }
+    if result != .healthy { outcome.status = max(outcome.status, ExitStatus.found.rawValue) }
     return outcome
   }
 
   private func run(
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
   ) -> CommandLineProgram.Outcome {
-    let isSeen = terminal.errorsAreTerminal
-    let clear = "\r\u{1b}[2K"
-    let loaded =
-      selection == nil && baseline == nil
-      ? try? TriageKnowledge(terminal.environment, adding: patterns, inputs: ruleLocations) : nil
+    let canStream = analysis.selection == nil && analysis.baseline == nil
     do {
       return try stack.withBundle(
-        analysingBy: loaded?.index,
-        progress: { if isSeen { CommandLineProgram.writeError("\(clear)\($0)") } },
-        { path, problems, streamed in
-          if isSeen { CommandLineProgram.writeError(clear) }
-          var command = self
-          (command.loaded, command.streamedLogs) = (loaded, streamed)
-          command.options.fix?.isRunningStack = true
-          // For a running stack, relative times count from now.
-          command.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
-          command.lostLogs = problems.filter { $0.hasPrefix("logs/") }
-          var outcome = command.run([path], terminal)
-          outcome.errors += problems.map { "warning: \($0)\n" }.joined()
-          return outcome
-        })
-    } catch {
-      guard let composeFile else {
-        return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
+        analysingBy: canStream ? knowledge.index : nil, progress: terminal.showProgress
+      ) { bundle in
+        terminal.showProgress("")
+        var command = self
+        command.analysis.streamedLogs = bundle.streamedLogs
+        command.options.fix?.isRunningStack = true
+        // For a running stack, relative times count from now.
+        command.analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
+        command.lostLogs = bundle.problems.filter { $0.hasPrefix("logs/") }
+        var outcome = command.run([bundle.path], terminal)
+        outcome.errors += bundle.problems.warningLines
+        return outcome
       }
+    } catch {
+      guard let composeFile else { return Self.outcome(of: error) }
       var outcome = run([composeFile], terminal)
       outcome.errors += "warning: only \(composeFile) was read: \(error.reason)\n"
       outcome.status = ExitStatus.incomplete.rawValue
@@ -199,41 +171,19 @@ package struct AnalyzeCommand: Command {
     if paths.contains("-"), terminal.inputIsTerminal {
       CommandLineProgram.writeError("reading from standard input; press Ctrl-D to finish\n")
     }
-    var knowledge: TriageKnowledge
-    do throws(PatternSources.Missing) {
-      knowledge =
-        if let loaded { loaded } else {
-          try TriageKnowledge(terminal.environment, adding: patterns, inputs: ruleLocations)
-        }
-    } catch {
-      return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
-    }
-    knowledge.ignored = ignored
-    var good: TemplateBaseline?
-    do throws(BaselineFile.Unreadable) {
-      good = try baseline.map { path throws(BaselineFile.Unreadable) in
-        try BaselineFile.read(path)
-      }
-    } catch {
-      return ("", "error: \(error.reason)\n", ExitStatus.usage.rawValue)
-    }
-    var analysis = AnalysisOptions()
-    (analysis.explained, analysis.baseline, analysis.threads) = (explained, good, threads)
-    (analysis.selection, analysis.linesAround) = (selection, linesAround)
-    analysis.streamedLogs = streamedLogs
-    let result = knowledge.analyze(paths, analysis, terminal: terminal)
-    switch result {
-    case .failure(let nothing): return nothing.outcome
-    case .success(var reading):
+    do {
+      var reading = try knowledge.analyze(paths, analysis, terminal: terminal)
       reading.outcome.report.markIncomplete(by: lostLogs)
       let delivery = ReportDelivery(
-        options: options, output: output, explained: explained, paths: paths)
+        options: options, output: output, explained: analysis.explained, paths: paths)
       var outcome = delivery.outcome(reading, knowledge, terminal)
       if paths == ["-"], !reading.outcome.report.assessment.isFaultSeen {
         outcome.errors +=
           "note: most errors are missing without 2>&1; use: docker logs NAME 2>&1 | logtriage\n"
       }
       return outcome
+    } catch {
+      return error.outcome
     }
   }
 }

@@ -14,11 +14,6 @@ enum AnalyzeInput {
   /// Containers, with a compose file as fallback if the engine does not list them.
   case running(RunningStack, composeFile: String?)
 
-  /// Why there is nothing to read.
-  struct Missing: Error {
-    var reason: String
-  }
-
   /// Finds out what the operands mean.
   ///
   /// Without any it is what is piped in, or the stack of the compose file in this folder. `.` is
@@ -27,7 +22,7 @@ enum AnalyzeInput {
   static func of(
     _ operands: [String], _ terminal: Terminal,
     in folder: String = FileManager.default.currentDirectoryPath
-  ) throws(Missing) -> AnalyzeInput {
+  ) throws(UsageError) -> AnalyzeInput {
     if operands == ["."] || operands == ["./"], let file = FolderProject.file(in: folder),
       hasContainers(folder, terminal)
     {
@@ -41,8 +36,8 @@ enum AnalyzeInput {
         return .running(RunningStack(folder: folder, terminal.environment), composeFile: file)
       }
       if terminal.inputIsPiped { return .paths(["-"]) }
-      throw Missing(
-        reason: "there is nothing to analyse here; specify a folder, a log file or a container, "
+      throw UsageError(
+        "there is nothing to analyse here; specify a folder, a log file or a container, "
           + "or pipe in a log")
     }
     guard operands.count == 1, mayBeName(operands[0]) else { return .paths(operands) }

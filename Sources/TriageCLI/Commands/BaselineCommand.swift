@@ -27,7 +27,7 @@ package enum BaselineCommand: Command {
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  ) throws -> CommandLineProgram.Outcome {
     // Each path is a run of its own: services of the same names are in each.
     var runs = words.operands.map { MinedLogs([$0]) }
     let errors = runs.compactMap(\.nothing).map(\.errors).joined()
@@ -37,11 +37,7 @@ package enum BaselineCommand: Command {
     var all = MinedLines()
     for run in runs { all.merge(run.lines) }
     var baseline = TemplateBaseline(all)
-    do throws(BaselineFile.Unreadable) {
-      for path in words.all("--with") { baseline.merge(try BaselineFile.read(path)) }
-    } catch {
-      return ("", "error: \(error.reason)\n", ExitStatus.usage.rawValue)
-    }
+    for path in words.all("--with") { baseline.merge(try BaselineFile.read(path)) }
     var shown = baseline.text
     for run in runs.indices { shown = runs[run].redacted(shown) }
     return OutputFile.deliver(

@@ -59,40 +59,26 @@ package enum CollectCommand: Command {
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  ) throws -> CommandLineProgram.Outcome {
     let choice = ContainerChoice(project: words["--project"], labels: words.all("--label"))
     let since = words["--since"]
     guard DockerInvocation.events(choice, since: since, until: nil).arguments != nil else {
       return refusal("invalid value for --project, --label or --since; use docker's syntax")
     }
-    let keys: ClusterKeyOptions
-    do {
-      keys = try ClusterKeyOptions(words, commandContext)
-    } catch {
-      return refusal("\(error)")
-    }
-    let environment = commandContext.environment
     let source = LiveEvidence(
-      program: DockerProgram(environment: environment), environment: environment,
-      composeFiles: words.all("--compose")
-    ).using(keys)
+      environment: commandContext.environment, composeFiles: words.all("--compose")
+    ).using(try ClusterKeyOptions(words, commandContext))
     let folder = FileManager.default.currentDirectoryPath
     let isChosen = words.has("--all") || !words.operands.isEmpty || choice != ContainerChoice()
     var collection = SupportBundle(
       source, choice: choice,
       folder: !isChosen && FolderProject.isProject(folder) ? folder : nil, names: words.operands,
-      since: since,
-      logLimit: (words["--log-size"].flatMap(Int.init) ?? 20) << 20,
+      since: since, logLimit: (words["--log-size"].flatMap(Int.init) ?? 20) << 20,
       isRedacted: !words.has("--no-redact"))
     collection.allowsExec = words.has("--exec")
-    let isSeen = commandContext.terminal.errorsAreTerminal
-    do {
-      try collection.read { if isSeen { CommandLineProgram.writeError("\r\u{1b}[2K\($0)") } }
-    } catch {
-      return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
-    }
-    if isSeen { CommandLineProgram.writeError("\r\u{1b}[2K") }
-    return write(collection, to: words["--output"] ?? defaultName())
+    try collection.read(progress: commandContext.terminal.showProgress)
+    commandContext.terminal.showProgress("")
+    return try write(collection, to: words["--output"] ?? defaultName())
   }
 
   private static func defaultName() -> String {
@@ -102,20 +88,14 @@ package enum CollectCommand: Command {
 
   private static func write(
     _ collection: SupportBundle, to path: String
-  ) -> CommandLineProgram.Outcome {
+  ) throws -> CommandLineProgram.Outcome {
     let isPacked = path.hasSuffix(".gz") || path.hasSuffix(".tgz")
     let plain = isPacked ? path + ".part" : path
     if isPacked { TemporaryFiles.add(plain) }
     defer { TemporaryFiles.forget(plain) }
-    do throws(TarWriter.Failure) {
-      let archive = try TarWriter(path: plain, time: Int(Date().timeIntervalSince1970))
-      for member in collection.members {
-        try archive.add("logtriage/\(member.name)", member.bytes)
-      }
-      try archive.finish()
-    } catch {
-      return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
-    }
+    let archive = try TarWriter(path: plain, time: Int(Date().timeIntervalSince1970))
+    for member in collection.members { try archive.add("logtriage/\(member.name)", member.bytes) }
+    try archive.finish()
     var errors = ""
     var writtenPath = plain
     if isPacked {
@@ -125,8 +105,8 @@ package enum CollectCommand: Command {
         writtenPath = path
       }
     }
-    let problems = collection.members.filter { $0.problem != nil }
-    for member in problems { errors += "warning: \(member.name): \(member.problem ?? "")\n" }
+    let problems = collection.problems
+    errors += problems.warningLines
     let size = collection.members.reduce(0) { $0 + $1.bytes.count }
     var text = "\(writtenPath): \(collection.members.count) files, \(size) bytes before packing\n"
     if !collection.leftOut.isEmpty {
@@ -162,11 +142,4 @@ package enum CollectCommand: Command {
       return "gzip: \(error)"
     }
   }
-}
-
-extension OptionSyntax {
-  /// The option of every command that checks a running stack.
-  static let exec: OptionSyntax = OptionSyntax(
-    "--exec",
-    summary: "let checks run cat and df inside containers (for Docker Desktop and remote engines)")
 }

@@ -18,9 +18,7 @@ package struct CompareCommand: Command {
         "--format", .choice("FORMAT", ["terminal", "markdown", "json"]),
         summary: "output format (default terminal)"),
       OptionSyntax("--output", short: "o", .file, summary: "write the comparison to FILE"),
-      OptionSyntax(
-        "--patterns", .folder, isRepeatable: true,
-        summary: "add signatures and causes; later folders override earlier ones"),
+      OptionSyntax.patterns,
     ] + ReportOptions.syntax.filter { kept.contains($0.name) },
     discussion: [
       "Analyses both inputs and compares their causes, observations, compose settings and "
@@ -39,21 +37,12 @@ package struct CompareCommand: Command {
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
-    var inputs: [Input] = []
-    for name in words.operands {
-      let knowledge: TriageKnowledge
-      do {
-        knowledge = try TriageKnowledge(
-          commandContext.environment, adding: words.all("--patterns"),
-          inputs: words.ruleLocations[name] ?? [name])
-      } catch {
-        return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
-      }
-      switch knowledge.analyze([name], terminal: commandContext.terminal) {
-      case .failure(let nothing): return nothing.outcome
-      case .success(let reading): inputs.append((name, knowledge, reading))
-      }
+  ) throws -> CommandLineProgram.Outcome {
+    let inputs = try words.operands.map { name -> Input in
+      let knowledge = try TriageKnowledge(
+        commandContext.environment, adding: words.all("--patterns"),
+        inputs: words.ruleLocations[name] ?? [name])
+      return (name, knowledge, try knowledge.analyze([name], terminal: commandContext.terminal))
     }
     return outcome(words, inputs, commandContext.terminal)
   }
@@ -83,15 +72,15 @@ package struct CompareCommand: Command {
       messages += (reading.outcome.problems + reading.outcome.notices).map { "\(name): \($0)" }
     }
     messages = redaction.redacted(lines: messages) + redaction.warnings
-    if let refusal = redaction.writeMap() {
-      messages.append(refusal)
+    if let problem = redaction.writeMap() {
+      messages.append(problem)
       status = .incomplete
     }
     let text = text(comparison, options, terminal, isFile: words.has("--output"))
     let notes = inputs.flatMap { name, _, reading in
       reading.outcome.projectFolders.map { "note: \(name): the rules in \($0) were used\n" }
     }
-    let errors = (messages.map { "warning: \($0)\n" } + notes).joined()
+    let errors = messages.warningLines + notes.joined()
     return OutputFile.deliver(text, errors: errors, status, to: words["--output"])
   }
 

@@ -1,5 +1,5 @@
-import Findings
 import Analysis
+import Findings
 import Rendering
 import Rules
 
@@ -21,14 +21,9 @@ package enum ExplainCommand: Command {
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  ) throws -> CommandLineProgram.Outcome {
     let id = words.operands[0].filter { $0 != "[" && $0 != "]" }
-    let catalog: IDCatalog
-    do {
-      catalog = try IDCatalog(commandContext.environment, adding: words.all("--patterns"))
-    } catch {
-      return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
-    }
+    let catalog = try IDCatalog(commandContext.environment, adding: words.all("--patterns"))
     guard let page = catalog.page(of: id) else {
       let near = catalog.ids.filter { $0.contains(id) }.prefix(6)
       let hint =

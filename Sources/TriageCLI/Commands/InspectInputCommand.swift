@@ -33,7 +33,9 @@ package struct InspectInputCommand: Command {
   ) -> CommandLineProgram.Outcome {
     let linesOnly = words.has("--lines")
     var rows = words.operands.flatMap { read($0, linesOnly: linesOnly) }
-    for (at, skew) in ClockOffset.skews(rows.map(\.offset)).enumerated() { rows[at].skew = skew }
+    for (index, skew) in ClockOffset.skews(rows.map(\.offset)).enumerated() {
+      rows[index].skew = skew
+    }
     let isComplete = rows.allSatisfy { row in
       row.problem == nil && row.statistics?.damageCount == 0 && row.unreadBytes == 0
     }
@@ -48,13 +50,13 @@ package struct InspectInputCommand: Command {
       let rows = RotatedSet.groups(of: tree.entries).flatMap { group in
         group.map { entry in
           var row = read(entry, of: tree, linesOnly: linesOnly)
-          if case .foreign(let why) = layout.place(of: entry.path) { row.leftAside = why }
+          if case .foreign(let why) = layout.role(of: entry.path) { row.leftAside = why }
           return row
         }
       }
       return rows + tree.refusals.map { Row(path: $0.path, size: 0, problem: $0.reason) }
     } catch {
-      return [Row(path: path, size: 0, problem: words(error))]
+      return [Row(path: path, size: 0, problem: EvidenceIntake.words(error))]
     }
   }
 
@@ -72,7 +74,7 @@ package struct InspectInputCommand: Command {
     do {
       try reader.read(from: try tree.open(entry)) { _ in }
     } catch {
-      row.problem = words(error)
+      row.problem = EvidenceIntake.words(error)
     }
     row.statistics = reader.statistics
     if entry.hasKnownSize {
@@ -83,12 +85,6 @@ package struct InspectInputCommand: Command {
       row.offset = (try? tree.open(entry)).flatMap { try? ClockOffset.measure($0) }
     }
     return row
-  }
-
-  private static func words(_ error: LogStreamError) -> String {
-    switch error {
-    case .unreadable(_, let reason), .refused(_, let reason): reason
-    }
   }
 }
 
@@ -108,12 +104,6 @@ extension InspectInputCommand {
     var hasRecords = true
     /// How far the clock is from that of the other files, in nanoseconds.
     var skew: Int64?
-
-    init(path: String, size: Int, problem: String? = nil) {
-      self.path = path
-      self.size = size
-      self.problem = problem
-    }
   }
 
   /// The byte totals of some files.
@@ -125,19 +115,19 @@ extension InspectInputCommand {
       for row in rows {
         unread += row.unreadBytes
         bytes += row.unreadBytes
-        guard let seen = row.statistics else { continue }
-        bytes += seen.bytes
-        lines += seen.lines
-        records += seen.records
-        read += seen.readBytes
-        damaged += seen.damagedBytes
-        cut += seen.cutBytes
-        skipped += seen.skippedBytes
+        guard let statistics = row.statistics else { continue }
+        bytes += statistics.bytes
+        lines += statistics.lines
+        records += statistics.records
+        read += statistics.readBytes
+        damaged += statistics.damagedBytes
+        cut += statistics.cutBytes
+        skipped += statistics.skippedBytes
       }
     }
 
     /// The totals as text; zeros are omitted, except for the bytes read.
-    var words: String {
+    var text: String {
       let others = [
         (damaged, "damaged"), (cut, "cut"), (skipped, "skipped"), (unread, "not reached"),
       ]

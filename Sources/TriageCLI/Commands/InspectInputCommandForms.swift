@@ -8,11 +8,12 @@ extension InspectInputCommand {
 
   static func table(_ rows: [Row]) -> String {
     var cells = rows.map { row -> [String] in
-      guard let seen = row.statistics else { return [row.path, "-", "-", "-", "not read"] }
-      let format = seen.formatNames.joined(separator: "+")
+      guard let statistics = row.statistics else { return [row.path, "-", "-", "-", "not read"] }
+      let format = statistics.formatNames.joined(separator: "+")
       return [
-        row.path, "\(seen.bytes)", "\(seen.lines)", row.hasRecords ? "\(seen.records)" : "-",
-        seen.refusal ?? (format.isEmpty ? "empty" : format),
+        row.path, "\(statistics.bytes)", "\(statistics.lines)",
+        row.hasRecords ? "\(statistics.records)" : "-",
+        statistics.refusal ?? (format.isEmpty ? "empty" : format),
       ]
     }
     let sum = Sum(rows)
@@ -28,7 +29,7 @@ extension InspectInputCommand {
       output += line(cells, widths)
       for note in notes(row) { output += "    " + plain(note) + "\n" }
     }
-    return output + line(cells[rows.count], widths) + "    \(sum.words)\n"
+    return output + line(cells[rows.count], widths) + "    \(sum.text)\n"
   }
 
   private static func line(_ cells: [String], _ widths: [Int]) -> String {
@@ -56,27 +57,33 @@ extension InspectInputCommand {
     var notes: [String] = []
     if let problem = row.problem { notes.append("not read to its end: \(problem)") }
     if let why = row.leftAside { notes.append("left aside by analyze: \(why)") }
-    guard let seen = row.statistics else { return notes }
-    if seen.readBytes < seen.bytes || row.unreadBytes > 0 { notes.append(Sum([row]).words) }
-    if let first = seen.firstTime, let last = seen.lastTime {
-      notes.append(
-        "from \(Timestamp(nanoseconds: first)) to \(Timestamp(nanoseconds: last))")
+    guard let statistics = row.statistics else { return notes }
+    if statistics.readBytes < statistics.bytes || row.unreadBytes > 0 {
+      notes.append(Sum([row]).text)
+    }
+    if let first = statistics.firstTime, let last = statistics.lastTime {
+      notes.append("from \(Timestamp(nanoseconds: first)) to \(Timestamp(nanoseconds: last))")
     }
     if let clock = clock(row) { notes.append(clock) }
-    if seen.joinedPieces > 0 {
-      notes.append("\(seen.joinedPieces) pieces of long lines put together")
+    if statistics.joinedPieces > 0 {
+      notes.append("\(statistics.joinedPieces) pieces of long lines put together")
     }
-    for damage in seen.damage.prefix(5) {
+    for damage in statistics.damage.prefix(5) {
       notes.append("\(damage.length) bytes at offset \(damage.offset) left out: \(damage.reason)")
     }
-    if seen.damageCount > 5 { notes.append("\(seen.damageCount - 5) more damaged parts") }
-    if seen.cutLines > 0 {
-      notes.append("\(seen.cutLines) lines longer than 1 MiB cut, \(seen.cutBytes) bytes in all")
+    if statistics.damageCount > 5 {
+      notes.append("\(statistics.damageCount - 5) more damaged parts")
     }
-    if seen.cutRecordBytes > 0 {
-      notes.append("\(seen.cutRecordBytes) bytes of very long records left out")
+    if statistics.cutLines > 0 {
+      notes.append(
+        "\(statistics.cutLines) lines longer than 1 MiB cut, \(statistics.cutBytes) bytes in all")
     }
-    if seen.invalidLines > 0 { notes.append("\(seen.invalidLines) lines are not UTF-8") }
+    if statistics.cutRecordBytes > 0 {
+      notes.append("\(statistics.cutRecordBytes) bytes of very long records left out")
+    }
+    if statistics.invalidLines > 0 {
+      notes.append("\(statistics.invalidLines) lines are not UTF-8")
+    }
     return notes
   }
 
@@ -115,7 +122,7 @@ extension InspectInputCommand {
       var members: Members = [("path", .string(row.path)), ("size", .integer(row.size))]
       if let problem = row.problem { members.append(("problem", .string(problem))) }
       if let why = row.leftAside { members.append(("leftAside", .string(why))) }
-      if let seen = row.statistics { members += self.members(row, seen) }
+      if let statistics = row.statistics { members += self.members(row, statistics) }
       return JSONOutput.object(members).line
     }
     let sum = Sum(rows)
@@ -128,22 +135,25 @@ extension InspectInputCommand {
     return "{\"files\":[\n\(files)\n],\n\"total\":\(JSONOutput.object(total).line)}\n"
   }
 
-  private static func members(_ row: Row, _ seen: SourceStatistics) -> Members {
+  private static func members(_ row: Row, _ statistics: SourceStatistics) -> Members {
     var members = counts([
-      "bytes": seen.bytes, "readBytes": seen.readBytes, "damagedBytes": seen.damagedBytes,
-      "cutBytes": seen.cutBytes, "skippedBytes": seen.skippedBytes, "unreadBytes": row.unreadBytes,
-      "lines": seen.lines, "joinedPieces": seen.joinedPieces, "cutLines": seen.cutLines,
-      "nulBytes": seen.nulBytes,
+      "bytes": statistics.bytes, "readBytes": statistics.readBytes,
+      "damagedBytes": statistics.damagedBytes,
+      "cutBytes": statistics.cutBytes, "skippedBytes": statistics.skippedBytes,
+      "unreadBytes": row.unreadBytes,
+      "lines": statistics.lines, "joinedPieces": statistics.joinedPieces,
+      "cutLines": statistics.cutLines,
+      "nulBytes": statistics.nulBytes,
     ])
-    members.append(("formats", .strings(seen.formatNames)))
+    members.append(("formats", .strings(statistics.formatNames)))
     if row.hasRecords {
       members += counts([
-        "records": seen.records, "blankLines": seen.blankLines,
-        "cutRecordBytes": seen.cutRecordBytes, "invalidLines": seen.invalidLines,
+        "records": statistics.records, "blankLines": statistics.blankLines,
+        "cutRecordBytes": statistics.cutRecordBytes, "invalidLines": statistics.invalidLines,
       ])
     }
-    if let refusal = seen.refusal { members.append(("refusal", .string(refusal))) }
-    if let first = seen.firstTime, let last = seen.lastTime {
+    if let refusal = statistics.refusal { members.append(("refusal", .string(refusal))) }
+    if let first = statistics.firstTime, let last = statistics.lastTime {
       members.append(("first", .string(Timestamp(nanoseconds: first).description)))
       members.append(("last", .string(Timestamp(nanoseconds: last).description)))
     }
@@ -152,12 +162,14 @@ extension InspectInputCommand {
       members.append(("clockLines", .integer(offset.lines)))
     }
     if let skew = row.skew { members.append(("clockSkew", .numeral(seconds(skew)))) }
-    let damage = seen.damage.map {
+    let damage = statistics.damage.map {
       JSONOutput.members([
         "offset": .integer($0.offset), "length": .integer($0.length), "reason": .string($0.reason),
       ])
     }
-    return members + [("damageCount", .integer(seen.damageCount)), ("damage", .array(damage))]
+    return members + [
+      ("damageCount", .integer(statistics.damageCount)), ("damage", .array(damage)),
+    ]
   }
 
   private static func counts(_ counts: KeyValuePairs<String, Int>) -> Members {

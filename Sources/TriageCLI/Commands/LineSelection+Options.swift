@@ -29,14 +29,6 @@ extension LineSelection {
     until = try bound("--until")
     services = words.all("--service")
     self.words = words.all("--grep")
-    guard since != nil || until != nil || !services.isEmpty || !self.words.isEmpty else {
-      return nil
-    }
+    guard hasTimes || !services.isEmpty || !self.words.isEmpty else { return nil }
   }
-}
-
-extension OptionSyntax {
-  static let ignore: OptionSyntax = OptionSyntax(
-    "--ignore", .text("ID[@SERVICE]"), isRepeatable: true,
-    summary: "accept a known finding or cause, in all services or in one")
 }

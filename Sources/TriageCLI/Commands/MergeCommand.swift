@@ -1,8 +1,8 @@
-import WeaviateTriage
 import Analysis
 import LogStream
 import ReportModel
 import Rules
+import WeaviateTriage
 
 /// `logtriage merge`: the report of logs that were scanned in parts.
 package struct MergeCommand: Command {
@@ -20,9 +20,7 @@ package struct MergeCommand: Command {
           + "in it are ignored"),
       OptionSyntax(
         "--partial", .file, summary: "write one merged part file instead of a report"),
-      OptionSyntax(
-        "--patterns", .folder, isRepeatable: true,
-        summary: "add signatures and causes; later folders override earlier ones"),
+      OptionSyntax.patterns,
     ],
     discussion: [
       "The report is the same as from running analyze on all the logs at once. With "
@@ -34,30 +32,19 @@ package struct MergeCommand: Command {
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
-    do throws(PatternSources.Missing) {
-      let knowledge = try TriageKnowledge(
-        commandContext.terminal.environment, adding: words.all("--patterns"))
-      return MergeCommand(words, knowledge).run(commandContext.terminal)
-    } catch {
-      return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
-    }
+  ) throws -> CommandLineProgram.Outcome {
+    let knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))
+    return try MergeCommand(words: words, knowledge: knowledge).run(commandContext.terminal)
   }
 
   private let words: CommandWords
   private let knowledge: TriageKnowledge
-  private let index: SignatureIndex
+  private var index: SignatureIndex { knowledge.index }
 
   /// The size limit of a part file; no valid part reaches it.
   private static let maxPartBytes = 1 << 30
 
-  private init(_ words: CommandWords, _ knowledge: TriageKnowledge) {
-    self.words = words
-    self.knowledge = knowledge
-    index = knowledge.index
-  }
-
-  private func run(_ terminal: Terminal) -> CommandLineProgram.Outcome {
+  private func run(_ terminal: Terminal) throws -> CommandLineProgram.Outcome {
     var read: [PartFile] = []
     var problems: [String] = []
     var notices: [String] = []
@@ -70,10 +57,7 @@ package struct MergeCommand: Command {
         problems.append("\(path): \(error.reason)")
       }
     }
-    guard !read.isEmpty else {
-      let errors = problems.map { "error: \($0)\n" }.joined()
-      return ("", errors, ExitStatus.incomplete.rawValue)
-    }
+    guard !read.isEmpty else { throw AnalysisError.noEvidence(problems) }
     let cover = PartCover.checked(
       read.flatMap { $0.logs(index) }, areAll: words["--partial"] == nil)
     problems += cover.problems
@@ -82,7 +66,14 @@ package struct MergeCommand: Command {
     if let output = words["--partial"] {
       let here = knowledge.library.digest
       let patterns = read.map(\.patterns).first { $0 != here } ?? here
-      return together(cover.parts, patterns, refused, scanProblems, (problems, notices), to: output)
+      let file = PartFile(
+        cover.parts, index, patterns: patterns, refused: refused.sorted { $0.path < $1.path },
+        problems: scanProblems)
+      let bytes = try file.bytes(words.has("--no-redact") ? nil : PartRedaction())
+      return OutputFile.deliver(
+        String(decoding: bytes, as: UTF8.self),
+        errors: (knowledge.problems + problems + notices).warningLines,
+        problems.isEmpty ? .nothingFound : .incomplete, to: output)
     }
     return report(cover.parts, refused, (scanProblems + problems, notices), terminal)
   }
@@ -100,26 +91,6 @@ package struct MergeCommand: Command {
     return try PartFile(bytes: bytes)
   }
 
-  private func together(
-    _ parts: [LogPart], _ patterns: String, _ refused: Set<PartFile.Refusal>,
-    _ scanProblems: [String],
-    _ messages: (problems: [String], notices: [String]), to output: String
-  ) -> CommandLineProgram.Outcome {
-    let file = PartFile(
-      parts, index, patterns: patterns, refused: refused.sorted { $0.path < $1.path },
-      problems: scanProblems)
-    let status: ExitStatus = messages.problems.isEmpty ? .nothingFound : .incomplete
-    let errors = (messages.problems + messages.notices).map { "warning: \($0)\n" }.joined()
-    do throws(PartFile.Unreadable) {
-      let redaction = words.has("--no-redact") ? nil : PartRedaction()
-      let text = String(decoding: try file.bytes(redaction), as: UTF8.self)
-      return OutputFile.deliver(
-        text, errors: knowledge.warnings + errors, status, to: output == "-" ? nil : output)
-    } catch {
-      return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
-    }
-  }
-
   private func report(
     _ parts: [LogPart], _ refused: Set<PartFile.Refusal>,
     _ messages: (problems: [String], notices: [String]), _ terminal: Terminal
@@ -132,8 +103,8 @@ package struct MergeCommand: Command {
     outcome.notices += messages.notices
     outcome.report.notes += messages.notices
     let known = Set(outcome.report.inputs.map(\.path))
-    outcome.report.inputs += refused.filter { !known.contains($0.path) }.map { refusal in
-      EvidenceIntake.unused(refusal.path, refusal.format, refusal.note, bytes: refusal.bytes)
+    outcome.report.inputs += refused.filter { !known.contains($0.path) }.map { input in
+      EvidenceIntake.unused(input.path, input.format, input.note, bytes: input.bytes)
     }
     outcome.report.inputs.sort { $0.path < $1.path }
     let reading = BundleReading(intake: intake, outcome: outcome)

@@ -56,8 +56,8 @@ package enum RedactCommand: Command {
         try file.finish()
       } else {
         try redact(input, &redactor) { bytes in
-          guard let put = commandContext.put else { return held += bytes }
-          if let reason = put(bytes) {
+          guard let writeOutput = commandContext.writeOutput else { return held += bytes }
+          if let reason = writeOutput(bytes) {
             throw Failure(message: "the output cannot be written: \(reason)")
           }
         }
@@ -65,7 +65,7 @@ package enum RedactCommand: Command {
       notes = input.conversions
     } catch {
       let failure = failure(error, path: path, output: output)
-      return ("", "error: \(failure.message)\n", failure.status.rawValue)
+      return failure.status.error(failure.message)
     }
     let counts = redactor.counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }
     notes.append("hidden: \(counts.isEmpty ? "nothing" : counts.joined(separator: ", "))")
@@ -85,7 +85,7 @@ package enum RedactCommand: Command {
 
   private static func input(_ path: String, _ commandContext: CommandContext) throws -> ReplayedText
   {
-    guard commandContext.put != nil else { return .held(try commandContext.readFile(path)) }
+    guard commandContext.writeOutput != nil else { return .held(try commandContext.readFile(path)) }
     return try ReplayedText(path: path, folder: commandContext.environment["TMPDIR"] ?? "/tmp")
   }
 
@@ -116,7 +116,7 @@ package enum RedactCommand: Command {
     while let piece = try pieces.next() { try write(redactor.redact(piece)) }
   }
 
-  /// Refuses to put decompressed text into a file that is named like a compressed one.
+  /// Refuses to write decompressed text into a file that is named like a compressed one.
   private static func checkName(of output: String, for input: DecodedText) throws {
     guard input.compression != nil,
       let suffix = [".gz", ".zst", ".xz", ".bz2"].first(where: output.hasSuffix)

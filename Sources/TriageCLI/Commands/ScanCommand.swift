@@ -3,7 +3,7 @@ import ReportModel
 import Rules
 
 /// `logtriage scan`: summarises some of a stack's logs for a later `merge`.
-package struct ScanCommand: Command {
+package enum ScanCommand: Command {
   package static let redactsItself = true
 
   package static let syntax = CommandSyntax(
@@ -18,9 +18,7 @@ package struct ScanCommand: Command {
       OptionSyntax(
         "--range", .text("START-END"),
         summary: "read only this byte range of one log, adjusted to record boundaries"),
-      OptionSyntax(
-        "--patterns", .folder, isRepeatable: true,
-        summary: "add signatures and causes; later folders override earlier ones"),
+      OptionSyntax.patterns,
       OptionSyntax("--no-redact", summary: "do not hide passwords and keys in the part file"),
     ],
     discussion: [
@@ -40,48 +38,17 @@ package struct ScanCommand: Command {
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  ) throws -> CommandLineProgram.Outcome {
     guard let output = words["--output"] ?? words["--partial"] else {
-      return ("", "error: --output FILE is missing\n", ExitStatus.usage.rawValue)
+      return ExitStatus.usage.error("--output FILE is missing")
     }
-    do throws(PatternSources.Missing) {
-      let knowledge = try TriageKnowledge(
-        commandContext.terminal.environment, adding: words.all("--patterns"))
-      return ScanCommand(words, knowledge).write(to: output)
-    } catch {
-      return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
-    }
-  }
-
-  private let paths: [String]
-  private let root: String?
-  private let range: String?
-  private let isRedacted: Bool
-  private let knowledge: TriageKnowledge
-  private let index: SignatureIndex
-
-  private init(_ words: CommandWords, _ knowledge: TriageKnowledge) {
-    paths = words.operands
-    root = words["--root"]
-    range = words["--range"]
-    isRedacted = !words.has("--no-redact")
-    self.knowledge = knowledge
-    index = knowledge.index
-  }
-
-  private func write(to output: String) -> CommandLineProgram.Outcome {
-    let intake = EvidenceIntake(paths: paths, root: root, takesPastesApart: range == nil)
+    let knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))
+    let (paths, range, index) = (words.operands, words["--range"], knowledge.index)
+    let intake = EvidenceIntake(paths: paths, root: words["--root"], takesPastesApart: range == nil)
     var problems = intake.problems
-    let parts: [LogPart]
-    do throws(ScanRange.Refusal) {
-      if let range {
-        parts = [try ScanRange(range, intake).part(index)]
-      } else {
-        parts = LogSet.all(of: intake.files).sets.map { LogPart.read($0, index) }
-      }
-    } catch {
-      return ("", "error: \(error.reason)\n", ExitStatus.usage.rawValue)
-    }
+    let parts =
+      try range.map { [try ScanRange($0, intake).part(index)] }
+      ?? LogSet.all(of: intake.files).sets.map { LogPart.read($0, index) }
     if parts.isEmpty { problems.append("\(paths.joined(separator: ", ")): no logs found") }
     let refused = intake.refused.map { input in
       PartFile.Refusal(
@@ -90,18 +57,12 @@ package struct ScanCommand: Command {
     let file = PartFile(
       parts, index, patterns: knowledge.library.digest, refused: refused,
       problems: intake.problems)
-    let failures = parts.flatMap(\.files).compactMap { file in
+    problems += parts.flatMap(\.files).compactMap { file in
       file.failure.map { "\(file.path): \($0)" }
     }
-    problems += failures
-    let status: ExitStatus = problems.isEmpty ? .nothingFound : .incomplete
-    let errors = (knowledge.problems + problems).map { "warning: \($0)\n" }.joined()
-    do throws(PartFile.Unreadable) {
-      let text = String(
-        decoding: try file.bytes(isRedacted ? PartRedaction(intake) : nil), as: UTF8.self)
-      return OutputFile.deliver(text, errors: errors, status, to: output == "-" ? nil : output)
-    } catch {
-      return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
-    }
+    let bytes = try file.bytes(words.has("--no-redact") ? nil : PartRedaction(intake))
+    return OutputFile.deliver(
+      String(decoding: bytes, as: UTF8.self), errors: (knowledge.problems + problems).warningLines,
+      problems.isEmpty ? .nothingFound : .incomplete, to: output)
   }
 }

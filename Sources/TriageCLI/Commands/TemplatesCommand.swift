@@ -2,12 +2,6 @@ import Analysis
 import Findings
 import Templates
 
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
 /// `logtriage templates`: lists the message templates of some logs.
 package enum TemplatesCommand: Command {
   package static let redactsItself = true
@@ -38,7 +32,8 @@ package enum TemplatesCommand: Command {
     }
     let text =
       words["--format"] == "json"
-      ? json(rows, of: templates.messages) : table(rows, templates.all.count, templates.messages)
+      ? Listing(records: templates.messages, templates: rows).prettyJSON ?? ""
+      : table(rows, templates.all.count, templates.messages)
     return (text, mined.warnings, mined.status.rawValue)
   }
 
@@ -66,12 +61,5 @@ package enum TemplatesCommand: Command {
   private struct Listing: Encodable {
     var records: Int
     var templates: [Row]
-  }
-
-  private static func json(_ rows: [Row], of records: Int) -> String {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    let data = try? encoder.encode(Listing(records: records, templates: rows))
-    return data.map { String(decoding: $0, as: UTF8.self) + "\n" } ?? ""
   }
 }

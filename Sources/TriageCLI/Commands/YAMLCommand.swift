@@ -24,7 +24,7 @@ package enum YAMLCommand: Command {
     do {
       bytes = try commandContext.readFile(file)
     } catch {
-      return ("", "error: \(file): \(error)\n", 3)
+      return ExitStatus.incomplete.error("\(file): \(error)")
     }
     do throws(YAMLError) {
       let stream = try YAMLStream(bytes)

@@ -18,9 +18,7 @@ package struct FixCommand: Command {
         "--timeout", .seconds(1...3600), summary: "how long to wait for the result (default: 60)"),
       OptionSyntax.exec,
       OptionSyntax("--no-redact", summary: "print passwords and keys in diffs and commands"),
-      OptionSyntax(
-        "--patterns", .folder, isRepeatable: true,
-        summary: "add signatures and causes; later folders override earlier ones"),
+      OptionSyntax.patterns,
     ],
     discussion: [
       "INPUT is what analyze takes; without it, the compose project in the current folder. Without "
@@ -42,7 +40,7 @@ package struct FixCommand: Command {
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  ) throws -> CommandLineProgram.Outcome {
     let terminal = commandContext.terminal
     if words.has("--undo") {
       guard !words.has("--apply"), words.operands.count <= 1 else {
@@ -52,31 +50,27 @@ package struct FixCommand: Command {
         let lines = try FixJournal(terminal.environment).undo(words.operands.first ?? ".")
         return (lines.map { $0 + "\n" }.joined(), "", 0)
       } catch {
-        return ("", "error: \(error.reason)\n", ExitStatus.found.rawValue)
+        return ExitStatus.found.error(error.reason)
       }
     }
     guard words.has("--apply") || !words.has("--yes") else { return refusal("--yes needs --apply") }
-    do throws(FixFailure) {
-      let source = try FixSource(words, terminal)
-      var diagnosis = try source.diagnose()
-      if let site = try? ProjectSite(diagnosis.containers, terminal.environment) {
-        diagnosis.withholdDataLosingRemedies(site)
-      }
-      guard words.has("--apply") else {
-        let isKnown = !diagnosis.shown.remedies.isEmpty || !diagnosis.isBroken
-        let status: ExitStatus = isKnown ? .nothingFound : .found
-        return (
-          FixScript(diagnosis).text, diagnosis.problems.map { "warning: \($0)\n" }.joined(),
-          (diagnosis.problems.isEmpty ? status : .incomplete).rawValue
-        )
-      }
-      var session = FixSession(
-        source: source, commandContext: commandContext, asks: !words.has("--yes"),
-        timeout: words["--timeout"].flatMap(Double.init) ?? 60)
-      return session.apply(diagnosis)
-    } catch {
-      return ("", "error: \(error.reason)\n", error.status.rawValue)
+    let source = try FixSource(words, terminal)
+    var diagnosis = try source.diagnose()
+    if let site = try? ProjectSite(diagnosis.containers, terminal.environment) {
+      diagnosis.withholdDataLosingRemedies(site)
     }
+    guard words.has("--apply") else {
+      let isKnown = !diagnosis.shown.remedies.isEmpty || !diagnosis.isBroken
+      let status: ExitStatus = isKnown ? .nothingFound : .found
+      return (
+        FixScript(diagnosis).text, diagnosis.problems.warningLines,
+        (diagnosis.problems.isEmpty ? status : .incomplete).rawValue
+      )
+    }
+    var session = FixSession(
+      source: source, commandContext: commandContext, needsConfirmation: !words.has("--yes"),
+      timeout: words["--timeout"].flatMap(Double.init) ?? 60)
+    return session.apply(diagnosis)
   }
 }
 

@@ -19,7 +19,7 @@ import Foundation
 struct FixSession {
   let source: FixSource
   let commandContext: CommandContext
-  let asks: Bool
+  let needsConfirmation: Bool
   /// Seconds to wait for the result.
   let timeout: Double
   /// What could not be written while the command ran.
@@ -119,8 +119,8 @@ struct FixSession {
   }
 
   private func isAgreed(_ remedies: [Remedy], _ site: ProjectSite) throws(FixFailure) -> Bool {
-    guard asks else { return true }
-    guard commandContext.terminal.inputIsTerminal, commandContext.put != nil else {
+    guard needsConfirmation else { return true }
+    guard commandContext.terminal.inputIsTerminal, commandContext.writeOutput != nil else {
       throw FixFailure(reason: "there is no terminal to ask on; use --yes", kind: .usage)
     }
     let causes = remedies.map(\.cause).joined(separator: ", ")
@@ -157,8 +157,7 @@ struct FixSession {
 
   private mutating func wait(for remedies: [Remedy]) -> ExitStatus {
     let start = ContinuousClock.now
-    var progress = RepairProgress(
-      since: Timestamp(nanoseconds: Int64(Date().timeIntervalSince1970 * 1e9)), timeout: timeout)
+    var progress = RepairProgress(since: .systemTime, timeout: timeout)
     let started = Set(remedies.flatMap(\.steps).flatMap(\.operation.calls).joined())
     var summary = "The engine does not answer."
     var outcome: RepairProgress.Outcome?
@@ -200,7 +199,7 @@ struct FixSession {
 
   private mutating func printLine(_ text: String) {
     let lines = SanitizedText.lines(text.hasSuffix("\n") ? text : text + "\n")
-    guard let put = commandContext.put else { return output += lines }
-    _ = put(Array(WorkflowCommands.defused(lines).utf8))
+    guard let writeOutput = commandContext.writeOutput else { return output += lines }
+    _ = writeOutput(Array(WorkflowCommands.defused(lines).utf8))
   }
 }

@@ -24,7 +24,7 @@ struct FixSource {
   private let redacts: Bool
   private let allowsExec: Bool
 
-  init(_ words: CommandWords, _ terminal: Terminal) throws(FixFailure) {
+  init(_ words: CommandWords, _ terminal: Terminal) throws {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
@@ -39,16 +39,12 @@ struct FixSource {
       do {
         input = try AnalyzeInput.of(words.operands, terminal)
       } catch {
-        throw FixFailure(reason: error.reason, kind: .usage)
+        throw FixFailure(reason: error.description, kind: .usage)
       }
     }
-    do {
-      knowledge = try TriageKnowledge(
-        terminal.environment, adding: words.all("--patterns"),
-        inputs: input.ruleLocations(operands: words.operands))
-    } catch {
-      throw FixFailure(reason: error.message, kind: .usage)
-    }
+    knowledge = try TriageKnowledge(
+      terminal.environment, adding: words.all("--patterns"),
+      inputs: input.ruleLocations(operands: words.operands))
   }
 
   func diagnose() throws(FixFailure) -> FixDiagnosis {
@@ -58,9 +54,7 @@ struct FixSource {
       stack.allowsExec = allowsExec
       let result: Result<FixDiagnosis, FixFailure>
       do {
-        result = try stack.withBundle(progress: { _ in }) { path, _ in
-          diagnose([path], isRunning: true)
-        }
+        result = try stack.withBundle { diagnose([$0.path], isRunning: true) }
       } catch {
         guard let fallback else { throw FixFailure(reason: error.reason) }
         result = diagnose(fallback, isRunning: false)
@@ -70,14 +64,15 @@ struct FixSource {
   }
 
   private func diagnose(_ paths: [String], isRunning: Bool) -> Result<FixDiagnosis, FixFailure> {
-    knowledge.analyze(paths, terminal: terminal).mapError {
-      FixFailure(
-        reason: $0.messages.joined(separator: "; "),
-        kind: $0.status == .usage ? .usage : .unavailable)
-    }.map { reading in
+    do {
+      let reading = try knowledge.analyze(paths, terminal: terminal)
       var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
       diagnosis.untrusted = knowledge.untrustedCauses(in: diagnosis.assessment)
-      return diagnosis
+      return .success(diagnosis)
+    } catch {
+      let reason = error.messages.joined(separator: "; ")
+      return .failure(
+        FixFailure(reason: reason, kind: error.status == .usage ? .usage : .unavailable))
     }
   }
 }

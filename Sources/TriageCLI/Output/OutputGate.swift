@@ -10,8 +10,13 @@ enum OutputGate {
   static func outcome(
     of command: any Command.Type, _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
+    func run(_ commandContext: CommandContext) -> CommandLineProgram.Outcome {
+      do { return try command.run(words, commandContext) } catch {
+        return command.outcome(of: error)
+      }
+    }
     guard !command.redactsItself else {
-      var outcome = command.run(words, commandContext)
+      var outcome = run(commandContext)
       guard !outcome.errors.isEmpty else { return outcome }
       var redactor = words.has("--no-redact") ? nil : redactor(words, outcome.errors)
       outcome.errors = shown(outcome.errors, &redactor)
@@ -20,7 +25,7 @@ enum OutputGate {
     let files = SeenFiles(commandContext.readFile)
     var watched = commandContext
     watched.readFile = files.read
-    var outcome = command.run(words, watched)
+    var outcome = run(watched)
     var redactor =
       words.has("--no-redact") ? nil : redactor(words, outcome.output + outcome.errors, files)
     outcome.output = shown(outcome.output, &redactor)
@@ -60,7 +65,7 @@ enum OutputGate {
   /// Notes the source location of each redacted value.
   private static func legend(_ originals: [String: String], _ files: SeenFiles) -> String {
     originals.sorted { $0.key < $1.key }.compactMap { name, secret in
-      files.place(of: secret).map { "note: \(name) comes from \(SanitizedText.line($0))\n" }
+      files.location(of: secret).map { "note: \(name) comes from \(SanitizedText.line($0))\n" }
     }.joined()
   }
 }

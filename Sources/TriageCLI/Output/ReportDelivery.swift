@@ -33,8 +33,8 @@ struct ReportDelivery {
     if [.sarif, .junit, .github].contains(options.format), let selection = report.selection {
       messages.append(selection.sentence)
     }
-    if let refusal = redaction.writeMap() {
-      messages.append(refusal)
+    if let problem = redaction.writeMap() {
+      messages.append(problem)
       status = .incomplete
     }
     var options = options
@@ -45,9 +45,8 @@ struct ReportDelivery {
       explained == nil
       ? withClosingLine(options.text(report, terminal, isFile: output != nil), terminal)
       : explanation.map { $0 + "\n" }.joined()
-    let errors = messages.map { "warning: \($0)\n" }.joined()
     var outcome = OutputFile.deliver(
-      text, errors: errors, status, to: output,
+      text, errors: messages.warningLines, status, to: output,
       defusing: options.format == .github ? .exceptAnnotations : .all)
     if outcome.output.isEmpty, terminal.outputIsTerminal, explained == nil {
       outcome.output = TerminalRenderer(

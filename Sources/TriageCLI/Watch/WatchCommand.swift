@@ -48,44 +48,26 @@ package enum WatchCommand: Command {
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
-    let options: WatchOptions
-    var knowledge: TriageKnowledge
-    do {
-      options = try WatchOptions(words)
-    } catch {
-      return refusal("\(error)")
-    }
-    do {
-      knowledge = try TriageKnowledge(
-        commandContext.environment, adding: words.all("--patterns"), inputs: options.composeFiles)
-    } catch {
-      return ("", "error: \(error.message)\n", ExitStatus.usage.rawValue)
-    }
-    let keys: ClusterKeyOptions
-    do {
-      keys = try ClusterKeyOptions(words, commandContext)
-    } catch {
-      return refusal("\(error)")
-    }
+  ) throws -> CommandLineProgram.Outcome {
+    let options = try WatchOptions(words)
+    let environment = commandContext.environment
+    var knowledge = try TriageKnowledge(
+      environment, adding: words.all("--patterns"), inputs: options.composeFiles)
+    let source = LiveEvidence(environment: environment, composeFiles: options.composeFiles)
+      .using(try ClusterKeyOptions(words, commandContext))
     knowledge.ignored = words.all("--ignore")
     CommandLineProgram.writeError(SanitizedText.lines(knowledge.warnings))
-    let environment = commandContext.environment
-    let source = LiveEvidence(
-      program: DockerProgram(environment: environment), environment: environment,
-      composeFiles: options.composeFiles
-    ).using(keys)
     Interruption.holdAll()
     let session = WatchSession(
       options, knowledge, source: source,
       display: words.has("--quiet")
         ? ObjectDisplay(writeOutput: { _ in }) : display(options, commandContext.terminal),
       redactor: words.has("--no-redact") ? nil : Redactor())
-    if let refusal = session.run(
+    if let problem = session.run(
       takeReportRequest: Interruption.takeReportRequest, isEnded: commandContext.isInterrupted)
     {
       session.display.close()
-      return ("", "error: \(refusal)\n", ExitStatus.incomplete.rawValue)
+      return ExitStatus.incomplete.error(problem)
     }
     return outcome(session, commandContext.terminal)
   }
@@ -94,14 +76,12 @@ package enum WatchCommand: Command {
     if options.showsObjects { return ObjectDisplay(writeOutput: CommandLineProgram.writeOutput) }
     let isDumb = terminal.environment["TERM"].map { $0 == "dumb" || $0.isEmpty } ?? true
     if terminal.outputIsTerminal, !isDumb, !options.isPlain, let screen = ScreenTerminal() {
-      return ScreenDisplay(
-        screen, usesColor: terminal.usesColor, writeError: CommandLineProgram.writeError)
+      return ScreenDisplay(screen, usesColor: terminal.usesColor)
     }
     let page = WatchPage(
       columns: terminal.width, usesColor: terminal.usesColor,
       showsStatus: terminal.errorsAreTerminal && !isDumb)
-    return PlainDisplay(
-      page, writeOutput: CommandLineProgram.writeOutput, writeError: CommandLineProgram.writeError)
+    return PlainDisplay(page)
   }
 
   private static func outcome(

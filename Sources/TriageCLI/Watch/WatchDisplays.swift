@@ -5,18 +5,9 @@ import Rendering
 /// Plain lines, with a status line on a terminal.
 final class PlainDisplay: WatchDisplay {
   private var page: WatchPage
-  private let writeOutput: (String) -> Void
-  private let writeError: (String) -> Void
   private var shown = ContinuousClock.now
 
-  init(
-    _ page: WatchPage, writeOutput: @escaping (String) -> Void,
-    writeError: @escaping (String) -> Void
-  ) {
-    self.page = page
-    self.writeOutput = writeOutput
-    self.writeError = writeError
-  }
+  init(_ page: WatchPage) { self.page = page }
 
   var isDue: Bool { page.showsStatus && ContinuousClock.now - shown >= .seconds(1) }
 
@@ -28,19 +19,20 @@ final class PlainDisplay: WatchDisplay {
   func show(_ snapshot: WatchSnapshot, lines: (String) -> [String]) {
     shown = .now
     let word = snapshot.diagnosis?.word.lowercased() ?? "…"
-    writeError(page.status("\(snapshot.title), \(snapshot.findings.count) findings, \(word)"))
+    CommandLineProgram.writeError(
+      page.status("\(snapshot.title), \(snapshot.findings.count) findings, \(word)"))
   }
 
   func close() { clear() }
 
   private func clear() {
     let clearing = page.clearing()
-    if !clearing.isEmpty { writeError(clearing) }
+    if !clearing.isEmpty { CommandLineProgram.writeError(clearing) }
   }
 
   private func print(_ text: String) {
     clear()
-    writeOutput(text)
+    CommandLineProgram.writeOutput(text)
   }
 }
 
@@ -69,14 +61,12 @@ final class ScreenDisplay: WatchDisplay {
   private var isStale = true
   private var isQuit = false
   private var isClosed = false
-  private let writeError: (String) -> Void
 
   /// How long a status message stays in the last line.
   private static let noticeTime = Duration.seconds(6)
 
-  init(_ terminal: ScreenTerminal, usesColor: Bool, writeError: @escaping (String) -> Void) {
+  init(_ terminal: ScreenTerminal, usesColor: Bool) {
     self.terminal = terminal
-    self.writeError = writeError
     screen = WatchScreen(usesColor: usesColor)
   }
 
@@ -95,7 +85,7 @@ final class ScreenDisplay: WatchDisplay {
 
   func note(_ text: String) {
     // After the screen is closed, messages are printed as plain lines.
-    guard !isClosed else { return writeError("\(text)\n") }
+    guard !isClosed else { return CommandLineProgram.writeError("\(text)\n") }
     notice = (text, .now + Self.noticeTime)
     isStale = true
   }

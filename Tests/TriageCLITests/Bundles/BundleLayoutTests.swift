@@ -115,7 +115,11 @@ struct BundleLayoutTests {
     let files = try #require(answer["files"] as? [[String: Any]])
     let left = files.filter { $0["leftAside"] != nil }.compactMap { $0["path"] as? String }
     #expect(Set(left).isSubset(of: bundle.others))
-    #expect(left.isEmpty == (BundleLayout(paths: Array(bundle.files.keys)).isPlain))
+    let layout = BundleLayout(paths: Array(bundle.files.keys))
+    let foreign = bundle.files.keys.filter {
+      if case .foreign = layout.role(of: $0) { true } else { false }
+    }
+    #expect(Set(left) == Set(foreign))
   }
 
   @Test("a log of a bundle that is read apart is called as in the whole bundle")
@@ -156,7 +160,7 @@ struct BundleLayoutTests {
       "a/cluster-resources.log", "pods/a_b_c/d.log", "log/containers/a_b.log",
     ])
   func noBundle(_ path: String) {
-    #expect(BundleLayout(paths: [path, "docker-compose.yaml"]).place(of: path) == nil)
+    #expect(BundleLayout(paths: [path, "docker-compose.yaml"]).role(of: path) == nil)
   }
 
   @Test("two bundles in one folder are each read by their own layout")
@@ -166,13 +170,13 @@ struct BundleLayoutTests {
       "b/cluster-resources/pods/logs/n/p-0/p.log", "b/version.yaml", "web.log",
     ]
     let layout = BundleLayout(paths: paths)
-    #expect(layout.place(of: paths[0]) == .log(container: "web"))
-    #expect(layout.place(of: paths[1]) == .foreign("a file of the host, collected by sos"))
-    #expect(layout.place(of: paths[2]) == .log(container: "p-0"))
+    #expect(layout.role(of: paths[0]) == .log(container: "web"))
+    #expect(layout.role(of: paths[1]) == .foreign("a file of the host, collected by sos"))
+    #expect(layout.role(of: paths[2]) == .log(container: "p-0"))
     #expect(
-      layout.place(of: paths[3])
+      layout.role(of: paths[3])
         == .foreign("a resource or a result, collected by troubleshoot"))
-    #expect(layout.place(of: paths[4]) == nil)
+    #expect(layout.role(of: paths[4]) == nil)
   }
 
   @Test("folders with dates or forms of one log are not taken for hosts")

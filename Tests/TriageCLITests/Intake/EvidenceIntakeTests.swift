@@ -31,7 +31,7 @@ import Testing
   private func outcome(_ folder: TemporaryFolder) throws -> TriageRun.Outcome {
     let terminal = Terminal(environment: [:], outputIsTerminal: false)
     let reading = try TriageKnowledge([:], adding: []).analyze([folder.path], terminal: terminal)
-    return try withExtendedLifetime(folder) { try reading.get().outcome }
+    return withExtendedLifetime(folder) { reading.outcome }
   }
 
   @Test func eachPieceOfAnIssueIsAnInput() throws {

@@ -1,4 +1,5 @@
 @testable import Analysis
+import LogStream
 @testable import TriageCLI
 import TestSupport
 import Testing
@@ -108,7 +109,7 @@ import Testing
   }
 
   private static func pieces(_ text: String, size: Int) throws -> [String] {
-    var pieces = TextPieces(HeldSource(Array(text.utf8)), size: size)
+    var pieces = TextPieces(MemorySource(text), size: size)
     var all: [String] = []
     while let piece = try pieces.next() { all.append(String(decoding: piece, as: UTF8.self)) }
     return all

@@ -1,4 +1,4 @@
-import TriageCLI
+@testable import TriageCLI
 
 extension Command {
   /// Runs a command line as a test needs it: without a terminal, with files of its own.

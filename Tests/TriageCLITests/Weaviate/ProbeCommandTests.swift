@@ -1,4 +1,4 @@
-import TriageCLI
+@testable import TriageCLI
 import Foundation
 import TestSupport
 import Testing

@@ -1,7 +1,7 @@
-import WeaviateTriage
 import ComposeChecks
 import ComposeFile
 import Findings
+import WeaviateTriage
 
 /// `logtriage compose check FILE`: what is wrong or fragile in a compose file.
 package struct ComposeCheckCommand: Command {
@@ -31,7 +31,7 @@ package struct ComposeCheckCommand: Command {
   ) -> CommandLineProgram.Outcome {
     let file = words.operands[0]
     guard (try? commandContext.readFile(file)) != nil else {
-      return ("", "error: \(file): cannot be read\n", ExitStatus.incomplete.rawValue)
+      return ExitStatus.incomplete.error("\(file): cannot be read")
     }
     let (project, readFile) = ComposeFiles([file]).project(
       environmentFiles: words.all("--env-file"), commandContext)

@@ -1,11 +1,6 @@
+import Analysis
 import ComposeFile
 import Findings
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The findings of `compose check` for programs.
 enum ComposeCheckJSON {
@@ -15,11 +10,11 @@ enum ComposeCheckJSON {
     var service: String?
     var title: String
     var proves: String
-    var places: [Place]
+    var places: [Location]
     var fixes: [Fix]
   }
 
-  private struct Place: Encodable {
+  private struct Location: Encodable {
     var file: String
     var line: Int?
     var column: Int?
@@ -39,17 +34,14 @@ enum ComposeCheckJSON {
         id: finding.id, severity: finding.severity.rawValue, service: finding.subject?.name,
         title: finding.title, proves: finding.proves,
         places: finding.samples.map {
-          Place(file: $0.source, line: $0.line, column: $0.column, text: $0.text)
+          Location(file: $0.source, line: $0.line, column: $0.column, text: $0.text)
         },
         fixes: finding.fixes.map { fix in
           Fix(
             service: fix.service, path: fix.path, value: fix.value.map { shown($0, fix.path) })
         })
     }
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    guard let data = try? encoder.encode(rows) else { return "[]\n" }
-    return String(decoding: data, as: UTF8.self) + "\n"
+    return rows.prettyJSON ?? "[]\n"
   }
 
   /// The value to print; a secret is hidden unless it is a `${VARIABLE}`.

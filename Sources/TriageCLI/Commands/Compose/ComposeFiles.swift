@@ -20,17 +20,15 @@ struct ComposeFiles {
   }
 
   /// The paths relative to that folder.
-  var names: [String] {
-    files.map(seen)
-  }
+  var names: [String] { files.map(relative) }
 
   /// The path of any file relative to that folder.
-  func seen(_ file: String) -> String {
+  private func relative(_ file: String) -> String {
     file.hasPrefix(folder) ? String(file.dropFirst(folder.count)) : file
   }
 
   /// The name of the project's folder; nil where the files are in a folder without a known name.
-  func folderName(_ environment: [String: String]) -> String? {
+  private func folderName(_ environment: [String: String]) -> String? {
     let path = folder.isEmpty || folder == "./" ? environment["PWD"] ?? "" : folder
     return path.split(separator: "/").last.map(String.init)
   }
@@ -49,7 +47,7 @@ struct ComposeFiles {
     }
     let project = ComposeProject(
       files: names,
-      environmentFiles: environmentFiles.isEmpty ? nil : environmentFiles.map(seen),
+      environmentFiles: environmentFiles.isEmpty ? nil : environmentFiles.map(relative),
       folder: folderName(commandContext.environment), readFile: read)
     return (project, read)
   }

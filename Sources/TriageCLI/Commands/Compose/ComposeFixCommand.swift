@@ -36,36 +36,29 @@ package struct ComposeFixCommand: Command {
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  ) throws -> CommandLineProgram.Outcome {
     let wanted = words.options.filter { $0.name != "--no-redact" }
     guard !wanted.isEmpty else { return refusal("nothing to change; use --set or --unset") }
-    let environment: [String: String] = [:]
     let parsed = ComposeFiles(words.operands)
     let files = SeenFiles(commandContext.readFile)
-    let readFile = files.read
     let read: ComposeProject.FileReader = { path in
-      guard let bytes = try? readFile(parsed.folder + path) else { return nil }
+      guard let bytes = try? files.read(parsed.folder + path) else { return nil }
       // A diff applies to the original bytes, so compose files are not converted.
       return parsed.names.contains(path) ? bytes : PlainText.utf8(bytes)
     }
-    let project = ComposeProject(files: parsed.names, environment: environment, readFile: read)
+    let project = ComposeProject(files: parsed.names, readFile: read)
     var changes: [SettingChange] = []
     for option in wanted {
       guard let change = change(option, in: project) else {
-        return ("", refusal(option, project), project.services.isEmpty ? 3 : 2)
+        return ("", message(for: option, project), project.services.isEmpty ? 3 : 2)
       }
       changes.append(change)
     }
-    do {
-      let patch = try ComposePatch(
-        changes, files: parsed.names, environment: environment, readFile: read)
-      let notes = patch.notes.map { "note: \($0)\n" }.joined()
-      guard !patch.files.isEmpty else { return (patch.diff, "nothing to change\n", 0) }
-      guard !words.has("--no-redact") else { return (patch.diff, notes, 0) }
-      return redacted(patch.diff, notes, changes, files)
-    } catch {
-      return ("", "error: \(error)\n", 3)
-    }
+    let patch = try ComposePatch(changes, files: parsed.names, readFile: read)
+    let notes = patch.notes.map { "note: \($0)\n" }.joined()
+    guard !patch.files.isEmpty else { return (patch.diff, "nothing to change\n", 0) }
+    guard !words.has("--no-redact") else { return (patch.diff, notes, 0) }
+    return redacted(patch.diff, notes, changes, files)
   }
 
   /// The diff with its context cut around secrets; one that changes a secret is left out, because
@@ -95,8 +88,8 @@ package struct ComposeFixCommand: Command {
       to: String(option.value[option.value.index(after: equals)...]))
   }
 
-  private static func refusal(
-    _ option: (name: String, value: String), _ project: ComposeProject
+  private static func message(
+    for option: (name: String, value: String), _ project: ComposeProject
   ) -> String {
     guard !project.services.isEmpty else {
       return project.warnings.map { "error: \($0)\n" }.joined()

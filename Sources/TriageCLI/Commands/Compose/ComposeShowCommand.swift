@@ -1,10 +1,6 @@
+import Analysis
 import ComposeFile
 import ReportModel
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// `logtriage compose show`: what compose makes of the files, and where each value is written.
 package struct ComposeShowCommand: Command {
@@ -36,7 +32,7 @@ package struct ComposeShowCommand: Command {
     ).project
     let names = words.all("--service")
     if let missing = names.first(where: { project[service: $0] == nil }) {
-      return ("", "error: no service \"\(missing)\" in \(parsed.files[0])\n", 2)
+      return ExitStatus.usage.error("no service \"\(missing)\" in \(parsed.files[0])")
     }
     let services = project.services.filter { names.isEmpty || names.contains($0.name) }
     let warnings = project.warnings.map { "\(parsed.folder)\($0)\n" }.joined()
@@ -71,10 +67,7 @@ package struct ComposeShowCommand: Command {
       warnings: project.warnings.map {
         Document.Warning(file: $0.file, line: $0.line, message: $0.message)
       })
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    let data = (try? encoder.encode(document)) ?? .init()
-    return String(decoding: data, as: UTF8.self) + "\n"
+    return document.prettyJSON ?? "\n"
   }
 
   /// The JSON form; absent fields are left out.
