@@ -37,8 +37,7 @@ import Testing
         Repository.samples.appending(path: "quorum-lost").path(),
         Repository.samples.appending(path: "quorum-lost").path(),
       ] + ["--format", "json"],
-      terminal: Terminal(
-        environment: [:], outputIsTerminal: false))
+      terminal: Terminal(environment: [:], outputIsTerminal: false))
     let object = try #require(
       try JSONSerialization.jsonObject(with: Data(result.output.utf8)) as? [String: Any])
     #expect((object["findings"] as? [Any])?.isEmpty == true)
@@ -52,23 +51,16 @@ import Testing
   }
 
   @Test func passwordsOfSettingsAreHidden() throws {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "compare-\(UUID())")
-    defer { try? FileManager.default.removeItem(at: folder) }
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
     for (name, secret) in [("a", "Kx93-first-one"), ("b", "Kx93-second-one")] {
-      let place = folder.appending(path: name)
-      try FileManager.default.createDirectory(at: place, withIntermediateDirectories: true)
-      let text =
-        "services: {db: {image: 'postgres:15', environment: {POSTGRES_PASSWORD: \(secret)}}}\n"
-      try Data(text.utf8).write(to: place.appending(path: "docker-compose.yml"))
+      try folder.write(
+        "\(name)/docker-compose.yml",
+        "services: {db: {image: 'postgres:15', environment: {POSTGRES_PASSWORD: \(secret)}}}\n")
     }
     for format in ["terminal", "markdown", "json"] {
       let result = CompareCommand.run(
-        arguments: [
-          folder.appending(path: "a").path(), folder.appending(path: "b").path(), "--format",
-          format,
-        ],
-        terminal: Terminal(
-          environment: [:], outputIsTerminal: false))
+        arguments: [folder.path + "/a", folder.path + "/b", "--format", format])
       #expect(!result.output.contains("Kx93"))
       #expect(result.output.contains("POSTGRES_PASSWORD"))
     }

@@ -24,7 +24,7 @@ import Testing
         environment: {DB_HOST: db, DB_USER: u, DB_PASSWORD: wrong-one}
     """
 
-  @Test func aFaultIsShownWithItsPlaceAndFixAndEndsWithOne() {
+  @Test func aFaultIsShownWithItsLocationAndFixAndEndsWithOne() {
     let outcome = run(["check", "stack/compose.yaml"], files: ["stack/compose.yaml": Self.faulty])
     #expect(outcome.status == 1)
     #expect(outcome.output.contains("compose.yaml:7: error: "))
@@ -70,7 +70,7 @@ import Testing
     #expect(!outcome.errors.isEmpty)
   }
 
-  /// One of each kind that compose refuses, with the place that is named.
+  /// One of each kind that compose refuses, with the location that is named.
   @Test(
     arguments: [
       ("services: {a: {image: x, volumes: ['dd:/d']}}", "1:36"),
@@ -80,10 +80,10 @@ import Testing
       ("services:\n  a: {image: x}\nb: {image: y}\n", "3:1"),
       ("services:\n  a: [\n", "2:6"),
     ])
-  func whatComposeRefusesIsFoundWithItsPlace(text: String, place: String) {
+  func whatComposeRefusesIsFoundWithItsLocation(text: String, location: String) {
     let result = run(["check", "compose.yaml"], files: ["compose.yaml": text])
     #expect(result.status == 1 && result.errors.isEmpty)
-    #expect(result.output.hasPrefix("compose.yaml:\(place): error: "))
+    #expect(result.output.hasPrefix("compose.yaml:\(location): error: "))
   }
 
   @Test(arguments: ["version: '3.8'\n", "", "services: {}\n", "- a\n"])

@@ -26,7 +26,7 @@ import Testing
     return Array(text.utf8)
   }
 
-  @Test func showNamesThePlaceOfEachValue() {
+  @Test func showNamesTheLocationOfEachValue() {
     let result = ComposeShowCommand.run(
       arguments: ["stack/compose.yaml", "--service", "a"], readFile: read)
     #expect(

@@ -5,32 +5,28 @@ import Testing
 
 /// `scan`, `merge`, `templates`, `baseline` and `analyze --baseline` as they are typed.
 @Suite struct PartCommandTests {
-  private static let terminal = Terminal(
-    environment: [:], outputIsTerminal: false)
   private static let sample = Repository.samples.appending(path: "quorum-lost").path()
 
   private static func withFolder(_ body: (URL) throws -> Void) throws {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "parts-\(UUID())")
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: folder) }
-    try body(folder)
+    let folder = try TemporaryFolder()
+    try withExtendedLifetime(folder) { try body(folder.url) }
   }
 
   private static func report(_ command: any Command.Type, _ arguments: [String])
     -> CommandLineProgram.Outcome
   {
-    command.run(arguments: arguments + ["--format", "json", "--reproducible"], terminal: terminal)
+    command.run(arguments: arguments + ["--format", "json", "--reproducible"])
   }
 
   @Test func mergedPartsGiveTheReportOfOneProcess() throws {
     try Self.withFolder { folder in
       let part = folder.appending(path: "a.part").path()
       let scan = ScanCommand.run(
-        arguments: [Self.sample, "--partial", part], terminal: Self.terminal)
+        arguments: [Self.sample, "--partial", part])
       #expect(scan.status == 0)
       let both = folder.appending(path: "b.part").path()
       let joined = MergeCommand.run(
-        arguments: [part, part, "--partial", both], terminal: Self.terminal)
+        arguments: [part, part, "--partial", both])
       #expect(joined.errors.contains("are in two parts"))
       let merged = Self.report(MergeCommand.self, [both, "--saved", Self.sample])
       let whole = Self.report(AnalyzeCommand.self, [Self.sample])
@@ -51,7 +47,7 @@ import Testing
       let text = lines.map { "2026-01-02T03:04:05.000000000Z \($0)\n" }.joined()
       try Data(text.utf8).write(to: log)
       _ = ScanCommand.run(
-        arguments: [log.path(), "--partial", part.path()], terminal: Self.terminal)
+        arguments: [log.path(), "--partial", part.path()])
       let written = try String(contentsOf: part, encoding: .utf8)
       let numbers = "dragon".utf8.map(String.init).joined(separator: ",")
       for secret in ["hunter2", "dragon", "pQ7-xyZ1", numbers] {
@@ -88,7 +84,7 @@ import Testing
   func aRangeThatIsNoneIsRefused(range: String) {
     let log = Self.sample + "/logs/weaviate-node1.log"
     let outcome = ScanCommand.run(
-      arguments: [log, "--partial", "-", "--range", range], terminal: Self.terminal)
+      arguments: [log, "--partial", "-", "--range", range])
     #expect(outcome.status == 2)
     #expect(outcome.errors.contains("--range"))
   }
@@ -99,7 +95,7 @@ import Testing
       let lines = (1...4).map { "     \($0)\t2026-01-01 00:00:0\($0) ERROR no route\n" }
       try Data(lines.joined().utf8).write(to: log)
       let outcome = ScanCommand.run(
-        arguments: [log.path(), "--partial", "-", "--range", "0-9"], terminal: Self.terminal)
+        arguments: [log.path(), "--partial", "-", "--range", "0-9"])
       #expect(outcome.status == 2)
       #expect(outcome.errors.contains("leave out --range"))
     }
@@ -111,10 +107,10 @@ import Testing
       let healthy = Repository.samples.appending(path: "healthy-cluster").path()
       #expect(BaselineCommand.run(arguments: [healthy, "-o", good]).status == 0)
       let same = AnalyzeCommand.run(
-        arguments: [healthy, "--baseline", good], terminal: Self.terminal)
+        arguments: [healthy, "--baseline", good])
       #expect(same.output.contains("no new kind of line in"))
       let faulty = AnalyzeCommand.run(
-        arguments: [Self.sample, "--baseline", good], terminal: Self.terminal)
+        arguments: [Self.sample, "--baseline", good])
       #expect(faulty.output.contains("NEW SINCE THE BASELINE"))
       #expect(faulty.output.contains("failed to appendEntries to"))
       let twice = folder.appending(path: "twice.baseline").path()
@@ -129,12 +125,12 @@ import Testing
       let file = folder.appending(path: "bad.baseline")
       try Data("logtriage-templates 2\nmessages x\n".utf8).write(to: file)
       let outcome = AnalyzeCommand.run(
-        arguments: [Self.sample, "--baseline", file.path()], terminal: Self.terminal)
+        arguments: [Self.sample, "--baseline", file.path()])
       #expect(outcome.status == 2)
       #expect(outcome.errors.contains("bad.baseline:2: not as logtriage baseline writes it: needs"))
       try Data("logtriage-templates 1\nmessages 0 level 1\n".utf8).write(to: file)
       let old = AnalyzeCommand.run(
-        arguments: [Self.sample, "--baseline", file.path()], terminal: Self.terminal)
+        arguments: [Self.sample, "--baseline", file.path()])
       #expect(old.errors.contains("a baseline of form 1 has to be made again"))
     }
   }

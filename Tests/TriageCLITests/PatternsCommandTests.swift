@@ -68,7 +68,7 @@ import Testing
       ("class: file-missing", "0 signatures, 0 causes, 1 products, 1 other rules, no problems\n"),
       ("class: no-such-class", "refuses.yaml:3: class: \"no-such-class\" is none of "),
     ])
-  func checksWhatProductsSay(kind: String, told: String) throws {
+  func checksWhatProductsSay(kind: String, message: String) throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
     defer { try? FileManager.default.removeItem(at: folder) }
     let products = folder.appending(path: "Patterns/products")
@@ -77,7 +77,7 @@ import Testing
       "product: shop\nrefuses:\n  - {says: 'no till in {path}', \(kind), means: a, fix: b}\n"
     try Data(text.utf8).write(to: products.appending(path: "refuses.yaml"))
     let check = Self.run("check", folder.appending(path: "Patterns").path())
-    #expect(check.output.contains(told), "\(check.output)")
+    #expect(check.output.contains(message), "\(check.output)")
   }
 
   @Test(
@@ -92,7 +92,7 @@ import Testing
     #expect(outcome.errors.contains(message), "\(outcome.errors)")
   }
 
-  @Test func tellsWhichFolderIsInUse() {
+  @Test func showsWhichFolderIsInUse() {
     let outcome = Self.run("path", "--patterns", "/mine")
     #expect(outcome.output == "(built in)\n/mine\n")
     let missing = Self.run(["path"], ["LOGTRIAGE_PATTERNS": "/no/such"])

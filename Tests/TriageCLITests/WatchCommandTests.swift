@@ -28,10 +28,12 @@ import Testing
     #expect(text.contains("password authentication failed for user"))
     #expect(!text.contains("Kx93") && !outcome.output.contains("Kx93"))
     #expect(
-      engine.asked.contains { $0.hasPrefix("logs --timestamps --follow --tail 20000 idpostgres") })
+      engine.commands.contains {
+        $0.hasPrefix("logs --timestamps --follow --tail 20000 idpostgres")
+      })
   }
 
-  @Test func aNameThatNothingHasIsToldWithWhatThereIs() throws {
+  @Test func aNameThatNothingHasIsReportedWithWhatThereIs() throws {
     let engine = try FakeEngine(["postgres": Self.log, "app": ""])
     defer { engine.remove() }
     let outcome = Self.run(["watch", "nosuch"], engine)
@@ -39,12 +41,12 @@ import Testing
     #expect(outcome.errors.contains("called nosuch; available: app, postgres"))
   }
 
-  @Test func aProgramIsToldOfEveryFinding() throws {
+  @Test func aProgramIsNotifiedOfEveryFinding() throws {
     let engine = try FakeEngine(["postgres": Self.log])
     defer { engine.remove() }
-    let told = engine.folder.appending(path: "told").path()
-    _ = Self.run(["watch", "--for", "2s", "--on-finding", "tee -a \(told)"], engine)
-    let lines = try String(contentsOfFile: told, encoding: .utf8).split(separator: "\n")
+    let received = engine.folder.appending(path: "told").path()
+    _ = Self.run(["watch", "--for", "2s", "--on-finding", "tee -a \(received)"], engine)
+    let lines = try String(contentsOfFile: received, encoding: .utf8).split(separator: "\n")
     #expect(lines.contains { $0.contains("\"type\":\"finding\"") && $0.contains("postgres/") })
     #expect(!lines.contains { $0.contains("Kx93") })
   }
@@ -66,12 +68,12 @@ import Testing
     #expect(ContinuousClock.now - began < .seconds(30))
   }
 
-  @Test func onlyQuestionsThatReadAreAsked() throws {
+  @Test func onlyReadingCommandsAreRun() throws {
     let engine = try FakeEngine(["app": ""])
     defer { engine.remove() }
     _ = Self.run(["watch", "--for", "1s"], engine)
     _ = Self.run(["collect", "-o", engine.folder.appending(path: "x.tar").path()], engine)
-    let verbs = Set(engine.asked.compactMap { $0.split(separator: " ").first.map(String.init) })
+    let verbs = Set(engine.commands.compactMap { $0.split(separator: " ").first.map(String.init) })
     #expect(verbs == ["ps", "inspect", "logs", "events", "info", "version"])
   }
 

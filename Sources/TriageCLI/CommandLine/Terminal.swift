@@ -2,10 +2,10 @@
 package struct Terminal: Sendable {
   var environment: [String: String]
   var outputIsTerminal: Bool
-  /// Whether standard error is a terminal.
-  var errorsAreTerminal = false
   /// The width of the window; nil when output is no window.
   var columns: Int?
+  /// Whether standard error is a terminal.
+  var errorsAreTerminal = false
   /// The height of the window; nil when output is no window.
   var rows: Int?
   /// Whether standard input is a pipe or a file.

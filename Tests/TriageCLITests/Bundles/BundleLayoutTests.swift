@@ -9,30 +9,18 @@ import Testing
 @Suite("Bundles of support tools: whose logs, which state, and what is left aside")
 struct BundleLayoutTests {
   /// The bundle as a folder, removed with the value.
-  private final class Tree {
-    let url: URL
+  private struct Tree {
+    private let parent: TemporaryFolder
 
     init(_ bundle: SupportBundle) throws {
-      url = FileManager.default.temporaryDirectory.appending(path: "bundle-\(UUID().uuidString)")
-      for (path, text) in bundle.files {
-        let file = url.appending(path: "top/" + path)
-        try FileManager.default.createDirectory(
-          at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try Data(text.utf8).write(to: file)
-      }
+      parent = try TemporaryFolder()
+      for (path, text) in bundle.files { try parent.write("top/" + path, text) }
     }
 
-    deinit { try? FileManager.default.removeItem(at: url) }
-
-    var folder: String { url.path + "/top" }
+    var folder: String { parent.path + "/top" }
 
     func packed() throws -> String? {
-      let process = Process()
-      process.executableURL = URL(filePath: "/bin/sh")
-      process.arguments = ["-c", "cd '\(url.path)' && tar czf top.tar.gz top"]
-      try process.run()
-      process.waitUntilExit()
-      return process.terminationStatus == 0 ? url.path + "/top.tar.gz" : nil
+      try parent.shell("tar czf top.tar.gz top") == 0 ? parent.path + "/top.tar.gz" : nil
     }
   }
 
@@ -84,8 +72,7 @@ struct BundleLayoutTests {
   @Test("the report uses state and logs, and tells of every file", arguments: SupportBundle.all)
   func report(_ bundle: SupportBundle) throws {
     let tree = try Tree(bundle)
-    let terminal = Terminal(
-      environment: [:], outputIsTerminal: false)
+    let terminal = Terminal(environment: [:], outputIsTerminal: false)
     let outcome = AnalyzeCommand.run(
       arguments: [tree.folder, "--format", "json"], terminal: terminal)
     let report = try #require(
@@ -105,14 +92,14 @@ struct BundleLayoutTests {
   func inspected(_ bundle: SupportBundle) throws {
     let tree = try Tree(bundle)
     let outcome = InspectInputCommand.run(arguments: [tree.folder, "--format", "json"])
-    let answer = try #require(
+    let document = try #require(
       JSONSerialization.jsonObject(with: Data(outcome.output.utf8)) as? [String: Any])
-    let total = try #require(answer["total"] as? [String: Any])
+    let total = try #require(document["total"] as? [String: Any])
     let parts = ["readBytes", "damagedBytes", "cutBytes", "skippedBytes", "unreadBytes"]
     let size = bundle.files.values.reduce(0) { $0 + $1.utf8.count }
     #expect(total["bytes"] as? Int == size)
     #expect(parts.compactMap { total[$0] as? Int }.reduce(0, +) == size)
-    let files = try #require(answer["files"] as? [[String: Any]])
+    let files = try #require(document["files"] as? [[String: Any]])
     let left = files.filter { $0["leftAside"] != nil }.compactMap { $0["path"] as? String }
     #expect(Set(left).isSubset(of: bundle.others))
     let layout = BundleLayout(paths: Array(bundle.files.keys))
@@ -145,9 +132,7 @@ struct BundleLayoutTests {
       ]) { first, _ in first }, logs: [:])
     let tree = try Tree(quiet)
     let outcome = AnalyzeCommand.run(
-      arguments: [tree.folder, "--format", "json"],
-      terminal: Terminal(
-        environment: [:], outputIsTerminal: false))
+      arguments: [tree.folder, "--format", "json"])
     let report = try #require(
       JSONSerialization.jsonObject(with: Data(outcome.output.utf8)) as? [String: Any])
     #expect((report["decisive"] as? [Any])?.isEmpty == true)

@@ -5,16 +5,9 @@ import Testing
 /// What is piped into the program, as a program of its own.
 @Suite("A log on standard input is told apart by its services")
 struct StandardInputTests {
-  private static let program: URL? = {
-    let beside = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent()
-    let places = [beside, Repository.root.appending(path: ".build/debug")]
-    return places.map { $0.appending(path: "logtriage") }
-      .first { FileManager.default.isExecutableFile(atPath: $0.path()) }
-  }()
-
   /// The report of what is piped in; nil where the program is not beside the tests.
   private func report(_ text: String) throws -> [String: Any]? {
-    guard let program = Self.program else {
+    guard let program = BuiltProgram.url else {
       print("standard input: skipped, the program is not beside the tests")
       return nil
     }

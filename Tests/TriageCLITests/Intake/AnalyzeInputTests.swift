@@ -6,8 +6,7 @@ import Testing
 
 /// What `analyze` says about input that is missing, empty, damaged or nothing it knows.
 @Suite struct AnalyzeInputTests {
-  private static let terminal = Terminal(
-    environment: [:], outputIsTerminal: false)
+  private static let terminal = Terminal(environment: [:], outputIsTerminal: false)
 
   private static func analyze(_ arguments: [String]) -> CommandLineProgram.Outcome {
     AnalyzeCommand.run(arguments: arguments, terminal: terminal)
@@ -17,18 +16,9 @@ import Testing
   private static func withFolder(
     _ files: [String: [UInt8]], _ body: (String) throws -> Void
   ) throws {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "input-\(UUID())")
-    for (path, bytes) in files {
-      let url = folder.appending(path: path)
-      try FileManager.default.createDirectory(
-        at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-      try Data(bytes).write(to: url)
-    }
-    if files.isEmpty {
-      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    }
-    defer { try? FileManager.default.removeItem(at: folder) }
-    try body(folder.path())
+    let folder = try TemporaryFolder()
+    for (path, bytes) in files { try folder.write(path, bytes) }
+    try withExtendedLifetime(folder) { try body(folder.path) }
   }
 
   private static let line = Array(
@@ -45,10 +35,10 @@ import Testing
   @Test(arguments: [
     ("no/such/log", Int32(3), "No such file"), ("nosuchword", 2, "unknown command"),
   ])
-  func aFirstWordWithASlashIsAPath(word: String, status: Int32, told: String) {
+  func aFirstWordWithASlashIsAPath(word: String, status: Int32, message: String) {
     let outcome = CommandLineProgram.dispatch([word], terminal: Self.terminal)
     #expect(outcome.status == status)
-    #expect(outcome.errors.contains(told), "\(outcome.errors)")
+    #expect(outcome.errors.contains(message), "\(outcome.errors)")
   }
 
   @Test func theRestIsAnalysedBesideAMissingPath() throws {

@@ -5,8 +5,6 @@ import Testing
 
 /// What cannot be read is told with its reason, and the answer then counts as incomplete.
 @Suite struct LeftOutTests {
-  private static let terminal = Terminal(
-    environment: [:], outputIsTerminal: false)
   private static let quiet = "2026-11-23 00:00:01.000 UTC [1] LOG:  checkpoint starting: time\n"
 
   /// Analyses a folder with one quiet log and what `prepare` puts beside it.
@@ -17,7 +15,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: folder) }
     try write(quiet, to: folder.appending(path: "logs/web.log"))
     try prepare(folder)
-    return AnalyzeCommand.run(arguments: [folder.path()], terminal: terminal)
+    return AnalyzeCommand.run(arguments: [folder.path()])
   }
 
   private static func write(_ text: String, to file: URL) throws {
@@ -77,7 +75,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: folder) }
     let archive = folder.appending(path: "bundle.zip")
     try Self.write("PK\u{3}\u{4}" + String(repeating: "x", count: 100), to: archive)
-    let outcome = AnalyzeCommand.run(arguments: [archive.path()], terminal: Self.terminal)
+    let outcome = AnalyzeCommand.run(arguments: [archive.path()])
     #expect(outcome.status == 3)
     #expect(outcome.errors.contains("damaged or cut off"))
     #expect(!outcome.errors.contains("folder is empty"))
@@ -98,7 +96,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: folder) }
     let log = folder.appending(path: "db.log")
     try Self.write("", to: log)
-    let outcome = AnalyzeCommand.run(arguments: [log.path()], terminal: Self.terminal)
+    let outcome = AnalyzeCommand.run(arguments: [log.path()])
     #expect(outcome.status == 3)
     #expect(outcome.errors.contains("2>&1"))
   }

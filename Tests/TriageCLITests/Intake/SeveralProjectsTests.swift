@@ -24,11 +24,11 @@ import Testing
   }
 
   private static func nodes(_ projects: [String]) throws -> [ContainerInspection] {
-    let list = projects.enumerated().map { place, project in
+    let list = projects.enumerated().map { index, project in
       """
-      {"Id":"\(place)","Name":"/\(project)-\(place)","State":{"Status":"running"},"Config":
+      {"Id":"\(index)","Name":"/\(project)-\(index)","State":{"Status":"running"},"Config":
       {"Image":"semitechnologies/weaviate:1.32.5","Labels":
-      {"com.docker.compose.project":"\(project)","com.docker.compose.service":"w\(place)"}}}
+      {"com.docker.compose.project":"\(project)","com.docker.compose.service":"w\(index)"}}}
       """
     }
     return try ContainerInspection.list(json: Array("[\(list.joined(separator: ","))]".utf8))
@@ -70,9 +70,7 @@ import Testing
     try folder.write("logs/shop-api-1.log", "\(time) listening on port 80\n")
     try folder.write("logs/blog-api-1.log", "\(time) FATAL could not open /x: permission denied\n")
     let report = AnalyzeCommand.run(
-      arguments: [folder.url.path(), "--width", "300", "--verbose"],
-      terminal: Terminal(
-        environment: [:], outputIsTerminal: false)
+      arguments: [folder.url.path(), "--width", "300", "--verbose"]
     ).output
     #expect(report.contains("docker restart blog-api-1"))
     #expect(!report.contains("docker compose"))

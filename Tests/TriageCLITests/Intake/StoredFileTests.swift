@@ -8,14 +8,12 @@ import Testing
 /// The files in `Stored` were written by the first one.
 @Suite struct StoredFileTests {
   private static let stored = Repository.root.appending(path: "Tests/TriageCLITests/Stored")
-  private static let terminal = Terminal(
-    environment: [:], outputIsTerminal: false)
 
   private static func path(_ name: String) -> String { stored.appending(path: name).path() }
 
   @Test func aPartMerges() {
     let outcome = MergeCommand.run(
-      arguments: [Self.path("weaviate-node1.part"), "--format", "json"], terminal: Self.terminal)
+      arguments: [Self.path("weaviate-node1.part"), "--format", "json"])
     #expect(outcome.status == 1)
     #expect(outcome.output.contains("\"weaviate/raft/"))
     #expect(outcome.errors.contains("scanned with other patterns"))
@@ -27,7 +25,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: file) }
     try Data(text.replacing("weaviate/raft/", with: "weaviate/formerly/").utf8).write(to: file)
     let outcome = MergeCommand.run(
-      arguments: [file.path(), "--format", "json"], terminal: Self.terminal)
+      arguments: [file.path(), "--format", "json"])
     #expect(outcome.errors.contains("the signature weaviate/formerly/"))
     #expect(outcome.output.contains("the signature weaviate/formerly/"))
   }
@@ -38,27 +36,26 @@ import Testing
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).part")
     defer { try? FileManager.default.removeItem(at: file) }
     try Data(text.replacing(old, with: new).utf8).write(to: file)
-    #expect(MergeCommand.run(arguments: [file.path()], terminal: Self.terminal).status == 3)
+    #expect(MergeCommand.run(arguments: [file.path()]).status == 3)
   }
 
   @Test func aBaselineKnowsTheLinesItWasMadeOf() {
     let healthy = Repository.samples.appending(path: "healthy-cluster").path()
     let outcome = AnalyzeCommand.run(
-      arguments: [healthy, "--baseline", Self.path("healthy-cluster.baseline")],
-      terminal: Self.terminal)
+      arguments: [healthy, "--baseline", Self.path("healthy-cluster.baseline")])
     #expect(outcome.output.contains("no new kind of line in"))
   }
 
   @Test func aBundleIsAnalysed() {
     let outcome = AnalyzeCommand.run(
-      arguments: [Self.path("orders.tar.gz")], terminal: Self.terminal)
+      arguments: [Self.path("orders.tar.gz")])
     #expect(outcome.status == 1)
     #expect(outcome.output.contains("postgres/auth-failed"))
   }
 
   @Test func ownPatternsAreValid() {
     let outcome = PatternsCheckCommand.run(
-      arguments: [Self.path("patterns")], terminal: Self.terminal)
+      arguments: [Self.path("patterns")])
     #expect(outcome.output.contains("3 signatures, 1 causes, no problems"), "\(outcome)")
   }
 
@@ -77,8 +74,7 @@ import Testing
       """
     try Data(log.utf8).write(to: folder.appending(path: "shop.log"))
     let outcome = AnalyzeCommand.run(
-      arguments: [folder.path(), "--patterns", Self.path("patterns"), "--format", "json"],
-      terminal: Self.terminal)
+      arguments: [folder.path(), "--patterns", Self.path("patterns"), "--format", "json"])
     for id in ["payment-refused", "retry-storm", "no-answer", "contract-ended"] {
       #expect(outcome.output.contains("\"shop/\(id)\""), "\(id)")
     }
@@ -87,7 +83,7 @@ import Testing
   @Test func reportsHaveEveryFieldThatTheyHad() throws {
     let earlier = try Data(contentsOf: Self.stored.appending(path: "orders.report.json"))
     let outcome = AnalyzeCommand.run(
-      arguments: [Self.path("orders.tar.gz"), "--format", "json"], terminal: Self.terminal)
+      arguments: [Self.path("orders.tar.gz"), "--format", "json"])
     let present = Self.fields(try JSONSerialization.jsonObject(with: Data(outcome.output.utf8)))
     let lost = Self.fields(try JSONSerialization.jsonObject(with: earlier)).filter { field in
       // What a list that is empty today would hold cannot be seen.

@@ -2,7 +2,7 @@
 import Testing
 
 /// Files of the same name under different paths.
-@Suite struct DistinctNamesTests {
+@Suite struct UniqueFileNamesTests {
   @Test(
     arguments: [
       ([("a", "x.log"), ("b", "y.log")], ["x.log", "y.log"]),
@@ -14,7 +14,7 @@ import Testing
       ([("a", "x.log"), ("b", "x.log"), ("b", "y.log")], ["a/x.log", "b/x.log", "b/y.log"]),
       ([("x.log", "x.log"), ("b", "x.log")], ["x.log", "b/x.log"]),
     ] as [([(root: String, name: String)], [String])])
-  func areToldApart(files: [(root: String, name: String)], names: [String]) {
+  func areMadeUnique(files: [(root: String, name: String)], names: [String]) {
     #expect(UniqueFileNames.of(files) == names)
   }
 }

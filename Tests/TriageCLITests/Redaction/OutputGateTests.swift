@@ -46,7 +46,7 @@ import Testing
     #expect(outcome.output.contains("Wr0ng-Pw55"))
   }
 
-  @Test func itIsSaidWhereAHiddenValueStands() {
+  @Test func itIsReportedWhereAHiddenValueStands() {
     let outcome = Self.run(["compose", "show", "c.yml"], ["c.yml": Self.compose])
     #expect(outcome.errors.contains("note: <password-1> comes from c.yml:2\n"))
   }

@@ -5,7 +5,7 @@ import Testing
 
 /// Secrets of many kinds in every sort of input, and none in anything that is written.
 @Suite struct PlantedSecretTests {
-  /// A text with `@` for the secret, and what the secret looks like; `#` becomes the place's letter.
+  /// A text with `@` for the secret, and what the secret looks like; `#` becomes a letter for each input.
   private static let kinds: [(text: String, secret: String)] = [
     ("POSTGRES_PASSWORD=@", "hunter#-Zx91q"), ("DB_PASSWORD: @", "pw#-Qm72Lk"),
     ("postgres://app:@@db:5432/app", "pg#w0rdXy"), ("redis://:@@cache:6379/0", "r3d#sPass"),
@@ -35,13 +35,13 @@ import Testing
     ("GF_SECURITY_ADMIN_PASSWORD=@", "gr#fanaPw1"), ("refresh_token: @", "rf#shT0k3n9"),
   ]
 
-  private static func secrets(_ place: String) -> [String] {
-    kinds.map { $0.secret.replacing("#", with: place) }
+  private static func secrets(_ letter: String) -> [String] {
+    kinds.map { $0.secret.replacing("#", with: letter) }
   }
 
-  private static func texts(_ place: String) -> [String] {
+  private static func texts(_ letter: String) -> [String] {
     kinds.map {
-      $0.text.replacing("@", with: $0.secret.replacing("#", with: place), maxReplacements: 1)
+      $0.text.replacing("@", with: $0.secret.replacing("#", with: letter), maxReplacements: 1)
     }
   }
 
@@ -63,7 +63,7 @@ import Testing
       "      SETTING_\($0): \(quoted($1.replacing("$", with: "$$")))\n"
     }
     let environment = texts("E").enumerated().map { "VALUE_\($0)=\(quoted($1))\n" }
-    let answer = texts("A").map { "{\"message\": \(quoted($0))}" }.joined(separator: ", ")
+    let response = texts("A").map { "{\"message\": \(quoted($0))}" }.joined(separator: ", ")
     let inspect = texts("I").map(quoted).joined(separator: ", ")
     return [
       "logs/app.log": log.joined(),
@@ -71,8 +71,8 @@ import Testing
         "services:\n  app:\n    image: x:1\n    env_file: .env\n    environment:\n"
         + settings.joined(),
       ".env": environment.joined(),
-      "api/weaviate/nodes.json": "{\"error\": [\(answer)]}",
-      "api/weaviate/schema.json": "{\"error\": [\(answer)]}",
+      "api/weaviate/nodes.json": "{\"error\": [\(response)]}",
+      "api/weaviate/schema.json": "{\"error\": [\(response)]}",
       "inspect.json": """
       [{"Id": "a", "Name": "/app", "RestartCount": 9, "Image": "sha256:1", "Path": "app", "Args": [],
         "State": {"Status": "exited", "ExitCode": 1, "OOMKilled": false,
@@ -85,32 +85,19 @@ import Testing
     ]
   }
 
-  /// Writes the bundle; the caller removes it.
-  private static func makeBundle() throws -> URL {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "planted-\(UUID())")
-    for (path, text) in bundle() {
-      let file = folder.appending(path: path)
-      try FileManager.default.createDirectory(
-        at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-      try Data(text.utf8).write(to: file)
-    }
-    return folder
+  /// The output and errors of a command line in which `BUNDLE` is the bundle's folder.
+  private static func run(_ words: [String]) throws -> String {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    for (path, text) in bundle() { try folder.write(path, text) }
+    let outcome = CommandLineProgram.dispatch(
+      words.map { $0.replacing("BUNDLE", with: folder.path) },
+      terminal: Terminal(environment: [:], outputIsTerminal: false))
+    return outcome.output + outcome.errors
   }
 
   private static func shown(in text: String) -> [String] {
-    var list: [String] = []
-    for secret in everySecret where forms(secret).contains(where: { text.contains($0) }) {
-      list.append(secret)
-    }
-    return list
-  }
-
-  private static func run(_ words: [String]) -> String {
-    let outcome = CommandLineProgram.dispatch(
-      words,
-      terminal: Terminal(
-        environment: [:], outputIsTerminal: false))
-    return outcome.output + outcome.errors
+    everySecret.filter { forms($0).contains { text.contains($0) } }
   }
 
   /// The secret as it could stand in an output: bare, escaped, percent-encoded or in base64.
@@ -141,9 +128,7 @@ import Testing
 
   @Test(arguments: commands)
   func nothingLeaks(command: [String]) throws {
-    let folder = try Self.makeBundle()
-    defer { try? FileManager.default.removeItem(at: folder) }
-    let text = Self.run(command.map { $0.replacing("BUNDLE", with: folder.path()) })
+    let text = try Self.run(command)
     #expect(!text.isEmpty)
     #expect(Self.shown(in: text) == [])
   }
@@ -155,9 +140,7 @@ import Testing
       (["compare", "BUNDLE/docker-compose.yml", "BUNDLE", "--format", "json", "--no-redact"], 25),
     ])
   func withoutRedactionTheyWouldBeSeen(command: [String], count: Int) throws {
-    let folder = try Self.makeBundle()
-    defer { try? FileManager.default.removeItem(at: folder) }
-    let text = Self.run(command.map { $0.replacing("BUNDLE", with: folder.path()) })
+    let text = try Self.run(command)
     #expect(Self.shown(in: text).count >= count)
   }
 }

@@ -5,24 +5,18 @@ import Testing
 
 /// `--redaction-map`: the way back from pseudonyms, for its owner only.
 @Suite struct RedactionMapTests {
-  private static let terminal = Terminal(
-    environment: [:], outputIsTerminal: false)
-
   private static let log =
     "2026-11-23T00:00:01Z FATAL: cannot connect to postgres://app:S3cr3t-pass-w0rd@db:5432/x\n"
 
   private static func withFolder(_ body: (URL) throws -> Void) throws {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "map-\(UUID())")
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: folder) }
-    try Data(log.utf8).write(to: folder.appending(path: "app.log"))
-    try body(folder)
+    let folder = try TemporaryFolder()
+    try folder.write("app.log", log)
+    try withExtendedLifetime(folder) { try body(folder.url) }
   }
 
   private static func analyze(_ folder: URL, _ options: [String]) -> CommandLineProgram.Outcome {
     AnalyzeCommand.run(
-      arguments: [folder.appending(path: "app.log").path(), "--format", "json"] + options,
-      terminal: terminal)
+      arguments: [folder.appending(path: "app.log").path(), "--format", "json"] + options)
   }
 
   @Test func everyPseudonymOfTheReportIsInTheMap() throws {

@@ -7,9 +7,6 @@ import Testing
 
 /// Which lines of saved logs are analysed with --since, --until, --service and --grep.
 @Suite struct LineSelectionTests {
-  private static let terminal = Terminal(
-    environment: [:], outputIsTerminal: false)
-
   private static let web = """
     2026-11-23T10:00:00.000000000Z INFO started
     2026-11-23T10:00:01.000000000Z ERROR cannot open /data/till: No such file or directory
@@ -27,7 +24,7 @@ import Testing
     let folder = try TemporaryFolder()
     try folder.write("web.log", web)
     try folder.write("db.log", db)
-    return AnalyzeCommand.run(arguments: [folder.path] + options, terminal: terminal)
+    return AnalyzeCommand.run(arguments: [folder.path] + options)
   }
 
   private static func report(_ options: [String]) throws -> [String: Any] {
@@ -106,7 +103,7 @@ import Testing
     try folder.write("all.log", lines.joined())
     func run(_ service: String) -> CommandLineProgram.Outcome {
       AnalyzeCommand.run(
-        arguments: [folder.path, "--verbose", "--service", service], terminal: Self.terminal)
+        arguments: [folder.path, "--verbose", "--service", service])
     }
     #expect(run("db").output.contains("disk nearly full"))
     #expect(run("db-1").output.contains("disk nearly full"))
@@ -129,7 +126,7 @@ import Testing
   @Test func aHealthyClusterIsNotCalledSoByOneNode() throws {
     let path = Repository.samples.appending(path: "healthy-cluster").path()
     func brief(_ options: [String]) -> String {
-      AnalyzeCommand.run(arguments: [path, "--brief"] + options, terminal: Self.terminal).output
+      AnalyzeCommand.run(arguments: [path, "--brief"] + options).output
     }
     #expect(brief([]).hasPrefix("HEALTHY"))
     let part = brief(["--service", "weaviate-node1"])

@@ -5,9 +5,6 @@ import Testing
 
 /// What is told as new beside a baseline, and in which order.
 @Suite struct LogNoveltyTests {
-  private static let terminal = Terminal(
-    environment: [:], outputIsTerminal: false)
-
   /// Lines with a time each, one second after another.
   private static func log(_ lines: [(level: String, rest: String)]) -> String {
     lines.enumerated().map { number, line in
@@ -47,10 +44,8 @@ import Testing
   }
 
   private static func folder(_ body: (URL) throws -> Void) throws {
-    let folder = FileManager.default.temporaryDirectory.appending(path: "novelty-\(UUID())")
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    defer { try? FileManager.default.removeItem(at: folder) }
-    try body(folder)
+    let folder = try TemporaryFolder()
+    try withExtendedLifetime(folder) { try body(folder.url) }
   }
 
   private static func analyze(
@@ -65,7 +60,7 @@ import Testing
       try Data(run.utf8).write(to: log)
       output =
         AnalyzeCommand.run(
-          arguments: [log.path(), "--baseline", baseline, "--format", format], terminal: terminal
+          arguments: [log.path(), "--baseline", baseline, "--format", format]
         ).output
     }
     return output
@@ -75,7 +70,7 @@ import Testing
     try JSONDecoder().decode(Report.self, from: Data(try analyze(log(lines)).utf8))
   }
 
-  @Test func loudNewLinesAndOtherContentsTakeTurnsBeforeQuietNewLines() throws {
+  @Test func severeNewLinesAndOtherContentsAlternateBeforeQuietNewLines() throws {
     let novelty = try Self.report([
       ("info", #""msg":"a quiet thing""#), ("error", #""msg":"first loud thing""#),
       ("warning", #""msg":"second loud thing""#), ("info", #""msg":"served","tls":false"#),
@@ -104,14 +99,14 @@ import Testing
         == "New since the baseline: cannot join (error: the flux is out of phase)")
   }
 
-  @Test func aKnownErrorIsNotTold() throws {
+  @Test func aKnownErrorIsNotReported() throws {
     let report = try Self.report([
       ("error", #""msg":"cannot join","error":"connection refused by peer""#)
     ])
     #expect(report.novelty.new.isEmpty)
   }
 
-  @Test func aLineIsAsLoudAsTheSignatureThatKnowsItSays() throws {
+  @Test func aLineIsAsSevereAsTheSignatureThatKnowsItSays() throws {
     let novelty = try Self.report([
       (
         "warning",

@@ -57,7 +57,7 @@ import Testing
     let sets = LogSet.all(of: EvidenceIntake(paths: [folder.path()]).files).sets
     let whole = LogPass(sets.map { LogPart.read($0, Self.index) }, Self.index)
     var parts = try Self.written(try Self.cut(folder, &random))
-    for place in parts.indices.dropFirst() { parts.swapAt(place, random.below(place + 1)) }
+    for position in parts.indices.dropFirst() { parts.swapAt(position, random.below(position + 1)) }
     let cover = PartCover.checked(parts)
     #expect(cover.problems.isEmpty)
     let merged = LogPass(cover.parts, Self.index)
@@ -96,7 +96,7 @@ import Testing
     #expect(merged.mined.mapValues(\.contents.groups) == whole.mined.mapValues(\.contents.groups))
   }
 
-  @Test func aMissingPartAndOneTwiceAreTold() throws {
+  @Test func aMissingPartAndOneTwiceAreReported() throws {
     var random = SeededGenerator(seed: 5)
     let folder = Repository.samples.appending(path: FilteringTests.samples[0])
     let all = try Self.cut(folder, &random) + Self.cut(folder, &random)

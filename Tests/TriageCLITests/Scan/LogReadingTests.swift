@@ -22,12 +22,12 @@ import Testing
     }
     var result = ""
     while !rest.isEmpty {
-      let place = random.below(rest.count)
-      for line in rest[place].lines.prefix(1 + random.below(6)) {
-        result += "\(rest[place].name)| \(line)\n"
-        rest[place].lines.removeFirst()
+      let position = random.below(rest.count)
+      for line in rest[position].lines.prefix(1 + random.below(6)) {
+        result += "\(rest[position].name)| \(line)\n"
+        rest[position].lines.removeFirst()
       }
-      if rest[place].lines.isEmpty { rest.remove(at: place) }
+      if rest[position].lines.isEmpty { rest.remove(at: position) }
     }
     return result
   }

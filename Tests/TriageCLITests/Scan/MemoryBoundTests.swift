@@ -4,18 +4,10 @@ import TestSupport
 import Testing
 
 /// How much memory the program takes, as a program of its own.
-@Suite("H17: memory stays under a fixed bound, whatever the input")
+@Suite("Memory stays under a fixed bound, whatever the input")
 struct MemoryBoundTests {
   /// What no input may make it exceed (the design's limit), in KiB.
   private static let bound = 100 << 10
-
-  /// The program beside the tests.
-  private static let program: URL? = {
-    let beside = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent()
-    let places = [beside, Repository.root.appending(path: ".build/debug")]
-    return places.map { $0.appending(path: "logtriage") }
-      .first { FileManager.default.isExecutableFile(atPath: $0.path()) }
-  }()
 
   /// An input that would need more than the bound if it were kept.
   struct Input: Sendable, CustomTestStringConvertible {
@@ -73,8 +65,8 @@ struct MemoryBoundTests {
 
   @Test("of the program", arguments: inputs)
   func peak(_ input: Input) throws {
-    guard let program = Self.program else {
-      print("H17: skipped, the program is not beside the tests")
+    guard let program = BuiltProgram.url else {
+      print("memory: skipped, the program is not beside the tests")
       return
     }
     let file = FileManager.default.temporaryDirectory.appending(path: "memory-\(UUID()).log")

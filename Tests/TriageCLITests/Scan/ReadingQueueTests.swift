@@ -40,12 +40,12 @@ import Testing
         }
         isOver = readers.isEmpty
         guard !isOver else { break }
-        let place = random.below(readers.count)
-        let more = try readers[place].source.bytes(limit: 1 + random.below(3000))
-        readers[place].bytes += more
+        let position = random.below(readers.count)
+        let more = try readers[position].source.bytes(limit: 1 + random.below(3000))
+        readers[position].bytes += more
         if more.isEmpty {
-          queue.finish(readers[place].piece, readers[place].bytes)
-          readers.remove(at: place)
+          queue.finish(readers[position].piece, readers[position].bytes)
+          readers.remove(at: position)
         }
       }
       let results = queue.results

@@ -5,13 +5,10 @@ import Testing
 
 /// What stands around quoted lines with --context.
 @Suite struct SurroundingLinesTests {
-  private static let terminal = Terminal(
-    environment: [:], outputIsTerminal: false)
-
   private static func run(_ log: String, _ options: [String]) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("web.log", log)
-    return AnalyzeCommand.run(arguments: [folder.path] + options, terminal: terminal).output
+    return AnalyzeCommand.run(arguments: [folder.path] + options).output
   }
 
   private static func log(_ above: [String] = [], _ wrap: (String) -> String = { $0 }) -> String {
@@ -33,9 +30,9 @@ import Testing
     let lines: [Substring] = shown.split(separator: "\n").map {
       $0.trimmingPrefix(while: \.isWhitespace)
     }
-    let place = try #require(lines.firstIndex { $0.hasPrefix("> | ERROR cannot open") })
-    #expect(lines[(place - 2)..<place] == ["1 | INFO one", "2 | INFO two"])
-    #expect(lines[(place + 1)...(place + 2)] == ["4 | INFO after", "5 | INFO last"])
+    let position = try #require(lines.firstIndex { $0.hasPrefix("> | ERROR cannot open") })
+    #expect(lines[(position - 2)..<position] == ["1 | INFO one", "2 | INFO two"])
+    #expect(lines[(position + 1)...(position + 2)] == ["4 | INFO after", "5 | INFO last"])
   }
 
   @Test func theEnginesOwnFileIsShownAsTheProgramWroteIt() throws {

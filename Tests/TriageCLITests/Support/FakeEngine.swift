@@ -1,6 +1,6 @@
 import Foundation
 
-/// A folder with a program that answers like `docker`, from files that a test writes.
+/// A folder with a program that responds like `docker`, from files that a test writes.
 struct FakeEngine {
   let folder: URL
 
@@ -65,8 +65,8 @@ struct FakeEngine {
     """
   }
 
-  /// The commands that were asked, one a line.
-  var asked: [String] {
+  /// The commands that were run, one a line.
+  var commands: [String] {
     let text = (try? String(contentsOf: folder.appending(path: "asked"), encoding: .utf8)) ?? ""
     return text.split(separator: "\n").map(String.init)
   }

@@ -39,8 +39,9 @@ import Testing
       (["POSTGRES_PASSWORD=second"], "postgres:15", ["environment.PGDATA"]),
       (["PGDATA=/data", "POSTGRES_PASSWORD=second"], "postgres:14", ["image"]),
     ])
-  func aChangedSettingIsNamedWithItsPlace(environment: [String], image: String, settings: [String])
-  {
+  func aChangedSettingIsNamedWithItsLocation(
+    environment: [String], image: String, settings: [String]
+  ) {
     let findings = Self.findings(environment: environment, image: image)
     #expect(findings.map(\.id) == [ContainerDifferences.id])
     #expect(findings.first?.values["setting"] == settings)

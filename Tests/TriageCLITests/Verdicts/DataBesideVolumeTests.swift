@@ -20,7 +20,7 @@ import Testing
     return DataBesideVolume.findings(in: project, knowledge).count
   }
 
-  @Test func aVolumeBesideTheDataIsTold() {
+  @Test func aVolumeBesideTheDataIsReported() {
     #expect(Self.count("image: 'acme/shop:1', volumes: ['goods:/other/storage']") == 1)
   }
 

@@ -32,10 +32,10 @@ import Testing
   }
 
   @Test(arguments: [(3, 1), (1, 0)] as [(Int, Int32)])
-  func aReadyLineSettlesNothingThatComesAfterEach(turns: Int, status: Int32) throws {
+  func aReadyLineSettlesNothingThatComesAfterEach(runs: Int, status: Int32) throws {
     let ready = "Server listening on 0.0.0.0:80"
-    let turn = ready + "\nFATAL: database disk image is malformed\n"
-    #expect(try Self.exitStatus(String(repeating: turn, count: turns) + ready) == status)
+    let run = ready + "\nFATAL: database disk image is malformed\n"
+    #expect(try Self.exitStatus(String(repeating: run, count: runs) + ready) == status)
   }
 
   @Test(arguments: [("", 1), ("\nServer listening on 0.0.0.0:80", 0)] as [(String, Int32)])

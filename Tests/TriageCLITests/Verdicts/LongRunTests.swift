@@ -11,7 +11,7 @@ import Testing
     + things.flatMap { one in things.map { "ERROR \(one) of \($0): No such file or directory" } }
     + (1...200).map { "INFO handled order \($0)" }
 
-  private static func answer(_ lines: [String], inspect: String? = nil) throws -> String {
+  private static func report(_ lines: [String], inspect: String? = nil) throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("db.log", lines.joined(separator: "\n") + "\n")
     if let inspect { try folder.write("inspect.json", inspect) }
@@ -22,23 +22,23 @@ import Testing
   }
 
   @Test func theReasonAtTheEndStandsBeforeEverydayErrors() throws {
-    let answer = try Self.answer(
+    let report = try Self.report(
       Self.everyday + ["Fatal glibc error: CPU does not support x86-64-v2"])
-    #expect(answer.hasPrefix("FAULTY") && answer.contains("x86-64-v2"))
+    #expect(report.hasPrefix("FAULTY") && report.contains("x86-64-v2"))
   }
 
   @Test func everydayErrorsAloneAreNoFault() throws {
-    #expect(try !Self.answer(Self.everyday).hasPrefix("FAULTY"))
+    #expect(try !Self.report(Self.everyday).hasPrefix("FAULTY"))
   }
 
   @Test(arguments: [("01", true), ("09", false)])
   func aRefusedLoginIsOverAfterDaysWithoutAnother(day: String, isFaulty: Bool) throws {
-    let answer = try Self.answer([
+    let report = try Self.report([
       "2026-01-01 10:00:00.000 UTC [1] LOG:  database system is ready to accept connections",
       "2026-01-01 10:05:00.000 UTC [7] FATAL:  password authentication failed for user \"shop\"",
       "2026-01-\(day) 10:06:00.000 UTC [5] LOG:  checkpoint starting: time",
     ])
-    #expect(answer.hasPrefix("FAULTY") == isFaulty)
+    #expect(report.hasPrefix("FAULTY") == isFaulty)
   }
 
   @Test(arguments: [("10:00", "FAULTY"), ("10:06", "RECOVERED")])
@@ -51,21 +51,21 @@ import Testing
       "Config":{"Image":"\(image)"}}
       """
     }
-    let answer = try Self.answer(
+    let report = try Self.report(
       ["2026-01-01 10:05:00.000 UTC [7] FATAL:  password authentication failed for user \"shop\""],
       inspect: "[\(containers.joined(separator: ","))]")
-    #expect(answer.hasPrefix(verdict))
+    #expect(report.hasPrefix(verdict))
   }
 
   @Test func theNameOfAnExceptionIsNoFileThatGrepNames() throws {
-    #expect(try Self.answer(["shop.TillError: FATAL: no such table"]).contains("| shop.TillError"))
+    #expect(try Self.report(["shop.TillError: FATAL: no such table"]).contains("| shop.TillError"))
   }
 
   @Test(arguments: ["", "\r\u{1B}[K"])
   func anExitBelongsToItsServiceWhateverComposeErasesBefore(erase: String) throws {
-    let answer = try Self.answer([
+    let report = try Self.report([
       "api-1  | hello", "api-1  | bye", erase + "api-1 exited with code 3",
     ])
-    #expect(answer.hasPrefix("FAULTY  api has crashed") && answer.contains("     | "))
+    #expect(report.hasPrefix("FAULTY  api has crashed") && report.contains("     | "))
   }
 }

@@ -56,12 +56,12 @@ import Testing
   }
 
   @Test(arguments: [(8001, false), (8000, true)])
-  func aNewUpstreamEndsOldRefusalsOnlyOnItsOwnPort(asked: Int, isOver: Bool) throws {
+  func aNewUpstreamEndsOldRefusalsOnlyOnItsOwnPort(port: Int, isOver: Bool) throws {
     var stack = MadeStack()
     stack.add("web", image: "nginx:1.27")
     stack.add("api", created: 30, started: 30)
     stack.log("api", at: 31, "Listening on http://0.0.0.0:8000")
-    stack.log("web", at: 20, "Error: connect ECONNREFUSED api:\(asked)")
+    stack.log("web", at: 20, "Error: connect ECONNREFUSED api:\(port)")
     let report = try stack.report("--json")
     #expect(report.contains("a port on which the service does not listen") == !isOver)
   }

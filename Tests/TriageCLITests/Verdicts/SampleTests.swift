@@ -11,12 +11,9 @@ import Testing
     "same-compose-file-newer-version",
   ]
 
-  private static let terminal = Terminal(
-    environment: [:], outputIsTerminal: false)
-
   private static func run(_ name: String, _ options: [String] = []) -> CommandLineProgram.Outcome {
     let path = Repository.samples.appending(path: name).path()
-    return AnalyzeCommand.run(arguments: [path, "--reproducible"] + options, terminal: terminal)
+    return AnalyzeCommand.run(arguments: [path, "--reproducible"] + options)
   }
 
   /// The terminal report, without the place of the repository.

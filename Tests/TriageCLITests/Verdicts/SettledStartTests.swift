@@ -14,9 +14,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: file) }
     try Data((lines.joined(separator: "\n") + "\n").utf8).write(to: file)
     let outcome = AnalyzeCommand.run(
-      arguments: [file.path(), "--brief"],
-      terminal: Terminal(
-        environment: [:], outputIsTerminal: false))
+      arguments: [file.path(), "--brief"])
     return String(outcome.output.prefix { $0 != " " })
   }
 

@@ -47,9 +47,9 @@ import Testing
     (#"[{"status":"HEALTHY"}]"#, "port 8080 sees only 1 of 2 nodes\n"),
     ("old releases do not tell", "back\n"),
   ])
-  func aNodeIsBackWhenItSeesAllOthers(answer: String, expected: String) throws {
+  func aNodeIsBackWhenItSeesAllOthers(response: String, expected: String) throws {
     let output = try Self.run(
-      "{define:ready}\n{define:back}\nback 8080 && echo back", curl: "echo '\(answer)'")
+      "{define:ready}\n{define:back}\nback 8080 && echo back", curl: "echo '\(response)'")
     #expect(output.hasSuffix(expected))
   }
 
@@ -63,7 +63,7 @@ import Testing
     #expect(try Self.run("{define:names}\nprintf '\(candidates)\\n' | choose") == expected)
   }
 
-  @Test func aVolumeWithoutANameIsSaid() throws {
+  @Test func aVolumeWithoutANameIsReported() throws {
     let output = try Self.run("{define:names}\nprintf 'a n1\\nb n1\\n' | choose")
     #expect(output.contains("a n1") && output.contains("b fits no name that is left"))
   }

@@ -6,14 +6,6 @@ import Testing
 
 /// The probe as a program of its own, ended with SIGKILL at every one of its requests to objects.
 @Suite struct ProbeKillTests {
-  /// The program beside the tests.
-  private static let program: URL? = {
-    let beside = URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent()
-    let places = [beside, Repository.root.appending(path: ".build/debug")]
-    return places.map { $0.appending(path: "logtriage") }
-      .first { FileManager.default.isExecutableFile(atPath: $0.path()) }
-  }()
-
   /// Ends a process at its n-th request to objects.
   private final class Killer: Sendable {
     private let state = Mutex((count: 0, process: pid_t(0)))
@@ -56,7 +48,7 @@ import Testing
 
   private static func start(_ cluster: ReplayCluster, _ killer: Killer) throws -> Process {
     let process = Process()
-    process.executableURL = program
+    process.executableURL = BuiltProgram.url
     process.arguments = words(cluster)
     process.environment = [
       "PATH": "/usr/bin:/bin"
@@ -78,7 +70,8 @@ import Testing
     return killer.count
   }
 
-  @Test(.enabled(if: program != nil, "the program is not built"), arguments: [true, false])
+  @Test(
+    .enabled(if: BuiltProgram.url != nil, "the program is not built"), arguments: [true, false])
   func killedAnywhereTheNextRunLeavesNothing(arrives: Bool) throws {
     let count = try Self.requestsOfAWholeRun()
     #expect(count >= 6)
@@ -90,8 +83,7 @@ import Testing
       #expect(process.terminationReason == .uncaughtSignal, "request \(point)")
       let next = CommandLineProgram.dispatch(
         Self.words(cluster),
-        terminal: Terminal(
-          environment: [:], outputIsTerminal: false))
+        terminal: Terminal(environment: [:], outputIsTerminal: false))
       #expect(next.status == 0, "request \(point): \(next.output)\(next.errors)")
       let ids = Set(
         cluster.requests.filter { $0.method == "DELETE" || $0.path.contains("/Article/") }

@@ -64,24 +64,24 @@ import Testing
   }
 
   private static let well: [Substring] = ["HEALTHY", "RECOVERED"]
-  private static let refusals = [
+  private static let failures = [
     "open /var/lib/weaviate/docs/a/indexcount: permission denied",
     "mkdir /var/lib/weaviate/raft: read-only file system",
   ]
 
-  @Test(arguments: refusals)
-  func aStartThatServesEndsWhatStoppedTheLastOne(refusal: String) throws {
-    #expect(Self.well.contains(try Self.verdict(("fatal", refusal), Self.start, Self.serving)))
+  @Test(arguments: failures)
+  func aStartThatServesEndsWhatStoppedTheLastOne(failure: String) throws {
+    #expect(Self.well.contains(try Self.verdict(("fatal", failure), Self.start, Self.serving)))
   }
 
-  @Test(arguments: refusals)
-  func aStartThatDoesNotServeYetEndsNothing(refusal: String) throws {
-    #expect(try Self.verdict(("fatal", refusal), Self.start) == "FAULTY")
+  @Test(arguments: failures)
+  func aStartThatDoesNotServeYetEndsNothing(failure: String) throws {
+    #expect(try Self.verdict(("fatal", failure), Self.start) == "FAULTY")
   }
 
-  @Test(arguments: refusals)
-  func aStartDoesNotEndItsOwnErrors(refusal: String) throws {
-    #expect(!Self.well.contains(try Self.verdict(Self.start, ("error", refusal), Self.serving)))
+  @Test(arguments: failures)
+  func aStartDoesNotEndItsOwnErrors(failure: String) throws {
+    #expect(!Self.well.contains(try Self.verdict(Self.start, ("error", failure), Self.serving)))
   }
 
   @Test(arguments: [true, false])

@@ -45,9 +45,9 @@ import Testing
     assessment.remedies = ["weaviate/raft-not-joined", "weaviate/node-down"].map {
       Remedy(cause: $0, title: "", steps: [Remedy.Step("Stop"), Remedy.Step("Move")])
     }
-    let answer = SavedResponse(
+    let response = SavedResponse(
       service: "a", request: .schema, status: status, body: Array("{}".utf8), source: "")
-    DeniedAPIAccess(ClusterView(expected: [], responses: [answer]))?.apply(to: &assessment)
+    DeniedAPIAccess(ClusterView(expected: [], responses: [response]))?.apply(to: &assessment)
     return assessment
   }
 
