@@ -15,8 +15,3 @@ extension Assessment {
     }
   }
 }
-
-extension Assessment {
-  /// Whether something is broken or unexplained.
-  package var isBroken: Bool { verdict == .faulty || verdict == .unknown && isFaultSeen }
-}

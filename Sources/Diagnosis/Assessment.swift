@@ -35,6 +35,9 @@ package struct Assessment: Equatable, Sendable {
   /// They are never the answer.
   package var guesses: [CauseScore] = []
 
+  /// Whether something is broken or unexplained.
+  package var isBroken: Bool { verdict == .faulty || verdict == .unknown && isFaultSeen }
+
   package init(
     verdict: Verdict, summary: String, causes: [CauseScore] = [],
     ruledOut: [RuledOutCause] = [], risks: [Risk] = [], recovered: [RecoveredEpisode] = [],
@@ -61,15 +64,7 @@ package enum Confidence: String, CaseIterable, Comparable, Sendable {
   case possible, likely, confirmed
 
   package static func < (left: Confidence, right: Confidence) -> Bool {
-    left.rank < right.rank
-  }
-
-  private var rank: Int {
-    switch self {
-    case .possible: 0
-    case .likely: 1
-    case .confirmed: 2
-    }
+    allCases.firstIndex(of: left) ?? 0 < allCases.firstIndex(of: right) ?? 0
   }
 }
 
@@ -117,6 +112,9 @@ package struct CauseScore: Equatable, Sendable {
   package var service: String?
   /// The root of the incident that the cause explains.
   package var incident: String?
+
+  /// Whether it is likely or confirmed.
+  var isAccepted: Bool { confidence > .possible }
 
   package init(
     id: String, confidence: Confidence, probability: Double, title: String, explanation: String,

@@ -25,20 +25,19 @@ struct AssessmentWriter {
   var assessment: Assessment {
     var result = Assessment(verdict: .unknown, summary: "")
     addCauses(to: &result)
-    let accepted = result.causes.filter { $0.confidence > .possible }
+    let accepted = result.causes.filter(\.isAccepted)
     let past = diagnoses.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
     result.recovered = past.isEmpty ? result.services.compactMap(episode) : past.map(episode)
     result.risks = (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
-    result.ruledOut = diagnoses.flatMap { ruledOut(in: $0, beside: result.causes) }
-      .distinct(by: \.id)
+    result.ruledOut = diagnoses.flatMap(ruledOut).distinct(by: \.id)
+      .filter { other in !result.causes.contains { $0.id == other.id } }
     let timeline = IncidentTimeline(library: library, base: base, observations: observations)
     result.timeline = timeline.entries(
       causes: accepted.isEmpty ? result.causes : accepted, recovered: result.recovered)
     result.onset = timeline.onset(result.timeline)
-    let decision = VerdictTable(base: base, assessment: result).decision
-    (result.verdict, result.summary) = (decision.verdict, decision.summary)
-    result.isFaultSeen = decision.isFaultSeen
+    (result.verdict, result.summary, result.isFaultSeen) =
+      VerdictTable(base: base, assessment: result).decision
     let isOpen = result.verdict == .unknown || result.verdict == .faulty && accepted.isEmpty
     result.nextCheck =
       diagnoses.lazy.compactMap { diagnosis in
@@ -48,8 +47,7 @@ struct AssessmentWriter {
           causes[index].service = diagnosis.service(of: causes[index], changes: [])
             .flatMap { base.health.services[$0]?.isDown == true ? nil : $0 }
         }
-        return NextCheckChoice(library: library, text: text(of: diagnosis))
-          .best(causes, accepted: causes.filter { $0.confidence > .possible })
+        return NextCheckChoice(library: library, text: text(of: diagnosis)).best(causes)
       }.first ?? (isOpen ? WantedEvidence(base: base).check : nil)
     return result
   }
@@ -60,10 +58,10 @@ struct AssessmentWriter {
     var found: [(cause: CauseScore, remedy: Remedy?)] = []
     for diagnosis in diagnoses {
       for var cause in diagnosis.causes {
-        let plan = cause.confidence > .possible ? library.cause(cause.id)?.remedy : nil
+        let plan = cause.isAccepted ? library.cause(cause.id)?.remedy : nil
         let remedy = plan.map { RemedyWriter(text: text(of: diagnosis)).remedy($0, for: cause) }
         cause.service = diagnosis.service(of: cause, changes: remedy?.changes ?? [])
-        if cause.confidence > .possible, let name = cause.incident ?? cause.service {
+        if cause.isAccepted, let name = cause.incident ?? cause.service {
           cause.incident = health.addProvenFault(cause.title, of: name, since: cause.first)
         }
         found.append((cause, remedy))
@@ -74,14 +72,15 @@ struct AssessmentWriter {
       }
     }
     // A proven fault ranks above a suspect or recovering service.
-    let isDoubt = { (incident: Incident) in
+    let isUncertain = { (incident: Incident) in
       [.suspect, .recovering].contains(health.services[incident.root]?.status.state)
     }
-    result.incidents = health.incidents.filter { !isDoubt($0) } + health.incidents.filter(isDoubt)
+    result.incidents =
+      health.incidents.filter { !isUncertain($0) } + health.incidents.filter(isUncertain)
     result.services = health.statuses
     func rank(_ cause: CauseScore) -> (Int, Int) {
       let index = result.incidents.firstIndex { $0.root == cause.incident }
-      return (cause.confidence > .possible ? 0 : 1, index ?? result.incidents.count)
+      return (cause.isAccepted ? 0 : 1, index ?? result.incidents.count)
     }
     found.sort { rank($0.cause) < rank($1.cause) }
     result.causes = found.map(\.cause)
@@ -110,64 +109,41 @@ struct AssessmentWriter {
   }
 
   private func risk(after episode: CauseScore) -> Risk? {
-    let words = text.joined(library.cause(episode.id)?.afterwards ?? [])
-    return words.isEmpty
-      ? nil : Risk(id: episode.id, explanation: words, evidence: episode.supporting)
+    let explanation = text.joined(library.cause(episode.id)?.afterwards ?? [])
+    return explanation.isEmpty
+      ? nil : Risk(id: episode.id, explanation: explanation, evidence: episode.supporting)
   }
 
   private func risks(beside accepted: [CauseScore]) -> [Risk] {
     library.causes.compactMap { cause in
-      guard !accepted.contains(where: { $0.id == cause.id }) else { return nil }
-      if let product = cause.appliesTo, !base.products.isEmpty, base.products[product] == nil {
-        return nil
-      }
+      guard !accepted.contains(where: { $0.id == cause.id }), base.runsProduct(of: cause)
+      else { return nil }
       let links = cause.riskWhen.filter { observations.contains($0.finding) }
       guard let first = links.first else { return nil }
-      let words = first.explanation.isEmpty ? cause.title : first.explanation
+      let explanation = first.explanation.isEmpty ? cause.title : first.explanation
       return Risk(
-        id: cause.id, explanation: text.filled(words),
+        id: cause.id, explanation: text.filled(explanation),
         evidence: links.flatMap { observations.ids($0.finding) })
     }
   }
 
-  private func ruledOut(in diagnosis: IncidentDiagnosis, beside causes: [CauseScore])
-    -> [RuledOutCause]
-  {
-    let accepted = diagnosis.causes.filter { $0.confidence > .possible }
-    let (observations, sorting) = (diagnosis.observations, diagnosis.sorting)
-    let text = text(of: diagnosis)
-    var result: [RuledOutCause] = []
-    for score in accepted {
-      for confusion in library.cause(score.id)?.confusedWith ?? [] {
-        guard text.holds(confusion.condition),
-          !causes.contains(where: { $0.id == confusion.cause }),
-          !result.contains(where: { $0.id == confusion.cause })
-        else { continue }
-        let evidence = confusion.condition.when.flatMap { observations.ids($0) }
-        result.append(
-          RuledOutCause(
-            id: confusion.cause, title: confusion.title, because: text.filled(confusion.because),
-            evidence: evidence.isEmpty ? Array(score.supporting.prefix(1)) : evidence))
+  private func ruledOut(in diagnosis: IncidentDiagnosis) -> [RuledOutCause] {
+    let accepted = diagnosis.causes.filter(\.isAccepted)
+    let (observations, text) = (diagnosis.observations, text(of: diagnosis))
+    guard !accepted.isEmpty || !observations.current.isEmpty else { return [] }
+    let confusions = accepted.flatMap { score in
+      (library.cause(score.id)?.confusedWith ?? []).filter { text.holds($0.condition) }.map {
+        let evidence = $0.condition.when.flatMap(observations.ids)
+        return RuledOutCause(
+          id: $0.cause, title: $0.title, because: text.filled($0.because),
+          evidence: evidence.isEmpty ? Array(score.supporting.prefix(1)) : evidence)
       }
     }
-    guard !accepted.isEmpty || !observations.current.isEmpty else { return result }
-    for entry in sorting.refuted where !entry.because.isEmpty {
-      guard !result.contains(where: { $0.id == entry.cause.id }),
-        !causes.contains(where: { $0.id == entry.cause.id })
-      else { continue }
-      result.append(
-        RuledOutCause(
-          id: entry.cause.id, title: entry.cause.title, because: text.filled(entry.because),
-          evidence: entry.evidence))
+    let refuted = diagnosis.sorting.refuted.filter { !$0.because.isEmpty }.map {
+      RuledOutCause(
+        id: $0.cause.id, title: $0.cause.title, because: text.filled($0.because),
+        evidence: $0.evidence)
     }
-    return result
-  }
-}
-
-extension Sequence {
-  /// The first element for each key.
-  fileprivate func distinct(by key: (Element) -> String) -> [Element] {
-    var seen: Set<String> = []
-    return filter { seen.insert(key($0)).inserted }
+    return confusions + refuted
   }
 }

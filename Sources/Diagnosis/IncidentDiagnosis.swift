@@ -37,14 +37,14 @@ struct IncidentDiagnosis {
     let all = scorer.withoutConsequences(own) + scorer.withoutConsequences(hidden)
     guesses = all.filter(isGuess)
     causes =
-      all.filter { $0.confidence > .possible }
+      all.filter(\.isAccepted)
       + all.filter { $0.confidence == .possible && !isGuess($0) }.prefix(Self.maxPossible)
     past = scorer.scores(sorting.past, observations.includingEnded, scope.base)
-      .filter { $0.confidence > .possible }
+      .filter(\.isAccepted)
   }
 
-  func evidence(of cause: CauseScore) -> [Finding] {
-    cause.supporting.flatMap { observations.current[$0] ?? [] }
+  private func evidence(of cause: CauseScore) -> [Finding] {
+    observations.findings(cause.supporting)
   }
 
   private func isGuess(_ cause: CauseScore) -> Bool {
@@ -59,8 +59,10 @@ struct IncidentDiagnosis {
     var cause = cause
     cause.incident = scope.incident?.root
     let state = cause.incident.flatMap { scope.base.health.services[$0] }?.status.state
-    let isSet = evidence(of: cause).contains { $0.kind == .compose && $0.severity == .error }
-    if state == .recovering, !isSet {
+    let isStillMisconfigured = evidence(of: cause).contains {
+      $0.kind == .compose && $0.severity == .error
+    }
+    if state == .recovering, !isStillMisconfigured {
       cause.confidence = .possible
       cause.probability = min(cause.probability, Likelihood.maxAfterRestart)
     }

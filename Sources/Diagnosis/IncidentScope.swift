@@ -83,9 +83,9 @@ struct IncidentScope {
         finding.kind == .log
         && evidence.contains { $0.kind == .compose && !base.incidental.contains($0) }
       if base.incidental.contains(finding) {
-        return isBackedBySetting && finding.severity >= .warning && cause.confidence > .possible
+        return isBackedBySetting && finding.severity >= .warning && cause.isAccepted
       }
-      guard cause.confidence > .possible else {
+      guard cause.isAccepted else {
         return isBackedBySetting || finding.kind == .api
           || finding.kind != .compose && finding.severity == .error
       }

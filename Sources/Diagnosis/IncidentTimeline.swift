@@ -69,7 +69,7 @@ struct IncidentTimeline {
   /// The dated findings of causes, consequences and ended faults, and other errors.
   func entries(causes: [CauseScore], recovered: [RecoveredEpisode]) -> [TimelineEntry] {
     let own = Set(causes.flatMap(\.supporting))
-    let consequences = causes.flatMap { patterns(below: $0) }.map(Pattern.init)
+    let consequences = causes.flatMap { consequencePatterns(of: $0) }.map(Pattern.init)
     let past = Set(recovered.flatMap(\.evidence))
     let lines = base.findings.all.filter { own.contains($0.id) && $0.id.hasPrefix("failure/") }
     let decisive = Dictionary(grouping: lines, by: \.subject).mapValues { $0.flatMap(\.samples) }
@@ -110,14 +110,14 @@ struct IncidentTimeline {
   /// The role of an error that is a decisive line of its service, or the crash that follows.
   private static func role(of finding: Finding, beside lines: [Evidence]) -> TimelineEntry.Role? {
     guard finding.severity == .error else { return nil }
-    if ends.contains(finding.id) { return .consequence }
+    if exitFindings.contains(finding.id) { return .consequence }
     let isSameLine = finding.samples.contains { sample in
       lines.contains { $0.source == sample.source && $0.line == sample.line }
     }
     return isSameLine ? .cause : nil
   }
 
-  private static let ends: Set = [
+  private static let exitFindings: Set = [
     "container/crashes", "container/exited-nonzero", "container/restart-loop",
   ]
 
@@ -128,7 +128,7 @@ struct IncidentTimeline {
       let service = line.services.count == 1 ? line.services.first : nil
       return TimelineEntry(
         first: first, last: first, finding: NovelLine.entryID,
-        title: "New since the baseline: \(line.words)", subject: service.map { .service($0) },
+        title: "New since the baseline: \(line.label)", subject: service.map { .service($0) },
         severity: line.severity, count: line.count, role: .other)
     }
   }
@@ -177,10 +177,10 @@ struct IncidentTimeline {
   }
 
   /// The finding patterns of a cause's consequences, including the evidence of downstream causes.
-  private func patterns(below score: CauseScore) -> [String] {
+  private func consequencePatterns(of score: CauseScore) -> [String] {
     guard let cause = library.cause(score.id) else { return [] }
-    let below = library.downstream(of: cause.id).flatMap { $0.cause.evidence.map(\.finding) }
-    return cause.explains + cause.leadsTo + below
+    let downstream = library.downstream(of: cause.id).flatMap { $0.cause.evidence.map(\.finding) }
+    return cause.explains + cause.leadsTo + downstream
   }
 
   private static func isEarlier(_ left: TimelineEntry, _ right: TimelineEntry) -> Bool {

@@ -18,7 +18,7 @@ package struct NovelLine: Equatable, Sendable {
   }
 
   /// The finding id of novel lines in the timeline.
-  package static let entryID = "baseline/new-line"
+  static let entryID = "baseline/new-line"
 
   /// The message with `<*>` for its variable parts.
   package var template: String
@@ -35,7 +35,7 @@ package struct NovelLine: Equatable, Sendable {
   package var contents: [Content]
 
   /// The template, and what is new in a known one.
-  var words: String {
+  var label: String {
     let new = contents.map { "\($0.field): \($0.now.joined(separator: " or "))" }
     return new.isEmpty ? template : "\(template) (\(new.joined(separator: "; ")))"
   }
@@ -70,6 +70,6 @@ struct NovelErrors {
   var sentence: String {
     guard let first = lines.first else { return "" }
     let more = lines.count > 1 ? " and \(lines.count - 1) more kinds" : ""
-    return " Errors that the baseline did not have: \(first.words)\(more)."
+    return " Errors that the baseline did not have: \(first.label)\(more)."
   }
 }

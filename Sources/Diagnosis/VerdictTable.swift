@@ -7,41 +7,33 @@ struct VerdictTable {
   /// The assessment so far, with its services, causes and past episodes.
   let assessment: Assessment
 
-  struct Decision {
-    let verdict: Assessment.Verdict
-    /// Whether there is any sign of a fault; it decides the exit status of an unknown stack.
-    let isFaultSeen: Bool
-    let summary: String
-  }
-
-  /// The first row that applies.
-  var decision: Decision {
-    func decided(_ verdict: Assessment.Verdict, _ summary: String, isFaultSeen: Bool) -> Decision {
-      Decision(verdict: verdict, isFaultSeen: isFaultSeen, summary: summary)
-    }
-    let accepted = assessment.causes.filter { $0.confidence > .possible }
+  /// The result of the first row that applies.
+  ///
+  /// `isFaultSeen` decides the exit status of an unknown stack.
+  var decision: (verdict: Assessment.Verdict, summary: String, isFaultSeen: Bool) {
+    let accepted = assessment.causes.filter(\.isAccepted)
     if !accepted.isEmpty {
       let titles = accepted.prefix(2).map(\.title).joined(separator: ". Also: ")
-      return decided(.faulty, titles + ".", isFaultSeen: true)
+      return (.faulty, titles + ".", isFaultSeen: true)
     }
     if has(.failing) || has(.blocked) && !has(.recovering) || has(.stopped) && !base.isStopExpected
       || !stackErrors.isEmpty && !assessment.causes.isEmpty
     {
-      return decided(.faulty, unprovenSummary, isFaultSeen: true)
+      return (.faulty, unprovenSummary, isFaultSeen: true)
     }
     if has(.suspect, .recovering) || !stackErrors.isEmpty || !assessment.causes.isEmpty
       || !NovelErrors(base: base).lines.isEmpty
     {
-      return decided(.unknown, unprovenSummary, isFaultSeen: true)
+      return (.unknown, unprovenSummary, isFaultSeen: true)
     }
-    if has(.stopped) { return decided(.unknown, sentences(about: .stopped), isFaultSeen: false) }
-    if has(.starting) { return decided(.unknown, sentences(about: .starting), isFaultSeen: false) }
+    if has(.stopped) { return (.unknown, sentences(about: .stopped), isFaultSeen: false) }
+    if has(.starting) { return (.unknown, sentences(about: .starting), isFaultSeen: false) }
     if !assessment.recovered.isEmpty {
       let titles = assessment.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
-      return decided(.recovered, "Nothing is broken now. Earlier: \(titles).", isFaultSeen: false)
+      return (.recovered, "Nothing is broken now. Earlier: \(titles).", isFaultSeen: false)
     }
-    if has(.healthy, .completed) { return decided(.healthy, healthySummary, isFaultSeen: false) }
-    return decided(.unknown, noEvidenceSummary, isFaultSeen: false)
+    if has(.healthy, .completed) { return (.healthy, healthySummary, isFaultSeen: false) }
+    return (.unknown, noEvidenceSummary, isFaultSeen: false)
   }
 
   private func has(_ states: ServiceStatus.State...) -> Bool {
@@ -96,8 +88,8 @@ struct VerdictTable {
     let comparison =
       " Whether the nodes hold the same data is not known: `logtriage cluster` compares them."
     let names = assessment.services.filter { $0.state != .unknown }.map(\.name)
-    let whom = names.count == 1 ? names[0] : "\(names.count) services"
-    return "No fault was found in \(whom)." + (isUncompared ? comparison : "") + tail
+    let subject = names.count == 1 ? names[0] : "\(names.count) services"
+    return "No fault was found in \(subject)." + (isUncompared ? comparison : "") + tail
   }
 
   private var noEvidenceSummary: String {

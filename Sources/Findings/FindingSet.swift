@@ -38,7 +38,7 @@ package struct FindingSet: Equatable, Sendable {
 
   /// The findings of one id, sorted by subject.
   package func all(_ id: String) -> [Finding] {
-    findings.filter { $0.id == id }.sorted { ($0.id, $0.subject) < ($1.id, $1.subject) }
+    findings.filter { $0.id == id }.sorted(by: precedes)
   }
 
   /// Whether anything of this id was found.
@@ -55,16 +55,14 @@ package struct FindingSet: Equatable, Sendable {
   private var sortedIndices: [Int] {
     guard order.count < findings.count else { return order }
     return (order + Array(order.count..<findings.count)).sorted {
-      (findings[$0].id, findings[$0].subject) < (findings[$1].id, findings[$1].subject)
+      precedes(findings[$0], findings[$1])
     }
   }
 }
 
-private func < (left: (String, Subject?), right: (String, Subject?)) -> Bool {
-  if left.0 != right.0 { return left.0 < right.0 }
-  switch (left.1, right.1) {
-  case (nil, .some): return true
-  case (.some(let one), .some(let other)): return one < other
-  default: return false
-  }
+/// Orders by id, then by subject; a finding about the whole stack comes first.
+private func precedes(_ left: Finding, _ right: Finding) -> Bool {
+  if left.id != right.id { return left.id < right.id }
+  guard let other = right.subject else { return false }
+  return left.subject.map { $0 < other } ?? true
 }

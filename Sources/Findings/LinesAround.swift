@@ -12,8 +12,8 @@ package struct LinesAround: Hashable, Sendable, Codable {
     }
   }
 
-  package var before: [Line] = []
-  package var after: [Line] = []
+  package var before: [Line]
+  package var after: [Line]
 
   package init(before: [Line] = [], after: [Line] = []) {
     self.before = before

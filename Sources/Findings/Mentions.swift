@@ -13,16 +13,16 @@ package struct Mentions: Codable, Equatable, Sendable {
 
   package mutating func add(_ name: String, at time: Int64) {
     count += 1
-    note(name, at: time)
+    record(name, at: time)
   }
 
   package mutating func merge(_ other: Mentions) {
     count &+= other.count
     if other.last == nil { last = nil }
-    for (name, time) in other.last ?? [:] { note(name, at: time) }
+    for (name, time) in other.last ?? [:] { record(name, at: time) }
   }
 
-  private mutating func note(_ name: String, at time: Int64) {
+  private mutating func record(_ name: String, at time: Int64) {
     let latest = max(last?[name] ?? time, time)
     last?[name] = latest
     if last?.count ?? 0 > Self.maxNames { last = nil }

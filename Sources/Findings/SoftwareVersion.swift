@@ -3,7 +3,7 @@ package struct SoftwareVersion: Hashable, Sendable {
   /// The numbers between the dots, without trailing zeros: 1.25.0 and 1.25 are the same.
   package let numbers: [Int]
   /// What follows a hyphen (`rc.1`); a release has none and comes after its pre-releases.
-  package let prerelease: String
+  let prerelease: String
 
   /// Reads the version at the front of a text: `1.27.0`, `v1.2`, `16.4 (Debian)`, `1.30.0-rc.1`.
   ///
@@ -23,8 +23,8 @@ package struct SoftwareVersion: Hashable, Sendable {
       rest = rest.dropFirst()
     }
     // `2a0e8a3` is a commit, not version 2.
-    let isCutOff = numbers.count == 1 && rest.first?.isLetter == true
-    guard !numbers.isEmpty, !isCutOff else { return nil }
+    let isCommitHash = numbers.count == 1 && rest.first?.isLetter == true
+    guard !numbers.isEmpty, !isCommitHash else { return nil }
     while numbers.count > 1, numbers.last == 0 { numbers.removeLast() }
     self.numbers = numbers
     prerelease =

@@ -4,7 +4,6 @@ import Basics
 ///
 /// Counted in nanoseconds since 1970-01-01T00:00:00Z, so it covers the years 1678 to 2261.
 package struct Timestamp: Hashable, Comparable, Sendable, Codable {
-  /// Nanoseconds since 1970-01-01T00:00:00Z.
   package var nanoseconds: Int64
 
   package init(nanoseconds: Int64) {
@@ -40,9 +39,7 @@ extension Timestamp: CustomStringConvertible {
     if fraction % 1000 == 0 { return "." + padded(fraction / 1000, 6) }
     return "." + padded(fraction, 9)
   }
-}
 
-extension Timestamp {
   /// Reads RFC 3339 text such as `2026-11-23T01:00:30.061082869Z` or with an offset `+02:00`.
   ///
   /// Accepts 0 to 9 fraction digits (more are cut) and a blank in place of the `T`.
@@ -65,6 +62,7 @@ extension Timestamp {
 
 /// Reads fixed-width numbers from the front of a text.
 private struct DigitReader {
+  private static var digits: ClosedRange<UInt8> { UInt8(ascii: "0")...UInt8(ascii: "9") }
   private var rest: Substring.UTF8View
 
   init(_ text: String) {
@@ -79,32 +77,23 @@ private struct DigitReader {
     return true
   }
 
-  mutating func number(_ digits: Int) -> Int64? {
-    guard rest.count >= digits else { return nil }
-    var value: Int64 = 0
-    for byte in rest.prefix(digits) {
-      guard (48...57).contains(byte) else { return nil }
-      value = value * 10 + Int64(byte - 48)
-    }
-    rest = rest.dropFirst(digits)
-    return value
+  mutating func number(_ count: Int) -> Int64? {
+    let front = rest.prefix(count)
+    guard front.count == count, front.allSatisfy(Self.digits.contains) else { return nil }
+    rest = rest.dropFirst(count)
+    return Self.value(of: front)
   }
 
+  /// The digits of a fraction of a second, as nanoseconds.
   mutating func fraction() -> Int64 {
-    var value: Int64 = 0
-    var digits = 0
-    while let byte = rest.first, (48...57).contains(byte) {
-      if digits < 9 {
-        value = value * 10 + Int64(byte - 48)
-        digits += 1
-      }
-      rest = rest.dropFirst()
-    }
-    while digits < 9 {
-      value *= 10
-      digits += 1
-    }
-    return value
+    let front = rest.prefix(while: Self.digits.contains)
+    rest = rest[front.endIndex...]
+    let nanoseconds = front.prefix(9)
+    return (nanoseconds.count..<9).reduce(Self.value(of: nanoseconds)) { value, _ in value * 10 }
+  }
+
+  private static func value(of digits: Substring.UTF8View) -> Int64 {
+    digits.reduce(0) { $0 * 10 + Int64($1 - UInt8(ascii: "0")) }
   }
 
   /// The zone's offset from UTC in seconds.

@@ -1,3 +1,5 @@
+import Basics
+
 /// The warning and error counts of a log over time, in bars of equal length.
 ///
 /// The length is the shortest that gives at most `maxBars` non-empty bars. It does not depend on
@@ -47,7 +49,7 @@ package struct TroubleHistogram: Equatable, Sendable {
   /// Counts one warning or error.
   package mutating func add(_ severity: Severity, at time: Timestamp) {
     let isError = severity == .error
-    let index = Self.floor(time.nanoseconds, length * 1_000_000_000)
+    let index = time.nanoseconds.flooredDivision(by: length * 1_000_000_000).quotient
     insert(Bar(index: index, warnings: isError ? 0 : 1, errors: isError ? 1 : 0))
     bound()
   }
@@ -96,15 +98,9 @@ package struct TroubleHistogram: Equatable, Sendable {
     let shorter = bars
     bars.removeAll(keepingCapacity: true)
     for var bar in shorter {
-      bar.index = Self.floor(bar.index, factor)
+      bar.index = bar.index.flooredDivision(by: factor).quotient
       insert(bar)
     }
-  }
-
-  /// The quotient, rounded down before 1970, too.
-  private static func floor(_ value: Int64, _ divisor: Int64) -> Int64 {
-    let (quotient, rest) = value.quotientAndRemainder(dividingBy: divisor)
-    return rest < 0 ? quotient - 1 : quotient
   }
 }
 

@@ -14,7 +14,7 @@ package struct VersionRange: Hashable, Sendable {
     var relation: Relation
     var version: SoftwareVersion
     /// How many numbers were written, so that `=1.30` holds for 1.30.5 and `=1` for both.
-    var written: Int
+    var precision: Int
   }
 
   /// The range as it was written.
@@ -56,7 +56,7 @@ package struct VersionRange: Hashable, Sendable {
     let numbers = rest.prefix { $0 != UInt8(ascii: "-") }
     return Condition(
       relation: relation ?? .within, version: version,
-      written: numbers.split(separator: UInt8(ascii: ".")).count)
+      precision: numbers.split(separator: UInt8(ascii: ".")).count)
   }
 
   /// Whether a byte is an ASCII letter, digit, dot or hyphen.
@@ -82,7 +82,7 @@ package struct VersionRange: Hashable, Sendable {
   private static func isWithin(_ version: SoftwareVersion, _ condition: Condition) -> Bool {
     if !condition.version.prerelease.isEmpty { return version == condition.version }
     let wanted = condition.version.numbers
-    for index in 0..<max(condition.written, wanted.count) {
+    for index in 0..<max(condition.precision, wanted.count) {
       let number = index < version.numbers.count ? version.numbers[index] : 0
       if number != (index < wanted.count ? wanted[index] : 0) { return false }
     }

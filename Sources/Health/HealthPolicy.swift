@@ -56,7 +56,7 @@ package enum HealthPolicy {
   // MARK: Position in the log
 
   /// The length of a log's tail: a reason, a stack trace and a few shutdown lines.
-  package static let lastRecords = 6
+  static let lastRecords = 6
   /// The number of later records that shows that a program kept working.
   package static let manyRecords = 100
   /// The time for which services may wait for each other at startup without a fault.

@@ -46,7 +46,7 @@ struct Activation {
     var step = Remedy.Step("\(verb) \(services.joined(separator: ", "))")
     let names = services.compactMap(ShellWord.quoted)
     guard names.count == services.count,
-      let compose = StepScope(stack: evidence.stack, services: []).command("{compose}")
+      let compose = evidence.composeCommand
     else { return step }
     step.command = ([compose] + arguments + names).joined(separator: " ")
     step.operation = .compose([arguments + services])

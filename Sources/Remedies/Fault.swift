@@ -27,8 +27,8 @@ struct Fault {
   }
 
   /// Whether the id of the cause or of one of its findings contains a string.
-  func isAbout(_ word: String) -> Bool {
-    ([cause.id] + cause.supporting).contains { $0.contains(word) }
+  func isAbout(_ text: String) -> Bool {
+    ([cause.id] + cause.supporting).contains { $0.contains(text) }
   }
 
   /// The values that the cause's findings captured under these names.
@@ -55,6 +55,16 @@ struct Fault {
         let last = $0.split(separator: ":").last ?? ""
         return last.contains(".") ? nil : Int(last.prefix(while: \.isNumber))
       })
+  }
+
+  /// The observed ports of a service, and those that its image and settings suggest.
+  func possiblePorts(of service: ComposeService) -> Set<Int> {
+    observedPorts(of: service).union(service.likelyPorts)
+  }
+
+  /// The lines of a service's settings that its program reads.
+  func programLines(of service: ComposeService) -> [SettingLine] {
+    text.lines(of: service).filter(\.isProgramSetting)
   }
 
   /// The ports on which a service listens; empty where that is not known.

@@ -51,6 +51,11 @@ package struct ProjectText {
     }
   }
 
+  /// The line on which a setting is written.
+  func line(at origin: SettingOrigin) -> SettingLine? {
+    lines(of: origin.file).first { $0.number == origin.line }
+  }
+
   /// The lines that hold the settings of a service: in compose files, `.env`, its `env_file`s and
   /// the configuration files that it mounts, without comments.
   func lines(of service: ComposeService) -> [SettingLine] {
@@ -104,7 +109,7 @@ package struct ProjectText {
   }
 
   /// The likely intended source of a bind mount whose source is missing or empty.
-  func meantSource(of mount: VolumeMount) -> (wrong: String, right: String)? {
+  func intendedSource(of mount: VolumeMount) -> (wrong: String, right: String)? {
     guard let source = source(of: mount), !source.isEmpty, source.hasPrefix(folder),
       !paths.contains(where: { $0 == source || $0.hasPrefix(source + "/") })
     else { return nil }

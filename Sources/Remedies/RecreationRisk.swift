@@ -45,7 +45,7 @@ struct RecreationRisk {
 
   /// A warning if a new container would also pick up unrelated changes to the files.
   private func drift(_ service: ComposeService, _ edited: ComposeService?) -> String? {
-    let containers = evidence.containers.filter { $0.service == service.name }
+    let containers = evidence.containers(of: service.name)
     guard let container = containers.first else { return nil }
     var differences: [String] = []
     if let image = service.image?.value, service.build == nil, !container.image.isEmpty,

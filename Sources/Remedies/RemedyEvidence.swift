@@ -26,6 +26,11 @@ package struct RemedyEvidence {
   /// The last lines of a service's log.
   package var logTail: (_ service: String) -> [String]
 
+  /// `docker compose` with the options that select the project.
+  var composeCommand: String? { StepScope(stack: stack, services: []).command("{compose}") }
+
+  func containers(of service: String) -> [Container] { containers.filter { $0.service == service } }
+
   package init(
     stack: KnownStack, findings: FindingSet, containers: [Container] = [],
     logTail: @escaping (_ service: String) -> [String] = { _ in [] }

@@ -41,8 +41,8 @@ package struct RemedyPlanner {
     var causes = assessment.causes
     for index in assessment.remedies.indices {
       var remedy = assessment.remedies[index]
-      guard let position = causes.firstIndex(where: { $0.id == remedy.cause }) else { continue }
-      let cause = causes.remove(at: position)
+      guard let causeIndex = causes.firstIndex(where: { $0.id == remedy.cause }) else { continue }
+      let cause = causes.remove(at: causeIndex)
       var files: [String: [UInt8]] = [:]
       do {
         files = try edit(
@@ -79,15 +79,15 @@ package struct RemedyPlanner {
     -> [String: [UInt8]]
   {
     // The order of steps on a Weaviate cluster was proven on live servers, and stays.
-    let isFixed =
+    let keepsSteps =
       remedy.cause.hasPrefix("weaviate/")
       || remedy.steps.contains { $0.command?.contains("docker cp ") ?? false }
-    let editors = isFixed ? [] : Self.preferred + (remedy.changes.isEmpty ? Self.others : [])
+    let editors = keepsSteps ? [] : Self.preferred + (remedy.changes.isEmpty ? Self.others : [])
     for editor in editors {
       guard let proposal = editor.proposal(for: fault),
         let files = try? files(proposal.files, proposal.changes), !files.isEmpty
       else { continue }
-      var step = Remedy.Step("\(proposal.action): apply the diff below")
+      var step = Remedy.Step("\(proposal.action): \(Remedy.Step.diffSuffix)")
       step.withoutDiff = proposal.action
       step.operation = .edit
       remedy.title = proposal.action
@@ -105,7 +105,7 @@ package struct RemedyPlanner {
     }
     let files = try files([:], remedy.changes)
     guard !files.isEmpty else { return [:] }
-    if !isFixed, remedy.steps.allSatisfy(\.isEditOrStart) {
+    if !keepsSteps, remedy.steps.allSatisfy(\.isEditOrStart) {
       let edits = remedy.steps.filter { $0.operation == .edit }
       if !edits.isEmpty { remedy.steps = edits + activation.steps(for: files, rebuilt: nil) }
     }

@@ -10,12 +10,10 @@ package struct FindingGroup: Equatable, Sendable {
   package var severity: Severity { findings.map(\.severity).max() ?? .neutral }
   package var title: String { findings.first?.title ?? id }
   package var proves: String { findings.first { !$0.proves.isEmpty }?.proves ?? "" }
-  package var count: Int {
-    findings.reduce(0) { $0.addingReportingOverflow($1.count).partialValue }
-  }
+  package var count: Int { findings.reduce(0) { $0 &+ $1.count } }
   package var first: Timestamp? { findings.compactMap(\.first).min() }
   package var last: Timestamp? { findings.compactMap(\.last).max() }
-  package var subjects: [Subject] { Array(Set(findings.compactMap(\.subject))).sorted() }
+  package var subjects: [Subject] { Set(findings.compactMap(\.subject)).sorted() }
 
   /// The evidence without duplicates, grouped by subject.
   package var samples: [Evidence] {

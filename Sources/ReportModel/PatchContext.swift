@@ -30,18 +30,14 @@ package struct PatchContext {
   private mutating func flush(_ hunk: inout Hunk?) {
     guard let whole = hunk else { return }
     hunk = nil
-    exposed += whole.lines.count { $0.utf8.first != 0x20 && holdsSecret(String($0.dropFirst())) }
-    let hides = whole.lines.contains {
-      $0.utf8.first == 0x20 && holdsSecret(String($0.dropFirst()))
-    }
-    guard hides || holdsSecret(whole.section) else {
+    let secrets = whole.lines.filter { holdsSecret(String($0.dropFirst())) }
+    exposed += secrets.count { !$0.isContext }
+    guard secrets.contains(where: \.isContext) || holdsSecret(whole.section) else {
       patch += whole.text
       return
     }
-    for part in whole.parts(where: { $0.utf8.first == 0x20 && holdsSecret(String($0.dropFirst())) })
-    {
-      patch += part.text
-    }
+    patch += whole.parts { $0.isContext && holdsSecret(String($0.dropFirst())) }.map(\.text)
+      .joined()
   }
 }
 
@@ -49,9 +45,10 @@ package struct PatchContext {
 private struct Hunk {
   var oldStart: Int
   var newStart: Int
-  private var oldLeft: Int
-  private var newLeft: Int
-  var section: String
+  /// The number of lines that the header announces and that are not read yet.
+  private var oldLeft = 0
+  private var newLeft = 0
+  var section = ""
   var lines: [Substring] = []
 
   init?(header: Substring) {
@@ -69,8 +66,6 @@ private struct Hunk {
 
   private init(oldStart: Int, newStart: Int) {
     (self.oldStart, self.newStart) = (oldStart, newStart)
-    (oldLeft, newLeft) = (0, 0)
-    section = ""
   }
 
   var isComplete: Bool { oldLeft <= 0 && newLeft <= 0 }
@@ -79,13 +74,13 @@ private struct Hunk {
     // Mail programs strip the blank of an empty context line.
     let line = line.isEmpty ? " " : line
     lines.append(line)
-    if line.utf8.first == 0x20 || line.utf8.first == UInt8(ascii: "-") { oldLeft -= 1 }
-    if line.utf8.first == 0x20 || line.utf8.first == UInt8(ascii: "+") { newLeft -= 1 }
+    if line.isInOld { oldLeft -= 1 }
+    if line.isInNew { newLeft -= 1 }
   }
 
   var text: String {
-    let old = lines.count { $0.utf8.first == 0x20 || $0.utf8.first == UInt8(ascii: "-") }
-    let new = lines.count { $0.utf8.first == 0x20 || $0.utf8.first == UInt8(ascii: "+") }
+    let old = lines.count { $0.isInOld }
+    let new = lines.count { $0.isInNew }
     return "@@ -\(oldStart),\(old) +\(newStart),\(new) @@\(section)\n"
       + lines.map { $0 + "\n" }.joined()
   }
@@ -105,20 +100,17 @@ private struct Hunk {
       } else {
         part.lines.append(line)
       }
-      if line.utf8.first == 0x20 || line.utf8.first == UInt8(ascii: "-") { old += 1 }
-      if line.utf8.first == 0x20 || line.utf8.first == UInt8(ascii: "+") { new += 1 }
+      if line.isInOld { old += 1 }
+      if line.isInNew { new += 1 }
     }
     parts.append(part)
-    return parts.filter {
-      $0.lines.contains { $0.utf8.first == UInt8(ascii: "+") || $0.utf8.first == UInt8(ascii: "-") }
-    }
-    .map { $0.numbered() }
+    return parts.filter { $0.lines.contains { $0.isInOld != $0.isInNew } }.map { $0.numbered() }
   }
 
   private func balanced() -> Hunk {
     var part = self
-    let after = lines.reversed().prefix { $0.utf8.first == 0x20 }.count
-    while part.lines.prefix(while: { $0.utf8.first == 0x20 }).count > after {
+    let after = lines.reversed().prefix { $0.isContext }.count
+    while part.lines.prefix(while: { $0.isContext }).count > after {
       part.lines.removeFirst()
       part.oldStart += 1
       part.newStart += 1
@@ -129,22 +121,25 @@ private struct Hunk {
   /// Adjusts the header: an empty side starts at the line before it.
   private func numbered() -> Hunk {
     var part = self
-    if !lines.contains(where: { $0.utf8.first == 0x20 || $0.utf8.first == UInt8(ascii: "-") }) {
-      part.oldStart -= 1
-    }
-    if !lines.contains(where: { $0.utf8.first == 0x20 || $0.utf8.first == UInt8(ascii: "+") }) {
-      part.newStart -= 1
-    }
+    if !lines.contains(where: \.isInOld) { part.oldStart -= 1 }
+    if !lines.contains(where: \.isInNew) { part.newStart -= 1 }
     return part
   }
 
   private static func range(_ text: Substring) -> (Int, Int)? {
     let parts = text.split(separator: ",")
-    let maxLineNumber = 1 << 40  // lines; more would overflow and is no line number
+    let maxLineNumber = 1 << 40  // Keeps later sums from overflowing.
     guard let start = parts.first.flatMap({ Int($0) }), (0..<maxLineNumber).contains(start) else {
       return nil
     }
     let count = parts.count > 1 ? Int(parts[1]) ?? 1 : 1
     return (start, min(max(0, count), maxLineNumber))
   }
+}
+
+/// The kind of a line in a hunk, by its first byte.
+extension Substring {
+  fileprivate var isContext: Bool { utf8.first == UInt8(ascii: " ") }
+  fileprivate var isInOld: Bool { isContext || utf8.first == UInt8(ascii: "-") }
+  fileprivate var isInNew: Bool { isContext || utf8.first == UInt8(ascii: "+") }
 }

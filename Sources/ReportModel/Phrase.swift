@@ -6,7 +6,8 @@ package enum Phrase {
   /// `log, API and compose agree`; `log only`; empty where nothing was seen.
   package static func agreement(of groups: [FindingGroup]) -> String {
     let present = Set(groups.flatMap { $0.findings.map(\.kind) })
-    let names = Finding.Kind.allCases.filter(present.contains).map(name)
+    let names = Finding.Kind.allCases.filter(present.contains)
+      .map { $0 == .api ? "API" : $0.rawValue }
     guard names.count > 1 else { return names.first.map { "seen in \($0) only" } ?? "" }
     return list(names) + " agree"
   }
@@ -73,29 +74,14 @@ package enum Phrase {
   }
 
   /// `1 log`, `3 logs`.
-  package static func count(_ value: Int, _ noun: String, plural: String? = nil) -> String {
-    "\(number(value)) \(value == 1 ? noun : plural ?? noun + "s")"
-  }
-
-  private static func name(_ kind: Finding.Kind) -> String {
-    switch kind {
-    case .log: "log"
-    case .api: "API"
-    case .compose: "compose"
-    case .container: "container"
-    }
+  package static func count(_ value: Int, _ noun: String) -> String {
+    "\(number(value)) \(value == 1 ? noun : noun + "s")"
   }
 }
 
 extension Confidence {
   /// The word as it begins a heading.
-  package var word: String {
-    switch self {
-    case .possible: "Possible"
-    case .likely: "Likely"
-    case .confirmed: "Confirmed"
-    }
-  }
+  package var word: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
 }
 
 extension Assessment.Verdict {

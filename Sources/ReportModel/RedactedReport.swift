@@ -3,6 +3,9 @@ import Findings
 package import Redaction
 
 extension TriageReport {
+  /// The start of the note about a diff that redaction has left out.
+  package static let diffNotePrefix: String = "The diff of "
+
   /// Returns the report without secrets; every form of it is to be made from what this returns.
   ///
   /// All texts are read once to learn the secrets and once to hide them, so that a password that a
@@ -15,12 +18,10 @@ extension TriageReport {
     for command in steps.flatMap({ [$0.command, $0.verify] }) + [assessment.nextCheck?.command] {
       redactor.keepUsers(of: command ?? "")
     }
-    var learning = ReportRedaction(redactor)
-    _ = learning.redact(self)
-    redactor = learning.redactor
-    var hiding = ReportRedaction(redactor)
-    var report = hiding.redact(self)
-    redactor = hiding.redactor
+    let redaction = ReportRedaction(redactor)
+    _ = redaction.redact(self)
+    var report = redaction.redact(self)
+    redactor = redaction.redactor
     report.redacted = redactor.counts
     report.isRedacted = true
     return report
@@ -37,67 +38,41 @@ extension TriageReport {
   }
 }
 
-/// One redaction pass over all texts of a report.
-private struct ReportRedaction {
+/// Redacts all texts of a report, in a fixed order that numbers the pseudonyms.
+private final class ReportRedaction {
   var redactor: Redactor
 
   init(_ redactor: Redactor) {
     self.redactor = redactor
   }
 
-  private mutating func redact(_ novelty: inout TriageReport.Novelty?) {
-    guard var shown = novelty else { return }
-    for index in shown.new.indices {
-      hide(&shown.new[index].template)
-      hide(&shown.new[index].sample)
-      for field in shown.new[index].contents.indices {
-        hide(&shown.new[index].contents[field])
-      }
-    }
-    for index in shown.gone.indices { hide(&shown.gone[index].template) }
-    for index in shown.changed.indices { hide(&shown.changed[index].template) }
-    novelty = shown
-  }
-
-  private mutating func hide(_ content: inout NovelLine.Content) {
-    for index in content.now.indices { hide(&content.now[index]) }
-    for index in content.before.indices { hide(&content.before[index]) }
-  }
-
-  mutating func redact(_ report: TriageReport) -> TriageReport {
+  func redact(_ report: TriageReport) -> TriageReport {
     var report = report
-    for index in report.findings.indices { redact(&report.findings[index]) }
+    update(&report.findings, redact)
     redact(&report.assessment)
-    for index in report.decisive.indices {
-      hide(&report.decisive[index].evidence)
-      hide(&report.decisive[index].objects)
-      hide(&report.decisive[index].context)
-      for other in report.decisive[index].also.indices {
-        hide(&report.decisive[index].also[other])
-      }
+    update(&report.decisive) { line in
+      hide(&line.evidence)
+      hide(&line.objects)
+      hide(&line.context)
+      update(&line.also, hide)
     }
-    for index in report.unexplained.indices {
-      hide(&report.unexplained[index].template)
-      hide(&report.unexplained[index].sample)
+    update(&report.unexplained) { line in
+      hide(&line.template)
+      hide(&line.sample)
     }
-    if var selection = report.selection {
-      hide(&selection.words)
-      report.selection = selection
-    }
+    update(&report.selection) { hide(&$0.words) }
     hide(&report.notes)
-    redact(&report.novelty)
-    for index in report.topology.indices { hide(&report.topology[index].endpoint) }
-    redact(&report.cluster)
-    for index in report.inputs.indices {
-      hide(&report.inputs[index].path)
-      hide(&report.inputs[index].note)
+    update(&report.novelty, redact)
+    update(&report.topology) { hide(&$0.endpoint) }
+    update(&report.cluster, redact)
+    update(&report.inputs) { input in
+      hide(&input.path)
+      hide(&input.note)
     }
-    for index in report.coverage.indices {
-      hide(&report.coverage[index].what)
-      if case .notObservable(var why) = report.coverage[index].state {
-        hide(&why)
-        report.coverage[index].state = .notObservable(why: why)
-      }
+    update(&report.coverage) { coverage in
+      hide(&coverage.what)
+      guard case .notObservable(let why) = coverage.state else { return }
+      coverage.state = .notObservable(why: redactor.redact(why))
     }
     for index in report.assessment.remedies.indices {
       redactPatch(of: &report.assessment.remedies[index], notes: &report.notes)
@@ -105,53 +80,55 @@ private struct ReportRedaction {
     return report
   }
 
-  private mutating func redact(_ map: inout ClusterMap?) {
-    guard var cluster = map else { return }
-    for index in cluster.nodes.indices {
-      hide(&cluster.nodes[index].name)
-      hide(&cluster.nodes[index].leader)
-      hide(&cluster.nodes[index].version)
+  private func redact(_ novelty: inout TriageReport.Novelty) {
+    update(&novelty.new) { line in
+      hide(&line.template)
+      hide(&line.sample)
+      update(&line.contents) { content in
+        hide(&content.now)
+        hide(&content.before)
+      }
     }
-    for index in cluster.shards.indices {
-      hide(&cluster.shards[index].collection)
-      hide(&cluster.shards[index].name)
-      hide(&cluster.shards[index].nodes)
-      hide(&cluster.shards[index].assigned)
+    update(&novelty.gone) { hide(&$0.template) }
+    update(&novelty.changed) { hide(&$0.template) }
+  }
+
+  private func redact(_ cluster: inout ClusterMap) {
+    update(&cluster.nodes) { node in
+      hide(&node.name)
+      hide(&node.leader)
+      hide(&node.version)
     }
-    for index in cluster.groups.indices { hide(&cluster.groups[index]) }
-    map = cluster
+    update(&cluster.shards) { shard in
+      hide(&shard.collection)
+      hide(&shard.name)
+      hide(&shard.nodes)
+      hide(&shard.assigned)
+    }
+    update(&cluster.groups, hide)
   }
 
-  private mutating func hide(_ text: inout String) {
-    text = redactor.redact(text)
-  }
+  private func hide(_ text: inout String) { text = redactor.redact(text) }
+  private func hide(_ text: inout String?) { update(&text, hide) }
+  private func hide(_ texts: inout [String]) { update(&texts, hide) }
 
-  private mutating func hide(_ text: inout String?) {
-    if let value = text { text = redactor.redact(value) }
-  }
-
-  private mutating func hide(_ texts: inout [String]) {
-    for index in texts.indices { hide(&texts[index]) }
-  }
-
-  private mutating func hide(_ sample: inout Evidence) {
+  private func hide(_ sample: inout Evidence) {
     hide(&sample.source)
     hide(&sample.text)
-    if var around = sample.around {
+    update(&sample.around) { around in
       hide(&around.before)
       hide(&around.after)
-      sample.around = around
     }
   }
 
-  private mutating func hide(_ lines: inout [LinesAround.Line]) {
-    // A secret may go over several lines.
+  private func hide(_ lines: inout [LinesAround.Line]) {
+    // A secret may span several lines.
     redactor.learn(lines.map(\.text).joined(separator: "\n"))
-    for index in lines.indices { hide(&lines[index].text) }
+    update(&lines) { hide(&$0.text) }
   }
 
   /// Redacts a value that only its name would mark as a secret.
-  private mutating func hide(_ value: inout String, named name: String) {
+  private func hide(_ value: inout String, named name: String) {
     let own = redactor.redact(value)
     guard own == value else {
       value = own
@@ -162,96 +139,79 @@ private struct ReportRedaction {
     value = text.hasPrefix(mark) ? String(text.dropFirst(mark.count)) : own
   }
 
-  private mutating func redact(_ finding: inout Finding) {
+  private func redact(_ finding: inout Finding) {
     hide(&finding.title)
     hide(&finding.proves)
-    for index in finding.samples.indices { hide(&finding.samples[index]) }
+    update(&finding.samples, hide)
     for name in finding.values.keys.sorted() {
-      guard var list = finding.values[name] else { continue }
-      for index in list.indices { hide(&list[index], named: name) }
-      finding.values[name] = list
+      update(&finding.values[name, default: []]) { hide(&$0, named: name) }
     }
-    if finding.subject?.kind == .tenant { hide(&finding.subject) }
+    update(&finding.subject, hideTenant)
   }
 
-  /// Redacts a subject's name; tenants are often named by e-mail address.
-  private mutating func hide(_ subject: inout Subject?) {
-    if let name = subject?.name { subject?.name = redactor.redact(name) }
+  /// Redacts the name of a tenant, which is often an e-mail address.
+  private func hideTenant(_ subject: inout Subject) {
+    if subject.kind == .tenant { hide(&subject.name) }
   }
 
-  private mutating func redact(_ assessment: inout Assessment) {
+  private func redact(_ assessment: inout Assessment) {
     hide(&assessment.summary)
-    for index in assessment.causes.indices { redact(&assessment.causes[index]) }
-    for index in assessment.guesses.indices { redact(&assessment.guesses[index]) }
-    for index in assessment.services.indices {
-      hide(&assessment.services[index].reason)
-      hide(&assessment.services[index].notes)
+    update(&assessment.causes, redact)
+    update(&assessment.guesses, redact)
+    update(&assessment.services) { service in
+      hide(&service.reason)
+      hide(&service.notes)
     }
-    for index in assessment.ruledOut.indices {
-      hide(&assessment.ruledOut[index].title)
-      hide(&assessment.ruledOut[index].because)
+    update(&assessment.ruledOut) { cause in
+      hide(&cause.title)
+      hide(&cause.because)
     }
-    for index in assessment.risks.indices { hide(&assessment.risks[index].explanation) }
-    for index in assessment.recovered.indices { hide(&assessment.recovered[index].explanation) }
-    for index in assessment.remedies.indices { redact(&assessment.remedies[index]) }
-    for index in assessment.timeline.indices {
-      hide(&assessment.timeline[index].title)
-      if assessment.timeline[index].subject?.kind == .tenant {
-        hide(&assessment.timeline[index].subject)
+    update(&assessment.risks) { hide(&$0.explanation) }
+    update(&assessment.recovered) { hide(&$0.explanation) }
+    update(&assessment.remedies, redact)
+    update(&assessment.timeline) { entry in
+      hide(&entry.title)
+      update(&entry.subject, hideTenant)
+    }
+    update(&assessment.onset) { hide(&$0.text) }
+    update(&assessment.nextCheck) { hide(&$0.why) }
+    if holdsHiddenValue(assessment.nextCheck?.command) { assessment.nextCheck = nil }
+    update(&assessment.effects) { effect in
+      hide(&effect.text)
+      update(&effect.table) { table in
+        hide(&table.columns)
+        update(&table.rows, hide)
       }
     }
-    if var onset = assessment.onset {
-      hide(&onset.text)
-      assessment.onset = onset
-    }
-    if var check = assessment.nextCheck {
-      hide(&check.why)
-      assessment.nextCheck = holdsHiddenValue(check.command) ? nil : check
-    }
-    for index in assessment.effects.indices {
-      hide(&assessment.effects[index].text)
-      guard var table = assessment.effects[index].table else { continue }
-      hide(&table.columns)
-      for row in table.rows.indices { hide(&table.rows[row]) }
-      assessment.effects[index].table = table
-    }
   }
 
-  private mutating func redact(_ cause: inout CauseScore) {
+  private func redact(_ cause: inout CauseScore) {
     hide(&cause.title)
     hide(&cause.explanation)
     hide(&cause.missing)
     hide(&cause.objects)
-    for index in cause.subjects.indices where cause.subjects[index].kind == .tenant {
-      hide(&cause.subjects[index].name)
-    }
-    for index in cause.rivals.indices { hide(&cause.rivals[index].separatedBy) }
+    update(&cause.subjects, hideTenant)
+    update(&cause.rivals) { hide(&$0.separatedBy) }
   }
 
-  private mutating func redact(_ remedy: inout Remedy) {
+  private func redact(_ remedy: inout Remedy) {
     hide(&remedy.title)
     hide(&remedy.danger)
-    for index in remedy.steps.indices {
-      hide(&remedy.steps[index].action)
-      hide(&remedy.steps[index].why)
-      hide(&remedy.steps[index].withoutDiff)
-      if holdsHiddenValue(remedy.steps[index].verify) { remedy.steps[index].verify = nil }
-      guard holdsHiddenValue(remedy.steps[index].command) else { continue }
-      remedy.steps[index].command = nil
-      remedy.steps[index].why = "Its command holds a hidden value; --no-redact prints it."
+    update(&remedy.steps) { step in
+      hide(&step.action)
+      hide(&step.why)
+      hide(&step.withoutDiff)
+      if case .compose = step.operation { step.operation = .compose([]) }
+      if holdsHiddenValue(step.verify) { step.verify = nil }
+      guard holdsHiddenValue(step.command) else { return }
+      step.command = nil
+      step.why = "Its command holds a hidden value; --no-redact prints it."
     }
     remedy.files = []
-    for index in remedy.edits.indices { redact(&remedy.edits[index]) }
-    for index in remedy.steps.indices {
-      if case .compose = remedy.steps[index].operation {
-        remedy.steps[index].operation = .compose([])
-      }
-    }
-    for index in remedy.changes.indices {
-      guard var value = remedy.changes[index].value else { continue }
-      let name = remedy.changes[index].path.split(separator: ".").last.map(String.init) ?? ""
-      hide(&value, named: name)
-      remedy.changes[index].value = value
+    update(&remedy.edits, redact)
+    update(&remedy.changes) { change in
+      let name = change.path.split(separator: ".").last.map(String.init) ?? ""
+      update(&change.value) { hide(&$0, named: name) }
     }
     if let patch = remedy.patch {
       for line in patch.split(separator: "\n") { redactor.learn(String(line.dropFirst())) }
@@ -259,12 +219,12 @@ private struct ReportRedaction {
   }
 
   /// Whether redaction would change a command: with a pseudonym in it, it would do something else.
-  private mutating func holdsHiddenValue(_ command: String?) -> Bool {
+  private func holdsHiddenValue(_ command: String?) -> Bool {
     command.map { redactor.redact($0) != $0 } ?? false
   }
 
   /// Compares the redacted lines anew, since a part of a secret alone is not recognised as one.
-  private mutating func redact(_ edit: inout Remedy.Edit) {
+  private func redact(_ edit: inout Remedy.Edit) {
     hide(&edit.file)
     hide(&edit.note)
     hide(&edit.text)
@@ -274,7 +234,7 @@ private struct ReportRedaction {
       note: edit.note)
   }
 
-  private mutating func redactPatch(of remedy: inout Remedy, notes: inout [String]) {
+  private func redactPatch(of remedy: inout Remedy, notes: inout [String]) {
     guard let patch = remedy.patch else { return }
     let context = PatchContext(patch, holdsSecret: redactor.holdsSecret)
     guard context.exposed > 0 else {
@@ -289,7 +249,12 @@ private struct ReportRedaction {
   }
 }
 
-extension TriageReport {
-  /// Begins the note about a diff that redaction has left out.
-  package static let diffNotePrefix: String = "The diff of "
+private func update<Value>(_ values: inout [Value], _ change: (inout Value) -> Void) {
+  for index in values.indices { change(&values[index]) }
+}
+
+private func update<Value>(_ value: inout Value?, _ change: (inout Value) -> Void) {
+  guard var present = value else { return }
+  change(&present)
+  value = present
 }

@@ -51,23 +51,22 @@ extension TriageReport {
         others.append(
           "the logs of \(Phrase.list(names + (more > 0 ? ["\(more) more services"] : [])))")
       }
-      let left = others.isEmpty ? "nothing" : Phrase.list(others)
+      let omitted = others.isEmpty ? "nothing" : Phrase.list(others)
       return "Only log lines \(condition) were analysed (\(Phrase.count(records, "record"))). "
-        + "Left out: \(left)." + (mayHoldEnds ? " A fault may have ended there." : "")
+        + "Left out: \(omitted)." + (mayHoldEnds ? " A fault may have ended there." : "")
     }
   }
-}
 
-extension TriageReport {
   /// Records the filter, and sets the verdict to unknown unless a fault was seen.
   package mutating func restrict(to selection: Selection) {
     self.selection = selection
     guard [.healthy, .recovered, .unknown].contains(assessment.verdict), !assessment.isFaultSeen
     else { return }
-    let was = assessment.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
+    let past = assessment.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
     assessment.verdict = .unknown
     assessment.summary =
-      (was.isEmpty ? "No fault in the lines that were chosen" : "Over in the chosen lines: \(was)")
+      (past.isEmpty
+        ? "No fault in the lines that were chosen" : "Over in the chosen lines: \(past)")
       + ". Whether the stack works does not show in a part of its logs."
   }
 }

@@ -15,7 +15,7 @@ import Testing
 
   private static func steps(_ command: String) -> [Remedy.Step] {
     let step = Remedy.Step("Ask it", command: scope.command(command))
-    return scope.stack.apiKey?.known(to: [step], scope) ?? []
+    return scope.stack.apiKey?.prependingExport(to: [step], scope) ?? []
   }
 
   @Test func aStepThatNeedsTheKeyHasOneBeforeItThatReadsIt() {
@@ -38,7 +38,7 @@ import Testing
 
   @Test func aSingleCommandReadsItFirst() {
     let key = Self.scope.stack.apiKey
-    #expect(key?.known(to: "curl $KEY", Self.scope).split(separator: "\n").count == 2)
-    #expect(key?.known(to: "docker ps", Self.scope) == "docker ps")
+    #expect(key?.prependingExport(to: "curl $KEY", Self.scope).split(separator: "\n").count == 2)
+    #expect(key?.prependingExport(to: "docker ps", Self.scope) == "docker ps")
   }
 }

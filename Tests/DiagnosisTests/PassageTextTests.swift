@@ -27,8 +27,4 @@ import Testing
   func fillsWhatIsKnown(template: String, expected: String) {
     #expect(Self.text.filled(template) == expected)
   }
-
-  @Test func commandsKeepTheirLines() {
-    #expect(Self.text.filled("a\n  b\n", keepsLines: true) == "a\n  b")
-  }
 }

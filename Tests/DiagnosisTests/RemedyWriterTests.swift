@@ -9,12 +9,12 @@ import Testing
     base.stack = KnownStack(services: [KnownService("db")])
     base.stack.services[0].container = "db"
     base.stack.composeFile = file
-    let plan = Cause.RemedyPlan(title: "Repair it", danger: [], fixesOf: [], steps: steps)
-    let judgement = CauseScore(
+    let plan = Cause.RemedyPlan(title: "Repair it", steps: steps)
+    let score = CauseScore(
       id: "db/broken", confidence: .likely, probability: 1, title: "It is broken", explanation: "",
       subjects: [.service("db")])
     return RemedyWriter(text: PassageText(base: base, observations: Observations(base)))
-      .remedy(plan, for: judgement).steps.map(\.command)
+      .remedy(plan, for: score).steps.map(\.command)
   }
 
   @Test func nothingIsStoppedWhenTheStepsAfterItCannotBeWritten() {

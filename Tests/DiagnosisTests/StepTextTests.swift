@@ -12,7 +12,7 @@ import Testing
   }
 
   private static func command(_ text: String, _ value: String) -> String? {
-    try? StepText(text).command(scope(value)).get()
+    scope(value).command(text)
   }
 
   @Test(
@@ -58,7 +58,7 @@ import Testing
   private static func shell(_ text: String) -> Result<String, UnknownName> {
     var scope = scope("a b")
     scope.stack.shell = ["define:show": "show() { cat {found.path}; }", "define:lost": "{missing}"]
-    return StepText(text).command(scope)
+    return Result { () throws(UnknownName) in try StepText(text).command(scope) }
   }
 
   @Test func sharedShellTextHasItsNamesFilledIn() {

@@ -7,7 +7,7 @@ import Testing
   private static func stack(composed: Bool = true) -> KnownStack {
     var services = [KnownService("db"), KnownService("app")]
     services[0].product = "postgres"
-    for place in services.indices { services[place].isComposed = composed }
+    for index in services.indices { services[index].isComposed = composed }
     var stack = KnownStack(services: services)
     stack.composeFile = composed ? "compose.yaml" : nil
     return stack
@@ -87,19 +87,19 @@ import Testing
 
   @Test func aSettingBecomesAChange() {
     let step = StepTemplate(
-      "More room", settings: [.init("shm_size", "256m")], owner: "postgres")
+      "More room", settings: [.init(path: "shm_size", value: "256m")], owner: "postgres")
     #expect(
       Self.steps(step).changes == [SettingChange(service: "db", path: "shm_size", value: "256m")])
   }
 
   @Test func aFindingsChangeOfTheSamePathStands() {
     let fix = SettingChange(service: "db", path: "shm_size", value: "1g")
-    let step = StepTemplate("More room", settings: [.init("shm_size", "256m")])
+    let step = StepTemplate("More room", settings: [.init(path: "shm_size", value: "256m")])
     #expect(Self.steps(step, fixes: [fix]).changes == [fix])
   }
 
   @Test func withoutAComposeFileTheSettingIsNamed() {
-    let step = StepTemplate("More room", settings: [.init("shm_size", "256m")])
+    let step = StepTemplate("More room", settings: [.init(path: "shm_size", value: "256m")])
     #expect(
       Self.steps(step, composed: false).steps.first?.action
         == "More room: set app.shm_size to 256m in the compose file")

@@ -29,7 +29,7 @@ import Testing
   @Test(arguments: [[3, 2, 1, 0], [1, 3, 0, 2], [2, 0, 3, 1]])
   func orderOfMergingDoesNotMatter(order: [Int]) {
     var merged = FindingSet()
-    for place in order { merged.merge(FindingSet(Self.parts[place])) }
+    for index in order { merged.merge(FindingSet(Self.parts[index])) }
     #expect(merged.all == FindingSet(Self.parts.joined()).all)
   }
 

@@ -1,7 +1,8 @@
 import ComposeFile
-import Diagnosis
 import Findings
 import Remedies
+
+@testable import Diagnosis
 
 /// A project in memory with one accepted cause, and the remedy that is planned for it.
 struct PlannedStack {
@@ -51,8 +52,7 @@ struct PlannedStack {
     let evidence = RemedyEvidence(
       stack: stack, findings: FindingSet(findings), containers: containers
     ) { [logs] in logs[$0] ?? [] }
-    var plan = Cause.RemedyPlan(title: "", danger: [], fixesOf: [], steps: [])
-    plan.limit = limit
+    let plan = Cause.RemedyPlan(title: "", limit: limit)
     let text = ProjectText(project, paths: Array(files.keys), readFile: read)
     _ = RemedyPlanner(text, evidence: evidence) { _ in plan }.complete(&assessment)
     return assessment.remedies[0]

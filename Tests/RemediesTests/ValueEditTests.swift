@@ -1,7 +1,8 @@
-import Diagnosis
 import Findings
 import Remedies
 import Testing
+
+@testable import Diagnosis
 
 @Suite struct ValueEditTests {
   private static func login(server: String, client: String) -> Remedy {

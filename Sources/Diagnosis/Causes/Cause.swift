@@ -26,8 +26,6 @@ package struct Cause: Sendable {
     package var versions: VersionRange?
     /// The product that the cause applies to, whose versions are meant.
     package var product: String?
-
-    package init() {}
   }
 
   /// A finding that supports the cause.
@@ -36,9 +34,9 @@ package struct Cause: Sendable {
     package var finding: String
     package var strength: Strength
     /// How often the finding is there without the cause, where the file states it.
-    package var statedLeak: Leak?
+    var statedLeak: Leak?
     /// Whether its presence alone makes the cause at least likely.
-    package var isDecisive: Bool
+    var isDecisive: Bool
     package var versions: VersionRange?
 
     /// The stated leak; a decisive finding is specific, any other uncommon.
@@ -70,7 +68,7 @@ package struct Cause: Sendable {
   /// A text that is shown only if its condition holds.
   package struct Passage: Sendable {
     package var text: String
-    package var condition: Condition
+    package var condition = Condition()
   }
 
   /// A description of deciding evidence, shown when its input is missing.
@@ -87,15 +85,11 @@ package struct Cause: Sendable {
 
   package struct RemedyPlan: Sendable {
     package var title: String
-    package var danger: [Passage]
+    package var danger: [Passage] = []
     /// Ids of findings whose setting changes make the diff.
-    package var fixesOf: [String]
-    package var steps: [StepTemplate]
+    var fixesOf: [String] = []
+    package var steps: [StepTemplate] = []
     package var limit: Limit?
-
-    package init(title: String, danger: [Passage], fixesOf: [String], steps: [StepTemplate]) {
-      (self.title, self.danger, self.fixesOf, self.steps) = (title, danger, fixesOf, steps)
-    }
   }
 
   /// A size, time or count of a product that the remedy raises where it is set.
@@ -106,27 +100,23 @@ package struct Cause: Sendable {
     package var value: String
     /// The block of a configuration file to which the setting is added where it is not set.
     package var block: String?
-
-    package init(product: String, setting: String, value: String, block: String? = nil) {
-      (self.product, self.setting, self.value, self.block) = (product, setting, value, block)
-    }
   }
 
   /// The path below `Patterns/causes` without `.yaml`.
   package var id: String
-  package var prior: Prior
+  var prior: Prior
   /// The kind of fault; nil if the file has no `class`.
   package var failureClass: FailureClass?
   /// Whether it is a fallback, reported only if no other cause is accepted.
-  package var isLastResort = false
-  package var appliesTo: String?
+  var isLastResort = false
+  var appliesTo: String?
   package var evidence: [Link]
   /// Groups of finding ids: of each group at least one must be present.
-  package var requires: [[String]]
-  package var refutedBy: [Refutation]
-  package var overWhen: [String]
-  package var riskWhen: [RiskLink]
-  package var leadsTo: [String]
+  package var requires: [[String]] = []
+  package var refutedBy: [Refutation] = []
+  package var overWhen: [String] = []
+  package var riskWhen: [RiskLink] = []
+  package var leadsTo: [String] = []
   package var title: String
   package var explanation: [Passage] = []
   /// What may still be wrong when the cause is over.
@@ -145,8 +135,7 @@ extension Cause {
   package init(ofRule id: String, title: String, failureClass: FailureClass?, fix: String?) {
     let link = Link(finding: id, strength: .always, isDecisive: true)
     self.init(
-      id: id, prior: .frequent, failureClass: failureClass, evidence: [link], requires: [],
-      refutedBy: [], overWhen: [], riskWhen: [], leadsTo: [], title: title,
-      remedy: fix.map { RemedyPlan(title: $0, danger: [], fixesOf: [], steps: []) }, isOfRule: true)
+      id: id, prior: .frequent, failureClass: failureClass, evidence: [link], title: title,
+      remedy: fix.map { RemedyPlan(title: $0) }, isOfRule: true)
   }
 }

@@ -5,7 +5,7 @@ extension CauseFile {
   func check(_ node: YAMLNode) throws(CauseFileError) -> Cause.Check {
     try allow(node, ["command", "why"])
     return Cause.Check(
-      command: Self.named(try required(node, "command")), why: try required(node, "why"))
+      command: Self.withPlaceholders(try required(node, "command")), why: try required(node, "why"))
   }
 
   func remedy(_ node: YAMLNode) throws(CauseFileError) -> Cause.RemedyPlan {
@@ -23,9 +23,7 @@ extension CauseFile {
   }
 
   private func steps(_ node: YAMLNode?) throws(CauseFileError) -> [StepTemplate] {
-    var steps: [StepTemplate] = []
-    for item in try list(node) { steps.append(try step(item)) }
-    return steps
+    try list(node).map(step)
   }
 
   private static let stepKeys = [
@@ -38,7 +36,7 @@ extension CauseFile {
     try allow(node, Self.stepKeys)
     var step = StepTemplate(try required(node, "do"))
     step.why = node["why"]?.text
-    step.command = node["command"]?.text.map(Self.named)
+    step.command = node["command"]?.text.map(Self.withPlaceholders)
     step.check = node["check"]?.text
     step.expected = node["expect"]?.text ?? node["verify"]?.text
     step.settings = try node["set"].map(settings)
@@ -57,20 +55,18 @@ extension CauseFile {
   /// Parses setting paths below the service with their values; null removes a setting.
   private func settings(_ node: YAMLNode) throws(CauseFileError) -> [StepTemplate.Setting] {
     guard case .mapping(let entries) = node.content else {
-      throw CauseFileError(
-        path: path, line: node.line, message: "expected settings: `{shm_size: 256m}`")
+      throw error(at: node, "expected settings: `{shm_size: 256m}`")
     }
     return try entries.map { entry throws(CauseFileError) in
       guard let path = entry.key.text, entry.value.isNull || entry.value.text != nil else {
-        throw CauseFileError(
-          path: self.path, line: entry.key.line, message: "write the value as a text, in quotes")
+        throw error(at: entry.key, "write the value as a text, in quotes")
       }
-      return StepTemplate.Setting(path, entry.value.isNull ? nil : entry.value.text)
+      return StepTemplate.Setting(path: path, value: entry.value.isNull ? nil : entry.value.text)
     }
   }
 
   /// Rewrites the older placeholders `CONTAINER` and `SERVICE` as `{container}` and `{service}`.
-  private static func named(_ command: String) -> String {
+  private static func withPlaceholders(_ command: String) -> String {
     var result = ""
     var word = ""
     for character in command + "\n" {

@@ -14,8 +14,8 @@ package struct CauseFileError: Error, Equatable, CustomStringConvertible {
 /// Reads one file of `Patterns/causes` into a `Cause`; the format is in `Patterns/README.md`.
 package struct CauseFile {
   let path: String
-  /// What `applies-to` says.
-  private var product: String?
+  /// The value of `applies-to`.
+  let product: String?
 
   /// Reads a cause.
   ///
@@ -25,44 +25,35 @@ package struct CauseFile {
   ///   - path: The path that error messages name.
   /// - Returns: The cause.
   /// - Throws: A `CauseFileError` for the first thing that is not understood.
-  package static func read(
-    _ bytes: [UInt8], id: String, path: String
-  ) throws(CauseFileError) -> Cause {
-    try read(try CauseFile(path: path).root(of: bytes), id: id, path: path)
+  package static func read(_ bytes: [UInt8], id: String, path: String) throws(CauseFileError)
+    -> Cause
+  {
+    try read(try root(of: bytes, path: path), id: id, path: path)
   }
 
   /// Reads a cause from its parsed file.
-  package static func read(
-    _ root: YAMLNode, id: String, path: String
-  ) throws(CauseFileError) -> Cause {
-    var file = CauseFile(path: path)
+  package static func read(_ root: YAMLNode, id: String, path: String) throws(CauseFileError)
+    -> Cause
+  {
+    let file = CauseFile(path: path, product: root["applies-to"]?.text)
     try file.allow(root, keys)
-    file.product = root["applies-to"]?.text
     return try file.cause(root, id: id)
   }
 
-  private func root(of text: [UInt8]) throws(CauseFileError) -> YAMLNode {
-    let documents: [YAMLNode]
+  /// Parses the first YAML document of a file.
+  static func root(of bytes: [UInt8], path: String) throws(CauseFileError) -> YAMLNode {
+    var limits = YAMLStream.Limits()
+    limits.depth = 32  // Files are read on threads with small stacks.
     do {
-      documents = try YAMLStream(text, limits: Self.limits).documents
+      if let document = try YAMLStream(bytes, limits: limits).documents.first { return document }
     } catch {
       throw CauseFileError(path: path, line: error.line, message: error.message)
     }
-    guard let document = documents.first else {
-      throw CauseFileError(path: path, line: 1, message: "the file is empty")
-    }
-    return document
+    throw CauseFileError(path: path, line: 1, message: "the file is empty")
   }
 
-  private init(path: String) {
-    self.path = path
-  }
-
-  /// Files are read on threads with small stacks, where nesting must not go deep.
-  private static var limits: YAMLStream.Limits {
-    var limits = YAMLStream.Limits()
-    limits.depth = 32
-    return limits
+  func error(at node: YAMLNode, _ message: String) -> CauseFileError {
+    CauseFileError(path: path, line: node.line, message: message)
   }
 
   private static let keys = [
@@ -71,38 +62,36 @@ package struct CauseFile {
     "remedy", "source", "last-resort", "class", "afterwards",
   ]
 
-  private func cause(
-    _ root: YAMLNode, id: String
-  ) throws(CauseFileError) -> Cause {
+  private func cause(_ root: YAMLNode, id: String) throws(CauseFileError) -> Cause {
     Cause(
-      id: id, prior: try word(root["prior"], default: .normal),
+      id: id, prior: try keyword(root["prior"], default: .normal),
       failureClass: try failureClass(root["class"]),
-      isLastResort: root["last-resort"]?.text == "true", appliesTo: root["applies-to"]?.text,
-      evidence: try list(root["evidence"]).mapped(link),
+      isLastResort: root["last-resort"]?.text == "true", appliesTo: product,
+      evidence: try list(root["evidence"]).map(link),
       requires: groups(root["requires"]),
-      refutedBy: try list(root["refuted-by"]).mapped(refutation),
+      refutedBy: try list(root["refuted-by"]).map(refutation),
       overWhen: strings(root["over-when"]),
-      riskWhen: try list(root["risk-when"]).mapped(riskLink), leadsTo: strings(root["leads-to"]),
+      riskWhen: try list(root["risk-when"]).map(riskLink), leadsTo: strings(root["leads-to"]),
       title: try required(root, "title"), explanation: try passages(root["explanation"]),
       afterwards: try passages(root["afterwards"]),
       explains: OutageSymptoms.spelledOut(strings(root["explains"])),
-      confusedWith: try list(root["confused-with"]).mapped(confusion),
-      missing: try list(root["missing"]).mapped(gap),
+      confusedWith: try list(root["confused-with"]).map(confusion),
+      missing: try list(root["missing"]).map(gap),
       nextCheck: try root["next-check"].map(check), remedy: try root["remedy"].map(remedy))
   }
 
   private func failureClass(_ node: YAMLNode?) throws(CauseFileError) -> FailureClass? {
-    try node.map { node throws(CauseFileError) in try word(node, default: .programBug) }
+    try node.map { node throws(CauseFileError) in try keyword(node, default: .programBug) }
   }
 
   private func link(_ node: YAMLNode) throws(CauseFileError) -> Cause.Link {
     try allow(node, ["finding", "strength", "leak", "decisive", "versions"])
-    let isDecisive = node["decisive"]?.text == "true"
+
     return Cause.Link(
       finding: try required(node, "finding"),
-      strength: try word(node["strength"], default: .usually),
-      statedLeak: node["leak"] == nil ? nil : try word(node["leak"], default: .uncommon),
-      isDecisive: isDecisive, versions: try versions(node["versions"]))
+      strength: try keyword(node["strength"], default: .usually),
+      statedLeak: node["leak"] == nil ? nil : try keyword(node["leak"], default: .uncommon),
+      isDecisive: node["decisive"]?.text == "true", versions: try versions(node["versions"]))
   }
 
   private func refutation(_ node: YAMLNode) throws(CauseFileError) -> Cause.Refutation {
@@ -131,28 +120,22 @@ package struct CauseFile {
 
   private func gap(_ node: YAMLNode) throws(CauseFileError) -> Cause.Gap {
     try allow(node, ["coverage", "text"])
-    return Cause.Gap(
-      coverage: try required(node, "coverage"), text: try required(node, "text"))
+    return Cause.Gap(coverage: try required(node, "coverage"), text: try required(node, "text"))
   }
 
   // MARK: Shapes
 
   func condition(_ node: YAMLNode) throws(CauseFileError) -> Cause.Condition {
-    var condition = Cause.Condition()
-    condition.when = strings(node["when"])
-    condition.unless = strings(node["unless"])
-    condition.versions = try versions(node["versions"])
-    condition.product = product
-    return condition
+    Cause.Condition(
+      when: strings(node["when"]), unless: strings(node["unless"]),
+      versions: try versions(node["versions"]), product: product)
   }
 
   func passages(_ node: YAMLNode?) throws(CauseFileError) -> [Cause.Passage] {
     guard let node, !node.isNull else { return [] }
-    if let text = node.text {
-      return [Cause.Passage(text: text, condition: Cause.Condition())]
-    }
-    return try node.items.mapped { item throws(CauseFileError) in
-      if let text = item.text { return Cause.Passage(text: text, condition: Cause.Condition()) }
+    if let text = node.text { return [Cause.Passage(text: text)] }
+    return try node.items.map { item throws(CauseFileError) in
+      if let text = item.text { return Cause.Passage(text: text) }
       try allow(item, ["text", "when", "unless", "versions"])
       return Cause.Passage(text: try required(item, "text"), condition: try condition(item))
     }
@@ -161,26 +144,25 @@ package struct CauseFile {
   private func versions(_ node: YAMLNode?) throws(CauseFileError) -> VersionRange? {
     guard let node, let text = node.text, !text.isEmpty else { return nil }
     guard let range = VersionRange(text) else {
-      throw CauseFileError(
-        path: path, line: node.line, message: "`\(text)` is no version range; write `>=1.25 <1.32`")
+      throw error(at: node, "`\(text)` is no version range; write `>=1.25 <1.32`")
     }
     return range
   }
 
-  private func word<Word: RawRepresentable & CaseIterable>(
+  private func keyword<Word: RawRepresentable & CaseIterable>(
     _ node: YAMLNode?, default standard: Word
   ) throws(CauseFileError) -> Word where Word.RawValue == String {
     guard let node else { return standard }
     guard let word = node.text.flatMap(Word.init(rawValue:)) else {
       let known = Word.allCases.map(\.rawValue).joined(separator: ", ")
-      throw CauseFileError(path: path, line: node.line, message: "expected one of \(known)")
+      throw error(at: node, "expected one of \(known)")
     }
     return word
   }
 
   func required(_ node: YAMLNode, _ key: String) throws(CauseFileError) -> String {
     guard let text = node[key]?.text, !text.isEmpty else {
-      throw CauseFileError(path: path, line: node.line, message: "`\(key)` is missing")
+      throw error(at: node, "`\(key)` is missing")
     }
     return text
   }
@@ -188,7 +170,7 @@ package struct CauseFile {
   func list(_ node: YAMLNode?) throws(CauseFileError) -> [YAMLNode] {
     guard let node, !node.isNull else { return [] }
     if case .sequence(let items) = node.content { return items }
-    throw CauseFileError(path: path, line: node.line, message: "expected a list")
+    throw error(at: node, "expected a list")
   }
 
   /// A text or a list of texts.
@@ -208,26 +190,13 @@ package struct CauseFile {
 
   func allow(_ node: YAMLNode, _ keys: [String]) throws(CauseFileError) {
     guard case .mapping(let entries) = node.content else {
-      throw CauseFileError(path: path, line: node.line, message: "expected keys and values")
+      throw error(at: node, "expected keys and values")
     }
     for entry in entries {
       guard let key = entry.key.text, keys.contains(key) else {
         let known = keys.sorted().joined(separator: ", ")
-        throw CauseFileError(
-          path: path, line: entry.key.line,
-          message: "unknown key `\(entry.key.text ?? "?")`; known are \(known)")
+        throw error(at: entry.key, "unknown key `\(entry.key.text ?? "?")`; known are \(known)")
       }
     }
-  }
-}
-
-extension Array {
-  /// `map` that keeps the type of the error.
-  fileprivate func mapped<Result>(
-    _ transform: (Element) throws(CauseFileError) -> Result
-  ) throws(CauseFileError) -> [Result] {
-    var results: [Result] = []
-    for element in self { results.append(try transform(element)) }
-    return results
   }
 }

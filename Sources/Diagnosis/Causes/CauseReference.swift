@@ -18,10 +18,7 @@ package struct CauseReference: Equatable, Sendable {
 
   /// All references of a cause file; none where it is no valid YAML.
   package static func all(in bytes: [UInt8]) -> [CauseReference] {
-    var limits = YAMLStream.Limits()
-    limits.depth = 32
-    let root = try? YAMLStream(bytes, limits: limits).documents.first
-    return root.map { all(in: $0, key: "") } ?? []
+    (try? CauseFile.root(of: bytes, path: "")).map { all(in: $0, key: "") } ?? []
   }
 
   /// The keys whose values are ids of findings.

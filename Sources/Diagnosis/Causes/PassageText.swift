@@ -19,15 +19,15 @@ struct PassageText {
     else { return false }
     guard let range = condition.versions else { return true }
     // Without `applies-to`, the versions are those of the product of the first `when` finding.
-    let asked = condition.when.first.flatMap { base.products[String($0.prefix { $0 != "/" })] }
+    let ofFinding = condition.when.first.flatMap { base.products[String($0.prefix { $0 != "/" })] }
     let versions =
-      condition.product.map { base.products[$0] ?? [] } ?? asked
+      condition.product.map { base.products[$0] ?? [] } ?? ofFinding
       ?? Array(base.products.values.joined())
     return versions.contains(where: range.contains)
   }
 
   /// Replaces the placeholders of a text; line breaks of prose become blanks.
-  func filled(_ text: String, keepsLines: Bool = false) -> String {
+  func filled(_ text: String) -> String {
     var result = ""
     var rest = Substring(text)
     while let open = rest.firstIndex(of: "{") {
@@ -38,19 +38,14 @@ struct PassageText {
       // A shell's `${VAR}`, curl's `%{time_total}` and JSON are no placeholders.
       let isName = name.allSatisfy { $0.isLetter || $0.isNumber || "./-_:".contains($0) }
       if isName, !name.isEmpty, !result.hasSuffix("$"), !result.hasSuffix("%") {
-        result += value(String(name))
+        result += values(String(name))?.joined(separator: ", ") ?? "…"
       } else {
         result += rest[open...close]
       }
       rest = rest[rest.index(after: close)...]
     }
     result += rest
-    guard !keepsLines else { return result.trimmingNewlines }
     return result.split(whereSeparator: \.isNewline).map(\.trimmingBlanks).joined(separator: " ")
-  }
-
-  private func value(_ name: String) -> String {
-    values(name)?.joined(separator: ", ") ?? "…"
   }
 
   /// The values of a placeholder: a fact of the run, or captured values; nil if unknown.
@@ -62,13 +57,5 @@ struct PassageText {
       parts.count == 2
       ? findings.flatMap { $0.values[parts[1]] ?? [] } : findings.compactMap(\.subject?.name)
     return texts.isEmpty ? nil : Set(texts).sorted()
-  }
-}
-
-extension StringProtocol {
-  fileprivate var trimmingNewlines: String {
-    var text = Substring(self)
-    while text.last?.isNewline == true { text = text.dropLast() }
-    return String(text)
   }
 }

@@ -11,11 +11,11 @@ enum DockerCommand {
     "network", "volume", "image", "container", "context", "system",
   ]
   /// Options of `exec` and `run` that take a value.
-  private static let withValue: Set<String> = [
+  private static let valueOptions: Set<String> = [
     "-u", "--user", "-w", "--workdir", "-e", "--env", "-v", "--volume", "--network",
     "--volumes-from",
   ]
-  private static let plain: Set<String> = ["-i", "-t", "-it", "-T", "--no-deps", "--rm"]
+  private static let flags: Set<String> = ["-i", "-t", "-it", "-T", "--no-deps", "--rm"]
 
   /// Whether a docker command only reads.
   ///
@@ -32,17 +32,17 @@ enum DockerCommand {
       guard let verb = rest.first else { return false }
       if verb == "config" { return !rest.contains { $0 == "-o" || $0.hasPrefix("--output") } }
       if composeReaders.contains(verb) { return true }
-      return inside(verb, rest.dropFirst(), inner)
+      return readsInContainer(verb, rest.dropFirst(), inner)
     }
     if readers.contains(verb) { return true }
     if groups.contains(verb) {
       return rest.first.map { ["ls", "inspect", "df", "info"].contains($0) } ?? false
     }
-    return inside(verb, rest, inner)
+    return readsInContainer(verb, rest, inner)
   }
 
   /// `exec [OPTIONS] CONTAINER COMMAND` or `run --rm [OPTIONS] IMAGE COMMAND`.
-  private static func inside(
+  private static func readsInContainer(
     _ verb: String, _ words: ArraySlice<String>, _ inner: (ArraySlice<String>) -> Bool
   ) -> Bool {
     guard verb == "exec" || verb == "run" else { return false }
@@ -54,9 +54,9 @@ enum DockerCommand {
       if option == "--entrypoint" {
         guard let program = rest.popFirst() else { return false }
         entry = [program]
-      } else if withValue.contains(option) {
+      } else if valueOptions.contains(option) {
         guard rest.popFirst() != nil else { return false }
-      } else if !plain.contains(option) {
+      } else if !flags.contains(option) {
         return false
       }
       isRemoved = isRemoved || option == "--rm"

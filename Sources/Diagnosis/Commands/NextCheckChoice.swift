@@ -21,9 +21,9 @@ struct NextCheckChoice {
     var score: CauseScore?
   }
 
-  func best(_ causes: [CauseScore], accepted: [CauseScore]) -> NextCheck? {
+  func best(_ causes: [CauseScore]) -> NextCheck? {
     let isOpen = causes.contains { $0.confidence != .confirmed }
-    let hypotheses = weighed(isOpen ? causes : Array(accepted.prefix(1)))
+    let hypotheses = hypotheses(of: isOpen ? causes : Array(causes.prefix(1)))
     var best: (check: NextCheck, gain: Double)?
     for hypothesis in hypotheses {
       guard let check = check(of: hypothesis, beside: hypotheses) else { continue }
@@ -36,7 +36,7 @@ struct NextCheckChoice {
 
   // MARK: Hypotheses
 
-  private func weighed(_ causes: [CauseScore]) -> [Hypothesis] {
+  private func hypotheses(of causes: [CauseScore]) -> [Hypothesis] {
     var result = causes.map {
       Hypothesis(id: $0.id, weight: max($0.probability, 0.001), score: $0)
     }
@@ -88,14 +88,14 @@ struct NextCheckChoice {
     let scope = StepScope(
       hypothesis.score?.supporting ?? [], subjects: hypothesis.score?.subjects ?? [],
       faulty: hypothesis.score?.service, text)
-    guard case .success(let command) = StepText(check.command).command(scope) else { return nil }
-    guard ReadOnlyCommand.isReadOnly(command) else { return nil }
+    guard let command = scope.command(check.command), ReadOnlyCommand.isReadOnly(command)
+    else { return nil }
     let separated = others.filter { other in
       other.id != hypothesis.id
         && chance(of: hypothesis.id, given: other.id) <= Self.falsePositiveRate
     }
     return NextCheck(
-      command: text.base.stack.apiKey?.known(to: command, scope) ?? command,
+      command: text.base.stack.apiKey?.prependingExport(to: command, scope) ?? command,
       separates: [hypothesis.id] + separated.prefix(3).map(\.id),
       why: text.filled(check.why))
   }

@@ -9,8 +9,8 @@ package enum ReadOnlyCommand {
   private static func isReadOnly(_ text: String, depth: Int) -> Bool {
     guard depth < 4, text.utf8.count < 4000 else { return false }
     let shell = ShellCommands(text)
-    return shell.isReadable && !shell.commands.isEmpty
-      && shell.written.allSatisfy { $0 == "/dev/null" }
+    return shell.isParsed && !shell.commands.isEmpty
+      && shell.outputFiles.allSatisfy { $0 == "/dev/null" }
       && shell.commands.allSatisfy { reads($0[...], depth: depth) }
   }
 
@@ -19,12 +19,11 @@ package enum ReadOnlyCommand {
     "[", "cat", "command", "cut", "df", "dig", "du", "echo", "egrep", "env", "false", "file",
     "free", "getent", "grep", "head", "id", "jq", "ls", "md5sum", "netstat", "nslookup", "od",
     "ping", "printenv", "printf", "ps", "pwd", "rabbitmq-diagnostics", "sha256sum", "sleep", "ss",
-    "stat",
-    "tail", "test", "tr", "true", "ulimit", "uname", "uniq", "wc",
+    "stat", "tail", "test", "tr", "true", "ulimit", "uname", "uniq", "wc",
   ]
 
   /// Programs that are read-only with these leading arguments.
-  private static let first: [String: [[String]]] = [
+  private static let subcommands: [String: [[String]]] = [
     "etcdctl": [["endpoint"], ["member", "list"], ["alarm", "list"], ["get"]],
     "logtriage": [["analyze"], ["cluster"], ["inspect-input"], ["compose", "check"]],
     "mount": [[]],
@@ -47,7 +46,7 @@ package enum ReadOnlyCommand {
       guard program == "env" || program == "command" else { return true }
       return arguments.isEmpty || (program == "command" && arguments.first == "-v")
     }
-    if let allowed = first[program] {
+    if let allowed = subcommands[program] {
       let starts = allowed.contains { start in
         start.isEmpty ? arguments.isEmpty : arguments.starts(with: start)
       }
@@ -83,7 +82,7 @@ package enum ReadOnlyCommand {
   ) -> Bool {
     if arguments.isEmpty { return isReadOnly(text, depth: depth) }
     let shell = ShellCommands(text)
-    guard depth < 4, shell.isReadable, shell.written.isEmpty, let last = shell.commands.last,
+    guard depth < 4, shell.isParsed, shell.outputFiles.isEmpty, let last = shell.commands.last,
       last.last == "$@"
     else { return false }
     return shell.commands.dropLast().allSatisfy { reads($0[...], depth: depth) }
@@ -106,7 +105,7 @@ package enum ReadOnlyCommand {
       if argument.hasPrefix("-"), argument != "-", !argument.hasPrefix("--") {
         let letters = argument.dropFirst()
         guard
-          letters.allSatisfy({ "sSiIkvLHdXowmfgn".contains($0) }) || letters.allSatisfy(isNumber)
+          letters.allSatisfy({ "sSiIkvLHdXowmfgn".contains($0) }) || letters.allSatisfy(\.isNumber)
         else { return false }
         // An attached value (`-XPOST`) is not looked into.
         if letters.count > 1, letters.contains(where: { "XdH".contains($0) }) { return false }
@@ -122,8 +121,6 @@ package enum ReadOnlyCommand {
     "--request", "--output", "--data", "--data-raw", "--silent", "--show-error", "--fail",
     "--max-time", "--connect-timeout", "--head", "--include", "--header", "--cacert", "--write-out",
   ]
-
-  private static func isNumber(_ character: Character) -> Bool { character.isNumber }
 
   private static func readsWithWget(_ arguments: ArraySlice<String>) -> Bool {
     let allowed = ["-q", "-S", "-O-", "-qO-", "-qSO-", "-T", "--spider", "-qO/dev/null"]

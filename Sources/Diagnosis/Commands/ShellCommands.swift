@@ -1,36 +1,36 @@
 /// Splits shell text into simple commands, for classification only.
 ///
 /// It handles quotes, backslashes, lists, pipes, redirections, command substitution and `for`
-/// loops. Any other shell syntax sets `isReadable` to false.
+/// loops. Any other shell syntax sets `isParsed` to false.
 struct ShellCommands {
   /// Each command's words, without redirections and without the words of loops.
   private(set) var commands: [[String]] = []
   /// The targets of output redirections.
-  private(set) var written: [String] = []
+  private(set) var outputFiles: [String] = []
   /// Whether the whole text was parsed.
-  private(set) var isReadable = true
+  private(set) var isParsed = true
 
   private var word = ""
   private var hasWord = false
   private var words: [String] = []
-  private var isWritten = false
-  private var isRead = false
+  private var isOutputTarget = false
+  private var isInputTarget = false
   private var rest: Substring
 
-  private static let loopWords: Set<String> = ["do", "done", "then", "fi"]
+  private static let keywords: Set<String> = ["do", "done", "then", "fi"]
 
   init(_ text: String) {
     rest = text[...]
-    while let character = rest.popFirst() { take(character) }
+    while let character = rest.popFirst() { consume(character) }
     endCommand()
   }
 
-  private mutating func take(_ character: Character) {
+  private mutating func consume(_ character: Character) {
     switch character {
     case "\\":
       if let next = rest.popFirst(), next != "\n" { add(next) }
     case "'", "\"": quoted(character)
-    case "`": isReadable = false
+    case "`": isParsed = false
     case " ", "\t": endWord()
     case "\n", ";", "|", "&": endCommand()
     case "$" where rest.first == "(":
@@ -43,15 +43,15 @@ struct ShellCommands {
       if rest.first == "&" {
         // `2>&1` joins two streams.
         rest.removeFirst()
-        guard let stream = rest.popFirst(), stream.isNumber else { return isReadable = false }
+        guard let stream = rest.popFirst(), stream.isNumber else { return isParsed = false }
       } else {
-        isWritten = true
+        isOutputTarget = true
       }
     case "<":
       endWord()
-      guard rest.first != "<", rest.first != "(" else { return isReadable = false }
-      isRead = true
-    case "(", ")": isReadable = false
+      guard rest.first != "<", rest.first != "(" else { return isParsed = false }
+      isInputTarget = true
+    case "(", ")": isParsed = false
     default: add(character)
     }
   }
@@ -70,7 +70,7 @@ struct ShellCommands {
           word.append(next)
           continue
         }
-        if character == "`" { isReadable = false }
+        if character == "`" { isParsed = false }
         if character == "$", rest.first == "(" {
           rest.removeFirst()
           substitution()
@@ -79,7 +79,7 @@ struct ShellCommands {
       }
       word.append(character)
     }
-    isReadable = false
+    isParsed = false
   }
 
   /// Parses the commands inside `$( )`; their output becomes an unknown word.
@@ -92,31 +92,31 @@ struct ShellCommands {
       if depth == 0 { break }
       inside.append(character)
     }
-    guard depth == 0, inside.utf8.count < 1000 else { return isReadable = false }
+    guard depth == 0, inside.utf8.count < 1000 else { return isParsed = false }
     let inner = ShellCommands(inside)
     commands += inner.commands
-    written += inner.written
-    isReadable = isReadable && inner.isReadable
+    outputFiles += inner.outputFiles
+    isParsed = isParsed && inner.isParsed
     word += "…"
     hasWord = true
   }
 
   private mutating func endWord() {
     guard hasWord else { return }
-    if isWritten {
-      written.append(word)
-    } else if !isRead {
+    if isOutputTarget {
+      outputFiles.append(word)
+    } else if !isInputTarget {
       words.append(word)
     }
-    (word, hasWord, isWritten, isRead) = ("", false, false, false)
+    (word, hasWord, isOutputTarget, isInputTarget) = ("", false, false, false)
   }
 
   private mutating func endCommand() {
     endWord()
-    if isWritten { isReadable = false }
-    while let first = words.first, Self.loopWords.contains(first) { words.removeFirst() }
+    if isOutputTarget { isParsed = false }
+    while let first = words.first, Self.keywords.contains(first) { words.removeFirst() }
     // The words of `for name in …` are values and no command.
     if !words.isEmpty, words.first != "for" { commands.append(words) }
-    (words, isWritten, isRead) = ([], false, false)
+    (words, isOutputTarget, isInputTarget) = ([], false, false)
   }
 }

@@ -20,7 +20,7 @@ package struct APIKey: Equatable, Sendable {
   /// The dot matches `=`, after which redaction would take the rest of the command for the key.
   func command(_ scope: StepScope) -> String? {
     let settings = "docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' {container}"
-    return scope.about(["service": [service]]).command(
+    return scope.with(row: ["service": [service]]).command(
       "export \(variable)=\"$(\(settings) | sed -n 's/^\(setting).//p' | cut -d , -f \(position))\""
     )
   }
@@ -31,12 +31,9 @@ package struct APIKey: Equatable, Sendable {
   }
 
   /// Prepends a step that exports the key, if any step needs it.
-  func known(to steps: [Remedy.Step], _ scope: StepScope) -> [Remedy.Step] {
-    guard
-      steps.contains(where: { [$0.command, $0.verify].compactMap { $0 }.contains(where: isNeeded) }
-      ),
-      let command = command(scope)
-    else { return steps }
+  func prependingExport(to steps: [Remedy.Step], _ scope: StepScope) -> [Remedy.Step] {
+    let commands = steps.flatMap { [$0.command, $0.verify] }.compactMap { $0 }
+    guard commands.contains(where: isNeeded), let command = command(scope) else { return steps }
     let step = Remedy.Step(
       "Put the API key of the cluster into a shell variable",
       why: "It is taken from \(setting) of \(service) and not shown.", command: command,
@@ -45,7 +42,7 @@ package struct APIKey: Equatable, Sendable {
   }
 
   /// Prepends the export of the key to a command that needs it.
-  func known(to command: String, _ scope: StepScope) -> String {
+  func prependingExport(to command: String, _ scope: StepScope) -> String {
     guard isNeeded(by: command), let first = self.command(scope) else { return command }
     return first + "\n" + command
   }

@@ -24,11 +24,11 @@ extension KnownService {
 
   /// The mapping of a host port; nil where an edit by its inner port could hit another one.
   func port(published: String?) -> Port? {
-    let meant = ports.filter { published == nil || $0.published == published }
-    guard meant.count == 1, ports.count(where: { $0.inner == meant[0].inner }) == 1 else {
+    let matches = ports.filter { published == nil || $0.published == published }
+    guard matches.count == 1, ports.count(where: { $0.inner == matches[0].inner }) == 1 else {
       return nil
     }
-    return meant[0]
+    return matches[0]
   }
 
   /// The image with another PostgreSQL major version; nil if the tag has no version to replace.

@@ -80,7 +80,7 @@ package struct KnownStack: Equatable, Sendable {
 
   /// The arguments before a compose subcommand, with the project name if known.
   package var compose: [String] {
-    func isPlain(_ word: String) -> Bool { ShellWord.isPlain(word) && ShellWord.isFit(word) }
+    func isPlain(_ word: String) -> Bool { ShellWord.isPlain(word) && ShellWord.isSafe(word) }
     let name = project.flatMap { isPlain($0) ? ["-p", $0] : nil } ?? []
     let file = composeFile.flatMap { Self.standardFiles.contains($0) ? nil : ["-f", $0] }
     return ["docker", "compose"] + name + (composeOptions ?? file ?? [])

@@ -21,7 +21,7 @@ struct ProductFix {
     }
     let texts = parts.enumerated().map { index, part in
       index.isMultiple(of: 2)
-        ? Self.prose(part, scope) : Self.command(part, scope) ?? Self.pattern(part)
+        ? Self.prose(part, scope) : Self.command(part, scope) ?? Self.withCapitalNames(part)
     }
     return Remedy.Step(texts.joined(separator: "`"))
   }
@@ -33,12 +33,12 @@ struct ProductFix {
 
   /// Prose with the blanks at its ends kept, which separate it from the backquotes.
   private static func prose(_ text: String, _ scope: StepScope) -> String {
-    let words = StepText(text).prose(scope)
-    guard !words.isEmpty else { return text }
-    return (text.hasPrefix(" ") ? " " : "") + words + (text.hasSuffix(" ") ? " " : "")
+    let filled = StepText(text).prose(scope)
+    guard !filled.isEmpty else { return text }
+    return (text.hasPrefix(" ") ? " " : "") + filled + (text.hasSuffix(" ") ? " " : "")
   }
 
-  private static func pattern(_ command: String) -> String {
+  private static func withCapitalNames(_ command: String) -> String {
     StepText(command).parts.map { part in
       switch part {
       case .text(let text): text

@@ -72,23 +72,28 @@ package struct Remedy: Equatable, Sendable {
 
   /// Points the steps to the identical diff of an earlier remedy.
   package mutating func referToDiffAbove() {
-    let below = "apply the diff below"
-    for index in steps.indices where steps[index].action.hasSuffix(below) {
-      steps[index].action =
-        String(steps[index].action.dropLast(below.count)) + "it is in the diff of the fix above"
+    for index in steps.indices {
+      steps[index].replaceDiffSuffix(with: "it is in the diff of the fix above")
     }
   }
 
   /// Replaces references to the diff with prose, for a diff that cannot be made or shown.
   package mutating func replaceDiff() {
     for index in steps.indices {
-      guard let words = steps[index].withoutDiff.take() else { continue }
-      steps[index].action = words
+      guard let action = steps[index].withoutDiff.take() else { continue }
+      steps[index].action = action
     }
   }
 }
 
 extension Remedy.Step {
+  /// The end of an action whose change is in the diff.
+  package static let diffSuffix: String = "apply the diff below"
+
+  mutating func replaceDiffSuffix(with text: String) {
+    if action.hasSuffix(Self.diffSuffix) { action = action.dropLast(Self.diffSuffix.count) + text }
+  }
+
   /// Merges steps that differ only in their commands.
   static func joined(_ steps: [Remedy.Step]) -> [Remedy.Step] {
     guard let first = steps.first, steps.allSatisfy({ $0.action == first.action }) else {
@@ -107,8 +112,6 @@ extension Remedy.Step {
   }
 
   private static func lines(_ texts: [String]) -> String? {
-    var distinct: [String] = []
-    for text in texts where !distinct.contains(text) { distinct.append(text) }
-    return distinct.isEmpty ? nil : distinct.joined(separator: "\n")
+    texts.isEmpty ? nil : texts.distinct(by: \.self).joined(separator: "\n")
   }
 }

@@ -16,7 +16,7 @@ struct RemedyWriter {
       || !scope.stack.isComposed
         && plan.steps.contains { $0.command?.contains("{compose} stop ") ?? false }
     if !writer.missing.isEmpty, stops {
-      steps = [Self.lookFirst(for: writer.missing, scope)]
+      steps = [Self.gatheringStep(for: writer.missing, scope)]
       changes = []
     }
     var title = text.filled(plan.title)
@@ -30,16 +30,16 @@ struct RemedyWriter {
     }
     let unsaved = UnsavedData(text)
     steps = unsaved.saved(steps, &changes)
-    steps = Self.applyingDiffOnce(scope.stack.apiKey?.known(to: steps, scope) ?? steps)
-    let danger = [unsaved.warning, text.joined(plan.danger)].filter { !$0.isEmpty }.joined(
-      separator: " ")
+    steps = Self.applyingDiffOnce(scope.stack.apiKey?.prependingExport(to: steps, scope) ?? steps)
+    let danger = [unsaved.warning, text.joined(plan.danger)].filter { !$0.isEmpty }
+      .joined(separator: " ")
     return Remedy(
       cause: score.id, title: title, danger: danger.isEmpty ? nil : danger,
       steps: steps, changes: changes)
   }
 
   /// The step that replaces an incomplete remedy, which could leave services stopped.
-  private static func lookFirst(for missing: [String], _ scope: StepScope) -> Remedy.Step {
+  private static func gatheringStep(for missing: [String], _ scope: StepScope) -> Remedy.Step {
     let names = missing.map { $0.replacing("-", with: " ") }.joined(separator: ", ")
     let why = "The steps stop services and move data, so none is given while this is not known: "
     guard let file = scope.stack.composeFile, let command = scope.command("{compose} ps --all")
@@ -58,26 +58,18 @@ struct RemedyWriter {
 
   /// Rewords later edit steps, since the first one applies the whole diff.
   private static func applyingDiffOnce(_ steps: [Remedy.Step]) -> [Remedy.Step] {
-    let suffix = "apply the diff below"
-    let indices = steps.indices.filter { steps[$0].action.hasSuffix(suffix) }
     var result = steps
-    for index in indices.dropFirst() {
-      result[index].action =
-        String(steps[index].action.dropLast(suffix.count)) + "the same diff does it"
+    for index in steps.indices.filter({ steps[$0].action.hasSuffix(Remedy.Step.diffSuffix) })
+      .dropFirst()
+    {
+      result[index].replaceDiffSuffix(with: "the same diff does it")
     }
     return result
   }
 
-  /// The setting changes that findings propose, without duplicates.
+  /// The setting changes that findings propose, one for each setting.
   private func fixes(_ plan: Cause.RemedyPlan) -> [SettingChange] {
-    let observations = text.observations
-    let fixes = plan.fixesOf.flatMap { observations.ids($0) }
-      .flatMap { observations.current[$0] ?? [] }.flatMap(\.fixes)
-    var changes: [SettingChange] = []
-    for fix in fixes
-    where !changes.contains(where: { $0.service == fix.service && $0.path == fix.path }) {
-      changes.append(fix)
-    }
-    return changes
+    text.observations.findings(plan.fixesOf.flatMap(text.observations.ids)).flatMap(\.fixes)
+      .distinct { [$0.service, $0.path] }
   }
 }

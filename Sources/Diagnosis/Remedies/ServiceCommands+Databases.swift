@@ -7,27 +7,28 @@ extension ServiceCommands {
     switch service.product {
     case "postgres":
       guard let environment = service.environment else {
-        return inside([
+        return exec([
           "sh", "-c",
           "psql -U \"${POSTGRES_USER:-postgres}\" -d \"${POSTGRES_DB:-postgres}\" \"$@\"", "sh",
         ])
       }
       let user = environment["POSTGRES_USER"] ?? "postgres"
-      return inside(["psql", "-U", user, "-d", environment["POSTGRES_DB"] ?? user])
+      return exec(["psql", "-U", user, "-d", environment["POSTGRES_DB"] ?? user])
     case "mariadb":
       let program = service.image?.contains("mariadb") == false ? "mysql" : "mariadb"
       let password = "$(printenv MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD | head -1)"
-      return inside(["sh", "-c", "\(program) -uroot -p\"\(password)\" \"$@\"", "sh"])
+      return exec(["sh", "-c", "\(program) -uroot -p\"\(password)\" \"$@\"", "sh"])
     default: return nil
     }
   }
 
   var redis: String? {
     guard service.command.contains("--requirepass"), let container,
-      let start = inside(["redis-cli"])
-    else { return inside(["redis-cli"]) }
-    let words = "docker inspect --format '{{range .Config.Cmd}}{{println .}}{{end}}' \(container)"
-    let password = "\"$(\(words) | grep -A 1 '^--requirepass$' | tail -1)\""
+      let start = exec(["redis-cli"])
+    else { return exec(["redis-cli"]) }
+    let arguments =
+      "docker inspect --format '{{range .Config.Cmd}}{{println .}}{{end}}' \(container)"
+    let password = "\"$(\(arguments) | grep -A 1 '^--requirepass$' | tail -1)\""
     let verb = service.isComposed ? "exec -T" : "exec"
     return start.replacing(
       verb + " ", with: "\(verb) -e REDISCLI_AUTH=\(password) ", maxReplacements: 1)

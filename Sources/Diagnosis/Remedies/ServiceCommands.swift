@@ -15,7 +15,7 @@ struct ServiceCommands {
       return run(String(name.dropFirst("root:".count)), ["--user", "root"])
     }
     switch name {
-    case "exec": return inside([])
+    case "exec": return exec([])
     case "logs": return verb("logs", "--tail", "50")
     case "all-logs": return verb("logs")
     case "start", "stop", "restart": return verb(name)
@@ -63,7 +63,7 @@ struct ServiceCommands {
   }
 
   /// An `exec` command with these arguments.
-  func inside(_ words: [String]) -> String? {
+  func exec(_ words: [String]) -> String? {
     if service.isComposed {
       return command(stack.compose + ["exec", "-T", service.service] + words)
     }

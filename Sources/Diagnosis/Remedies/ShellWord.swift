@@ -5,22 +5,21 @@ package enum ShellWord {
   /// Control characters would end a line or rewrite the screen, and a word that begins with a hyphen
   /// would be taken for an option.
   package static func quoted(_ text: String) -> String? {
-    guard isFit(text) else { return nil }
+    guard isSafe(text) else { return nil }
     if isPlain(text) { return text }
     return "'"
-      + text.split(separator: "'", omittingEmptySubsequences: false)
-      .joined(separator: "'\\''") + "'"
+      + text.split(separator: "'", omittingEmptySubsequences: false).joined(separator: "'\\''")
+      + "'"
   }
 
+  private static let unsafeCategories: [Unicode.GeneralCategory] = [
+    .control, .format, .lineSeparator, .paragraphSeparator,
+  ]
+
   /// Whether a text is safe in a command once it is quoted.
-  static func isFit(_ text: String) -> Bool {
+  static func isSafe(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.count <= 1000 && text.first != "-"
-      && !text.unicodeScalars.contains { scalar in
-        scalar.properties.generalCategory == .control
-          || scalar.properties.generalCategory == .format
-          || scalar.properties.generalCategory == .lineSeparator
-          || scalar.properties.generalCategory == .paragraphSeparator
-      }
+      && !text.unicodeScalars.contains { unsafeCategories.contains($0.properties.generalCategory) }
   }
 
   /// Whether the text needs no escaping in a shell, SQL or JSON.

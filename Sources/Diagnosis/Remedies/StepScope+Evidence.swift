@@ -6,13 +6,10 @@ extension StepScope {
   ///
   /// `faulty` is the service where the change is to be made, if known.
   init(_ supporting: [String], subjects: [Subject], faulty: String? = nil, _ text: PassageText) {
-    let findings = supporting.flatMap { text.observations.current[$0] ?? [] }
+    let findings = text.observations.findings(supporting)
     let named = findings.compactMap(\.subject) + subjects
-    var services: [String] = []
-    for subject in named where [.service, .container, .node].contains(subject.kind) {
-      let name = text.base.stack[subject.name]?.service ?? subject.name
-      if !services.contains(name) { services.append(name) }
-    }
+    var services = named.filter { [.service, .container, .node].contains($0.kind) }
+      .map { text.base.stack[$0.name]?.service ?? $0.name }.distinct(by: \.self)
     var found: [String: [String]] = [:]
     for (name, values) in findings.flatMap(\.values) {
       let known = found[name] ?? []
@@ -42,10 +39,10 @@ extension StepScope {
     if let volume = found["volume"]?.first {
       // The first service gives the volume up: never the one that works with it.
       let serving = text.base.stack.names["serving"] ?? []
-      let complaining = findings.filter { $0.kind == .log }.compactMap(\.subject?.name)
+      let logging = findings.filter { $0.kind == .log }.compactMap(\.subject?.name)
       func claim(_ service: String) -> (Int, Int, Int) {
         (
-          serving.contains(service) ? 1 : 0, complaining.contains(service) ? 0 : 1,
+          serving.contains(service) ? 1 : 0, logging.contains(service) ? 0 : 1,
           Self.similarity(service, volume)
         )
       }

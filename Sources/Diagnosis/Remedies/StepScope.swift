@@ -25,13 +25,13 @@ package struct StepScope {
 
   /// The value of a placeholder; nil if unknown.
   subscript(name: String) -> ShellPiece? {
-    if let words = row[name] { return known(words) }
+    if let words = row[name] { return piece(words) }
     if name.hasPrefix("found.") {
-      return known((found[String(name.dropFirst("found.".count))] ?? []).prefix(1))
+      return piece((found[String(name.dropFirst("found.".count))] ?? []).prefix(1))
     }
     if let dot = name.firstIndex(of: ".") {
       let role = String(name[..<dot])
-      if Self.isRole(role, in: stack) {
+      if role == "peer" || role == "client" || Self.products.contains(role) {
         return service(as: role).flatMap { self[String(name[name.index(after: dot)...]), of: $0] }
       }
     }
@@ -39,31 +39,31 @@ package struct StepScope {
       let commands = ServiceCommands(stack: stack, service: KnownService(""))
       return stack.isComposed ? commands.command(stack.compose).map(ShellPiece.command) : nil
     }
-    if let service = service(as: nil), let piece = self[name, of: service] { return piece }
-    return known(stack.names[name] ?? (name == "compose-file" ? file : nil) ?? other(name) ?? [])
+    if let service = service(as: nil), let value = self[name, of: service] { return value }
+    return piece(stack.names[name] ?? (name == "compose-file" ? file : nil) ?? other(name) ?? [])
   }
 
   private var file: [String]? { stack.composeFile.map { [$0] } }
 
-  private func known(_ words: some Collection<String>) -> ShellPiece? {
+  private func piece(_ words: some Collection<String>) -> ShellPiece? {
     words.isEmpty ? nil : .words(Array(words))
   }
 
   private subscript(name: String, of service: KnownService) -> ShellPiece? {
     if name == "service" { return .words([service.service]) }
-    if let words = service.names[name] { return known(words) }
+    if let words = service.names[name] { return piece(words) }
     if name.hasPrefix("mount-") || name == "file-source" {
       return mount(name, of: service).map { .words([$0]) }
     }
     if name.hasPrefix("env.") {
       return service.environment?[String(name.dropFirst("env.".count))].map { .words([$0]) }
     }
-    if let text = changed(name, of: service) { return .words([text]) }
+    if let text = derived(name, of: service) { return .words([text]) }
     return ServiceCommands(stack: stack, service: service)[name]
   }
 
   /// Placeholders that combine the service's settings with captured values.
-  private func changed(_ name: String, of service: KnownService) -> String? {
+  private func derived(_ name: String, of service: KnownService) -> String? {
     switch name {
     case "taken-inner-port": service.port(published: found["port"]?.first)?.inner
     case "taken-port-moved": service.port(published: found["port"]?.first)?.onAnyPort
@@ -112,14 +112,10 @@ package struct StepScope {
 
   /// A command with its names filled in; nil where one is not known.
   package func command(_ template: String) -> String? {
-    try? StepText(template).command(self).get()
+    try? StepText(template).command(self)
   }
 
   // MARK: Roles
-
-  private static func isRole(_ name: String, in stack: KnownStack) -> Bool {
-    name == "peer" || name == "client" || products.contains(name)
-  }
 
   private static let products: Set<String> = [
     "postgres", "redis", "nginx", "mariadb", "rabbitmq", "etcd", "mongodb", "kafka",
@@ -162,7 +158,7 @@ package struct StepScope {
     }
   }
 
-  func about(_ row: KnownStack.Row) -> StepScope {
+  func with(row: KnownStack.Row) -> StepScope {
     var scope = self
     scope.row = row
     return scope

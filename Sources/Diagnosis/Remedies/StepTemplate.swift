@@ -22,23 +22,18 @@ package struct StepTemplate: Sendable {
   /// Whether `fix --apply` may run its command, which must be plain `docker compose` calls.
   package var isAutomatic = false
   /// Whether it is advice that the repair does not depend on.
-  package var isOptional = false
+  var isOptional = false
 
   package struct Setting: Sendable {
     package var path: String
     /// Nil removes the setting.
     package var value: String?
-
-    package init(_ path: String, _ value: String?) {
-      self.path = path
-      self.value = value
-    }
   }
 
   package init(
     _ action: String, why: String? = nil, command: String? = nil, check: String? = nil,
     expected: String? = nil, settings: [Setting]? = nil, owner: String? = nil, list: String? = nil,
-    otherwise: [StepTemplate]? = nil, condition: Cause.Condition = Cause.Condition()
+    otherwise: [StepTemplate]? = nil
   ) {
     self.action = action
     self.why = why
@@ -49,7 +44,6 @@ package struct StepTemplate: Sendable {
     self.owner = owner
     self.list = list
     self.otherwise = otherwise
-    self.condition = condition
   }
 
   /// Whether its command only starts, restarts or recreates a service, or is marked as automatic.

@@ -52,8 +52,7 @@ struct StepText {
         if name.hasSuffix("container"), let service = scope.service(as: nil) {
           return service.container ?? service.service
         }
-        let last = name.split { ".:/".contains($0) }.last.map(String.init) ?? name
-        return "the \(last.replacing("-", with: " "))"
+        return "the \(UnknownName(name: name).lastPart.replacing("-", with: " "))"
       }
     }.joined()
     return text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -61,34 +60,31 @@ struct StepText {
 
   // MARK: Commands
 
-  /// The text as a command, or the first unknown placeholder.
+  /// The text as a command; throws for the first unknown placeholder.
   ///
   /// A value outside quotes is quoted. Inside quotes it may be parsed again as SQL, JSON or shell
   /// text, so a value that would need escaping counts as unknown.
-  func command(_ scope: StepScope) -> Result<String, UnknownName> {
+  func command(_ scope: StepScope) throws(UnknownName) -> String {
     var result = ""
     var quotes = QuoteState()
     for part in parts {
       switch part {
       case .text(let text):
-        quotes.pass(text)
+        quotes.consume(text)
         result += text
       case .name(let name):
         if let text = scope.stack.shell[name] ?? ClientPassword.texts[name], !quotes.isOpen {
-          switch StepText(text).command(scope) {
-          case .success(let text): result += text
-          case .failure(let unknown): return .failure(unknown)
-          }
+          result += try StepText(text).command(scope)
           continue
         }
         guard let piece = scope[name], let value = Self.value(piece, isQuoted: quotes.isOpen) else {
-          return .failure(UnknownName(name: name))
+          throw UnknownName(name: name)
         }
         result += value
       }
     }
     while result.last?.isNewline == true { result.removeLast() }
-    return .success(result)
+    return result
   }
 
   private static func value(_ piece: ShellPiece, isQuoted: Bool) -> String? {
@@ -96,7 +92,7 @@ struct StepText {
     case .command(let text): return isQuoted ? nil : text
     case .words(let words):
       if isQuoted {
-        return words.allSatisfy { ShellWord.isFit($0) && ShellWord.isPlain($0) }
+        return words.allSatisfy { ShellWord.isSafe($0) && ShellWord.isPlain($0) }
           ? words.joined(separator: " ") : nil
       }
       let quoted = words.compactMap(ShellWord.quoted)
@@ -114,7 +110,7 @@ private struct QuoteState {
 
   var isOpen: Bool { open.last.map { $0 != "(" } ?? false }
 
-  mutating func pass(_ text: String) {
+  mutating func consume(_ text: String) {
     for character in text {
       defer { last = character }
       if open.last == "'" {
@@ -141,4 +137,7 @@ private struct QuoteState {
 /// A placeholder for which the evidence has no value.
 struct UnknownName: Error, Equatable {
   var name: String
+
+  /// `path` for `found.path`.
+  var lastPart: String { name.split { ".:/".contains($0) }.last.map(String.init) ?? name }
 }

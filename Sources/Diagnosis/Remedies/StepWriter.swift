@@ -33,61 +33,55 @@ package struct StepWriter {
   }
 
   private mutating func steps(_ template: StepTemplate) -> [Remedy.Step] {
-    switch written(template) {
-    case .success(let steps): return steps
-    case .failure(let unknown):
-      guard let others = template.otherwise else { return [sentence(for: template, unknown)] }
+    do {
+      return try filled(template)
+    } catch {
+      guard let others = template.otherwise else { return [sentence(for: template, error)] }
       for other in others where applies(other.condition) {
-        if case .success(let steps) = written(other) { return steps }
+        if let steps = try? filled(other) { return steps }
       }
       guard let last = others.last else { return [] }
-      let canFillAction = StepText(template.action).names.allSatisfy { scope[$0] != nil }
-      return [sentence(for: canFillAction ? template : last, unknown)]
+      let canFillAction = (try? Self.text(template.action, scope)) != nil
+      return [sentence(for: canFillAction ? template : last, error)]
     }
   }
 
-  private mutating func written(_ template: StepTemplate) -> Result<[Remedy.Step], UnknownName> {
-    guard let list = template.list else { return step(template, scope).map { [$0] } }
+  /// The steps of a template, one for each row of its list.
+  private mutating func filled(_ template: StepTemplate) throws(UnknownName) -> [Remedy.Step] {
+    guard let list = template.list else { return [try step(template, scope)] }
     let rows = scope.rows(list).prefix(Self.maxRows)
-    guard !rows.isEmpty else { return .failure(UnknownName(name: list)) }
+    guard !rows.isEmpty else { throw UnknownName(name: list) }
     var steps: [Remedy.Step] = []
-    for row in rows {
-      switch step(template, scope.about(row)) {
-      case .success(let step): steps.append(step)
-      case .failure(let unknown): return .failure(unknown)
-      }
-    }
-    return .success(Remedy.Step.joined(steps))
+    for row in rows { steps.append(try step(template, scope.with(row: row))) }
+    return Remedy.Step.joined(steps)
   }
 
-  private mutating func step(
-    _ template: StepTemplate, _ scope: StepScope
-  ) -> Result<Remedy.Step, UnknownName> {
-    if template.settings != nil { return changing(template, scope) }
+  private mutating func step(_ template: StepTemplate, _ scope: StepScope) throws(UnknownName)
+    -> Remedy.Step
+  {
+    if template.settings != nil { return try editStep(template, scope) }
     var step = Remedy.Step(
-      StepText(template.action).prose(scope), why: template.why.map { StepText($0).prose(scope) })
+      StepText(template.action).prose(scope), why: template.why.map { StepText($0).prose(scope) },
+      verify: verification(template, scope))
     if let command = template.command {
-      switch StepText(command).command(scope) {
-      case .success(let text): step.command = text
-      case .failure(let unknown): return .failure(unknown)
-      }
-    } else if let unknown = StepText(template.action).names.first(where: { scope[$0] == nil }) {
-      return .failure(UnknownName(name: unknown))
+      step.command = try StepText(command).command(scope)
+    } else {
+      // Without a command, the action must name everything.
+      step.action = try Self.text(template.action, scope)
     }
-    step.verify = verification(template, scope)
     if template.isOptional {
       step.operation = .optional
     } else if template.mayRunUnattended, let calls = step.command.flatMap(composeCalls) {
       step.operation = .compose(calls)
     }
-    return .success(step)
+    return step
   }
 
   /// The arguments of each line after `docker compose` and its project; nil for other shell text.
   private func composeCalls(_ command: String) -> [[String]]? {
     let parsed = ShellCommands(command)
     let prefix = scope.stack.compose
-    guard parsed.isReadable, parsed.written.isEmpty,
+    guard parsed.isParsed, parsed.outputFiles.isEmpty,
       parsed.commands.count == command.split(separator: "\n").count,
       parsed.commands.allSatisfy({ $0.starts(with: prefix) })
     else { return nil }
@@ -98,7 +92,7 @@ package struct StepWriter {
   private func verification(_ template: StepTemplate, _ scope: StepScope) -> String? {
     let expected = template.expected.map { StepText($0).prose(scope) }
     guard let check = template.check else { return expected }
-    guard case .success(let command) = StepText(check).command(scope) else { return nil }
+    guard let command = scope.command(check) else { return nil }
     guard let expected else { return command }
     return command + (command.contains("\n") ? "\n# expected: " : "   # expected: ") + expected
   }
@@ -106,66 +100,63 @@ package struct StepWriter {
   // MARK: Settings
 
   /// An edit step; without a compose file it describes the change in prose.
-  private mutating func changing(
-    _ template: StepTemplate, _ scope: StepScope
-  ) -> Result<Remedy.Step, UnknownName> {
+  private mutating func editStep(_ template: StepTemplate, _ scope: StepScope) throws(UnknownName)
+    -> Remedy.Step
+  {
     guard let owner = scope.service(as: template.owner) else {
-      return .failure(UnknownName(name: template.owner ?? "service"))
+      throw UnknownName(name: template.owner ?? "service")
     }
-    if let unknown = StepText(template.action).names.first(where: { scope[$0] == nil }) {
-      return .failure(UnknownName(name: unknown))
-    }
+    let action = try Self.text(template.action, scope)
     var wanted = fixes
     for setting in template.settings ?? [] {
-      guard let path = Self.text(setting.path, scope) else {
-        return .failure(UnknownName(name: setting.path))
+      guard let path = try? Self.text(setting.path, scope) else {
+        throw UnknownName(name: setting.path)
       }
       if fixes.contains(where: { $0.path == path }) { continue }
-      let value = setting.value.map { Self.text($0, scope) }
-      if case .some(nil) = value { return .failure(UnknownName(name: setting.value ?? "")) }
-      wanted.append(SettingChange(service: owner.service, path: path, value: value ?? nil))
+      let value = setting.value.flatMap { try? Self.text($0, scope) }
+      if let text = setting.value, value == nil { throw UnknownName(name: text) }
+      wanted.append(SettingChange(service: owner.service, path: path, value: value))
     }
-    guard !wanted.isEmpty else { return .failure(UnknownName(name: "setting")) }
-    let action = StepText(template.action).prose(scope)
+    guard !wanted.isEmpty else { throw UnknownName(name: "setting") }
     var step = Remedy.Step(
       action, why: template.why.map { StepText($0).prose(scope) },
       verify: verification(template, scope))
-    let inWords = Self.inWords(action, wanted, scope.stack)
+    let prose = Self.prose(action, wanted, scope.stack)
     if scope.stack.composeFile == nil || !owner.isComposed {
-      step.action = inWords
+      step.action = prose
     } else {
-      step.action = "\(action): apply the diff below"
-      step.withoutDiff = inWords
+      step.action = "\(action): \(Remedy.Step.diffSuffix)"
+      step.withoutDiff = prose
       step.operation = .edit
       changes += wanted.filter { !changes.contains($0) }
     }
-    return .success(step)
+    return step
   }
 
-  /// Fills the placeholders of a setting's path or value; nil if one is unknown.
-  private static func text(_ template: String, _ scope: StepScope) -> String? {
+  /// A text as prose; throws for its first unknown placeholder.
+  private static func text(_ template: String, _ scope: StepScope) throws(UnknownName) -> String {
     let text = StepText(template)
-    return text.names.contains { scope[$0] == nil } ? nil : text.prose(scope)
+    if let name = text.names.first(where: { scope[$0] == nil }) { throw UnknownName(name: name) }
+    return text.prose(scope)
   }
 
   /// The changes as a sentence.
-  private static func inWords(
-    _ action: String, _ changes: [SettingChange], _ stack: KnownStack
-  ) -> String {
-    let words = changes.map { change in
+  private static func prose(_ action: String, _ changes: [SettingChange], _ stack: KnownStack)
+    -> String
+  {
+    let list = changes.map { change in
       change.value.map { "set \(change.service).\(change.path) to \($0)" }
         ?? "take out \(change.service).\(change.path)"
     }.joined(separator: ", ")
-    return "\(action): \(words) in \(stack.composeFile ?? "the compose file")"
+    return "\(action): \(list) in \(stack.composeFile ?? "the compose file")"
   }
 
-  // MARK: What is not known
+  // MARK: Unknown placeholders
 
   /// The step as a plain sentence, since its command would hold a guess.
   private mutating func sentence(for template: StepTemplate, _ unknown: UnknownName) -> Remedy.Step
   {
-    let last = unknown.name.split { ".:/".contains($0) }.last.map(String.init) ?? unknown.name
-    if !missing.contains(last) { missing.append(last) }
+    if !missing.contains(unknown.lastPart) { missing.append(unknown.lastPart) }
     var step = Remedy.Step(StepText(template.action).prose(scope))
     if template.isOptional { step.operation = .optional }
     return step

@@ -17,20 +17,16 @@ struct UnsavedData {
 
   init(_ text: PassageText) {
     stack = text.base.stack
-    let current = text.observations.current
-    let findings = [
+    let findings = text.observations.findings([
       "compose/data-path-not-on-volume", "compose/weaviate/data-path-not-on-volume",
       "compose/data-beside-volume",
-    ].flatMap { current[$0] ?? [] }
-    var locations: [DataLocation] = []
-    for finding in findings {
+    ])
+    locations = findings.compactMap { finding -> DataLocation? in
       guard let path = finding.values["in-container"]?.first,
-        let service = finding.subject.flatMap({ text.base.stack[$0.name] }),
-        !locations.contains(where: { $0.service.service == service.service })
-      else { continue }
-      locations.append(DataLocation(service: service, path: path, fixes: finding.fixes))
-    }
-    self.locations = locations
+        let service = finding.subject.flatMap({ text.base.stack[$0.name] })
+      else { return nil }
+      return DataLocation(service: service, path: path, fixes: finding.fixes)
+    }.distinct(by: \.service.service)
     inMemory = stack.services.filter(\.keepsDataInMemory).map(\.service)
   }
 
@@ -85,7 +81,7 @@ struct UnsavedData {
     result.insert(
       Remedy.Step(
         "Copy the data of \(names.joined(separator: ", ")) out, and mount the copy: "
-          + "apply the diff below",
+          + Remedy.Step.diffSuffix,
         why:
           "It is on no volume and would be deleted with the container. What is written after this "
           + "is not in the copy, so let nothing write until the next steps are done.",
@@ -112,17 +108,17 @@ struct UnsavedData {
     service.product == "weaviate" && !line.contains("--from-container")
       && repairs.contains { line.hasPrefix("logtriage cluster \($0) ") }
       || line.hasPrefix("logtriage cluster writable ") && line.hasSuffix(" \(service.service)")
-      || line.ranges(of: " up -d").contains { isMeant(service, in: line[$0.upperBound...]) }
+      || line.ranges(of: " up -d").contains { covers(service, in: line[$0.upperBound...]) }
       || ["sh", "tar"].contains { program in
         line.ranges(of: " --entrypoint \(program) ").contains {
-          isMeant(service, in: line[$0.upperBound...])
+          covers(service, in: line[$0.upperBound...])
         }
       }
   }
 
   /// Whether a command's arguments cover a service: by its name, by a variable, or by naming none.
-  private static func isMeant(_ service: KnownService, in words: Substring) -> Bool {
-    let names = words.prefix { !";&|".contains($0) }.split(separator: " ")
+  private static func covers(_ service: KnownService, in arguments: Substring) -> Bool {
+    let names = arguments.prefix { !";&|".contains($0) }.split(separator: " ")
       .filter { !$0.hasPrefix("-") }
     return names.isEmpty || names.contains { $0 == service.service || $0.contains("$") }
   }

@@ -12,15 +12,12 @@ struct CandidateSorting {
   init(library: CauseLibrary, base: EvidenceBase, observations: Observations) {
     let everything = observations.includingEnded
     for cause in library.causes {
-      guard Self.isSupported(cause, everything), Self.applies(cause, base) else { continue }
-      let meetsRequirement = everything.containsEach(cause.requires)
+      guard Self.isSupported(cause, everything), base.runsProduct(of: cause) else { continue }
       let refutations = cause.refutedBy.filter { observations.contains($0.finding) }
-      if !meetsRequirement {
-        continue
-      } else if let first = refutations.first {
+      if let first = refutations.first {
         refuted.append((cause, first.because, refutations.map(\.finding)))
       } else if cause.overWhen.contains(where: observations.contains)
-        || !Self.isSupported(cause, observations) || !observations.containsEach(cause.requires)
+        || !Self.isSupported(cause, observations)
       {
         past.append(cause)
       } else {
@@ -29,21 +26,15 @@ struct CandidateSorting {
     }
   }
 
-  /// Whether a cause has evidence here, its product, and what it requires.
-  static func mayHold(
-    _ cause: Cause, _ base: EvidenceBase, _ observations: Observations
-  ) -> Bool {
-    isSupported(cause, observations) && applies(cause, base)
-      && observations.containsEach(cause.requires)
+  /// Whether a cause is supported, applies to the stack, and is not refuted.
+  static func mayHold(_ cause: Cause, _ base: EvidenceBase, _ observations: Observations) -> Bool {
+    isSupported(cause, observations) && base.runsProduct(of: cause)
       && !cause.refutedBy.contains { observations.contains($0.finding) }
   }
 
+  /// Whether some of its evidence is present, and a finding of each group that it requires.
   private static func isSupported(_ cause: Cause, _ observations: Observations) -> Bool {
     cause.evidence.contains { observations.contains($0.finding) }
-  }
-
-  private static func applies(_ cause: Cause, _ base: EvidenceBase) -> Bool {
-    guard let product = cause.appliesTo, !base.products.isEmpty else { return true }
-    return base.products[product] != nil
+      && cause.requires.allSatisfy(observations.containsAny)
   }
 }

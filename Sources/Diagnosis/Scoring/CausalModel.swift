@@ -27,28 +27,21 @@ struct CausalModel {
 
   private static let maxCandidates = 20
 
-  init(
-    causes: [Cause], observations: Observations, base: EvidenceBase, library: CauseLibrary
-  ) {
-    var stated: [String: (probability: Double, isStated: Bool)] = [:]
+  init(causes: [Cause], observations: Observations, base: EvidenceBase, library: CauseLibrary) {
+    // A finding has one leak: the highest that a file states, or else the highest default.
+    var stated: [String: Double] = [:]
+    var defaults: [String: Double] = [:]
     for link in causes.flatMap(\.evidence) {
-      let leak = (
-        probability: Likelihood.probability(link.leak),
-        isStated: link.statedLeak != nil || link.isDecisive
-      )
+      let leak = Likelihood.probability(link.leak)
       for id in observations.ids(link.finding) {
-        // A finding has one leak: a stated value wins over a default, and the highest of several
-        // stated values counts.
-        guard let known = stated[id], known.isStated || !leak.isStated else {
-          stated[id] = leak
-          continue
-        }
-        if known.isStated == leak.isStated, leak.probability > known.probability {
-          stated[id] = leak
+        if link.statedLeak != nil || link.isDecisive {
+          stated[id] = max(stated[id] ?? 0, leak)
+        } else {
+          defaults[id] = max(defaults[id] ?? 0, leak)
         }
       }
     }
-    let leaks = stated.map { (id: $0.key, probability: $0.value.probability) }
+    let leaks = defaults.merging(stated) { $1 }.map { (id: $0.key, probability: $0.value) }
       .sorted { $0.id < $1.id }
     let score = CausalScore(leaks)
     self.score = score
@@ -76,9 +69,9 @@ struct CausalModel {
     add([])
     for first in 0..<count {
       add([first])
-      for second in (first + 1)..<max(count, first + 1) {
+      for second in (first + 1)..<count {
         add([first, second])
-        for third in (second + 1)..<max(count, second + 1) { add([first, second, third]) }
+        for third in (second + 1)..<count { add([first, second, third]) }
       }
     }
     let best = scores.map(\.score).max() ?? 0

@@ -4,33 +4,29 @@ import Findings
 struct CauseScorer {
   let library: CauseLibrary
 
+  private static let maxSubjects = 12
+
   /// The causes that reach at least `possible`, the accepted ones first.
-  func scores(
-    _ causes: [Cause], _ observations: Observations, _ base: EvidenceBase
-  ) -> [CauseScore] {
+  func scores(_ causes: [Cause], _ observations: Observations, _ base: EvidenceBase) -> [CauseScore]
+  {
     let model = CausalModel(
       causes: causes, observations: observations, base: base, library: library)
     let posteriors = model.posteriors()
     let text = PassageText(base: base, observations: observations)
     var scored: [(score: CauseScore, margin: Double)] = []
     for (candidate, posterior) in zip(model.candidates, posteriors) {
-      let findings = candidate.supporting.flatMap { observations.current[$0] ?? [] }
+      let findings = observations.findings(candidate.supporting)
       let lifted = candidate.hasDecisive ? max(posterior, Likelihood.decisiveFloor) : posterior
       // Evidence of one kind may share one mistake, so it never confirms a cause.
       let isOfOneKind = Set(findings.map(\.kind)).count < 2
       let probability = isOfOneKind ? min(lifted, Likelihood.maxOfOneKind) : lifted
-      guard let confidence = Self.confidence(probability, findings) else { continue }
-      scored.append(
-        (
-          makeScore(candidate, probability, confidence, findings, text, base, model, posteriors),
-          model.margin(candidate)
-        ))
+      guard let confidence = Self.confidence(probability) else { continue }
+      let score = makeScore(candidate, probability, confidence, text, model, posteriors)
+      scored.append((score, model.margin(candidate)))
     }
     return scored.sorted { left, right in
       let (one, other) = (left.score, right.score)
-      if (one.confidence >= .likely) != (other.confidence >= .likely) {
-        return one.confidence > other.confidence
-      }
+      if one.isAccepted != other.isAccepted { return one.isAccepted }
       let isOfRule = [one, other].map { library.cause($0.id)?.isOfRule == true }
       if isOfRule[0] != isOfRule[1] { return isOfRule[0] }
       if left.margin != right.margin { return left.margin > right.margin }
@@ -38,10 +34,9 @@ struct CauseScorer {
     }.map(\.score)
   }
 
-  /// The band of a probability; "confirmed" needs two kinds of evidence.
-  private static func confidence(_ probability: Double, _ findings: [Finding]) -> Confidence? {
-    let kinds = Set(findings.map(\.kind))
-    if probability >= Likelihood.confirmed, kinds.count >= 2 { return .confirmed }
+  /// The confidence of a probability; nil below `possible`.
+  private static func confidence(_ probability: Double) -> Confidence? {
+    if probability >= Likelihood.confirmed { return .confirmed }
     if probability >= Likelihood.likely { return .likely }
     if probability >= Likelihood.possible { return .possible }
     return nil
@@ -49,10 +44,12 @@ struct CauseScorer {
 
   private func makeScore(
     _ candidate: CausalModel.Candidate, _ probability: Double, _ confidence: Confidence,
-    _ findings: [Finding], _ text: PassageText, _ base: EvidenceBase, _ model: CausalModel,
-    _ posteriors: [Double]
+    _ text: PassageText, _ model: CausalModel, _ posteriors: [Double]
   ) -> CauseScore {
     let cause = candidate.cause
+    let findings = text.observations.findings(candidate.supporting)
+    // The cause of a rule or of a failure class takes its texts from its finding.
+    let isGeneral = cause.isOfRule || cause.id.hasPrefix("failure/")
     let known = Set(candidate.effects.keys)
     let rivals = zip(model.candidates, posteriors).filter { other, posterior in
       other.cause.id != cause.id && posterior >= 0.05
@@ -63,19 +60,18 @@ struct CauseScorer {
     }
     return CauseScore(
       id: cause.id, confidence: confidence, probability: (probability * 1000).rounded() / 1000,
-      title: Self.isGeneral(cause) ? findings.first?.title ?? cause.title : cause.title,
-      explanation: Self.isGeneral(cause)
-        ? findings.first?.proves ?? "" : text.joined(cause.explanation),
-      subjects: Self.subjects(findings), first: findings.compactMap(\.first).min(),
+      title: isGeneral ? findings.first?.title ?? cause.title : cause.title,
+      explanation: isGeneral ? findings.first?.proves ?? "" : text.joined(cause.explanation),
+      subjects: Array(Set(findings.compactMap(\.subject)).sorted().prefix(Self.maxSubjects)),
+      first: findings.compactMap(\.first).min(),
       last: findings.compactMap(\.last).max(), supporting: candidate.supporting,
-      opposing: Self.isGeneral(cause) ? [] : candidate.expected.map { "absent: \($0.id)" },
-      missing: UnseenEvidence(base: base, observations: text.observations, text: text)
-        .pieces(for: cause),
+      opposing: isGeneral ? [] : candidate.expected.map { "absent: \($0.id)" },
+      missing: UnseenEvidence(text: text).sentences(for: cause),
       leadsTo: cause.leadsTo.filter { consequence in
         guard let downstream = library.cause(consequence) else {
           return text.observations.contains(consequence)
         }
-        return CandidateSorting.mayHold(downstream, base, text.observations)
+        return CandidateSorting.mayHold(downstream, text.base, text.observations)
       },
       rivals: rivals.prefix(2).map { other, posterior in
         CauseScore.Rival(
@@ -85,15 +81,6 @@ struct CauseScorer {
       objects: findings.flatMap { $0.values["object"] ?? [] })
   }
 
-  /// Whether it stands for a kind of fault or a rule; what it is about is known from its finding alone.
-  private static func isGeneral(_ cause: Cause) -> Bool {
-    cause.isOfRule || cause.id.hasPrefix("failure/")
-  }
-
-  private static func subjects(_ findings: [Finding]) -> [Subject] {
-    Array(Set(findings.compactMap(\.subject)).sorted().prefix(12))
-  }
-
   /// Keeps the root causes: drops those that an accepted cause leads to.
   ///
   /// A last resort is dropped if any other cause is accepted.
@@ -101,7 +88,7 @@ struct CauseScorer {
     func isLastResort(_ score: CauseScore) -> Bool {
       library.cause(score.id)?.isLastResort ?? false
     }
-    let accepted = scored.filter { $0.confidence >= .likely }
+    let accepted = scored.filter(\.isAccepted)
     let hasBetter = accepted.contains { !isLastResort($0) }
     return scored.filter { score in
       if hasBetter, isLastResort(score) { return false }

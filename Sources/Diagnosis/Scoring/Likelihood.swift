@@ -38,6 +38,8 @@ enum Likelihood {
   static let decisiveFloor = 0.75
 
   /// The maximum probability from one kind of evidence, such as logs alone.
+  ///
+  /// It is below `confirmed`, which therefore takes two kinds.
   static let maxOfOneKind = 0.89
   /// The maximum for a cause whose lines precede a restart, which may have applied its repair.
   static let maxAfterRestart = 0.5

@@ -47,10 +47,15 @@ extension EvidenceBase {
   }
 
   /// The versions of the product that a finding is about; empty where unknown.
-  func versions(for finding: String) -> [SoftwareVersion] {
+  private func versions(for finding: String) -> [SoftwareVersion] {
     let parts = finding.split(separator: "/")
     let product = parts.first == "compose" && parts.count > 2 ? parts[1] : parts.first ?? ""
     return products[String(product)] ?? []
+  }
+
+  /// Whether the stack runs the product that a cause applies to; true if no product is known.
+  func runsProduct(of cause: Cause) -> Bool {
+    cause.appliesTo.map { products.isEmpty || products[$0] != nil } ?? true
   }
 
   /// Whether a link counts on the versions of this run; it does where they are not known.

@@ -20,8 +20,7 @@ struct Observations {
 
   /// The same findings with the ended ones counted as if they still held.
   var includingEnded: Observations {
-    Observations(
-      current: current.merging(ended) { $0 + $1 }, ended: [:])
+    Observations(current: current.merging(ended) { $0 + $1 }, ended: [:])
   }
 
   /// The ids of current findings that a pattern names, sorted.
@@ -33,10 +32,8 @@ struct Observations {
 
   func contains(_ pattern: String) -> Bool { !ids(pattern).isEmpty }
 
-  /// Whether each group has a pattern that is met.
-  func containsEach(_ groups: [[String]]) -> Bool {
-    groups.allSatisfy(containsAny)
-  }
+  /// The current findings with these ids.
+  func findings(_ ids: [String]) -> [Finding] { ids.flatMap { current[$0] ?? [] } }
 
   /// Whether any of the patterns is met; an empty list is.
   func containsAny(_ patterns: [String]) -> Bool {

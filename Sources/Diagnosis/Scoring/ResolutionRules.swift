@@ -21,30 +21,30 @@ package struct ResolutionRules {
   }
 
   package func isOver(_ finding: Finding) -> Bool {
-    func applies(_ ender: Resolver) -> Bool {
-      ender.finding.id != finding.id && ender.ends.contains { $0.matches(finding.id) }
+    func applies(_ resolver: Resolver) -> Bool {
+      resolver.finding.id != finding.id && resolver.ends.contains { $0.matches(finding.id) }
     }
     if finding.kind == .log, finding.severity >= .warning, states.contains(where: applies) {
       return true
     }
-    let enders = (lines[finding.subject] ?? []).filter(applies).map(\.finding)
-    return enders.contains { $0.mentions == nil && Self.isLater($0, than: finding) }
-      || Self.isEachNamedLater(finding, in: enders.compactMap(\.mentions))
+    let resolvers = (lines[finding.subject] ?? []).filter(applies).map(\.finding)
+    return resolvers.contains { $0.mentions == nil && Self.isLater($0, than: finding) }
+      || Self.isEachNamedLater(finding, in: resolvers.compactMap(\.mentions))
   }
 
   /// Whether every object of the finding recurs in a later line; false if a line names none.
   private static func isEachNamedLater(_ finding: Finding, in later: [Mentions]) -> Bool {
-    guard let own = finding.mentions, own.count == finding.count, let things = own.last else {
+    guard let own = finding.mentions, own.count == finding.count, let objects = own.last else {
       return false
     }
-    return things.allSatisfy { name, time in later.contains { $0.last?[name] ?? .min > time } }
+    return objects.allSatisfy { name, time in later.contains { $0.last?[name] ?? .min > time } }
   }
 
-  private static func isLater(_ ender: Finding, than finding: Finding) -> Bool {
-    guard let end = ender.last, let last = finding.last else { return false }
+  private static func isLater(_ resolver: Finding, than finding: Finding) -> Bool {
+    guard let end = resolver.last, let last = finding.last else { return false }
     if end != last { return end > last }
     // Many logs have whole seconds only; then line numbers give the order.
-    guard let one = ender.samples.last, let other = finding.samples.last, let here = one.line,
+    guard let one = resolver.samples.last, let other = finding.samples.last, let here = one.line,
       let there = other.line
     else { return false }
     return one.source == other.source && here > there

@@ -2,26 +2,26 @@ import Findings
 
 /// Describes the missing inputs that would decide about a cause, and what each would show.
 struct UnseenEvidence {
-  let base: EvidenceBase
-  let observations: Observations
   let text: PassageText
+
+  private var base: EvidenceBase { text.base }
+  private var observations: Observations { text.observations }
 
   /// The maximum number of findings named for one input.
   private static let maxSigns = 3
 
   /// One sentence per missing input, those from the cause's file first.
-  func pieces(for cause: Cause) -> [String] {
-    let worded = cause.missing.filter { !base.inputs.contains($0.coverage) }
-    let covered = Set(worded.map(\.coverage))
+  func sentences(for cause: Cause) -> [String] {
+    let stated = cause.missing.filter { !base.inputs.contains($0.coverage) }
+    let covered = Set(stated.map(\.coverage))
     let unseen = links(of: cause)
     let kinds = InputKind.allCases.filter { kind in
       !base.inputs.contains(kind.rawValue) && !covered.contains(kind.rawValue)
     }
     let missing = kinds.compactMap { kind in
-      sentence(
-        name(kind), unseen.filter { base.kind(of: $0.finding) == kind })
+      sentence(name(kind), unseen.filter { base.kind(of: $0.finding) == kind })
     }
-    return worded.map { text.filled($0.text) } + missing + linesHiddenByLevel(unseen)
+    return stated.map { text.filled($0.text) } + missing + linesHiddenByLevel(unseen)
   }
 
   /// Links to findings that are absent and not observable.
@@ -51,11 +51,7 @@ struct UnseenEvidence {
       let (one, other) = (Self.rank(left), Self.rank(right))
       return one == other ? left.finding < right.finding : one < other
     }
-    var signs: [String] = []
-    for link in ranked {
-      let sign = "\"" + Self.words(link.finding) + "\""
-      if !signs.contains(sign) { signs.append(sign) }
-    }
+    let signs = ranked.map { "\"\(Self.label($0.finding))\"" }.distinct(by: \.self)
     let shown = signs.prefix(Self.maxSigns).joined(separator: ", ")
     let more = signs.count > Self.maxSigns ? " and \(signs.count - Self.maxSigns) more" : ""
     let opposite =
@@ -80,7 +76,7 @@ struct UnseenEvidence {
   }
 
   /// `weaviate/api/several-leaders` as `several leaders`: ids are the only name of what is absent.
-  private static func words(_ finding: String) -> String {
+  private static func label(_ finding: String) -> String {
     let last = finding.split(separator: "/").last.map(String.init) ?? finding
     return String(last.map { $0 == "-" ? " " : $0 })
   }

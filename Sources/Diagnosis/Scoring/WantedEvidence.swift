@@ -10,40 +10,40 @@ struct WantedEvidence {
     if base.inputs == ["compose"], base.findings.all.contains(where: { $0.severity == .error }),
       let file = base.stack.composeFile.flatMap(ShellWord.quoted)
     {
-      return collect("logtriage compose check \(file)", "each error with its place and its fix")
+      return check("logtriage compose check \(file)", "each error with its place and its fix")
     }
     if !base.inputs.contains("logs") {
-      return collect(
+      return check(
         "docker compose logs -t --tail 10000",
         "no log was given; the logs say why a container failed")
     }
     if !base.inputs.contains("inspect") {
-      return collect(
+      return check(
         "docker inspect $(docker compose ps -aq)",
         "logs do not show exit codes, memory kills, health checks or mounts")
     }
     if base.products["weaviate"] != nil, !base.inputs.contains("api") {
-      return collect(
+      return check(
         "curl -s localhost:8080/v1/cluster/statistics; curl -s localhost:8080/v1/nodes?output=verbose",
         "logs do not show how each node sees the cluster")
     }
     if !base.inputs.contains("compose") {
-      return collect(
+      return check(
         "docker compose config", "settings that contradict each other show in the compose file only"
       )
     }
     // Events say nothing about the errors of a service that runs.
-    let runs =
+    let isRootUp =
       base.health.incidents.first.flatMap { base.health.services[$0.root] }?.isDown == false
-    if !base.inputs.contains("events"), !runs {
-      return collect(
+    if !base.inputs.contains("events"), !isRootUp {
+      return check(
         "docker events --since 24h --until 0s --format '{{json .}}'",
         "who stopped, killed or disconnected a container, and when, is in the events only")
     }
     return nil
   }
 
-  private func collect(_ command: String, _ why: String) -> NextCheck {
+  private func check(_ command: String, _ why: String) -> NextCheck {
     NextCheck(command: command, separates: [], why: why)
   }
 }

@@ -5,35 +5,27 @@ enum ServiceTable {
   typealias ServiceRow = Row<ServiceFacts, Outcome>
 
   /// A state, and the function that describes its reason.
-  struct Outcome: Sendable {
-    let state: ServiceStatus.State
-    let reason: @Sendable (ServiceFacts) -> Reason
-
-    init(_ state: ServiceStatus.State, _ reason: @escaping @Sendable (ServiceFacts) -> Reason) {
-      self.state = state
-      self.reason = reason
-    }
-  }
+  typealias Outcome = (state: ServiceStatus.State, reason: @Sendable (ServiceFacts) -> Reason)
 
   static let rows: [ServiceRow] = [
-    Row("accepted", Outcome(.unknown, Reason.accepted)) { $0.timeline.isAccepted },
-    Row("start-failed", Outcome(.failing, Reason.startFailed)) { $0.startError != nil },
-    Row("crash-loop", Outcome(.failing, Reason.crashLoop)) { $0.hasCrashed && $0.isLooping },
-    Row("crashed", Outcome(.failing, Reason.crashed)) { $0.hasCrashed },
-    Row("job-done", Outcome(.completed, Reason.completed)) { $0.timeline.isFinishedJob },
-    Row("left-over", Outcome(.unknown, Reason.stopped)) { $0.isDown && !$0.timeline.isWanted },
-    Row("not-running", Outcome(.stopped, Reason.stopped)) { $0.isDown },
-    Row("health-check-fails", Outcome(.failing, Reason.probe)) { $0.container?.probe == .failing },
-    Row("fault-reported", Outcome(.failing, Reason.fault)) { !$0.timeline.faults.isEmpty },
-    Row("errors-go-on", Outcome(.failing, Reason.symptom)) { $0.failsAtWork },
-    Row("errors-unresolved", Outcome(.suspect, Reason.symptom)) { $0.has(.current, .unconfirmed) },
-    Row("not-retried", Outcome(.recovering, Reason.notRetried)) { $0.has(.awaitingRetry) },
-    Row("check-pending", Outcome(.starting, Reason.starting)) { $0.container?.probe == .starting },
-    Row("works-again", Outcome(.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
-    Row("works", Outcome(.healthy, Reason.healthy)) { $0.works },
+    Row("accepted", (.unknown, Reason.accepted)) { $0.timeline.isAccepted },
+    Row("start-failed", (.failing, Reason.startFailed)) { $0.startError != nil },
+    Row("crash-loop", (.failing, Reason.crashLoop)) { $0.hasCrashed && $0.isLooping },
+    Row("crashed", (.failing, Reason.crashed)) { $0.hasCrashed },
+    Row("job-done", (.completed, Reason.completed)) { $0.timeline.isFinishedJob },
+    Row("left-over", (.unknown, Reason.stopped)) { $0.isDown && !$0.timeline.isWanted },
+    Row("not-running", (.stopped, Reason.stopped)) { $0.isDown },
+    Row("health-check-fails", (.failing, Reason.probe)) { $0.container?.probe == .failing },
+    Row("fault-reported", (.failing, Reason.fault)) { !$0.timeline.faults.isEmpty },
+    Row("errors-go-on", (.failing, Reason.symptom)) { $0.failsAtWork },
+    Row("errors-unresolved", (.suspect, Reason.symptom)) { $0.has(.current, .unconfirmed) },
+    Row("not-retried", (.recovering, Reason.notRetried)) { $0.has(.awaitingRetry) },
+    Row("check-pending", (.starting, Reason.starting)) { $0.container?.probe == .starting },
+    Row("works-again", (.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
+    Row("works", (.healthy, Reason.healthy)) { $0.works },
   ]
 
-  static let otherwise: ServiceRow = Row("no-sign", Outcome(.unknown, Reason.unknown)) { _ in true }
+  static let otherwise: ServiceRow = Row("no-sign", (.unknown, Reason.unknown)) { _ in true }
 
   static func row(for facts: ServiceFacts) -> ServiceRow {
     rows.first { $0.holds(facts) } ?? otherwise
@@ -55,9 +47,7 @@ struct ServiceFacts {
 
   var isLooping: Bool { container.map { $0.phase != .exited } ?? (timeline.log.loopStarts != nil) }
 
-  var restarts: Int {
-    max(container?.restarts ?? 0, (timeline.log.loopStarts ?? 1) - 1)
-  }
+  var restarts: Int { max(container?.restarts ?? 0, (timeline.log.loopStarts ?? 1) - 1) }
 
   var isDown: Bool { container.map { $0.phase != .running } ?? false }
 

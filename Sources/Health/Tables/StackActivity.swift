@@ -14,10 +14,8 @@ struct StackActivity {
   init(_ timelines: [ServiceTimeline], now: Timestamp?) {
     self.now = now
     let working = timelines.filter { !$0.hasCrashed(at: now) }
-    lastStartByHand = working.compactMap {
-      $0.container?.restarts == 0 ? $0.container?.started : nil
-    }
-    .max()
+    let neverRestarted = working.compactMap(\.container).filter { $0.restarts == 0 }
+    lastStartByHand = neverRestarted.compactMap(\.started).max()
     lastStart = (working.map(\.log.ready?.time) + [lastStartByHand]).compactMap { $0 }.max()
     readyTimes = working.reduce(into: [:]) { $0[$1.name] = $1.log.ready?.time }
     successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []

@@ -92,9 +92,7 @@ enum SymptomTable {
     Row("ends-excerpt", .current) { $0.isNearEnd && !$0.isToleratedByServer },
   ]
 
-  static let otherwise: Row<SymptomFacts, SymptomStatus> = Row("in-excerpt", .unconfirmed) { _ in
-    true
-  }
+  static let otherwise = Row<SymptomFacts, SymptomStatus>("in-excerpt", .unconfirmed) { _ in true }
 
   static func row(for facts: SymptomFacts) -> Row<SymptomFacts, SymptomStatus> {
     rows.first { $0.holds(facts) } ?? otherwise

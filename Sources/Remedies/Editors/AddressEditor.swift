@@ -8,7 +8,7 @@ enum AddressEditor: Editor {
     guard fault.isOf(.connectionRefused, .nameNotResolved, .listensElsewhere) else { return nil }
     // The service at fault may be the server, so its clients are searched as well.
     for client in fault.services where client.networkMode == nil {
-      let lines = fault.text.lines(of: client).filter(\.isProgramSetting)
+      let lines = fault.programLines(of: client)
       let peers = fault.project.services.filter { $0.name != client.name }
       if let proposal = port(lines, peers, fault) ?? loopback(lines, client, peers, fault)
         ?? name(lines, peers, fault)
@@ -48,18 +48,18 @@ enum AddressEditor: Editor {
   ) -> Proposal? {
     guard fault.isOf(.connectionRefused) else { return nil }
     let lines = lines.filter { !$0.mentions("listen", "bind", "advertis", " -b ") }
-    let own = fault.observedPorts(of: client).union(client.likelyPorts)
+    let own = fault.possiblePorts(of: client)
     for host in ["localhost", "127.0.0.1"] {
       for port in lines.flatMap({ $0.hosts(named: host) }).compactMap(\.port)
       where fault.names(port: port) && !own.contains(port) {
-        let meant = peers.compactMap { peer -> String? in
-          let listens = fault.observedPorts(of: peer).union(peer.likelyPorts).contains(port)
+        let targets = peers.compactMap { peer -> String? in
+          let listens = fault.possiblePorts(of: peer).contains(port)
           return (listens ? port : target(of: port, in: peer)).map { "\(peer.name):\($0)" }
         }
-        guard meant.count == 1 else { continue }
+        guard targets.count == 1 else { continue }
         return Proposal(
-          action: "Change \(host):\(port) to \(meant[0])", note: "this is the container itself",
-          files: fault.text.files(with: replacing(host, port, meant[0], in: lines)))
+          action: "Change \(host):\(port) to \(targets[0])", note: "this is the container itself",
+          files: fault.text.files(with: replacing(host, port, targets[0], in: lines)))
       }
     }
     return nil
@@ -73,9 +73,7 @@ enum AddressEditor: Editor {
     let hosts = fault.values("unresolved", "host", "peer").map { String($0.prefix { $0 != ":" }) }
     for host in hosts where !known.contains(host) && !host.contains(".") {
       let ports = Set(lines.flatMap { $0.hosts(named: host) }.compactMap(\.port))
-      let listeners = peers.filter {
-        !ports.isDisjoint(with: fault.observedPorts(of: $0).union($0.likelyPorts))
-      }
+      let listeners = peers.filter { !ports.isDisjoint(with: fault.possiblePorts(of: $0)) }
       let nearest = Spelling.nearest(host, in: peers.map(\.name))
       guard let right = nearest ?? (listeners.count == 1 ? listeners[0].name : nil) else {
         continue
@@ -116,12 +114,12 @@ enum NetworkEditor: Editor {
     let concerned = Set(fault.services.map(\.name))
     let services = fault.project.services.filter { $0.networkMode == nil && !$0.networks.isEmpty }
     for client in services {
-      let apart = services.filter { peer in
+      let unreachable = services.filter { peer in
         !concerned.isDisjoint(with: [client.name, peer.name])
           && Set(peer.networks.map(\.name)).isDisjoint(with: client.networks.map(\.name))
       }
-      let lines = apart.isEmpty ? [] : fault.text.lines(of: client).filter(\.isProgramSetting)
-      for peer in apart {
+      let lines = unreachable.isEmpty ? [] : fault.programLines(of: client)
+      for peer in unreachable {
         guard let line = lines.first(where: { !$0.hosts(named: peer.name).isEmpty }) else {
           continue
         }
@@ -151,7 +149,7 @@ enum NetworkEditor: Editor {
     -> [String: [UInt8]]?
   {
     guard let last = service.networks.last,
-      var line = text.lines(of: last.origin.file).first(where: { $0.number == last.origin.line }),
+      var line = text.line(at: last.origin),
       let range = line.ranges(of: last.name).last
     else { return nil }
     let indent = line.text.prefix(while: \.isWhitespace)
@@ -162,7 +160,7 @@ enum NetworkEditor: Editor {
     }
     let files = text.files(with: [line])
     let after = text.project(with: files)[service: service.name]?.networks.map(\.name) ?? []
-    let isRight = Set(after) == Set(service.networks.map(\.name) + [network])
-    return isRight && text.servicesChanged(by: files) == [service.name] ? files : nil
+    let isValid = Set(after) == Set(service.networks.map(\.name) + [network])
+    return isValid && text.servicesChanged(by: files) == [service.name] ? files : nil
   }
 }

@@ -12,10 +12,8 @@ enum AllowedHostEditor: Editor {
     guard fault.isOf(.refusedByPolicy) else { return nil }
     let logged = fault.findings.flatMap(\.samples).map(\.text)
     for service in fault.services {
-      guard
-        let finding = fault.evidence.findings.all(rule).first(where: {
-          $0.subject?.name == service.name
-        }), let names = finding.values["missing-host"],
+      let finding = fault.evidence.findings.all(rule).first { $0.subject?.name == service.name }
+      guard let finding, let names = finding.values["missing-host"],
         let list = finding.values["variable"]?.first.flatMap({ service[environment: $0] }),
         fault.cause.supporting.contains(rule)
           || names.contains(where: { name in logged.contains { $0.contains("'\(name)'") } })
@@ -46,7 +44,6 @@ enum AllowedHostEditor: Editor {
   ) -> SettingLine? {
     guard list.value.hasPrefix("[\""), list.value.hasSuffix("]") else { return nil }
     let longer = String(list.value.dropLast()) + names.map { ",\"\($0)\"" }.joined() + "]"
-    return text.lines(of: list.origin.file).first { $0.number == list.origin.line }?
-      .replacing(list.value, with: longer)
+    return text.line(at: list.origin)?.replacing(list.value, with: longer)
   }
 }

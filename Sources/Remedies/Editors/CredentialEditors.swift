@@ -23,10 +23,10 @@ enum LoginEditor: Editor {
     // Editing the text keeps a reference such as ${DB_PASSWORD} instead of copying its value.
     let files = fault.text.files(with: corrections.compactMap { line(for: $0, fault.text) })
     let after = fault.text.project(with: files)
-    let isRight = corrections.allSatisfy {
+    let isValid = corrections.allSatisfy {
       after[service: $0.client]?[environment: $0.variable.name]?.value == $0.value
     }
-    if isRight, clients.isSuperset(of: fault.text.servicesChanged(by: files)) {
+    if isValid, clients.isSuperset(of: fault.text.servicesChanged(by: files)) {
       proposal.files = files
     } else {
       proposal.changes = corrections.map { .environment($0.client, $0.variable.name, $0.value) }
@@ -36,10 +36,8 @@ enum LoginEditor: Editor {
 
   private static func line(for correction: LoginCorrection, _ text: ProjectText) -> SettingLine? {
     let variable = correction.variable
-    guard
-      let line = text.lines(of: variable.origin.file).first(where: {
-        $0.number == variable.origin.line
-      }), let name = line.ranges(of: variable.name).first,
+    guard let line = text.line(at: variable.origin),
+      let name = line.ranges(of: variable.name).first,
       let range = line.ranges(of: variable.written ?? variable.value).first(where: {
         $0.lowerBound >= name.upperBound
       })
@@ -59,16 +57,13 @@ enum DollarEditor: Editor {
     let owner = fault.isOf(.settingMissing) ? fault.cause.service : nil
     for variable in owner.flatMap({ fault.project[service: $0]?.environment }) ?? variables {
       guard let written = variable.written, !variable.unsetVariables.isEmpty,
-        var line = fault.text.lines(of: variable.origin.file).first(where: {
-          $0.number == variable.origin.line
-        })
+        let line = fault.text.line(at: variable.origin)
       else { continue }
       // Only the same secret, written correctly elsewhere, proves that no variable was meant.
       guard let secret = secrets.first(where: { written.contains($0.value) }),
         let range = line.text.firstRange(of: secret.value)
       else { continue }
-      line = line.replacing([range], with: secret.value.replacing("$", with: "$$"))
-      changed.append(line)
+      changed.append(line.replacing([range], with: secret.value.replacing("$", with: "$$")))
     }
     guard !changed.isEmpty else { return nil }
     return Proposal(

@@ -38,7 +38,7 @@ enum HiddenModulesEditor: Editor {
       return nil
     }
     for service in fault.services {
-      let folder = fault.evidence.containers.first { $0.service == service.name }?.workingDirectory
+      let folder = fault.evidence.containers(of: service.name).first?.workingDirectory
       guard let folder = service.workingDirectory?.value ?? folder,
         service.mount(holding: folder + "/node_modules")?.kind == .bind,
         !service.volumes.contains(where: { $0.target.hasSuffix("/node_modules") })

@@ -42,7 +42,7 @@ enum HealthCheckEditor: Editor {
     guard let tool = words.first(where: { ["curl", "wget"].contains($0) }), isPlainRequest,
       let url = url(in: words)
     else { return nil }
-    let container = fault.evidence.containers.first { $0.service == service.name }
+    let container = fault.evidence.containers(of: service.name).first
     let start = (service.entrypoint?.value ?? []) + (service.command?.value ?? [])
     let texts = [service.image?.value ?? ""] + start + (container?.command ?? [])
     let hints = Set(texts.flatMap { $0.split { !$0.isLetter } })
@@ -76,10 +76,10 @@ enum HealthCheckEditor: Editor {
   {
     let listening = fault.ports(of: service)
     guard listening.count == 1, let right = listening.first else { return nil }
-    let asked = lines.flatMap { line in
+    let probed = lines.flatMap { line in
       ["localhost", "127.0.0.1", "0.0.0.0"].flatMap(line.hosts(named:)).compactMap(\.port)
     }
-    guard let wrong = (asked + fault.values("port").compactMap { Int($0) }).first, wrong != right,
+    guard let wrong = (probed + fault.values("port").compactMap { Int($0) }).first, wrong != right,
       case let changed = lines.compactMap({ $0.replacing("\(wrong)", with: "\(right)") }),
       changed.count == 1
     else { return nil }
@@ -132,7 +132,7 @@ enum BalancerCheckEditor: Editor {
 
 /// The paths for which a server's log shows a success or a 404.
 struct AccessLog {
-  private var answered: Set<String> = []
+  private var succeeded: Set<String> = []
   private var missing: Set<String> = []
 
   init(_ lines: [String]) {
@@ -143,7 +143,7 @@ struct AccessLog {
         path.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "/_-.".contains($0)) })
       else { continue }
       let status = words.dropFirst(verb + 2).prefix(2).compactMap { Int($0) }.first
-      if status == 200 || status == 204 { answered.insert(String(path)) }
+      if status == 200 || status == 204 { succeeded.insert(String(path)) }
       if status == 404 { missing.insert(String(path)) }
     }
   }
@@ -151,7 +151,7 @@ struct AccessLog {
   /// The path to check instead of one that got 404: a similar one, a health path, or the root.
   func path(for wrong: String) -> String? {
     guard missing.contains(wrong) else { return nil }
-    let paths = answered.subtracting(missing).sorted()
+    let paths = succeeded.subtracting(missing).sorted()
     let isHealth = { (path: String) in
       ["health", "ready", "live", "ping"].contains { path.contains($0) }
     }

@@ -8,7 +8,7 @@ enum BindAddressEditor: Editor {
     let servers = Set(fault.values("service"))
     for service in fault.services
     where service.networkMode == nil && (servers.isEmpty || servers.contains(service.name)) {
-      let changed = fault.text.lines(of: service).filter(\.isProgramSetting).compactMap(opened)
+      let changed = fault.programLines(of: service).compactMap(bindingAllAddresses)
       // Several loopback listeners may include an admin port that is meant to be private.
       guard changed.count == 1 else { continue }
       let isPublic = service.ports.contains { $0.hostAddress?.hasPrefix("127.") != true }
@@ -21,15 +21,16 @@ enum BindAddressEditor: Editor {
     return nil
   }
 
-  private static func opened(_ line: SettingLine) -> SettingLine? {
+  private static func bindingAllAddresses(_ line: SettingLine) -> SettingLine? {
     for address in ["127.0.0.1", "localhost"] {
       for range in line.ranges(of: address) {
         let words = line.text[..<range.lowerBound].lowercased()
           .split { !$0.isLetter && !"_-".contains($0) }
           .filter { !["-", "tcp", "http"].contains($0) }
         guard let key = words.last else { continue }
-        let isOwn = ["host", "hostname", "--host", "--hostname", "-b", "--address"].contains(key)
-        if isOwn && line.key != nil || key.contains("bind") || key.contains("listen") {
+        let isBindOption = ["host", "hostname", "--host", "--hostname", "-b", "--address"].contains(
+          key)
+        if isBindOption && line.key != nil || key.contains("bind") || key.contains("listen") {
           return line.replacing([range], with: "0.0.0.0")
         }
       }

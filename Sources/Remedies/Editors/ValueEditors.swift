@@ -33,12 +33,12 @@ enum LimitEditor: Editor {
     guard let limit = fault.plan?.limit else { return nil }
     let isTime = limit.value.hasSuffix("s")
     guard let wanted = quantity(limit.value[...], isTime: isTime) else { return nil }
-    let running = fault.evidence.stack.services.filter { $0.product == limit.product }.map(
-      \.service)
+    let running = fault.evidence.stack.services.filter { $0.product == limit.product }
+      .map(\.service)
     let concerned = fault.services.map(\.name).filter(running.contains)
     let names = concerned.isEmpty && running.count == 1 ? running : concerned
     for service in names.compactMap({ fault.project[service: $0] }) {
-      let lines = fault.text.lines(of: service).filter(\.isProgramSetting)
+      let lines = fault.programLines(of: service)
       let found = lines.compactMap { line -> (line: SettingLine, text: Substring, amount: Int)? in
         guard let text = line.amount(after: limit.setting),
           let amount = quantity(text, isTime: isTime), amount > 0
@@ -98,7 +98,7 @@ enum NamedLimitEditor: Editor {
     guard fault.isOf(.limitReached), let service = fault.services.first,
       let name = fault.values("fix").first.flatMap(setting)
     else { return nil }
-    let lines = fault.text.lines(of: service).filter(\.isProgramSetting)
+    let lines = fault.programLines(of: service)
     // Images take the settings of a configuration file as variables in capitals.
     let found = lines.compactMap { line in
       [name, name.lowercased(), name.uppercased()].lazy.compactMap { spelling in
@@ -123,7 +123,7 @@ enum NamedLimitEditor: Editor {
 
 /// Replaces a misspelt value by the one that the program's own message offers.
 enum SpellingEditor: Editor {
-  private static let offers = ["one of", "did you mean", "does not match", "valid values"]
+  private static let markers = ["one of", "did you mean", "does not match", "valid values"]
 
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.settingInvalid, .clusterMembership) else { return nil }
@@ -134,10 +134,10 @@ enum SpellingEditor: Editor {
       let log = Array(fault.evidence.logTail(service.name).suffix(40))
       guard
         let index = log.lastIndex(where: { line in
-          offers.contains { line.lowercased().contains($0) }
+          markers.contains { line.lowercased().contains($0) }
         })
       else { continue }
-      let lines = fault.text.lines(of: service).filter(\.isProgramSetting)
+      let lines = fault.programLines(of: service)
       let others = members.filter { $0.name != service.name }.flatMap(fault.text.lines(of:))
       let offered = words(log[index]).filter { word in
         lines.allSatisfy { $0.ranges(of: word).isEmpty }

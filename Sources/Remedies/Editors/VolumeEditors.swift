@@ -11,7 +11,7 @@ enum MountSourceEditor: Editor {
       .flatMap { $0.samples.map(\.text) + $0.values.values.joined() }
     for service in fault.services {
       for mount in service.volumes where reported.contains(where: { $0.contains(mount.target) }) {
-        guard let (wrong, right) = fault.text.meantSource(of: mount),
+        guard let (wrong, right) = fault.text.intendedSource(of: mount),
           right.allSatisfy({ $0.isLetter || $0.isNumber || "/._-".contains($0) })
         else { continue }
         let changed = fault.text.lines(of: service).filter { $0.key == "volumes" }
@@ -47,7 +47,7 @@ enum MemoryVolumeEditor: Editor {
     let full = fault.values("mount")
     for service in fault.services {
       let mounts = fault.project.memoryVolumes(of: service)
-      let containers = fault.evidence.containers.filter { $0.service == service.name }
+      let containers = fault.evidence.containers(of: service.name)
       guard mounts.count == 1, let mount = mounts.first, let name = mount.source,
         full.isEmpty || full.contains(mount.target),
         fault.project.services.flatMap(\.volumes).count(where: { $0.source == name }) == 1,
@@ -76,7 +76,7 @@ enum MemoryVolumeEditor: Editor {
   private static func move(
     _ volume: String, to target: String, _ service: ComposeService, _ fault: Fault
   ) -> String? {
-    guard let compose = StepScope(stack: fault.evidence.stack, services: []).command("{compose}"),
+    guard let compose = fault.evidence.composeCommand,
       let name = ShellWord.quoted(service.name), let old = ShellWord.quoted(volume + ":/old:ro"),
       let new = ShellWord.quoted(target)
     else { return nil }
