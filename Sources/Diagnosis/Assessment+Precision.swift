@@ -8,7 +8,7 @@ extension Assessment {
     for (index, cause) in causes.enumerated() where refined.insert(cause.incident).inserted {
       guard let line = lines.first(where: { $0.service == cause.incident }) else { continue }
       if cause.objects.isEmpty { causes[index].objects = line.objects }
-      // One cause may show as a refusal, a timeout or an unknown name.
+      // One cause may show as a refused connection, a timeout or an unknown name.
       if cause.failureClass?.isAboutPeer == true, line.failureClass?.isAboutPeer == true {
         causes[index].failureClass = line.failureClass
       }

@@ -1,7 +1,7 @@
 import Findings
 import Health
 
-/// Puts the diagnoses of all incidents together: causes, remedies, risks, and the verdict.
+/// Combines the diagnoses of all incidents into causes, remedies, risks and the verdict.
 struct AssessmentWriter {
   private let library: CauseLibrary
   private let base: EvidenceBase
@@ -84,7 +84,7 @@ struct AssessmentWriter {
     }
     found.sort { rank($0.cause) < rank($1.cause) }
     result.causes = found.map(\.cause)
-    // Two causes may be healed by the same steps, which are to be done once.
+    // Two causes may share their steps, which are listed once.
     for next in found.compactMap(\.remedy) {
       let isDuplicate = result.remedies.contains {
         $0.steps == next.steps && $0.changes == next.changes && $0.danger == next.danger

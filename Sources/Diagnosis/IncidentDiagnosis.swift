@@ -47,6 +47,7 @@ struct IncidentDiagnosis {
     observations.findings(cause.supporting)
   }
 
+  /// Whether all its lines are only similar to known messages.
   private func isGuess(_ cause: CauseScore) -> Bool {
     evidence(of: cause).allSatisfy { $0.values["guess"] != nil }
   }

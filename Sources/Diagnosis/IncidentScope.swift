@@ -77,8 +77,8 @@ struct IncidentScope {
       let state = finding.service.flatMap { base.health.services[$0]?.status.state }
       // Nothing shows that this service works, so all that is known of it counts.
       if state == .unknown || base.health.services.isEmpty { return true }
-      // One line and the setting that brings it about confirm each other.
-      // A setting that was only looked up for a single error confirms nothing.
+      // A line and the setting that causes it confirm each other, unless the setting was only
+      // looked up for a single error.
       let isBackedBySetting =
         finding.kind == .log
         && evidence.contains { $0.kind == .compose && !base.incidental.contains($0) }

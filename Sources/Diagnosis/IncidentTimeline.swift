@@ -63,7 +63,9 @@ struct IncidentTimeline {
   /// Above this count, the evidence of causes and episodes is kept first.
   private static let maxEntries = 100
 
-  /// Seconds by which a consequence may precede its cause, since programs and clocks differ.
+  /// The seconds by which a consequence may precede its cause, since programs and clocks differ.
+  ///
+  /// A client may log `connection refused` before its server logs `No space left on device`.
   private static let maxLead = 5.0
 
   /// The dated findings of causes, consequences and ended faults, and other errors.

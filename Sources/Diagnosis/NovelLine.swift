@@ -58,7 +58,7 @@ package struct NovelLine: Equatable, Sendable {
 struct NovelErrors {
   let lines: [NovelLine]
 
-  /// Fewer records happen by chance.
+  /// The minimum number of records; fewer happen by chance.
   private static let minRecords = 3
 
   init(base: EvidenceBase) {

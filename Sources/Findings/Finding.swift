@@ -19,7 +19,6 @@ package struct Finding: Equatable, Sendable {
   package var proves: String
   /// What it is about; nil when it concerns the whole stack.
   package var subject: Subject?
-  /// How often it was seen.
   package var count: Int
   package var first: Timestamp?
   package var last: Timestamp?

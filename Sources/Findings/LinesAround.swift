@@ -2,7 +2,7 @@
 package struct LinesAround: Hashable, Sendable, Codable {
   /// One line, cut like the text of evidence.
   package struct Line: Hashable, Sendable, Codable {
-    /// 1-based.
+    /// The 1-based line number.
     package var number: Int
     package var text: String
 

@@ -26,7 +26,7 @@ package enum Spelling {
     return last[b.count]
   }
 
-  /// `; did you mean …?` for a word that is at most two letters from a known one, else nothing.
+  /// Returns `; did you mean …?` for a word within two edits of a known one, else nothing.
   package static func hint(_ word: String, among known: [String]) -> String {
     let near = known.map { ($0, distance($0, word)) }.min { $0.1 < $1.1 }
     // Short words are near to everything.
@@ -35,6 +35,8 @@ package enum Spelling {
   }
 
   /// The candidate nearest to a misspelt name; nil when none is near or two are equally near.
+  ///
+  /// A third of the letters may differ, three at most: `allkey-lru` gives `allkeys-lru`.
   package static func nearest(_ name: String, in candidates: [String]) -> String? {
     let limit = max(1, min(3, name.utf8.count / 3))
     let ranked = candidates.prefix(maxCandidates).filter { $0 != name }

@@ -14,7 +14,6 @@ package struct Subject: Hashable, Comparable, Sendable {
     self.name = name
   }
 
-  /// The compose service called `name`.
   package static func service(_ name: String) -> Subject { Subject(.service, name) }
   /// The Weaviate node called `name` (its CLUSTER_HOSTNAME).
   package static func node(_ name: String) -> Subject { Subject(.node, name) }

@@ -4,69 +4,111 @@
 package enum HealthPolicy {
   // MARK: Repetition
 
-  /// One error is an accident and two may be its retry; three are a series.
+  /// The length of the shortest series.
+  ///
+  /// One error is an accident and two may be its retry. Three uploads that each fail with
+  /// `Read-only file system` are a fault.
   package static let minRepeats = 3
-  /// Beside requests that succeed, a server error counts if the same request gets it this often.
+  /// How often a request must get a server error to count while other requests succeed.
+  ///
+  /// `/orders` always returns 500 while `/health` returns 200.
   package static let minRequestFailures = 2
-  /// Lines closer together than this belong to one attempt.
+  /// The gap below which lines belong to one attempt.
+  ///
+  /// HAProxy logs `Server app/app1 is DOWN` twice within a millisecond.
   static let sameAttempt = 0.5
   /// The length from which a series that ends at a restart counts as repaired.
+  ///
+  /// `curl: (6) Could not resolve host: web` 45 times, and never after `web` is started.
   static let longSeries = 10
   /// The number of last attempts that give the rate of a series.
   ///
   /// An hourly error that now comes each second is a new fault.
   static let recentAttempts = 8
-  /// A gap of this many median gaps separates two series.
+  /// The pause, in median gaps, that separates two series.
   ///
-  /// Random traffic leaves one in a thousand.
+  /// A login that is refused 70 s after a series with one each second does not continue it. Random
+  /// traffic leaves such a pause once in a thousand gaps.
   static let pauseFactor = 10.0
-  /// A series has stopped after this many mean gaps.
+  /// The silence, in mean gaps, after which a series has stopped.
   ///
-  /// Random traffic leaves such a gap once in twenty.
+  /// An error that came every minute needs three silent minutes. Random traffic leaves such a gap
+  /// once in twenty.
   static let quietGaps = 3.0
-  /// A pause or a run must be this many times the longest one before it, since backoffs grow.
+  /// The factor by which a pause or a run must exceed the longest one before it.
+  ///
+  /// Backoffs grow. After three runs that crashed at 10 s, one of 5 s proves nothing; one of 30 s
+  /// does.
   static let margin = 1.5
   /// The minimum silence, since `docker logs` and `docker inspect` are read seconds apart.
   static let minQuiet = 5.0
 
   // MARK: Proportion
 
-  /// The mean gap above which an error is occasional.
+  /// The mean gap above which an error is occasional, such as that of an hourly job.
   static let rareGap = 300.0
-  /// The engine restarts a crashing container at least this often, and few backoffs are slower.
+  /// The longest gap of a retry loop.
+  ///
+  /// The engine restarts a crashing container at least this often, and few backoffs are slower. A
+  /// login that is refused every two minutes is no retry.
   static let maxRetryGap = 60.0
-  /// A service does its work if it writes this many ordinary records or successes for each error.
+  /// The number of ordinary records or successes for each error that shows a working service.
   ///
   /// A retry loop writes up to three ordinary lines for each failure.
+  /// `could not send anonymous usage statistics` every 6 s beside a line each second is noise.
   static let workPerError = 4
   /// The minimum count of 4xx responses; fewer are a mistyped address or password.
+  ///
+  /// A load balancer with a wrong check path soon gets more: `"GET /health HTTP/1.0" 404`.
   static let minRefusals = 8
 
   // MARK: Restart loops that only a log shows
 
+  /// The minimum number of starts in a restart loop.
+  ///
   /// People restart a service by hand two or three times in a row.
   package static let minLoopStarts = 4
   /// The number of first records that are searched for the line that begins each run.
+  ///
+  /// Redis logs `Redis version=7.0.15, bits=64, …, just started` as one of them.
   package static let firstRecords = 3
-  /// The engine waits a minute at most between two starts, so a longer run is no part of a loop.
+  /// The longest run that is part of a restart loop.
+  ///
+  /// The engine waits a minute at most between two starts; a nightly restart is no loop.
   package static let maxLoopRun = 300.0
   /// The maximum number of records after the last exit that a supervisor logged.
+  ///
+  /// supervisord logs `exited: influxdb (exit status 1; not expected)`.
   package static let recordsAfterExit = 8
 
   // MARK: Position in the log
 
   /// The length of a log's tail: a reason, a stack trace and a few shutdown lines.
+  ///
+  /// MariaDB's `Bad magic header in tc log` comes a few records before `Aborting`.
   static let lastRecords = 6
   /// The number of later records that shows that a program kept working.
+  ///
+  /// `No such file or directory` before 200 lines of `handled order` stopped nothing.
   package static let manyRecords = 100
   /// The time for which services may wait for each other at startup without a fault.
+  ///
+  /// A client logs `database not ready, retrying` while PostgreSQL initializes.
   static let startPeriod = 20.0
-  /// A program that ends may write any number of records for this long.
+  /// The time for which an ending program may write any number of records.
+  ///
+  /// Go dumps every goroutine after `fatal error: runtime: out of memory`.
   static let shutdownPeriod = 30.0
-  /// Errors may go on for this long after the restart that repairs them, while a server warms up.
+  /// The time for which errors may continue after the restart that repairs them.
+  ///
+  /// A restarted PostgreSQL still rejects clients with `the database system is starting up`.
   static let repairDelay = 60.0
   /// The age at which an error no longer explains a current fault, and a run is stable.
+  ///
+  /// One `password authentication failed` is over when only checkpoints follow for days.
   static let longTime = 3600.0
   /// The maximum time between the lines of one event, also across containers.
+  ///
+  /// nginx's `connect() failed (111: Connection refused)` and the 502 in its access log.
   static let sameEvent = 2.0
 }

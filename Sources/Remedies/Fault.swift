@@ -36,7 +36,7 @@ struct Fault {
     findings.flatMap { finding in names.flatMap { finding.values[$0] ?? [] } }
   }
 
-  /// Whether the cause's findings name a port.
+  /// Whether the cause's findings name a port, as `10.0.0.3:81` names 81 but not 3.
   func names(port: Int) -> Bool {
     findings.flatMap { $0.samples.map(\.text) + $0.values.values.joined() }.contains { text in
       text.split { !$0.isNumber && $0 != "." }.contains { $0 == "\(port)" || $0 == "\(port)." }

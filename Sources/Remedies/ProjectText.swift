@@ -6,7 +6,7 @@ package struct ProjectText {
   private let paths: [String]
   private let readFile: ComposeProject.FileReader
 
-  /// Larger files are data, not configuration.
+  /// The maximum size of a configuration file; larger files are data.
   private static let maxBytes = 256 << 10
   private static let maxFilesPerService = 64
 

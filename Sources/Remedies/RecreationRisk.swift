@@ -20,6 +20,7 @@ struct RecreationRisk {
     }
   }
 
+  /// A warning if the data is on a tmpfs, or in a Redis that is started with `--save ""`.
   private func inMemory(_ service: ComposeService) -> String? {
     let words = service.command?.value ?? []
     let savesNothing =
@@ -31,6 +32,7 @@ struct RecreationRisk {
     return "\(service.name) keeps its data in memory only; a restart deletes it."
   }
 
+  /// A warning if a new container would lose the data, or not find it.
   private func inContainer(_ service: ComposeService) -> String? {
     let path = evidence.findings.all.lazy.filter { $0.subject?.name == service.name }
       .compactMap { $0.values["in-container"]?.first }.first

@@ -115,7 +115,7 @@ package struct RemedyPlanner {
 
   private var activation: Activation { Activation(text: text, evidence: evidence) }
 
-  /// The files that differ after some edits and setting changes; none if compose could not read them.
+  /// The files that differ after edits and setting changes; none if compose has new warnings.
   private func files(_ edited: [String: [UInt8]], _ changes: [SettingChange])
     throws(ComposePatchError) -> [String: [UInt8]]
   {

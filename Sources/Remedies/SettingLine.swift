@@ -1,9 +1,9 @@
 /// One line of a file that holds settings.
 struct SettingLine: Hashable {
   var file: String
-  /// Counted from 1.
+  /// The 1-based line number.
   var number: Int
-  /// Without its line end.
+  /// The line without its line end.
   var text: String
   /// The key of the service that it belongs to (`command`, `ports`); nil in a mounted file.
   var key: String?
@@ -39,6 +39,9 @@ struct SettingLine: Hashable {
   }
 
   /// The uses of a name as a host, with their ports; not as a scheme, user or path.
+  ///
+  /// `proxy_pass http://backend/;` has one. In `postgres://postgres:x@postgres:5432/postgres`, only
+  /// the third `postgres` is a host.
   func hosts(named name: String) -> [(range: Range<String.Index>, port: Int?)] {
     ranges(of: name).compactMap { range in
       let (before, after) = (text[..<range.lowerBound], text[range.upperBound...])
@@ -75,7 +78,7 @@ struct SettingLine: Hashable {
     return found.isEmpty ? nil : replacing(found, with: new)
   }
 
-  /// The number and its unit in `name value`, `name = value` or `--name=value`.
+  /// The number and its unit after a name, as in `pool_size = 5`, `name 5s` or `--name=5`.
   func amount(after name: String) -> Substring? {
     let dashed = name.replacing("_", with: "-")
     guard let range = [name, "--" + name, "--" + dashed].flatMap(ranges(of:)).first else {

@@ -122,15 +122,15 @@ import Testing
         - {finding: f, strength: always, leak: specific}
         - {finding: container/oom, strength: always, leak: specific}
       """)
-    let blind = Self.assess([cause], [Self.finding("f")], inputs: ["logs"])
-    let seeing = Self.assess([cause], [Self.finding("f")], inputs: ["logs", "inspect"])
-    let (without, with) = (blind.causes.first?.probability, seeing.causes.first?.probability)
+    let logsOnly = Self.assess([cause], [Self.finding("f")], inputs: ["logs"])
+    let inspected = Self.assess([cause], [Self.finding("f")], inputs: ["logs", "inspect"])
+    let (without, with) = (logsOnly.causes.first?.probability, inspected.causes.first?.probability)
     #expect((without ?? 0) > 0.85)
     #expect((with ?? 0) < 0.7)
-    #expect(seeing.causes.first?.opposing == ["absent: container/oom"])
+    #expect(inspected.causes.first?.opposing == ["absent: container/oom"])
   }
 
-  @Test func repeatedLinesAreNoIndependentWitnesses() throws {
+  @Test func repeatedLinesCountOnce() throws {
     let cause = try Self.cause("x", "evidence: [{finding: f, strength: usually, leak: common}]")
     let once = Self.assess([cause], [Self.finding("f")])
     let often = Self.assess([cause], (1...500).map { Self.finding("f", at: $0) })
@@ -254,7 +254,7 @@ import Testing
     #expect(result.verdict == .faulty)
   }
 
-  @Test func aSettingThatHurtsNobodyIsARisk() throws {
+  @Test func aWrongSettingWithoutAFailureIsARisk() throws {
     let cause = try Self.cause(
       "x",
       """
@@ -276,7 +276,7 @@ import Testing
   // MARK: Versions
 
   @Test(arguments: [("1.31.0", 1), ("1.36.0", 0)])
-  func aLinkOfOtherVersionsSaysNothing(version: String, causes: Int) throws {
+  func aLinkOfOtherVersionsDoesNotCount(version: String, causes: Int) throws {
     let cause = try Self.cause(
       "x", "evidence: [{finding: db/f, strength: always, leak: specific, versions: \"<1.32\"}]")
     let result = Self.assess(

@@ -46,7 +46,7 @@ import Testing
       // Too early to follow from it.
       (30, 10, .cause),
     ] as [(Int64, Int64, TimelineEntry.Role)])
-  func theFirstLoudLineIsToldApartFromTheCause(
+  func theFirstErrorIsDistinguishedFromTheCause(
     cause: Int64, consequence: Int64, role: TimelineEntry.Role
   ) throws {
     let result = try Self.assess([

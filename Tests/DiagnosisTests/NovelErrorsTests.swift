@@ -27,7 +27,7 @@ import Testing
       (3, Severity.error, true, true), (2, .error, true, false), (300, .warning, true, false),
       (300, .error, false, false),
     ])
-  func newErrorsThatNobodyKnowsAreNotHealthy(
+  func unexplainedNewErrorsAreNotHealthy(
     count: Int, severity: Severity, isUnexplained: Bool, isUnknown: Bool
   ) {
     let result = Self.assessment(
@@ -41,7 +41,7 @@ import Testing
       result.summary.hasSuffix("Errors that the baseline did not have: cannot <*> the thing."))
   }
 
-  @Test func theTimelineHasLoudNewLinesThatNobodyKnows() {
+  @Test func theTimelineHasUnexplainedNewWarnings() {
     let result = Self.assessment(count: 5, severity: .warning, isUnexplained: true)
     #expect(result.timeline.map(\.finding) == ["baseline/new-line"])
     #expect(result.timeline.first?.title == "New since the baseline: cannot <*> the thing")

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Diagnosis
 
-/// What is still open after the weighing: absence, missing pieces and the next check.
+/// What is still open after scoring: absent findings, missing inputs and the next check.
 @Suite struct OpenQuestionTests {
   private static func cause(_ id: String, _ text: String) throws -> Cause {
     try CauseFile.read(Array(("title: \(id)\n" + text).utf8), id: id, path: "\(id).yaml")
@@ -59,7 +59,7 @@ import Testing
       ])
   }
 
-  // MARK: Missing pieces
+  // MARK: Missing inputs
 
   @Test(
     arguments: [
@@ -67,7 +67,7 @@ import Testing
       (["logs", "compose"], ["docker inspect of the containers, "]),
       (["logs", "compose", "inspect"], []),
     ] as [(Set<String>, [String])])
-  func eachPieceThatIsNotThereSaysWhatItWouldDecide(
+  func eachMissingInputIsNamed(
     inputs: Set<String>, starts: [String]
   ) throws {
     let cause = try Self.cause(
@@ -129,7 +129,7 @@ import Testing
     #expect(check?.command == "docker info")
   }
 
-  @Test func whereEveryCheckChangesSomethingMoreEvidenceIsAskedFor() throws {
+  @Test func withoutAReadOnlyCheckMoreEvidenceIsRequested() throws {
     let check = Self.check(try Self.rivals("docker rm CONTAINER", "docker kill CONTAINER"))
     #expect(check?.command == "docker inspect $(docker compose ps -aq)")
     #expect(check?.separates == [])
@@ -149,7 +149,7 @@ import Testing
       (["logs", "inspect", "compose"], "docker events"),
       (["logs", "inspect", "compose", "events"], nil),
     ] as [(Set<String>, String?)])
-  func anUnknownFaultSaysWhatToCollect(inputs: Set<String>, start: String?) {
+  func anUnknownFaultNamesTheInputToCollect(inputs: Set<String>, start: String?) {
     let base = EvidenceBase(findings: FindingSet([Self.finding("odd/crash")]), inputs: inputs)
     let result = Diagnostician(CauseLibrary([])).assess(base)
     #expect(result.verdict == .unknown)

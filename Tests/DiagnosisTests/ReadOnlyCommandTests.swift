@@ -22,7 +22,7 @@ import Testing
       "sysctl vm.max_map_count",
       "docker compose config",
     ])
-  func looking(command: String) {
+  func readingCommandsAreAccepted(command: String) {
     #expect(ReadOnlyCommand.isReadOnly(command))
   }
 
@@ -51,7 +51,7 @@ import Testing
       "wget http://a/x", "sed -i s/a/b/ file", "sort -o file file", "date -s 12:00",
       "sysctl -w vm.max_map_count=1", "(docker ps)", "docker inspect <<x",
     ])
-  func changingOrUnknown(command: String) {
+  func writingOrUnknownCommandsAreRejected(command: String) {
     #expect(!ReadOnlyCommand.isReadOnly(command))
   }
 }

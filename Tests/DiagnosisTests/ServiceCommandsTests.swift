@@ -19,7 +19,7 @@ import Testing
     #expect(command == "docker compose exec -T db psql -U shop -d shop")
   }
 
-  @Test func withoutItsEnvironmentTheContainerIsAsked() {
+  @Test func anUnknownEnvironmentIsReadInTheContainer() {
     let command = Self.command("sql") { $0.product = "postgres" }
     #expect(command?.contains("-U \"${POSTGRES_USER:-postgres}\"") == true)
   }
@@ -61,7 +61,7 @@ import Testing
     #expect((scope.command("{mount-data}") != nil) == isData)
   }
 
-  @Test func noPasswordStandsInACommand() {
+  @Test func noCommandContainsAPassword() {
     let command = Self.command("redis-cli") {
       $0.command = ["redis-server", "--requirepass", "hunter2"]
     }

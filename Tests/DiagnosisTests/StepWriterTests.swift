@@ -24,7 +24,7 @@ import Testing
     return (steps, writer.changes)
   }
 
-  @Test func aNameOfAnotherPartIsThatServices() {
+  @Test func aRoleSelectsItsService() {
     let (steps, _) = Self.steps(StepTemplate("Ask it", command: "{postgres.exec} pg_isready"))
     #expect(steps.first?.command == "docker compose exec -T db pg_isready")
   }
@@ -55,15 +55,15 @@ import Testing
     #expect(fix.step(StepScope(stack: Self.stack(composed: composed), services: ["app"])) == step)
   }
 
-  @Test func whatIsNotKnownIsSaidOtherwise() {
+  @Test func anUnknownPlaceholderSelectsTheFallback() {
     let other = StepTemplate("Look for it", command: "docker ps")
-    let step = StepTemplate("Remove it", command: "rm {found.path}", otherwise: [other])
+    let step = StepTemplate(action: "Remove it", command: "rm {found.path}", otherwise: [other])
     #expect(Self.steps(step).steps.map(\.action) == ["Look for it"])
   }
 
-  @Test func whatIsKnownNeedsNoOther() {
+  @Test func aKnownPlaceholderNeedsNoFallback() {
     let other = StepTemplate("Look for it", command: "docker ps")
-    let step = StepTemplate("Remove it", command: "rm {found.path}", otherwise: [other])
+    let step = StepTemplate(action: "Remove it", command: "rm {found.path}", otherwise: [other])
     #expect(Self.steps(step, found: ["path": ["x"]]).steps.map(\.command) == ["rm x"])
   }
 
@@ -72,41 +72,42 @@ import Testing
     #expect(steps == [Remedy.Step("Empty the path")])
   }
 
-  @Test func aStepIsRepeatedForEachThing() {
-    let step = StepTemplate("Look at all", command: "{exec} ls", list: "services")
+  @Test func aStepIsRepeatedForEachRow() {
+    let step = StepTemplate(action: "Look at all", command: "{exec} ls", list: "services")
     #expect(
       Self.steps(step).steps.map(\.command) == [
         "docker compose exec -T app ls\ndocker compose exec -T db ls"
       ])
   }
 
-  @Test func stepsThatNameTheThingStayApart() {
-    let step = StepTemplate("Look at {service}", command: "{exec} ls", list: "services")
+  @Test func stepsWithDifferentActionsAreNotMerged() {
+    let step = StepTemplate(action: "Look at {service}", command: "{exec} ls", list: "services")
     #expect(Self.steps(step).steps.map(\.action) == ["Look at app", "Look at db"])
   }
 
   @Test func aSettingBecomesAChange() {
     let step = StepTemplate(
-      "More room", settings: [.init(path: "shm_size", value: "256m")], owner: "postgres")
+      action: "More room", settings: [.init(path: "shm_size", value: "256m")], owner: "postgres")
     #expect(
       Self.steps(step).changes == [SettingChange(service: "db", path: "shm_size", value: "256m")])
   }
 
   @Test func aFindingsChangeOfTheSamePathStands() {
     let fix = SettingChange(service: "db", path: "shm_size", value: "1g")
-    let step = StepTemplate("More room", settings: [.init(path: "shm_size", value: "256m")])
+    let step = StepTemplate(action: "More room", settings: [.init(path: "shm_size", value: "256m")])
     #expect(Self.steps(step, fixes: [fix]).changes == [fix])
   }
 
   @Test func withoutAComposeFileTheSettingIsNamed() {
-    let step = StepTemplate("More room", settings: [.init(path: "shm_size", value: "256m")])
+    let step = StepTemplate(action: "More room", settings: [.init(path: "shm_size", value: "256m")])
     #expect(
       Self.steps(step, composed: false).steps.first?.action
         == "More room: set app.shm_size to 256m in the compose file")
   }
 
-  @Test func aCheckStandsWithItsAnswer() {
-    let step = StepTemplate("Start", command: "{up}", check: "{exec} true", expected: "nothing")
+  @Test func aCheckShowsItsExpectedOutput() {
+    let step = StepTemplate(
+      action: "Start", command: "{up}", check: "{exec} true", expected: "nothing")
     #expect(
       Self.steps(step).steps.first?.verify
         == "docker compose exec -T app true   # expected: nothing")

@@ -33,7 +33,7 @@ import Testing
       (["first", "container/second"], ["logs", "inspect"], 0.997),
       (["first"], ["logs", "inspect"], 0.018),
     ] as [([String], Set<String>, Double)])
-  func thePageSaysWhatTheModelGives(
+  func theModelGivesTheNumbersOfThePage(
     ids: [String], inputs: Set<String>, expected: Double
   ) throws {
     let findings = ids.map { ($0, $0 == "first" ? Finding.Kind.log : .container) }

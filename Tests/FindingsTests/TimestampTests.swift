@@ -19,7 +19,7 @@ import Testing
       "", "2026-11-23", "2026-13-01T00:00:00Z", "2026-11-23T25:00:00Z", "2026-11-23T01:00:30",
       "2026-11-23T01:00:30Zx", "not a time",
     ])
-  func refusesWhatIsNoTime(text: String) {
+  func rejectsInvalidTimes(text: String) {
     #expect(Timestamp(rfc3339: text) == nil)
   }
 

@@ -45,7 +45,7 @@ import Testing
       #"{"length":7,"bars":[]}"#, #"{"length":1,"bars":[1,2]}"#,
       #"{"length":1,"bars":[9223372036854775807,1,1]}"#,
     ])
-  func whatCannotBeAHistogramIsRefused(json: String) {
+  func rejectsInvalidHistograms(json: String) {
     #expect(throws: DecodingError.self) {
       try JSONDecoder().decode(TroubleHistogram.self, from: Data(json.utf8))
     }

@@ -21,12 +21,12 @@ import Testing
       (">16", "16.4 (Debian 16.4-1.pgdg120+1)", true),
       ("<=v1.9", "v1.10.0", false),
     ])
-  func containsWhatItSays(range: String, version: String, expected: Bool) throws {
+  func containsTheMatchingVersions(range: String, version: String, expected: Bool) throws {
     #expect(try #require(VersionRange(range)).admits(version) == expected)
   }
 
   @Test(arguments: ["", " ", ">=", "1.2,", ">= 1.2", "~1.2", "1.x.?"])
-  func refusesWhatIsNoRange(text: String) {
+  func rejectsInvalidRanges(text: String) {
     #expect(VersionRange(text) == nil)
   }
 

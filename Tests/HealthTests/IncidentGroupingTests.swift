@@ -24,7 +24,7 @@ import Testing
     .container(name, .exited) { $0.exitCode = 143 }
   }
 
-  private static func complains(_ name: String, _ entry: MadeTimeline.Entry, from: Double = 100)
+  private static func failing(_ name: String, _ entry: MadeTimeline.Entry, from: Double = 100)
     -> MadeTimeline
   {
     MadeTimeline.running(name).logs(.ready, at: [0]).logs(entry, every: 1, from...130)
@@ -34,8 +34,8 @@ import Testing
     MadeTimeline, MadeTimeline
   ) {
     (
-      complains("api", .bad("query failed: " + text, .error, failureClass)).needs("db"),
-      complains("db", .bad(text, .error, failureClass))
+      failing("api", .bad("query failed: " + text, .error, failureClass)).needs("db"),
+      failing("db", .bad(text, .error, failureClass))
     )
   }
 
@@ -50,14 +50,14 @@ import Testing
 
   static let cases: [Case] = [
     Case(
-      "a client follows the service that it names", complains("api", .refused(by: "db")),
+      "a client follows the service that it names", failing("api", .refused(by: "db")),
       crashed("db"), gives: "db < api"),
     Case(
-      "but not another one", complains("api", .refused(by: "cache")), .running("cache"),
+      "but not another one", failing("api", .refused(by: "cache")), .running("cache"),
       crashed("db"), gives: "db", "api"),
     Case(
-      "a chain has one root", complains("web", .requests(.failedRequests)).needs("api"),
-      complains("api", .refused(by: "db")), crashed("db"), gives: "db < api web"),
+      "a chain has one root", failing("web", .requests(.failedRequests)).needs("api"),
+      failing("api", .refused(by: "db")), crashed("db"), gives: "db < api web"),
     Case(
       "a health check fails for a stopped dependency", unhealthy.needs("store"), stopped("store"),
       gives: "store < api"),
@@ -74,26 +74,26 @@ import Testing
       "two crashes in the same words are two", crashed("a", noFile), crashed("b", noOther),
       gives: "a", "b"),
     Case(
-      "of two that blame each other the earlier", complains("a", .refused(by: "b"), from: 110),
-      complains("b", .refused(by: "a")), gives: "b < a"),
+      "of two that blame each other the earlier", failing("a", .refused(by: "b"), from: 110),
+      failing("b", .refused(by: "a")), gives: "b < a"),
     Case(
-      "an address that nothing maps", complains("api", .refused()), crashed("db"), gives: "db < api"
+      "an address that nothing maps", failing("api", .refused()), crashed("db"), gives: "db < api"
     ),
     Case(
-      "refusals that begin with a client's errors", complains("api", .error),
-      complains("model", .requests(.refusedRequests)), gives: "api"),
+      "refusals that begin with a client's errors", failing("api", .error),
+      failing("model", .requests(.refusedRequests)), gives: "api"),
     Case(
-      "refusals that begin later", complains("api", .error),
-      complains("model", .requests(.refusedRequests), from: 110), gives: "model", "api"),
+      "refusals that begin later", failing("api", .error),
+      failing("model", .requests(.refusedRequests), from: 110), gives: "model", "api"),
     Case(
-      "a server that calls nobody follows nobody", complains("api", .refused()),
-      complains("proxy", .refused(by: "api")), crashed("db"), gives: "api < proxy", "db"),
+      "a server that calls nobody follows nobody", failing("api", .refused()),
+      failing("proxy", .refused(by: "api")), crashed("db"), gives: "api < proxy", "db"),
     Case("stopped services are one incident", stopped("a"), stopped("b"), gives: "a < b"),
     Case(
       "so are the nodes of a cluster", crashed("a", noKey).with { $0.cluster = "c" },
-      complains("b", .error).with { $0.cluster = "c" }, gives: "a < b"),
+      failing("b", .error).with { $0.cluster = "c" }, gives: "a < b"),
     Case(
-      "a crash goes before old errors", complains("a", .error, from: 1), crashed("b", noKey),
+      "a crash goes before old errors", failing("a", .error, from: 1), crashed("b", noKey),
       gives: "b", "a"),
   ]
 

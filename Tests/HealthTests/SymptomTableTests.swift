@@ -92,7 +92,7 @@ import Testing
       .running(since: 50).logs(.ready, at: [1]).logs(.error, at: [20]), at: 60,
       .awaitingRetry, "not-seen-since-restart"),
     Case(
-      "damage is said once and stays",
+      "damage is logged once and stays",
       server.logs(damage, at: [9]).logs(.work, every: 60, 10...day), at: day, .minor, "stored"),
     Case(
       "any other error does not", server.logs(.error, at: [9]).logs(.work, every: 60, 10...day),
@@ -118,7 +118,7 @@ import Testing
       "a login refused every two minutes", server.logs(login, every: 120, 300...900), at: 900,
       .background, "stranger"),
     Case(
-      "one refused while the stack answers", server.logs(login, every: 20, 840...900),
+      "one refused while requests succeed", server.logs(login, every: 20, 840...900),
       MadeTimeline.running("web").logs(.success, every: 1, 800...900), at: 900, .background,
       "stranger"),
     Case(

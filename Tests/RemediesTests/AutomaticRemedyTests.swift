@@ -59,7 +59,7 @@ import Testing
       LineChange.merge(versions, of: Array("a\nb\nc\n".utf8)) == merged.map { Array($0.utf8) })
   }
 
-  /// The outcome and its time for one verdict every three seconds; the last one goes on.
+  /// The outcome for one verdict every three seconds; the list repeats.
   private static func outcome(_ verdicts: [Assessment.Verdict], lastError: Int64 = 2)
     -> RepairProgress.Outcome?
   {
@@ -75,14 +75,14 @@ import Testing
     return nil
   }
 
-  @Test func aStackThatStaysWellIsRepaired() {
+  @Test func aStackThatStaysHealthyIsRepaired() {
     #expect(Self.outcome([.faulty, .recovered, .healthy, .healthy]) == .repaired)
   }
 
-  @Test func aStackThatIsWellWhenTheTimeEndsMayStaySo() {
+  @Test func theTimeoutIsExtendedForAHealthyStack() {
     var progress = RepairProgress(since: Timestamp(nanoseconds: 1), timeout: 10)
-    let well = Assessment(verdict: .healthy, summary: "")
-    let outcomes = [12.0, 20].map { progress.observe(well, after: $0) }
+    let healthy = Assessment(verdict: .healthy, summary: "")
+    let outcomes = [12.0, 20].map { progress.observe(healthy, after: $0) }
     #expect(outcomes == [nil, .repaired])
   }
 

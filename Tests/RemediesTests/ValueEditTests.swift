@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test(arguments: [("200", true), ("500", false)])
-  func aHealthCheckAsksAPathThatWasAnswered(status: String, isEdited: Bool) {
+  func aHealthCheckRequestsAPathThatSucceeded(status: String, isEdited: Bool) {
     var stack = PlannedStack("app: {image: app, healthcheck: {test: curl -f localhost:80/health}}")
     stack.logs["app"] = ["\"GET /healthz HTTP/1.1\" \(status)", "\"GET /health HTTP/1.1\" 404"]
     let remedy = stack.remedy("docker/healthcheck-broken", .settingInvalid, of: "app")
@@ -124,7 +124,7 @@ import Testing
   }
 
   @Test(arguments: [("8000", ["compose.yaml:2 80>8000"]), ("80", [])])
-  func aHealthCheckAsksThePortThatIsListenedOn(port: String, changed: [String]) {
+  func aHealthCheckUsesTheListeningPort(port: String, changed: [String]) {
     var stack = PlannedStack("app: {image: app, healthcheck: {test: curl -f localhost:80/up}}")
     stack.found("app/listening", "app", ["listening": [port]])
     #expect(
@@ -132,7 +132,7 @@ import Testing
   }
 
   @Test(arguments: [("200", true), ("500", false)])
-  func aBalancerChecksAPathThatItsServerAnswered(status: String, isEdited: Bool) {
+  func aBalancerChecksAPathThatSucceeded(status: String, isEdited: Bool) {
     var stack = PlannedStack(
       "lb: {image: haproxy, volumes: ['./a.cfg:/a.cfg']}\nweb: {image: web}",
       files: ["a.cfg": "option httpchk GET /health\nserver a web:80 check\n"])

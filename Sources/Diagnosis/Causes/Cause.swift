@@ -78,11 +78,13 @@ package struct Cause: Sendable {
     package var text: String
   }
 
+  /// A read-only command that tests the cause, and what its output shows.
   package struct Check: Sendable {
     package var command: String
     package var why: String
   }
 
+  /// The remedy as the cause file states it, before its placeholders are filled.
   package struct RemedyPlan: Sendable {
     package var title: String
     package var danger: [Passage] = []
@@ -109,18 +111,22 @@ package struct Cause: Sendable {
   package var failureClass: FailureClass?
   /// Whether it is a fallback, reported only if no other cause is accepted.
   var isLastResort = false
+  /// The product that the stack must run; nil for any.
   var appliesTo: String?
   package var evidence: [Link]
   /// Groups of finding ids: of each group at least one must be present.
   package var requires: [[String]] = []
   package var refutedBy: [Refutation] = []
+  /// Ids of findings that show that the cause has ended.
   package var overWhen: [String] = []
   package var riskWhen: [RiskLink] = []
+  /// Ids of the causes and findings that follow from it.
   package var leadsTo: [String] = []
   package var title: String
   package var explanation: [Passage] = []
   /// What may still be wrong when the cause is over.
   package var afterwards: [Passage] = []
+  /// Ids of findings that it accounts for and that are no evidence for it.
   package var explains: [String] = []
   package var confusedWith: [Confusion] = []
   package var missing: [Gap] = []

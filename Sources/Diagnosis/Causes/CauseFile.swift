@@ -4,7 +4,7 @@ package import YAML
 /// An error in a cause file, printed as `path:line: message`.
 package struct CauseFileError: Error, Equatable, CustomStringConvertible {
   package var path: String
-  /// 1-based.
+  /// The 1-based line number.
   package var line: Int
   package var message: String
 
@@ -173,14 +173,14 @@ package struct CauseFile {
     throw error(at: node, "expected a list")
   }
 
-  /// A text or a list of texts.
+  /// Reads a text or a list of texts.
   func strings(_ node: YAMLNode?) -> [String] {
     guard let node, !node.isNull else { return [] }
     if let text = node.text { return [text] }
     return node.items.compactMap(\.text)
   }
 
-  /// A list of texts is one group; a list of lists is several.
+  /// Reads `[a, b]` as one group and `[[a, b], [c]]` as two.
   private func groups(_ node: YAMLNode?) -> [[String]] {
     guard let node, !node.isNull else { return [] }
     let isNested = node.items.contains { !$0.items.isEmpty }
@@ -188,6 +188,7 @@ package struct CauseFile {
     return groups.filter { !$0.isEmpty }
   }
 
+  /// Throws unless the node is a mapping with none but these keys.
   func allow(_ node: YAMLNode, _ keys: [String]) throws(CauseFileError) {
     guard case .mapping(let entries) = node.content else {
       throw error(at: node, "expected keys and values")

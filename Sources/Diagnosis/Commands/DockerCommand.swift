@@ -41,7 +41,7 @@ enum DockerCommand {
     return readsInContainer(verb, rest, inner)
   }
 
-  /// `exec [OPTIONS] CONTAINER COMMAND` or `run --rm [OPTIONS] IMAGE COMMAND`.
+  /// Classifies `exec [OPTIONS] CONTAINER COMMAND` and `run --rm [OPTIONS] IMAGE COMMAND`.
   private static func readsInContainer(
     _ verb: String, _ words: ArraySlice<String>, _ inner: (ArraySlice<String>) -> Bool
   ) -> Bool {

@@ -21,6 +21,7 @@ struct NextCheckChoice {
     var score: CauseScore?
   }
 
+  /// The check that best separates the causes; if all are confirmed, that of the first.
   func best(_ causes: [CauseScore]) -> NextCheck? {
     let isOpen = causes.contains { $0.confidence != .confirmed }
     let hypotheses = hypotheses(of: isOpen ? causes : Array(causes.prefix(1)))

@@ -91,6 +91,7 @@ package enum ReadOnlyCommand {
 
   // MARK: Programs with rules of their own
 
+  /// Whether curl only fetches, as in `curl -s http://a:8080/v1/nodes`, or posts a GraphQL query.
   private static func readsWithCurl(_ arguments: ArraySlice<String>) -> Bool {
     var previous = ""
     let isQuery = arguments.contains { $0.hasSuffix("/v1/graphql") }
@@ -122,6 +123,7 @@ package enum ReadOnlyCommand {
     "--max-time", "--connect-timeout", "--head", "--include", "--header", "--cacert", "--write-out",
   ]
 
+  /// Whether wget saves no file: it needs `--spider` or an output option such as `-qO-`.
   private static func readsWithWget(_ arguments: ArraySlice<String>) -> Bool {
     let allowed = ["-q", "-S", "-O-", "-qO-", "-qSO-", "-T", "--spider", "-qO/dev/null"]
     let options = arguments.filter { $0.hasPrefix("-") }
@@ -129,6 +131,7 @@ package enum ReadOnlyCommand {
       && options.contains { $0.hasSuffix("O-") || $0 == "--spider" || $0 == "-qO/dev/null" }
   }
 
+  /// Whether redis-cli only queries, as in `CONFIG GET dir`.
   private static func readsRedis(_ arguments: ArraySlice<String>) -> Bool {
     let words = arguments.filter { !$0.hasPrefix("-") }.map { $0.lowercased() }
     guard let verb = words.first else { return false }
@@ -136,7 +139,7 @@ package enum ReadOnlyCommand {
     return ["info", "ping", "dbsize", "time", "role", "lastsave"].contains(verb)
   }
 
-  /// Whether the arguments are one read-only SQL statement, or `-l`.
+  /// Whether the arguments are `-l`, or one query: `select count(*) from pg_stat_activity`.
   private static func readsSQL(_ arguments: ArraySlice<String>) -> Bool {
     guard let index = arguments.firstIndex(where: { $0 == "-c" || $0 == "-e" }) else {
       return arguments.last == "-l"

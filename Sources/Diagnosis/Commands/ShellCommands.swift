@@ -115,7 +115,7 @@ struct ShellCommands {
     endWord()
     if isOutputTarget { isParsed = false }
     while let first = words.first, Self.keywords.contains(first) { words.removeFirst() }
-    // The words of `for name in …` are values and no command.
+    // The words of `for n in a b` are values, not a command.
     if !words.isEmpty, words.first != "for" { commands.append(words) }
     (words, isOutputTarget, isInputTarget) = ([], false, false)
   }

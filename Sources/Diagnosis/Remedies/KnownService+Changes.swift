@@ -34,7 +34,8 @@ extension KnownService {
   /// The image with another PostgreSQL major version; nil if the tag has no version to replace.
   ///
   /// The variant stays: Alpine and Debian sort text differently, which damages indexes, and the
-  /// data may need the extensions of its image.
+  /// data may need the extensions of its image. `postgis/postgis:16-3.4` becomes
+  /// `postgis/postgis:14-3.4`.
   func postgresImage(major: String) -> String? {
     guard let image = image?.prefix(while: { $0 != "@" }) else { return nil }
     let colon = image[(image.lastIndex(of: "/") ?? image.startIndex)...].firstIndex(of: ":")

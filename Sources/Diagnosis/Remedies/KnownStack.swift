@@ -25,7 +25,7 @@ package struct KnownService: Equatable, Sendable {
     package var target: String
     package var isReadOnly: Bool
 
-    /// Whether the source is a path of the host and no volume.
+    /// Whether the source is a host path, such as `./init.sql`, and not a volume name.
     var isOfHost: Bool { source.contains("/") || source.hasPrefix(".") || source.hasPrefix("~") }
 
     package init(source: String, target: String, isReadOnly: Bool) {

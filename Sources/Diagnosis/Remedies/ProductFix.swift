@@ -1,4 +1,6 @@
 /// The `fix:` of a product file: a sentence that may hold commands in backquotes.
+///
+/// ``Test a change before the restart: `docker compose -f {compose-file} run …` ``
 struct ProductFix {
   /// Prose at even indices, backquoted text at odd ones.
   private let parts: [String]

@@ -10,6 +10,7 @@ struct RemedyWriter {
     var writer = StepWriter(scope, changes: fixes(plan), applies: text.holds)
     var steps = writer.steps(plan.steps)
     var changes = writer.changes
+    // As in `docker compose stop db`.
     let stops =
       steps.contains { $0.command?.contains(" stop ") ?? false }
       || plan.steps.contains { $0.command?.contains("{cluster:set-aside}") ?? false }
@@ -20,7 +21,7 @@ struct RemedyWriter {
       changes = []
     }
     var title = text.filled(plan.title)
-    // The product's own fix says more than the steps for all faults of the class.
+    // The product's own fix is more specific than the steps of the failure class.
     if let fix = scope.found["fix"]?.first,
       plan.steps.isEmpty && plan.fixesOf.isEmpty
         || score.id.hasPrefix("failure/") && steps.contains(where: { $0.operation == .manual })

@@ -2,8 +2,8 @@
 package enum ShellWord {
   /// Returns the quoted argument; nil if the text is unsafe in a command.
   ///
-  /// Control characters would end a line or rewrite the screen, and a word that begins with a hyphen
-  /// would be taken for an option.
+  /// Control characters would end a line or rewrite the screen, and a word such as `--help` would
+  /// be taken for an option.
   package static func quoted(_ text: String) -> String? {
     guard isSafe(text) else { return nil }
     if isPlain(text) { return text }

@@ -37,7 +37,7 @@ extension StepScope {
     }
     services.removeAll { $0 == ServiceTimeline.composeName }
     if let volume = found["volume"]?.first {
-      // The first service gives the volume up: never the one that works with it.
+      // The first service loses a shared volume, so the one that works with it sorts last.
       let serving = text.base.stack.names["serving"] ?? []
       let logging = findings.filter { $0.kind == .log }.compactMap(\.subject?.name)
       func claim(_ service: String) -> (Int, Int, Int) {

@@ -75,8 +75,10 @@ package struct StepScope {
     }
   }
 
-  /// `mount-target` and `mount-source` of the mount that holds the path at fault; `mount-folder` is
-  /// its source where that is on the host, `file-source` that of the first single file.
+  /// The value of `file-source` or of a `mount-` placeholder.
+  ///
+  /// The latter describe the mount that holds the path at fault. `file-source` is the source of the
+  /// first bind mount whose target looks like a file, such as `/etc/nginx/conf.d/default.conf`.
   private func mount(_ name: String, of service: KnownService) -> String? {
     if name == "file-source" {
       return service.mounts.first {
@@ -95,8 +97,10 @@ package struct StepScope {
     }
   }
 
-  /// Whether a mount holds only the service's own data, so that its owner may be changed: a volume,
-  /// or a folder below the project that is mounted where the product keeps its data.
+  /// Whether a mount holds only the service's own data, so that its owner may be changed.
+  ///
+  /// That is an unshared volume, or a folder below the project such as `./db` that is mounted where
+  /// the product keeps its data.
   private func isData(_ mount: KnownService.Mount, of service: KnownService) -> Bool {
     let isShared = stack.services.contains { other in
       other.service != service.service
@@ -117,6 +121,7 @@ package struct StepScope {
 
   // MARK: Roles
 
+  /// The products that placeholders and lists may name, as in `{postgres.exec}`.
   private static let products: Set<String> = [
     "postgres", "redis", "nginx", "mariadb", "rabbitmq", "etcd", "mongodb", "kafka",
     "elasticsearch", "haproxy", "prometheus", "mosquitto",
@@ -137,6 +142,7 @@ package struct StepScope {
     }
   }
 
+  /// Whether it runs a known product other than a proxy.
   private static func isServer(_ service: KnownService) -> Bool {
     service.product.map { $0 != "nginx" && $0 != "haproxy" } ?? false
   }

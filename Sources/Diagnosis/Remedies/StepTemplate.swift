@@ -8,7 +8,7 @@ package struct StepTemplate: Sendable {
   package var expected: String?
   /// Settings of the compose file that it changes, by their path below the service.
   ///
-  /// Those that findings brought are taken first. Nil: the step changes none.
+  /// Those that findings propose take precedence. Nil if the step changes none.
   package var settings: [Setting]?
   /// The role of the service whose settings change, such as `peer` or `postgres`.
   package var owner: String?
@@ -30,22 +30,6 @@ package struct StepTemplate: Sendable {
     package var value: String?
   }
 
-  package init(
-    _ action: String, why: String? = nil, command: String? = nil, check: String? = nil,
-    expected: String? = nil, settings: [Setting]? = nil, owner: String? = nil, list: String? = nil,
-    otherwise: [StepTemplate]? = nil
-  ) {
-    self.action = action
-    self.why = why
-    self.command = command
-    self.check = check
-    self.expected = expected
-    self.settings = settings
-    self.owner = owner
-    self.list = list
-    self.otherwise = otherwise
-  }
-
   /// Whether its command only starts, restarts or recreates a service, or is marked as automatic.
   var mayRunUnattended: Bool {
     guard let command else { return false }
@@ -59,5 +43,11 @@ package struct StepTemplate: Sendable {
   /// Whether it or one of its fallbacks changes settings.
   var changesSettings: Bool {
     settings != nil || (otherwise ?? []).contains(where: \.changesSettings)
+  }
+}
+
+extension StepTemplate {
+  package init(_ action: String, why: String? = nil, command: String? = nil) {
+    self.init(action: action, why: why, command: command)
   }
 }

@@ -7,7 +7,7 @@ package struct StepWriter {
   let applies: (Cause.Condition) -> Bool
   /// The changes that findings propose.
   private let fixes: [SettingChange]
-  /// The settings to change: those that findings brought, and those of the steps.
+  /// The settings to change: those that findings propose, and those of the steps.
   package private(set) var changes: [SettingChange]
   /// The placeholders that steps need and that have no value.
   package private(set) var missing: [String] = []
@@ -25,7 +25,7 @@ package struct StepWriter {
   }
 
   package mutating func steps(_ templates: [StepTemplate]) -> [Remedy.Step] {
-    // Where no step says which settings it changes, all steps are about the diff.
+    // Where no step states which settings it changes, all steps are about the diff.
     if !templates.contains(where: \.changesSettings) { changes = fixes }
     return templates.flatMap { template in
       applies(template.condition) ? steps(template) : []

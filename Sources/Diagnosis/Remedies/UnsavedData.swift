@@ -104,6 +104,8 @@ struct UnsavedData {
   ]
 
   /// Whether a line creates the service again, or looks for its data in another container.
+  ///
+  /// `docker compose up -d db` does, and so does `docker compose run --rm --entrypoint sh db …`.
   private static func recreates(_ line: Substring, _ service: KnownService) -> Bool {
     service.product == "weaviate" && !line.contains("--from-container")
       && repairs.contains { line.hasPrefix("logtriage cluster \($0) ") }

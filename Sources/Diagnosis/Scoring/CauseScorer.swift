@@ -42,6 +42,7 @@ struct CauseScorer {
     return nil
   }
 
+  /// Describes a candidate, with its rivals and the evidence that is missing.
   private func makeScore(
     _ candidate: CausalModel.Candidate, _ probability: Double, _ confidence: Confidence,
     _ text: PassageText, _ model: CausalModel, _ posteriors: [Double]

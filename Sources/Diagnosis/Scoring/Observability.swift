@@ -46,7 +46,7 @@ extension EvidenceBase {
     ["trace", "debug", "info", "warning", "error", "fatal"].firstIndex(of: level)
   }
 
-  /// The versions of the product that a finding is about; empty where unknown.
+  /// The versions of the product in an id such as `compose/weaviate/data-path-not-on-volume`.
   private func versions(for finding: String) -> [SoftwareVersion] {
     let parts = finding.split(separator: "/")
     let product = parts.first == "compose" && parts.count > 2 ? parts[1] : parts.first ?? ""

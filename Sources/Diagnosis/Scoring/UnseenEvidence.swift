@@ -75,7 +75,7 @@ struct UnseenEvidence {
     return leak * 2 + (link.strength == .always ? 0 : 1)
   }
 
-  /// `weaviate/api/several-leaders` as `several leaders`: ids are the only name of what is absent.
+  /// The name of an absent finding: `weaviate/api/several-leaders` as `several leaders`.
   private static func label(_ finding: String) -> String {
     let last = finding.split(separator: "/").last.map(String.init) ?? finding
     return String(last.map { $0 == "-" ? " " : $0 })

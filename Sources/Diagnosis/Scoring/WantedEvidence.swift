@@ -32,7 +32,7 @@ struct WantedEvidence {
         "docker compose config", "settings that contradict each other show in the compose file only"
       )
     }
-    // Events say nothing about the errors of a service that runs.
+    // Events do not explain the errors of a service that runs.
     let isRootUp =
       base.health.incidents.first.flatMap { base.health.services[$0.root] }?.isDown == false
     if !base.inputs.contains("events"), !isRootUp {

@@ -70,6 +70,9 @@ struct IncidentGrouping {
   }
 
   /// Links services whose messages share a phrase, as those of a client and its server do.
+  ///
+  /// PostgreSQL logs `relation "items" does not exist`, and its client
+  /// `request failed: pq: relation "items" does not exist`.
   private mutating func linkSameMessages() {
     var first: [String: TroubledService] = [:]
     for service in ordered {
@@ -84,16 +87,16 @@ struct IncidentGrouping {
     let (needs, isNeeded) = (
       service.dependencies.contains(other.name), other.dependencies.contains(service.name)
     )
-    let (own, theirs) = (service.symptom?.text ?? "", other.symptom?.text ?? "")
+    let (text, otherText) = (service.symptom?.text ?? "", other.symptom?.text ?? "")
     // Two programs may each crash on a missing file for unrelated reasons.
-    guard service.isUp || other.isUp || own == theirs else { return }
+    guard service.isUp || other.isUp || text == otherText else { return }
     // Servers behind one proxy refuse the same requests, each in a line of its own.
-    let isSame = own == theirs || service.symptom?.kind == .refusedRequests
+    let isSame = text == otherText || service.symptom?.kind == .refusedRequests
     if needs && isNeeded || isSame && needs == isNeeded {
       return link(service, to: other, .member)
     }
     // Without a known dependency, the client is the one that wraps the other's message.
-    let isClient = needs || !isNeeded && other.isUp && own.count > theirs.count
+    let isClient = needs || !isNeeded && other.isUp && text.count > otherText.count
     let (client, server) = isClient ? (service, other) : (other, service)
     // A refused login is repaired where the password is given, and anything else at the server.
     let isLogin = [client, server].contains { $0.symptom?.failureClass == .wrongCredentials }
@@ -104,6 +107,9 @@ struct IncidentGrouping {
     }
   }
 
+  /// Links each service to a troubled one that it depends on or names in its errors.
+  ///
+  /// `Could not connect to Redis at queue:6379` follows the crash of `queue`.
   private mutating func linkDependencies() {
     for service in ordered.reversed() where service.severity != .stopped || service.isWaiting {
       let others = service.dependencies.union(service.mentioned).sorted().compactMap {
@@ -127,13 +133,13 @@ struct IncidentGrouping {
   /// Whether the trouble of a dependency accounts for that of a service.
   private func explains(_ dependency: TroubledService, _ service: TroubledService) -> Bool {
     guard links[dependency.name]?.role != .witness else { return false }
-    let isSure = dependency.severity >= min(service.severity, .failing)
-    if service.mayBeBlocked { return isSure || !dependency.mayBeBlocked }
+    let isAsSevere = dependency.severity >= min(service.severity, .failing)
+    if service.mayBeBlocked { return isAsSevere || !dependency.mayBeBlocked }
     // A running client rephrases its server's errors, so only the common onset links them.
-    guard service.isUp, dependency.isUp, isSure, let own = service.since,
-      let theirs = dependency.since
+    guard service.isUp, dependency.isUp, isAsSevere, let onset = service.since,
+      let otherOnset = dependency.since
     else { return false }
-    return abs(own.seconds(since: theirs)) <= HealthPolicy.minQuiet
+    return abs(onset.seconds(since: otherOnset)) <= HealthPolicy.minQuiet
   }
 
   /// Links a server to its failing client when it logs `Aborted connection` or `Access denied`.
@@ -149,6 +155,8 @@ struct IncidentGrouping {
   }
 
   /// Links connection errors to the most likely root if their address maps to no service.
+  ///
+  /// In logs alone, `dial tcp 172.25.0.3:8000: connect: connection refused` is such an error.
   private mutating func linkUnmappedAddresses() {
     guard
       let root = ordered.first(where: { links[$0.name] == nil && !$0.mayBeBlocked })

@@ -61,10 +61,10 @@ struct TroubledService {
   func precedes(_ other: TroubledService) -> Bool {
     if severity != other.severity { return severity > other.severity }
     if mayBeBlocked != other.mayBeBlocked { return other.mayBeBlocked }
-    if let since, let theirs = other.since,
-      abs(since.seconds(since: theirs)) > HealthPolicy.sameEvent
+    if let since, let otherSince = other.since,
+      abs(since.seconds(since: otherSince)) > HealthPolicy.sameEvent
     {
-      return since < theirs
+      return since < otherSince
     }
     return (other.errors, name) < (errors, other.name)
   }

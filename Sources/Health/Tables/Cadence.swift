@@ -13,7 +13,7 @@ struct Cadence {
   /// Whether the last one or two attempts came long after all the others.
   let isResumed: Bool
 
-  /// Nil for a symptom that is no series.
+  /// Measures a symptom; nil if it is no series.
   init?(_ symptom: Symptom) {
     guard symptom.count >= HealthPolicy.minRepeats else { return nil }
     let all = Self.attempts(symptom.recent)

@@ -15,7 +15,7 @@ struct Reason {
   }
 
   static func startFailed(_ facts: ServiceFacts) -> Reason {
-    // The engine wraps the reason in the messages of runc and containerd.
+    // The engine wraps the reason: `runc create failed: unable to start container process: …`.
     var error = Substring(facts.startError ?? "")
     for wrapper in ["unable to start container process: ", "error during container init: "] {
       if let range = error.firstRange(of: wrapper) { error = error[range.upperBound...] }
@@ -126,10 +126,12 @@ struct Reason {
     Reason("shows no fault, and no sign that it works")
   }
 
-  /// A background error: `logs an error about every 6 s: could not send usage statistics`.
+  /// Describes a background error.
+  ///
+  /// `logs an error about every 6 s: could not send anonymous usage statistics`
   static func note(_ symptom: Symptom) -> String {
-    let pace = Cadence(symptom)?.meanGap.map { "about every \(duration($0))" }
-    return (pace.map { "logs an error \($0)" } ?? "has logged an error lately")
+    let interval = Cadence(symptom)?.meanGap.map { "about every \(duration($0))" }
+    return (interval.map { "logs an error \($0)" } ?? "has logged an error lately")
       + ": \(symptom.text)"
   }
 

@@ -1,6 +1,8 @@
 import Findings
 
 /// Decides the state of a service from its container and the statuses of its symptoms.
+///
+/// The comment above each row gives a case that it is for.
 enum ServiceTable {
   typealias ServiceRow = Row<ServiceFacts, Outcome>
 
@@ -8,23 +10,39 @@ enum ServiceTable {
   typealias Outcome = (state: ServiceStatus.State, reason: @Sendable (ServiceFacts) -> Reason)
 
   static let rows: [ServiceRow] = [
+    // `x-logtriage: {ignore: [container/crashes]}` on a crashed job.
     Row("accepted", (.unknown, Reason.accepted)) { $0.timeline.isAccepted },
+    // `Bind for 0.0.0.0:15048 failed: port is already allocated`.
     Row("start-failed", (.failing, Reason.startFailed)) { $0.startError != nil },
+    // PostgreSQL on data of another major version: 8 restarts, exit status 1.
     Row("crash-loop", (.failing, Reason.crashLoop)) { $0.hasCrashed && $0.isLooping },
+    // Node runs out of heap, exits with 139 and is not restarted.
     Row("crashed", (.failing, Reason.crashed)) { $0.hasCrashed },
+    // The one-shot service that creates a bucket has exited with 0.
     Row("job-done", (.completed, Reason.completed)) { $0.timeline.isFinishedJob },
+    // A stopped container of a profile that is not in use.
     Row("left-over", (.unknown, Reason.stopped)) { $0.isDown && !$0.timeline.isWanted },
+    // `docker stop` on a node of an etcd cluster.
     Row("not-running", (.stopped, Reason.stopped)) { $0.isDown },
+    // The health check runs `curl`, which the image lacks.
     Row("health-check-fails", (.failing, Reason.probe)) { $0.container?.probe == .failing },
+    // Weaviate's API reports read-only shards.
     Row("fault-reported", (.failing, Reason.fault)) { !$0.timeline.faults.isEmpty },
+    // nginx has logged 36 failed requests, and no later success.
     Row("errors-go-on", (.failing, Reason.symptom)) { $0.failsAtWork },
+    // An excerpt ends with `panic: runtime error: index out of range`.
     Row("errors-unresolved", (.suspect, Reason.symptom)) { $0.has(.current, .unconfirmed) },
+    // The last error precedes a restart, and no request has come since.
     Row("not-retried", (.recovering, Reason.notRetried)) { $0.has(.awaitingRetry) },
+    // The engine reports `health: starting`.
     Row("check-pending", (.starting, Reason.starting)) { $0.container?.probe == .starting },
+    // A database logged 16 refused logins, and none since the repair.
     Row("works-again", (.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
+    // The container runs, or the log has `Ready to accept connections`.
     Row("works", (.healthy, Reason.healthy)) { $0.works },
   ]
 
+  /// A log without an error, a ready line or a request, and no engine data.
   static let otherwise: ServiceRow = Row("no-sign", (.unknown, Reason.unknown)) { _ in true }
 
   static func row(for facts: ServiceFacts) -> ServiceRow {
@@ -64,8 +82,8 @@ struct ServiceFacts {
   /// Lines alone prove nothing: many working programs log the same error for years.
   var failsAtWork: Bool {
     symptoms(.current).contains { symptom in
-      let isGrave = symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
-      return symptom.kind != .line || isGrave && timeline.isRunning
+      let isSevere = symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
+      return symptom.kind != .line || isSevere && timeline.isRunning
     }
   }
 

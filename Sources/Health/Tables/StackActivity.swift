@@ -5,10 +5,12 @@ struct StackActivity {
   let now: Timestamp?
   /// When a service that has not crashed since was last started or got ready.
   let lastStart: Timestamp?
+  /// The latest start of a working container that its restart policy never restarted.
   let lastStartByHand: Timestamp?
   /// The successful requests of the service that has the most.
   let successes: [Timestamp]
   let lastSuccess: Timestamp?
+  /// The time of the last ready line, by service.
   let readyTimes: [String: Timestamp]
 
   init(_ timelines: [ServiceTimeline], now: Timestamp?) {

@@ -24,11 +24,13 @@ extension SymptomFacts {
       && secondsSince ?? 0 < HealthPolicy.longTime
   }
 
+  /// Whether the service runs, or has logged ordinary records since.
   var hasGoneOn: Bool {
     service.isRunning
       || service.ordinaryRecords(after: symptom.last.record) >= HealthPolicy.minRepeats
   }
 
+  /// Whether it is in the last quarter of the log, of which at most `manyRecords` count.
   var isNearEnd: Bool {
     let quarter = min(log.end.record, HealthPolicy.manyRecords) / 4
     return recordsSince < max(isError ? HealthPolicy.longSeries : HealthPolicy.lastRecords, quarter)
@@ -44,10 +46,10 @@ extension SymptomFacts {
   /// Whether a ready line follows, unless the program gets ready and crashes in each run.
   var isBeforeReady: Bool {
     guard let ready = log.ready, ready.record > symptom.last.record else { return false }
-    let diesEachRun =
+    let crashesEachRun =
       symptom.level == .fatal && symptom.count > 1 && log.starts > symptom.count
       && recordsSince < (symptom.last.record - symptom.first.record) / (symptom.count - 1)
-    return !diesEachRun || service.isRunning
+    return !crashesEachRun || service.isRunning
   }
 
   /// Whether all occurrences came soon after the present run began, or else the log.

@@ -2,9 +2,11 @@ import Findings
 
 /// The frequency of a symptom relative to the service's normal activity.
 extension SymptomFacts {
+  /// The successful requests since the measured part of the series began.
   var successes: Int { service.successes(after: (cadence?.from ?? symptom.first).record) }
 
-  var work: Int {
+  /// The non-error records since the measured part of the series began.
+  var ordinaryRecords: Int {
     service.ordinaryRecords(after: (cadence?.from ?? symptom.first).record)
   }
 
@@ -18,9 +20,11 @@ extension SymptomFacts {
   }
 
   var isBesideSomeWork: Bool {
-    work >= occurrences || symptom.isAboutClient || symptom.isRoutine
+    ordinaryRecords >= occurrences || symptom.isAboutClient || symptom.isRoutine
   }
-  var dominates: Bool { work < HealthPolicy.workPerError * (occurrences - 1) }
+
+  /// Whether there are fewer than `workPerError` ordinary records for each occurrence.
+  var dominates: Bool { ordinaryRecords < HealthPolicy.workPerError * (occurrences - 1) }
 
   /// Whether it began with the log, within a few of its own gaps.
   var isAllAlong: Bool {
@@ -36,8 +40,9 @@ extension SymptomFacts {
   }
 
   var isOutweighedByWork: Bool {
-    let errors = log.end.record - (cadence?.from ?? symptom.first).record - work
-    return mayBeBackground && work >= HealthPolicy.workPerError * max(errors, occurrences - 1)
+    let errors = log.end.record - (cadence?.from ?? symptom.first).record - ordinaryRecords
+    return mayBeBackground
+      && ordinaryRecords >= HealthPolicy.workPerError * max(errors, occurrences - 1)
   }
 
   var isOutweighedBySuccesses: Bool {
@@ -64,6 +69,7 @@ extension SymptomFacts {
       || successes >= HealthPolicy.workPerError * occurrences
   }
 
+  /// Whether server errors form a series, or 4xx responses continue and outweigh successes.
   var failsEnoughRequests: Bool {
     guard symptom.kind == .refusedRequests else { return symptom.count >= HealthPolicy.minRepeats }
     return symptom.count >= HealthPolicy.minRefusals && !hasStopped

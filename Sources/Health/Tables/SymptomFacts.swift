@@ -39,7 +39,7 @@ struct SymptomFacts {
     symptom.isAboutClient && service.dependencies.isEmpty && symptom.mentions.isEmpty
   }
 
-  /// Whether it is a single warning about the whole run: `overcommit_memory is set to 0`.
+  /// Whether it is a single warning about the whole run: `Memory overcommit must be enabled`.
   var isNotice: Bool { symptom.level == .warning && cadence == nil && !symptom.isAboutPeer }
 
   /// Whether the log is that of a running service, not an excerpt.

@@ -24,7 +24,7 @@ package struct ContainerTimeline: Equatable, Sendable {
     package var start: Timestamp?
     package var end: Timestamp?
     package var exitCode: Int?
-    /// `docker stop`, `restart` or `kill` ended it.
+    /// Whether `docker stop`, `restart` or `kill` ended it.
     package var wasAskedToEnd: Bool
 
     package init(

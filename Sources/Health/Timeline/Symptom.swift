@@ -18,7 +18,7 @@ package struct Symptom: Equatable, Sendable {
     case failedRequests
     /// Requests that got a 4xx status and have not succeeded since.
     case refusedRequests
-    /// A supervisor reports that the program is dead: `gave up: app entered FATAL state`.
+    /// A supervisor no longer restarts the program: `entered FATAL state`.
     case gaveUp
   }
 
@@ -30,7 +30,7 @@ package struct Symptom: Equatable, Sendable {
     case run
     /// It holds until the program logs its end, or starts again: `Server app/app1 is DOWN`.
     case state
-    /// It is a state of the data or of a cluster, and survives a restart: `corrupt segment`.
+    /// It is in the data or the cluster, and survives a restart: `Bad magic header in tc log`.
     case stored
   }
 
@@ -52,7 +52,7 @@ package struct Symptom: Equatable, Sendable {
   package var mentions: [String] = []
   /// It sums up lines that are symptoms of their own, as a finding does.
   package var isSummary = false
-  /// A rule marks a single occurrence as harmless: `relation "x" does not exist`.
+  /// A rule marks a single occurrence as harmless: `unexpected error: context canceled`.
   package var isRoutine = false
   /// A rule marks even a single occurrence as a fault.
   package var isKnownFault = false

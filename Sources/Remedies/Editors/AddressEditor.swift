@@ -19,6 +19,7 @@ enum AddressEditor: Editor {
     return nil
   }
 
+  /// Corrects a port on which the peer does not listen: `web:81` becomes `web:8000`.
   private static func port(_ lines: [SettingLine], _ peers: [ComposeService], _ fault: Fault)
     -> Proposal?
   {
@@ -43,6 +44,7 @@ enum AddressEditor: Editor {
     return nil
   }
 
+  /// Replaces the host in `redis://localhost:6379/0` by the only service with that port.
   private static func loopback(
     _ lines: [SettingLine], _ client: ComposeService, _ peers: [ComposeService], _ fault: Fault
   ) -> Proposal? {
@@ -65,6 +67,9 @@ enum AddressEditor: Editor {
     return nil
   }
 
+  /// Replaces an unresolved host by the most similar service, or the only one with its port.
+  ///
+  /// In `@postgres:5432`, the host becomes `db` if that service runs PostgreSQL.
   private static func name(_ lines: [SettingLine], _ peers: [ComposeService], _ fault: Fault)
     -> Proposal?
   {

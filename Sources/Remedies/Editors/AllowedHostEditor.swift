@@ -2,7 +2,7 @@ import ComposeFile
 import Diagnosis
 import Findings
 
-/// Adds the names by which the stack reaches a service to its list of allowed hosts.
+/// Adds the names by which the stack reaches a service to a list such as `DJANGO_ALLOWED_HOSTS`.
 ///
 /// The names come from the compose file, never from a log: anybody can send any Host header.
 enum AllowedHostEditor: Editor {

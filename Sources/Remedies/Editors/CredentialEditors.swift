@@ -47,6 +47,8 @@ enum LoginEditor: Editor {
 }
 
 /// Doubles a `$` that is part of a secret, and that compose took for the start of a variable.
+///
+/// In `postgres://shop:ab$cd9@db/shop`, compose replaces `$cd9` by nothing.
 enum DollarEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.wrongCredentials, .settingMissing) else { return nil }

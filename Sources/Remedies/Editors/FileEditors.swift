@@ -4,6 +4,8 @@ import Diagnosis
 import Findings
 
 /// Gives a start script Unix line ends.
+///
+/// With CR LF, the container logs `exec /app/entrypoint.sh: no such file or directory`.
 enum LineEndEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.startCommandBroken, .fileMissing) else { return nil }
@@ -31,7 +33,7 @@ enum LineEndEditor: Editor {
   }
 }
 
-/// Keeps the image's `node_modules` visible below a folder that is mounted over the application.
+/// Keeps the image's `node_modules` visible below a mount such as `./src:/app`.
 enum HiddenModulesEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.cause.id == "docker/mount-hides-files", fault.isAbout("node/module-missing") else {
@@ -52,7 +54,7 @@ enum HiddenModulesEditor: Editor {
   }
 }
 
-/// Corrects the misspelt target of a bind mount.
+/// Corrects the misspelt target of a bind mount, such as `/docker-entrypoint-init.d/init.sql`.
 enum MountTargetEditor: Editor {
   private static let initFolder = "/docker-entrypoint-initdb.d"
 
@@ -81,7 +83,7 @@ enum MountTargetEditor: Editor {
     return nil
   }
 
-  /// Init scripts run only on an empty data folder, so this one is run by hand.
+  /// The step that runs an init script by hand, since the data folder is no longer empty.
   private static func runOnce(_ target: String, _ service: ComposeService) -> StepTemplate {
     let action = "Run the init script once; the server runs it only when its data folder is empty"
     guard service.productKind == "postgres", target.hasSuffix(".sql"),
@@ -94,14 +96,14 @@ enum MountTargetEditor: Editor {
       command: wait + "\n{sql} -v ON_ERROR_STOP=1 --single-transaction -f \(file)")
   }
 
-  /// `/a/b` gives `/a` and `/a/b`.
+  /// The ancestors of a path and the path itself: `/a/b` gives `/a` and `/a/b`.
   private static func prefixes(_ path: String) -> [String] {
     guard path.hasPrefix("/") else { return [] }
     let parts = path.split(separator: "/").prefix(16)
     return parts.indices.map { "/" + parts[...$0].joined(separator: "/") }
   }
 
-  /// Whether two paths differ by a letter or two in their last part only.
+  /// Whether only the last parts of two paths differ, slightly: `/etc/confg` and `/etc/config`.
   private static func isMisspelt(_ one: String, _ other: String) -> Bool {
     let (left, right) = (one.split(separator: "/"), other.split(separator: "/"))
     guard left.dropLast() == right.dropLast(), let a = left.last, let b = right.last else {

@@ -24,6 +24,7 @@ enum HealthCheckEditor: Editor {
     return nil
   }
 
+  /// The only URL of a test such as `curl -f http://localhost:8000/health`, if it needs no quotes.
   private static func url(in words: [String]) -> String? {
     let urls = words.map { $0.filter { !"'\"".contains($0) } }.filter { word in
       ["http://", "localhost", "127.0.0.1"].contains { word.hasPrefix($0) }
@@ -34,7 +35,7 @@ enum HealthCheckEditor: Editor {
     return urls[0].hasPrefix("http://") ? urls[0] : "http://" + urls[0]
   }
 
-  /// Requests the same URL with the interpreter that runs the service.
+  /// Requests the same URL with the interpreter of the image, such as that of `python:3-slim`.
   private static func program(_ words: [String], _ service: ComposeService, _ fault: Fault)
     -> Proposal?
   {
@@ -106,7 +107,7 @@ enum HealthCheckEditor: Editor {
   }
 }
 
-/// Corrects the path by which a load balancer checks its servers.
+/// Corrects the path by which a load balancer checks its servers: `option httpchk GET /health`.
 enum BalancerCheckEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.cause.id.contains("check-path") else { return nil }
@@ -130,7 +131,7 @@ enum BalancerCheckEditor: Editor {
   }
 }
 
-/// The paths for which a server's log shows a success or a 404.
+/// The paths for which a server's log shows a success or a 404: `"GET /health HTTP/1.0" 404 -`.
 struct AccessLog {
   private var succeeded: Set<String> = []
   private var missing: Set<String> = []

@@ -21,6 +21,9 @@ enum BindAddressEditor: Editor {
     return nil
   }
 
+  /// The line with `0.0.0.0` as its bind address; nil if it has no loopback one.
+  ///
+  /// The word before the address decides: `HOST: 127.0.0.1` binds, `--db 127.0.0.1:5432` does not.
   private static func bindingAllAddresses(_ line: SettingLine) -> SettingLine? {
     for address in ["127.0.0.1", "localhost"] {
       for range in line.ranges(of: address) {

@@ -4,6 +4,8 @@ import Diagnosis
 import Findings
 
 /// Raises a container's memory limit above its program's configured heap or cache size.
+///
+/// `memcached -m 256` with `mem_limit: 64m` gets 384m.
 enum MemoryLimitEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.outOfMemory), fault.isAbout("oom-killed") else { return nil }
@@ -61,7 +63,7 @@ enum LimitEditor: Editor {
     return nil
   }
 
-  /// The setting as a first line in each block of files that serve HTTP.
+  /// Adds a setting such as `client_max_body_size 100m;` to each block of files that serve HTTP.
   private static func adding(_ limit: Cause.Limit, to block: String, _ lines: [SettingLine])
     -> [SettingLine]
   {
@@ -77,7 +79,7 @@ enum LimitEditor: Editor {
     }
   }
 
-  /// Bytes or milliseconds.
+  /// Reads `64M` as bytes, or `600s` as milliseconds.
   private static func quantity(_ text: Substring, isTime: Bool) -> Int? {
     let digits = text.prefix(while: \.isNumber)
     let unit = text.dropFirst(digits.count).lowercased()
@@ -112,7 +114,7 @@ enum NamedLimitEditor: Editor {
       files: fault.text.files(with: [changed]))
   }
 
-  /// The setting in a fix that begins `Raise SETTING`; a plain word is no setting.
+  /// The setting in a fix such as `Raise OLLAMA_LOAD_TIMEOUT.`; a plain word is no setting.
   private static func setting(in fix: String) -> String? {
     guard fix.hasPrefix("Raise ") else { return nil }
     let word = fix.dropFirst("Raise ".count).prefix { !" ,;".contains($0) }
@@ -122,6 +124,9 @@ enum NamedLimitEditor: Editor {
 }
 
 /// Replaces a misspelt value by the one that the program's own message offers.
+///
+/// Redis logs `>>> 'maxmemory-policy allkey-lru'`, and then
+/// `argument(s) must be one of the following: volatile-lru, …`.
 enum SpellingEditor: Editor {
   private static let markers = ["one of", "did you mean", "does not match", "valid values"]
 
@@ -157,7 +162,7 @@ enum SpellingEditor: Editor {
     return nil
   }
 
-  /// Plain words only: text of a log must not bring syntax into a file.
+  /// The plain words of a line; text of a log must not bring syntax into a file.
   private static func words(_ line: String) -> [String] {
     let all = line.prefix(2000).split {
       !$0.isASCII || !($0.isLetter || $0.isNumber || "_-".contains($0))

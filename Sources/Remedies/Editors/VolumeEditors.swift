@@ -3,7 +3,7 @@ import ComposeFile
 import Diagnosis
 import Findings
 
-/// Corrects the source of a bind mount that is missing or empty.
+/// Corrects the source of a bind mount that is missing or empty: `./site.yml` for `./site.yaml`.
 enum MountSourceEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.fileMissing, .startCommandBroken, .settingInvalid) else { return nil }
@@ -72,6 +72,8 @@ enum MemoryVolumeEditor: Editor {
     return nil
   }
 
+  /// The command that copies the volume and recreates the service.
+  ///
   /// A paused container writes nothing during the copy, and keeps the tmpfs mounted.
   private static func move(
     _ volume: String, to target: String, _ service: ComposeService, _ fault: Fault
