@@ -8,8 +8,6 @@ import YAML
 package struct TriageKnowledge: Sendable {
   package let library: RuleLibrary
   package let causes: CauseLibrary
-  /// The signatures, compiled.
-  package let index: SignatureIndex
   /// One message for each mistake in a pattern file, whatever the input.
   package let problems: [String]
   /// The `.logtriage` folders that were loaded.
@@ -18,6 +16,8 @@ package struct TriageKnowledge: Sendable {
   package var ignored: [String] = []
 
   private static let builtIn = TriageKnowledge(RuleLibrary([.builtIn]))
+
+  package var index: RuleIndex { library.index }
 
   /// The problems as lines for standard error.
   package var warnings: String { problems.map { "warning: \($0)\n" }.joined() }
@@ -40,7 +40,6 @@ package struct TriageKnowledge: Sendable {
 
   package init(_ library: RuleLibrary) {
     self.library = library
-    index = SignatureIndex(library.signatures, phrases: Lazy { KnownPhrases(library) })
     var problems = library.problems.map(\.description)
     var causes: [Cause] = []
     for file in library.causeFiles {

@@ -28,7 +28,7 @@ package struct RuleCheck: Sendable {
     problems += Self.unknownIDs(library)
     problems += library.signatures.flatMap(Self.generalTemplates)
     problems += Self.examples(library)
-    problems += library.messages.rules.flatMap(Self.examplesOfMessage)
+    problems += library.index.messageRules.flatMap(Self.examplesOfMessage)
     self.problems = Set(problems).sorted()
   }
 
@@ -68,7 +68,7 @@ package struct RuleCheck: Sendable {
   // MARK: Examples
 
   private static func examples(_ library: RuleLibrary) -> [PatternProblem] {
-    let index = SignatureIndex(library.signatures)
+    let index = library.index
     var problems: [PatternProblem] = []
     for signature in library.signatures {
       for example in signature.matchExamples {
@@ -107,7 +107,7 @@ package struct RuleCheck: Sendable {
 
   /// The ids of the signatures that fire on an example in a service of the signature's product.
   private static func firing(
-    _ index: SignatureIndex, _ example: Rule.Example, as signature: Rule
+    _ index: RuleIndex, _ example: Rule.Example, as signature: Rule
   ) -> [String] {
     let names = [signature.product] + signature.services
     var firing: Set<String> = []

@@ -21,7 +21,7 @@ struct RuleLayers {
       let key = folder.isOfProject ? "project/" + file.file.path : file.id
       let replaced = files.updateValue(file, forKey: key)
       if let replaced { noteReplacement(of: replaced, by: file) }
-      for rule in file.rules where rule.role == .signature {
+      for rule in file.signatures {
         if !ids.insert(rule.id).inserted {
           problems.append(rule.problem("id: \(rule.id) stands twice"))
         } else if folder.isOfProject, signatures[rule.id] != nil {
@@ -35,9 +35,7 @@ struct RuleLayers {
         }
       }
       // Facts and rules with a role act through the finding and the cause of a class.
-      if folder.isOfProject,
-        file.product != nil || file.rules.contains(where: { $0.role != .signature })
-      {
+      if folder.isOfProject, file.product != nil || !file.messageRules.isEmpty {
         projectIDs.formUnion(FailureClass.allCases.map { "failure/\($0.rawValue)" })
       }
     }
@@ -56,9 +54,8 @@ struct RuleLayers {
   private mutating func noteReplacement(of earlier: RuleFile, by file: RuleFile) {
     replacements.append("\(file.file.path) replaces \(earlier.file.path)")
     guard earlier.product != nil else { return }
-    let kept = Set(file.rules.filter { $0.role != .signature && $0.isGeneral }.flatMap(\.match))
-    for var rule in earlier.rules
-    where rule.role != .signature && rule.isGeneral && !kept.isSuperset(of: rule.match) {
+    let kept = Set(file.messageRules.filter(\.isGeneral).flatMap(\.match))
+    for var rule in earlier.messageRules where rule.isGeneral && !kept.isSuperset(of: rule.match) {
       (rule.product, rule.object, rule.meaning, rule.fix) = ("", nil, nil, nil)
       inherited.append(rule)
     }

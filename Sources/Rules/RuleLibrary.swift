@@ -5,8 +5,8 @@ import YAML
 package struct RuleLibrary: Sendable {
   /// The rules with an id, sorted by it.
   package let signatures: [Rule]
-  /// The rules with any other role.
-  package let messages: MessageIndex
+  /// All rules, compiled for matching.
+  package let index: RuleIndex
   package let products: [ProductFacts]
   /// The headline for a failure of each class.
   package let classTitles: [FailureClass: String]
@@ -27,14 +27,16 @@ package struct RuleLibrary: Sendable {
   package init(_ folders: [PatternFolder]) {
     var layers = RuleLayers()
     for folder in folders { layers.add(folder) }
-    let files = layers.files.sorted { $0.key < $1.key }.map(\.value)
-    signatures = layers.signatures.sorted { $0.key < $1.key }.map(\.value)
-    indexOfID = Dictionary(zip(signatures.map(\.id), 0...)) { $1 }
-    messages = MessageIndex(
-      layers.inherited + files.flatMap { $0.rules.filter { $0.role != .signature } })
+    let files = layers.files.valuesSortedByKey
+    signatures = layers.signatures.valuesSortedByKey
+    indexOfID = Dictionary(zip(layers.signatures.keys.sorted(), 0...)) { $1 }
+    var messageRules = layers.inherited
+    messageRules.reserveCapacity(files.reduce(messageRules.count) { $0 + $1.messageRules.count })
+    for file in files { messageRules += file.messageRules }
+    index = RuleIndex(signatures: signatures, messageRules: messageRules)
     products = files.compactMap(\.product)
     classTitles = Dictionary(files.compactMap(\.classTitle)) { $1 }
-    causeFiles = layers.causes.sorted { $0.key < $1.key }.map(\.value)
+    causeFiles = layers.causes.valuesSortedByKey
     problems = (layers.problems + files.flatMap(\.problems)).sorted()
     (replacements, projectIDs) = (layers.replacements, layers.projectIDs)
     lazyDigest = Lazy { [causeFiles] in
@@ -46,7 +48,7 @@ package struct RuleLibrary: Sendable {
   package var digest: String { lazyDigest.value }
 
   /// All rules, the signatures first.
-  package var rules: [Rule] { signatures + messages.rules }
+  package var rules: [Rule] { signatures + index.messageRules }
 
   package func signature(_ id: String) -> Rule? { indexOfID[id].map { signatures[$0] } }
 
@@ -75,4 +77,9 @@ package struct RuleLibrary: Sendable {
     let named = products.filter { words.contains($0.name) }
     return Set((named + images.flatMap(products(ofImage:))).map(\.name))
   }
+}
+
+extension Dictionary where Key == String {
+  /// Sorts the keys alone, since rules and files are large to move.
+  fileprivate var valuesSortedByKey: [Value] { keys.sorted().compactMap { self[$0] } }
 }

@@ -37,10 +37,10 @@ import Testing
   }
 
   @Test func eachMarkIsFoundInAnyCaseAndWithAnyJoint() {
-    func found(_ text: String) -> KeywordFilter.Mark? {
-      Array(text.utf8).withUnsafeBytes(KeywordFilter.found)
+    func found(_ text: String) -> Keywords.Mark? {
+      Array(text.utf8).withUnsafeBytes(Keywords.mark)
     }
-    for word in KeywordFilter.failure {
+    for word in Keywords.failure {
       #expect(found("ready: \(word)") == .failure)
       #expect(found(word.uppercased().replacing(" ", with: "_")) == .failure)
     }

@@ -63,7 +63,7 @@ import Testing
 
   @Test func failuresBeforeSkippedLinesAreForgotten() {
     var tally = SampleLog.tally(["GET /a 500", "GET /a 500"])
-    tally.pass(1000)
+    tally.skipRecord()
     #expect(RequestSymptoms(tally.requests).symptoms.isEmpty)
   }
 

@@ -27,8 +27,6 @@ enum SampleLog {
     """,
   ])
 
-  private static let phrases = KnownPhrases(knowledge)
-
   /// The rules of some files, by their ids.
   static func library(_ files: [String: String]) -> RuleLibrary {
     RuleLibrary([PatternFolder(files.map { PatternFile(path: $0, id: $0, bytes: Array($1.utf8)) })])
@@ -44,11 +42,17 @@ enum SampleLog {
   static func add(
     _ line: String, _ number: Int, _ recordLevel: LineLevel = .unknown, to tally: inout FailureTally
   ) {
+    var matcher = SignatureMatcher(knowledge)
+    var marks: [Keywords.Mark] = []
+    ExampleLine.read(line) { record in
+      matcher.match(record, source: "a.log", service: "web")
+      if let mark = matcher.mark(of: record, isMessageOnly: false) { marks.append(mark) }
+    }
     Array(line.utf8).withUnsafeBytes { text in
       tally.take(
         FailureTally.Input(
           text: text, message: text, level: recordLevel, source: "a.log", line: number),
-        known: phrases)
+        mark: { _ in marks.max() })
     }
   }
 }

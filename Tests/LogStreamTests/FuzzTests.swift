@@ -77,20 +77,7 @@ enum FuzzedReader: String, CaseIterable, Sendable {
     }
     let cut = records(bytes, chunk: Int.random(in: 1...200, using: &generator))
     if cut.records != whole.records || cut.statistics != sum { return "other records in chunks" }
-    return Self.filteringFault(bytes)
-  }
-
-  /// The same behind so much that lines in which nothing may matter are only counted.
-  private static func filteringFault(_ bytes: [UInt8]) -> String? {
-    let front = Array(repeating: Array("INFO: nothing of note\n".utf8), count: 300).joined()
-    var options = LogReader.Options()
-    options.wholeBytes = 0
-    let reader = LogReader(options: options, prefilter: MarkedByExclamation())
-    // Reading memory cannot fail.
-    try? reader.read(from: MemorySource(Array(front) + bytes)) { _ in }
-    let sum = reader.statistics
-    let told = sum.readBytes + sum.damagedBytes + sum.cutBytes + sum.skippedBytes
-    return told == front.count + bytes.count ? nil : "the books do not balance with a prefilter"
+    return nil
   }
 }
 

@@ -27,7 +27,7 @@ import Testing
     let logs = (0..<6).map { number in
       (service: "s\(number % 3)", source: "\(number).log", text: Self.log(&random))
     }
-    let index = SignatureIndex(library(Self.files).signatures)
+    let index = library(Self.files).index
     var whole = SignatureMatcher(index)
     var parts = (0..<3).map { _ in SignatureMatcher(index) }
     for log in logs {
@@ -48,7 +48,7 @@ import Testing
   func consecutivePartsOfOneSourceAreTheWhole(seed: Int) {
     var random = SeededGenerator(seed: UInt64(seed) &* 31 &+ 7)
     let lines = Self.log(&random).split(separator: "\n").map { $0 + "\n" }
-    let index = SignatureIndex(library(Self.files).signatures)
+    let index = library(Self.files).index
     var whole = SignatureMatcher(index)
     whole.feed(lines.joined(), service: "s", source: "a.log")
     var parts: [SignatureMatcher] = []

@@ -120,17 +120,17 @@ import Testing
 
   @Test func aProductFileReplacesTheAdviceAndKeepsSignaturesAndGeneralRules() {
     let library = Self.shipped(with: "products/postgres", "product: postgres\nready: [all is well]")
-    #expect(library.messages.rules.count { $0.product == "postgres" } == 1)
+    #expect(library.index.messageRules.count { $0.product == "postgres" } == 1)
     #expect(library.signatures.count == Self.shipped.signatures.count)
     #expect(
-      library.messages.rules(matching: Self.wrongPassword)
+      library.index.messageRules(matching: Self.wrongPassword)
         .contains { $0.role == .failure && $0.isGeneral })
   }
 
   @Test func aWordingFileReplacesTheGeneralRulesOfItsClass() {
     let library = Self.shipped(with: "wording/clock", "class: clock\ntitle: Mine\nsays: [too late]")
     #expect(library.classTitles[.clock] == "Mine")
-    #expect(!library.messages.rules.contains { $0.id.hasPrefix("general/clock") })
+    #expect(!library.index.messageRules.contains { $0.id.hasPrefix("general/clock") })
   }
 
   @Test func aProjectCannotReplaceASignature() {

@@ -121,16 +121,6 @@ import Testing
     #expect(Self.findings(files, log).contains("weaviate/a") == expected)
   }
 
-  @Test func versionsThatAreSetDecideForTheirProductOnly() {
-    let library = library([
-      ("x/a", "match: the message\nversions: '<2'"), ("y/b", "match: the message\nversions: '<2'"),
-    ])
-    var matcher = SignatureMatcher(library)
-    matcher.setVersion("2.1", of: "x", in: "app")
-    matcher.feed("the message")
-    #expect(matcher.findings.all.map(\.id) == ["y/b"])
-  }
-
   @Test func servicesRestrict() {
     let restricted = "match: the message\nservices: [PostGres, pg]"
     #expect(Self.finding(restricted, "the message", service: "app") == nil)

@@ -29,7 +29,6 @@ import Testing
     }
   }
 
-  /// 9,000 lines are more than is read without the prefilter.
   @Test(arguments: [0, 9000])
   func aRefusalNeedsNoWordOfFailure(lines: Int) throws {
     #expect(try Self.report("The till 7 is Jammed Shut", behind: lines).contains("data-damaged"))

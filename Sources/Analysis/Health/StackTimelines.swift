@@ -4,6 +4,7 @@ import Docker
 import Failures
 import Findings
 import Health
+import Rules
 
 /// Builds the timeline of each service from its log, its container and its settings.
 struct StackTimelines {
@@ -202,7 +203,8 @@ struct StackTimelines {
         Array(line).withUnsafeBytes { text in
           tally.take(
             FailureTally.Input(
-              text: text, message: text, level: .unknown, source: output.path, line: number + 1))
+              text: text, message: text, level: .unknown, source: output.path, line: number + 1),
+            mark: { _ in Keywords.mark(in: text) })
         }
       }
     }

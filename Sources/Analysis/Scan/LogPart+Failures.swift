@@ -16,8 +16,7 @@ extension LogPart {
           time: record.time.map(Timestamp.init(nanoseconds:)))
         failureTallies.update(container, default: FailureTally(isOneOfMany: isOneOfMany)) {
           $0.take(
-            input, known: phrases,
-            search: KnownPhrases.Search(of: record.searchedText, hits: matcher.phraseHits),
+            input, mark: { matcher.mark(of: record, isMessageOnly: $0) },
             signatures: matcher.matchedIDs())
         }
       }

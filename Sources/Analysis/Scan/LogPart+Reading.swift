@@ -5,20 +5,14 @@ package import Rules
 extension LogPart {
   /// Reads a log whole: a file, or the parts of a rotated set from the oldest to the newest.
   ///
-  /// Behind so many bytes, lines in which nothing may matter are only counted. Mining, the templates of
-  /// all records are kept, and all lines are read; so they are where only some records are wanted.
+  /// With `isMining`, the templates of all records are kept.
   package static func read(
-    _ set: LogSet, _ index: SignatureIndex, progress: ReadingProgress? = nil,
-    wholeBytes: Int = LogReader.Options().wholeBytes, isMining: Bool = false,
-    choice: RecordChoice? = nil
+    _ set: LogSet, _ index: RuleIndex, progress: ReadingProgress? = nil,
+    isMining: Bool = false, choice: RecordChoice? = nil
   ) -> LogPart {
     var part = LogPart(set.name, index, isMining: isMining)
-    var options = LogReader.Options(container: set.isCombined ? nil : unnamed)
-    options.wholeBytes = wholeBytes
     var choice = choice
-    let reader = LogReader(
-      options: options,
-      prefilter: isMining || choice != nil ? nil : index.prefilter)
+    let reader = LogReader(options: LogReader.Options(container: set.isCombined ? nil : unnamed))
     var before = SourceStatistics()
     let earlierRuns = RotatedSet.earlierRuns(in: set.name.paths)
     for (number, file) in set.files.enumerated() {
@@ -40,19 +34,18 @@ extension LogPart {
   }
 
   /// Reads the log of one container while it arrives, before it is a file at `path`.
-  package init(streaming source: any ByteSource, path: String, _ index: SignatureIndex)
+  package init(streaming source: any ByteSource, path: String, _ index: RuleIndex)
     throws(LogStreamError)
   {
     self.init(LogName(paths: [path], isCombined: false), index)
-    let reader = LogReader(
-      options: LogReader.Options(container: Self.unnamed), prefilter: index.prefilter)
+    let reader = LogReader(options: LogReader.Options(container: Self.unnamed))
     var all: RecordChoice?
     try read(source, reader, isLast: true, choice: &all)
     files[0].statistics = reader.statistics
   }
 
   /// A streamed log as the part of a set; nil where reading that would give something else.
-  func adopted(by set: LogSet, _ index: SignatureIndex) -> LogPart? {
+  func adopted(by set: LogSet, _ index: RuleIndex) -> LogPart? {
     guard set.name.paths == name.paths, !set.isCombined, matcher.index === index,
       let entry = set.files.first?.entry, !entry.isRewritten,
       entry.size == files.first?.statistics.bytes
@@ -69,7 +62,7 @@ extension LogPart {
   /// In a log of several containers, records may go over the range's start; the edges tell. With
   /// `stopsWhereUnsure`, nothing is read behind a line that may be part of such a record.
   static func read(
-    _ set: LogSet, _ range: SharedRange, _ index: SignatureIndex, progress: ReadingProgress? = nil,
+    _ set: LogSet, _ range: SharedRange, _ index: RuleIndex, progress: ReadingProgress? = nil,
     isMining: Bool = false, stopsWhereUnsure: Bool = false
   ) -> (part: LogPart, edges: PartEdges) {
     var part = LogPart(set.name, offset: range.start, index, isMining: isMining)
@@ -84,8 +77,7 @@ extension LogPart {
     var edges = PartEdges()
     do throws(LogStreamError) {
       options.head = try file.contents(limit: EvidenceKind.headBytes).bytes
-      let reader = LogReader(
-        options: options, prefilter: isMining ? nil : index.prefilter)
+      let reader = LogReader(options: options)
       defer {
         part.files[0].statistics = reader.statistics
         edges = reader.edges
@@ -101,7 +93,7 @@ extension LogPart {
   }
 
   /// The part for a log that is skipped as a duplicate; it has only the file sizes.
-  static func unread(_ set: LogSet, _ index: SignatureIndex) -> LogPart {
+  static func unread(_ set: LogSet, _ index: RuleIndex) -> LogPart {
     var part = LogPart(set.name, index)
     for (number, file) in set.files.enumerated() {
       part.files[number].statistics.bytes = file.entry.size
@@ -126,20 +118,14 @@ extension LogPart {
         guard answer == .isAnalysed else {
           leftOut[container, default: 0] += 1
           // Lines that the filter rejects still count toward the distance between two lines.
-          if answer == .hasOtherWords { count(1, path(record.file), container: container) }
+          if answer == .hasOtherWords { skipRecord(path(record.file), container: container) }
           return
         }
         chosen[container, default: 0] += 1
       }
       take(record, path: path(record.file), container: container)
     }
-    try reader.read(
-      from: source, isLast: isLast,
-      quiet: { lines in
-        count(
-          lines.count, path(lines.file),
-          container: isCombined ? lines.container ?? "unknown" : Self.unnamed)
-      }, receive)
+    try reader.read(from: source, isLast: isLast, receive)
     if endsRun { reader.flush(receive) }
   }
 }

@@ -37,7 +37,6 @@ package struct LogPart {
   let offset: Int
   package var files: [File]
   var matcher: SignatureMatcher
-  let phrases: KnownPhrases
   private var coverage = ByContainer<Coverage>()
   private var unmatchedLines = ByContainer<UnmatchedLines>()
   var restricted: [Restricted] = []
@@ -53,15 +52,13 @@ package struct LogPart {
 
   /// Creates an empty part.
   ///
-  /// Mining keeps the templates of all records for a baseline, so the reader must emit every
-  /// record.
-  package init(_ name: LogName, offset: Int = 0, _ index: SignatureIndex, isMining: Bool = false) {
+  /// Mining keeps the templates of all records for a baseline.
+  package init(_ name: LogName, offset: Int = 0, _ index: RuleIndex, isMining: Bool = false) {
     if isMining { mined = [:] }
     self.name = name
     self.offset = offset
     files = name.paths.map { File(path: $0) }
     matcher = SignatureMatcher(index)
-    phrases = index.phrases.value
   }
 
   /// The container that lines without a name of their own belong to.
@@ -165,10 +162,10 @@ package struct LogPart {
     }
   }
 
-  /// Counts lines that the prefilter skipped, one record each.
-  mutating func count(_ quietLines: Int, _ path: String, container: String) {
-    withCoverage(container, path) { $0.log.records += quietLines }
-    failureTallies.update(container, default: FailureTally()) { $0.pass(quietLines) }
+  /// Counts a record that `--grep` left out.
+  mutating func skipRecord(_ path: String, container: String) {
+    withCoverage(container, path) { $0.log.records += 1 }
+    failureTallies.update(container, default: FailureTally()) { $0.skipRecord() }
   }
 
   private mutating func withCoverage(

@@ -48,7 +48,7 @@ package struct LogPass {
   /// Stretches of one log must be there from its start, without a gap. `doubled` are files that were
   /// not read because the same lies there unpacked. Of a selection only the logs of its services count.
   package init(
-    _ parts: [LogPart], _ index: SignatureIndex, names: Names = Names(),
+    _ parts: [LogPart], _ index: RuleIndex, names: Names = Names(),
     doubled: [EvidenceFile] = [], selection: ChosenLogs? = nil
   ) {
     matcher = SignatureMatcher(index)

@@ -7,7 +7,7 @@ import Rules
 ///
 /// The result does not depend on the number or the scheduling of threads.
 package struct LogReading: Sendable {
-  let index: SignatureIndex
+  let index: RuleIndex
   var progress: ReadingProgress?
   /// Whether the templates of all records are wanted.
   var isMining = false

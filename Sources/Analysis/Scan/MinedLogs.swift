@@ -12,7 +12,7 @@ package struct MinedLogs {
   /// Reads all logs at some paths; read errors go to `problems`.
   package init(_ paths: [String]) {
     let intake = EvidenceIntake(paths: paths)
-    let index = SignatureIndex([])
+    let index = RuleLibrary.empty.index
     let (sets, _) = LogSet.all(of: intake.files)
     let choice = LogChoice(sets.map(\.name)) { _ in nil }
     let chosen = Set(choice.singles.map(\.log) + choice.combined)

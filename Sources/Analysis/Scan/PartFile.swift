@@ -59,7 +59,7 @@ package struct PartFile: Codable {
   private var parts: [Part]
 
   package init(
-    _ parts: [LogPart], _ index: SignatureIndex, patterns: String, refused: [Refusal] = [],
+    _ parts: [LogPart], _ index: RuleIndex, patterns: String, refused: [Refusal] = [],
     problems: [String] = []
   ) {
     self.patterns = patterns
@@ -79,7 +79,7 @@ package struct PartFile: Codable {
   }
 
   /// The parts as values that merge.
-  package func logs(_ index: SignatureIndex) -> [LogPart] {
+  package func logs(_ index: RuleIndex) -> [LogPart] {
     let numbers = Dictionary(
       uniqueKeysWithValues: index.ids.enumerated().map { ($1, $0) })
     return parts.map { coded in
@@ -99,7 +99,7 @@ package struct PartFile: Codable {
   }
 
   /// Messages on what merging loses because the patterns changed since the scan.
-  package func losses(_ index: SignatureIndex, patterns here: String) -> [String] {
+  package func losses(_ index: RuleIndex, patterns here: String) -> [String] {
     guard patterns != here else { return [] }
     var gone: [String: Int] = [:]
     for part in parts { gone.merge(part.matcher.unknown(to: index)) { $0 + $1 } }

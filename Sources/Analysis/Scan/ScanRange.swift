@@ -39,7 +39,7 @@ package struct ScanRange {
     bounds = start..<min(max(start, end), max(start, file.entry.size))
   }
 
-  package func part(_ index: SignatureIndex) throws(Refusal) -> LogPart {
+  package func part(_ index: RuleIndex) throws(Refusal) -> LogPart {
     do throws(LogStreamError) {
       let head = try file.contents(limit: EvidenceKind.headBytes).bytes
       guard let division = LogReader.division(head: head) else {

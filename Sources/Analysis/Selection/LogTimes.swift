@@ -18,7 +18,7 @@ struct LogTimes {
     {
       return
     }
-    let reader = LogReader(options: .init(container: LogPart.unnamed), prefilter: EmptyPrefilter())
+    let reader = LogReader(options: .init(container: LogPart.unnamed))
     for file in set.files {
       // The analysis reports the read error.
       guard let source = try? file.tree.open(file.entry) else { continue }

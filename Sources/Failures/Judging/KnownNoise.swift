@@ -15,7 +15,7 @@ extension LineClassifier {
   /// Whether one of the service's products is known to write a line while nothing is wrong.
   func isNoise(_ text: String) -> Bool {
     !products.isEmpty
-      && library.messages.rules(matching: text).contains {
+      && library.index.messageRules(matching: text).contains {
         $0.role == .noise && products.contains($0.product)
       }
   }

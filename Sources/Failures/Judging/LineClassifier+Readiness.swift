@@ -22,7 +22,7 @@ extension LineClassifier {
   /// The last record that shows the program to serve.
   func lastReady(of tally: FailureTally) -> CandidateLine? {
     tally.readyLines.filter { line in
-      let rules = library.messages.rules(matching: line.messageText)
+      let rules = library.index.messageRules(matching: line.messageText)
       let isSidePort = rules.contains { $0.role == .sidePort }
       return rules.contains {
         $0.role == .ready && (products.contains($0.product) || $0.isGeneral && !isSidePort)

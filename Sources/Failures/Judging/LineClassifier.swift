@@ -229,7 +229,7 @@ extension LineClassifier {
     var isAside = false
     var isGivenUp = false
     var isHarmless = false
-    var mark: KeywordFilter.Mark?
+    var mark: Keywords.Mark?
     /// What the heaviest of them matched, as written.
     var focus = ""
 
@@ -240,11 +240,11 @@ extension LineClassifier {
     )
 
     init(in line: String, library: RuleLibrary, products: Set<String>, images: [String]) {
-      mark = Array(line.utf8).withUnsafeBytes { KeywordFilter.found(in: $0) }
+      mark = Array(line.utf8).withUnsafeBytes { Keywords.mark(in: $0) }
       var hits: [Hit] = []
       var harmless = 0
       let text = FoldedText(line)
-      let matches = library.messages.hits(in: text)
+      let matches = library.index.messageHits(in: text)
       let reason = text.startOfReason
       // Products that name different things for it may log the same words.
       let knownErrors = matches.filter { $0.rule.role == .failure && !$0.rule.product.isEmpty }

@@ -15,7 +15,7 @@ extension CandidateLine {
     // Some write the reason into a field of its own.
     let isTold =
       !reasons.isEmpty || recordLevel == .quiet && !message.isEmpty
-      || KeywordFilter.found(in: message) == .failure
+      || Keywords.mark(in: message) == .failure
     let (front, end) = (isTold ? message : text).ends(longest)
     line.messageText = end.map { front + "\n" + $0 } ?? front
     // The lines of the front count from the record's start, and those of the end from its end.

@@ -59,7 +59,7 @@ package struct FailureTally: Codable, Sendable {
     var time: Timestamp?
   }
 
-  /// Records of the container, those that were only counted, too.
+  /// The number of records of the container.
   package private(set) var records = 0
   private var failures = KeptLines()
   private var latest = LatestFailures()
@@ -112,10 +112,10 @@ package struct FailureTally: Codable, Sendable {
 
   // MARK: Reading
 
-  /// Counts records that were not handed out.
-  package mutating func pass(_ count: Int) {
-    records += count
-    if count > 0 { requests.skipLines() }
+  /// Counts a record that a filter left out.
+  package mutating func skipRecord() {
+    records += 1
+    requests.skipLines()
   }
 
   /// Notes how the container ended.
@@ -126,10 +126,9 @@ package struct FailureTally: Codable, Sendable {
     if ends.count > Self.maxEnds { ends.removeFirst() }
   }
 
-  /// Takes a record, with the search for the known phrases that its reader made, if any.
+  /// Takes a record; `mark` gives the mark of its message alone, or of all of its text.
   package mutating func take(
-    _ record: Input, known: KnownPhrases = .none,
-    search: @autoclosure () -> KnownPhrases.Search? = nil,
+    _ record: Input, mark: (_ isMessageOnly: Bool) -> Keywords.Mark?,
     signatures: @autoclosure () -> [String] = []
   ) {
     records += 1
@@ -140,8 +139,8 @@ package struct FailureTally: Codable, Sendable {
       return
     }
     // Of a note only the message counts: names of fields and loggers hold words like `error` too.
-    let words = record.level == .quiet && !record.message.isEmpty ? record.message : record.text
-    switch record.level >= .warning ? .failure : known.mark(in: words, search()) {
+    let isMessageOnly = record.level == .quiet && !record.message.isEmpty
+    switch record.level >= .warning ? .failure : mark(isMessageOnly) {
     case .failure: return keepFailure(record, signatures())
     case .ready:
       ready.add(

@@ -15,9 +15,9 @@ struct RequestTally: Equatable, Sendable {
     var isServerError: Bool { status >= 500 || status == 413 }
   }
 
-  /// Of a long log only some lines are read, and more failures than successes among them.
+  /// The requests since the last skipped line, since the successes may be among the skipped ones.
   ///
-  /// So these are the requests since the last lines that were skipped.
+  /// `--grep` skips lines, and earlier releases did in the parts of long logs.
   private(set) var requests = RecentItems<Request>()
   private var hasGaps = false
   /// The last line with a server error, and the last with any other error.

@@ -12,7 +12,7 @@ package struct LogAnalyzer: Sendable {
     self.library = library
     likeness = Lazy {
       var texts: [(String, FailureClass)] = []
-      for rule in library.messages.rules where rule.role == .failure {
+      for rule in library.index.messageRules where rule.role == .failure {
         guard let known = rule.failureClass else { continue }
         texts += rule.match.map { ($0.text, known) }
       }

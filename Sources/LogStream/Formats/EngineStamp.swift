@@ -15,7 +15,7 @@ package enum EngineStamp {
   }
 
   /// A cheap look at the separators only.
-  static func hasShape(_ text: ByteText, at start: Int) -> Bool {
+  private static func hasShape(_ text: ByteText, at start: Int) -> Bool {
     guard text.byte(start + 29) == UInt8(ascii: "Z"), text.byte(start + 19) == UInt8(ascii: "."),
       text.byte(start + 10) == UInt8(ascii: "T"), text.byte(start + 4) == UInt8(ascii: "-")
     else { return false }

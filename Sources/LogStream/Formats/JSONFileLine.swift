@@ -7,7 +7,7 @@ package struct JSONFileLine {
   var time: Int64?
 
   /// The length of `{"log":"`.
-  static let opening = 8
+  private static let opening = 8
 
   /// Whether `{"log":"` is at an offset, compared as one 64-bit word.
   @inline(__always)

@@ -6,7 +6,6 @@ final class LineIntake {
   @exclusivity(unchecked) var hasDetails = false
   @exclusivity(unchecked) private var linesByFormat = [Int](
     repeating: 0, count: ContainerFormat.allCases.count)
-  @exclusivity(unchecked) private var lastFormat = ContainerFormat.plain
   /// Which of the files of a rotated set is read, 0-based.
   @exclusivity(unchecked) var file = 0
   /// Whether the first lines may continue records of an earlier part.
@@ -58,18 +57,7 @@ final class LineIntake {
   /// Whether a container's first line did not surely begin a record.
   var hasUnsureStart: Bool { !assembler.unsureStarts.isEmpty }
 
-  func count(_ format: ContainerFormat, lines: Int = 1) {
-    linesByFormat[format.index] += lines
-    lastFormat = format
-  }
-
-  /// Counts skipped lines under the format of the last parsed line.
-  func countQuiet(_ lines: ArraySlice<FramedLine>) {
-    tally.lines += lines.count
-    for line in lines { tally.readBytes += line.text.count + 1 }
-    count(lastFormat, lines: lines.count)
-    assembler.countQuiet(lines.count)
-  }
+  func count(_ format: ContainerFormat) { linesByFormat[format.index] += 1 }
 
   /// Reclassifies a range of an accepted line as damaged.
   func damage(_ line: FramedLine, _ range: Range<Int>, _ reason: String) {
@@ -80,11 +68,6 @@ final class LineIntake {
   func origin(_ line: FramedLine, at start: Int = 0) -> LineOrigin {
     LineOrigin(
       line: line.number, offset: line.offset + start, file: file)
-  }
-
-  /// Flushes a container's pending data before one of its structured lines.
-  func settle(_ container: ContainerLines, _ body: (Record) -> Void) {
-    if container.origin != nil { assembler.flush(container, body) }
   }
 
   /// Emits the records that wait for a next line.

@@ -42,24 +42,6 @@ package enum LevelWord {
     }
   }
 
-  /// Whether a level word is long enough for the prefilter, unlike a letter or `WRN`.
-  static func isLong(_ word: ByteText) -> Bool {
-    word.count > 3 || word.byte(0).isDigit || isSame(word, "log")
-  }
-
-  /// Whether the header of a line contains such a word for a level.
-  static func isLong(_ level: Level, in header: ByteText) -> Bool {
-    var start = 0
-    while start < header.count {
-      var end = start
-      while header.byte(end).isLetter { end += 1 }
-      let word = header[start..<end]
-      if isLong(word), self.level(word) == level { return true }
-      start = end + 1
-    }
-    return false
-  }
-
   /// Whether a word in capitals is a level even without a mark after it.
   static func isUsual(_ word: ByteText) -> Bool {
     usual.contains { isSame(word, $0) }

@@ -144,8 +144,8 @@ extension ByteText {
 
 /// Byte classes of ASCII; everything else answers false.
 extension UInt8 {
-  @inline(__always) package var isDigit: Bool { self &- 48 < 10 }
-  @inline(__always) package var isLetter: Bool { (self | 32) &- 97 < 26 }
-  @inline(__always) package var isUpper: Bool { self &- 65 < 26 }
-  @inline(__always) package var isAlphanumeric: Bool { isDigit || isLetter }
+  @inlinable package var isDigit: Bool { self &- 48 < 10 }
+  @inlinable package var isLetter: Bool { (self | 32) &- 97 < 26 }
+  @inlinable package var isUpper: Bool { self &- 65 < 26 }
+  @inlinable package var isAlphanumeric: Bool { isDigit || isLetter }
 }

@@ -36,30 +36,11 @@ package struct LineFramer {
   /// The offset of the first unread byte in the input.
   var position: Int { offset }
 
-  /// The offset in the input from which the lines of `wholeLines` count, but for the rest of an
-  /// over-long one.
-  var wholeLinesPosition: Int { offset + (dropped ?? 0) }
-
-  /// The unread lines that are whole.
-  var wholeLines: ByteText {
-    let text = unread
-    return text[0..<(text.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0)]
-  }
-
   /// Skips `length` bytes that are no part of any line (a byte order mark).
   mutating func skip(_ length: Int) {
     start += length
     searched = max(searched, start)
     offset += length
-  }
-
-  /// The number of the next line, and whether it begins with the unread part.
-  var nextLine: (number: Int, isWhole: Bool) { (number, dropped == nil) }
-
-  /// Skips whole lines that were read in place.
-  mutating func skip(lines: Int, bytes: Int) {
-    advance(to: start + bytes)
-    number += lines - 1
   }
 
   /// Makes room for the next chunk by forgetting what was read.

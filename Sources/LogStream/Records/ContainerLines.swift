@@ -52,7 +52,6 @@ final class ContainerLines {
   @exclusivity(unchecked) private var lineOffsets: [Int] = []
   /// The last lines of a record that has outgrown `bytes`.
   @exclusivity(unchecked) var tail = RecordTail()
-  @exclusivity(unchecked) var filtering = FilteredContainer()
   /// Whether any of its lines was parsed.
   @exclusivity(unchecked) var hasBegun = false
   @exclusivity(unchecked) var beginsBehindBlank = false
@@ -83,9 +82,6 @@ final class ContainerLines {
 
   /// Whether a piece of a line waits for the rest.
   var hasPieces: Bool { outputPieces.origin != nil || errorPieces.origin != nil }
-
-  /// Whether the waiting record is one line that opens no trace.
-  var isPlainLine: Bool { lineCount == 1 && trace == .none && held.isEmpty }
 
   var context: TraceContext {
     TraceContext(

@@ -103,9 +103,6 @@ final class RecordAssembler {
     }
   }
 
-  /// Counts skipped lines, one record each.
-  func countQuiet(_ lines: Int) { recordCount += lines }
-
   /// Emits a container's pending record and held lines.
   func flush(_ container: ContainerLines, _ body: (Record) -> Void) {
     var rounds = 0
@@ -137,9 +134,6 @@ final class RecordAssembler {
     let lineOffsets = container.recordLineOffsets
     let text = container.takeText(joinedIn: longRecord)
     let header = container.header
-    if container.filtering.isNew, let level = header.level, header.message > 0 {
-      container.filtering.codesLevels = !LevelWord.isLong(level, in: text[0..<header.message])
-    }
     var message = text.dropping(header.message)
     var fields = RecordFields()
     if let pairs = header.pairs {
@@ -177,9 +171,6 @@ final class RecordAssembler {
       switch FieldRole(fields.name(at: index)) {
       case .level where level == nil:
         level = LevelWord.level(ofField: fields.value(at: index))
-        if container.filtering.isNew, level != nil {
-          container.filtering.codesLevels = !LevelWord.isLong(fields.value(at: index))
-        }
       // The engine's clock wins; the application's need not be read then.
       case .time where time == nil && (origin.time == nil || readsBothClocks):
         time = FieldRole.instant(fields.value(at: index))

@@ -53,7 +53,9 @@ struct LiteralGroup: @unchecked Sendable {
   ///   - literals: None is empty.
   ///   - frequency: Which grams ordinary text has: windows are chosen among the others.
   init?(_ literals: [Literal], frequency: GramFrequency) {
-    guard let shortest = literals.map(\.bytes.count).min(), shortest > 0 else { return nil }
+    guard let shortest = literals.lazy.map({ $0.bytes.count }).min(), shortest > 0 else {
+      return nil
+    }
     width = min(8, shortest)
     let wanted = width < 7 ? 3 : literals.count > Self.manyLiterals ? 5 : 4
     let gram = min(wanted, width)

@@ -31,18 +31,14 @@ package final class LiteralScanner: Sendable {
   /// - Parameters:
   ///   - literals: What is looked for.
   ///   - isFolding: Whether ASCII letters match in any case, and `-`, `_` and a blank each other.
-  ///   - sample: Text like that which will be searched; it changes the speed only.
   /// - Complexity: Linear in the total length of the literals.
-  package init(_ literals: [[UInt8]], isFolding: Bool = false, sample: ByteText? = nil) {
+  package init(_ literals: [[UInt8]], isFolding: Bool = false) {
     let indexed = literals.enumerated().filter { !$0.element.isEmpty }.map { index, bytes in
       LiteralGroup.Literal(index: index, bytes: isFolding ? bytes.map(Self.fold) : bytes)
     }
     // Literals are pieces of logs too: what many of them share is common.
     var frequency = GramFrequency.ordinary
-    for literal in indexed where sample == nil {
-      literal.bytes.withUnsafeBytes { frequency.add($0) }
-    }
-    if let sample { Self.withCopy(of: sample, isFolding: isFolding) { frequency.add($0) } }
+    for literal in indexed { literal.bytes.withUnsafeBytes { frequency.add($0) } }
     let split = indexed.contains { $0.bytes.count < 7 } ? 8 : 0
     long = LiteralGroup(indexed.filter { $0.bytes.count >= split }, frequency: frequency)
     short = LiteralGroup(indexed.filter { $0.bytes.count < split }, frequency: frequency)

@@ -22,10 +22,10 @@ package struct FoldedText {
 
 extension UInt8 {
   /// The lower-case letter for an ASCII capital, and a blank for what joins words: `not-found`.
-  @inline(__always) package var folded: UInt8 {
+  @inlinable package var folded: UInt8 {
     self &- 65 < 26 ? self | 32 : self == 0x2D || self == 0x5F ? 0x20 : self
   }
-  @inline(__always) package var isLetter: Bool { (self | 32) &- 97 < 26 }
-  @inline(__always) package var isDigit: Bool { self &- 48 < 10 }
-  @inline(__always) package var isBlank: Bool { self == 0x20 || self == 0x09 }
+  @inlinable package var isLetter: Bool { (self | 32) &- 97 < 26 }
+  @inlinable package var isDigit: Bool { self &- 48 < 10 }
+  @inlinable package var isBlank: Bool { self == 0x20 || self == 0x09 }
 }

@@ -42,8 +42,8 @@ package final class Template: Hashable, Sendable {
     placeholders = reader.placeholders
     isAnchoredAtStart = reader.isAnchoredAtStart
     isAnchoredAtEnd = reader.isAnchoredAtEnd
-    keepsNothing = placeholders.allSatisfy(\.name.isEmpty)
-    steps = TemplateSteps(literals, placeholders.map(\.kind))
+    keepsNothing = placeholders.allSatisfy { $0.name.isEmpty }
+    steps = TemplateSteps(literals, placeholders.map { $0.kind })
   }
 
   package static func == (left: Template, right: Template) -> Bool { left.text == right.text }
@@ -57,7 +57,7 @@ package final class Template: Hashable, Sendable {
 
   /// Its longest literal, the first of several: what a line must hold for it to match.
   package var longestLiteral: [UInt8] {
-    literals.reduce([]) { $1.count > $0.count ? $1 : $0 }
+    literals.indices.max { literals[$0].count < literals[$1].count }.map { literals[$0] } ?? []
   }
 
   /// The first match in a text; the leftmost start wins, then the shortest placeholders.

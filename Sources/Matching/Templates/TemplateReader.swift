@@ -78,7 +78,7 @@ struct TemplateReader {
 
   private func check() throws(TemplateError) {
     guard placeholders.count <= Template.maxPlaceholders else { throw .tooManyPlaceholders }
-    let isEmpty = literals.allSatisfy(\.isEmpty) && placeholders.allSatisfy { $0.kind == .any }
+    let isEmpty = literals.allSatisfy { $0.isEmpty } && placeholders.allSatisfy { $0.kind == .any }
     guard !isEmpty || isAnchoredAtStart && isAnchoredAtEnd else { throw .noContent }
     for (index, placeholder) in placeholders.enumerated() where placeholder.kind == .rest {
       let isLast = index == placeholders.count - 1 && literals[index + 1].isEmpty

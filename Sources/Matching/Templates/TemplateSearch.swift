@@ -68,6 +68,7 @@ struct TemplateSearch {
     var offset = 0
     lineEnd = -1
     while let start = find(first, from: offset, limit: text.count) {
+      if captures.isEmpty, !isAnchoredAtEnd { return start..<(start + first.count) }
       if start > lineEnd { lineEnd = endOfLine(from: start) }
       if let match = match(from: start) { return match }
       offset = start + 1

@@ -81,7 +81,7 @@ package struct RunningStack {
 
   /// Collects a temporary bundle, and returns what `body` makes of it.
   package func withBundle<Value>(
-    analysingBy index: SignatureIndex? = nil, progress: @escaping (String) -> Void = { _ in },
+    analysingBy index: RuleIndex? = nil, progress: @escaping (String) -> Void = { _ in },
     body: (TemporaryBundle) -> Value
   ) throws(DockerProgram.Failure) -> Value {
     // The report hides secrets; the bundle is for this process alone.

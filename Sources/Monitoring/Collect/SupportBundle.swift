@@ -45,7 +45,7 @@ package struct SupportBundle {
   package var allowsExec = false
 
   /// The rules by which logs are analysed while the engine delivers them; nil to only save them.
-  var index: SignatureIndex?
+  var index: RuleIndex?
   /// The analysed logs, of those that were kept exactly as they were delivered.
   private(set) var streamedLogs: [LogPart] = []
 

@@ -8,7 +8,7 @@ import Rules
 
 /// Feeds the logs of followed containers into the analysis.
 struct LiveLogs {
-  private let index: SignatureIndex
+  private let index: RuleIndex
   private var part: LogPart
   private var images: [(service: String, image: String)] = []
   private var readers: [String: LogReader] = [:]
@@ -32,7 +32,7 @@ struct LiveLogs {
   /// The container name for piped input that has none.
   private static let unnamed = "input"
 
-  init(_ index: SignatureIndex) {
+  init(_ index: RuleIndex) {
     self.index = index
     part = LogPart(LogName(paths: [], isCombined: true), index)
   }

@@ -6,7 +6,9 @@ package struct RuleFile: Sendable {
   package let file: PatternFile
   /// The id under which it replaces a file of an earlier folder.
   let id: String
-  package private(set) var rules: [Rule] = []
+  /// The rules with an id, and those without.
+  private(set) var signatures: [Rule] = []
+  private(set) var messageRules: [Rule] = []
   private(set) var product: ProductFacts?
   /// The class whose general rules it holds, with the headline for them.
   private(set) var classTitle: (failureClass: FailureClass, title: String)?
@@ -34,8 +36,10 @@ package struct RuleFile: Sendable {
     } else {
       reader.read(root, id: file.id)
     }
-    (rules, problems) = (reader.rules, reader.problems)
+    (signatures, messageRules, problems) = (reader.signatures, reader.messageRules, reader.problems)
   }
+
+  package var rules: [Rule] { signatures + messageRules }
 
   private mutating func readList(_ root: YAMLNode, _ reader: inout RuleReader, isWording: Bool) {
     reader.checkKeys(root, Self.keys, of: "a file of rules", tolerating: RuleReader.formerKeys)

@@ -17,7 +17,8 @@ struct RuleReader {
   private let file: PatternFile
   /// The product of the file; empty where it has none.
   var product = ""
-  private(set) var rules: [Rule] = []
+  private(set) var signatures: [Rule] = []
+  private(set) var messageRules: [Rule] = []
   private(set) var problems: [PatternProblem] = []
 
   /// A shorter literal of a signature is found in too many lines.
@@ -60,8 +61,9 @@ struct RuleReader {
       isGeneral: product.isEmpty)
   }
 
-  mutating func add(_ rule: Rule) {
-    if !rule.match.isEmpty { rules.append(rule) }
+  mutating func add(_ rule: consuming Rule) {
+    guard !rule.match.isEmpty else { return }
+    if rule.role == .signature { signatures.append(rule) } else { messageRules.append(rule) }
   }
 
   // MARK: Keys of all rules
@@ -198,9 +200,9 @@ struct RuleReader {
 
   private mutating func title(_ node: YAMLNode) -> String {
     let title = text(node, "title") ?? ""
-    if title.isEmpty || title.contains("\n") { report(node.line, "title: one line") }
-    if title.hasSuffix(".") { report(node.line, "title: no full stop at the end") }
-    if title.count > Self.maxTitleLength {
+    if title.isEmpty || title.utf8.contains(0x0A) { report(node.line, "title: one line") }
+    if title.utf8.last == 0x2E { report(node.line, "title: no full stop at the end") }
+    if title.utf8.count > Self.maxTitleLength, title.count > Self.maxTitleLength {
       report(node.line, "title: more than \(Self.maxTitleLength) characters")
     }
     return title
@@ -295,7 +297,7 @@ struct RuleReader {
       report(node.line, "\(key): a text; quote it when it begins with { or [, or holds : or #")
       return nil
     }
-    while text.last?.isWhitespace == true { text.removeLast() }
+    while let last = text.utf8.last, last <= 0x20 { text.removeLast() }
     return text
   }
 

@@ -61,7 +61,7 @@ package struct MatcherPart: Codable, Sendable {
   }
 
   /// How many records the signatures explain that an index does not have, by their ids.
-  package func unknown(to index: SignatureIndex) -> [String: Int] {
+  package func unknown(to index: RuleIndex) -> [String: Int] {
     let known = Set(index.ids)
     var gone: [String: Int] = [:]
     for service in services {
@@ -74,7 +74,7 @@ package struct MatcherPart: Codable, Sendable {
 
   /// The matcher that the part was taken of; what is of signatures that the index does not have is
   /// left out.
-  package func matcher(_ index: SignatureIndex) -> SignatureMatcher {
+  package func matcher(_ index: RuleIndex) -> SignatureMatcher {
     let numbers = Dictionary(
       uniqueKeysWithValues: index.ids.enumerated().map { ($1, $0) })
     var matcher = SignatureMatcher(index)

@@ -1,4 +1,4 @@
-package import LogStream
+import LogStream
 import Matching
 
 /// The texts of one record in which templates are searched: message and errors of a structured
@@ -18,7 +18,7 @@ struct SearchedTexts {
 
   init(_ record: Record) {
     let isStructured = !record.fields.isEmpty
-    main = record.searchedText
+    main = isStructured ? record.message : record.text
     second = isStructured ? record.fields[Self.error] : nil
     third = isStructured ? record.fields[Self.err] : nil
     fourth = isStructured ? record.fields[Self.exception] : nil
@@ -57,9 +57,4 @@ struct SearchedTexts {
   var all: [ByteText] {
     [main] + [second, third, fourth].compactMap { $0 }
   }
-}
-
-extension Record {
-  /// The first of its `SearchedTexts`: the message of a structured record, all of any other.
-  package var searchedText: ByteText { fields.isEmpty ? text : message }
 }

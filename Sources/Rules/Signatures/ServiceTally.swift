@@ -13,8 +13,6 @@ struct ServiceTally {
   var tallies: [SignatureTally] = []
   /// For each of them whether it applies to `current`; nil until it was compared with it.
   private var isInRange: [Bool?] = []
-  /// The versions that were set from outside, by product.
-  private var versions: [String: SoftwareVersion] = [:]
   /// The products that it is known to be: it has written what only they write, or their version.
   private(set) var products: Set<String> = []
   /// One of them: a comparison is cheaper than a set.
@@ -59,12 +57,6 @@ struct ServiceTally {
   }
 
   // MARK: Who it is
-
-  /// Notes a version; one that cannot be read still tells the product.
-  mutating func set(_ version: SoftwareVersion?, of product: String) {
-    products.insert(product)
-    if let version { versions[product] = version }
-  }
 
   /// Notes that a signature matched one of its records.
   mutating func noteMatch(of entry: CompiledSignature) {
@@ -116,7 +108,6 @@ struct ServiceTally {
   /// is known.
   func isInKnownRange(_ signature: Rule) -> Bool {
     guard let range = signature.versions else { return true }
-    if let version = versions[signature.product] { return range.contains(version) }
     guard signature.product == SignatureMatcher.weaviate else { return true }
     let known = stated.compactMap(SoftwareVersion.init)
     return known.isEmpty || known.contains(where: range.contains)
@@ -140,12 +131,11 @@ struct ServiceTally {
     }
   }
 
-  mutating func merge(_ other: ServiceTally, _ index: SignatureIndex) {
+  mutating func merge(_ other: ServiceTally, _ index: RuleIndex) {
     for (number, later) in zip(other.signatures, other.tallies) {
       let tally = indexOfTally(number)
       tallies[tally].merge(later, of: index[number].signature)
     }
-    versions.merge(other.versions) { $1 }
     add(products: Array(other.products), stated: other.stated)
     for image in other.images { add(image: image) }
     unexplained += other.unexplained

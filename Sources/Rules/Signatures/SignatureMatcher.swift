@@ -1,6 +1,5 @@
 package import Findings
 package import LogStream
-package import Matching
 import YAML
 
 /// Compares records with all signatures and adds up what they find.
@@ -9,17 +8,15 @@ import YAML
 /// apart and be merged, also over parts of one source when these are merged in their order. The
 /// result is that of one matcher over all.
 package struct SignatureMatcher: Sendable {
-  package let index: SignatureIndex
+  package let index: RuleIndex
   var services: [ServiceTally] = []
   private var indexOfService: [String: Int] = [:]
   /// The index of the service of the last record.
   private var current = -1
   /// The latest time of any record, in nanoseconds since 1970.
   var latest: Int64?
-  private var templates: TemplateIndex?
-  private var candidates: [TemplateIndex.Candidate] = []
-  /// The literals of `KnownPhrases` in the `searchedText` of the last record.
-  package private(set) var phraseHits: [LiteralScanner.Hit] = []
+  /// Made for the first record; a matcher that only merges needs none.
+  private var search: RecordSearch?
   /// The last list of several ids that was asked for; a flood asks for the same again.
   private var lastIDs: (numbers: [Int], ids: [String]) = ([], [])
   private var captures: [Capture] = []
@@ -46,20 +43,15 @@ package struct SignatureMatcher: Sendable {
   static let versionField: StaticString = "build_wv_version"
   static let weaviate = "weaviate"
 
-  package init(_ index: SignatureIndex) {
+  package init(_ index: RuleIndex) {
     self.index = index
   }
 
   package init(_ library: RuleLibrary) {
-    self.init(SignatureIndex(library.signatures))
+    self.init(library.index)
   }
 
   // MARK: What is known beforehand
-
-  /// Says which version of a product a service runs, for signatures that depend on it.
-  package mutating func setVersion(_ version: String, of product: String, in service: String) {
-    services[indexOfTally(service)].set(SoftwareVersion(version), of: product)
-  }
 
   /// Says which image a service runs, for signatures that are restricted to services.
   package mutating func setImage(_ image: String, of service: String) {
@@ -84,14 +76,14 @@ package struct SignatureMatcher: Sendable {
     let version = record.fields[Self.versionField].flatMap { $0.isEmpty ? nil : $0 }
     if let version { services[service].note(version, of: Self.weaviate) }
     let texts = SearchedTexts(record)
-    if templates == nil { templates = index.templates.value }
-    templates?.search(record, texts, candidates: &candidates, phrases: &phraseHits)
+    if search == nil { search = RecordSearch(index.table.value) }
+    search?.search(record, texts)
     var explanation = RecordExplanation.none
     if !matched.isEmpty { matched.removeAll(keepingCapacity: true) }
     (isTrouble, severity) = (false, nil)
-    if !candidates.isEmpty {
-      explanation = matchCandidates(
-        record, texts, source: source, service, statesVersion: version != nil)
+    if let candidates = search?.candidates, !candidates.isEmpty {
+      explanation = match(
+        candidates, with: record, texts, source: source, service, statesVersion: version != nil)
     }
     isKnownHarmless = !matched.isEmpty && !isTrouble
     let isError = record.level.map { $0 >= .warning } ?? false
@@ -99,14 +91,20 @@ package struct SignatureMatcher: Sendable {
     return explanation
   }
 
+  /// The mark of the record that was matched last: of its message alone, or of all of its text.
+  package func mark(of record: Record, isMessageOnly: Bool) -> Keywords.Mark? {
+    search?.mark(of: record, isMessageOnly: isMessageOnly)
+  }
+
   /// Compares the record with all signatures of which a literal stands in it.
-  private mutating func matchCandidates(
-    _ record: Record, _ texts: SearchedTexts, source: String, _ service: Int, statesVersion: Bool
+  private mutating func match(
+    _ candidates: [SignatureCandidate], with record: Record, _ texts: SearchedTexts,
+    source: String, _ service: Int, statesVersion: Bool
   ) -> RecordExplanation {
     var isExplained = false
     var restricted: [Int] = []
     for candidate in candidates {
-      let (number, entry) = (candidate.signature, index[candidate.signature])
+      let (number, entry) = (candidate.number, index[candidate.number])
       if candidate.isSequence {
         if entry.isFollowed(by: record, texts) { follow(number, record, source: source, service) }
         continue

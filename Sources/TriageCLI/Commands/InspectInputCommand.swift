@@ -13,12 +13,12 @@ package struct InspectInputCommand: Command {
     options: [
       OptionSyntax("--format", .choice("FORMAT", ["text", "json"]), summary: "output format"),
       OptionSyntax(
-        "--lines", summary: "only count lines by format; do not parse the messages"),
+        "--lines", summary: "only count lines by format"),
     ],
     discussion: [
       "PATH is a folder, a log, an archive, or - for standard input. Nothing is analysed. The "
         + "table shows what was recognised, counted, damaged, truncated or skipped. --lines is "
-        + "much faster, but does not count records or check for damage within lines."
+        + "faster: it reads each file once, and shows neither records nor clock skew."
     ],
     examples: [
       "logtriage inspect-input bundle.tar.gz", "logtriage inspect-input logs/ --format json",
@@ -63,9 +63,7 @@ package struct InspectInputCommand: Command {
   private static func read(
     _ entry: EvidenceEntry, of tree: EvidenceTree, linesOnly: Bool
   ) -> Row {
-    var options = LogReader.Options()
-    options.wholeBytes = 0
-    let reader = LogReader(options: options, prefilter: linesOnly ? EmptyPrefilter() : nil)
+    let reader = LogReader()
     var row = Row(path: entry.path, size: entry.size)
     // A pipe can be opened only once, so it is not sniffed.
     let start = entry.isPipe ? nil : try? EvidenceStart(entry, of: tree)

@@ -39,7 +39,7 @@ package struct MergeCommand: Command {
 
   private let words: CommandWords
   private let knowledge: TriageKnowledge
-  private var index: SignatureIndex { knowledge.index }
+  private var index: RuleIndex { knowledge.index }
 
   /// The size limit of a part file; no valid part reaches it.
   private static let maxPartBytes = 1 << 30

@@ -20,13 +20,13 @@ struct CombinedRangeTests {
   private static let text = lines.joined(separator: "\n") + "\n"
 
   private static func records(
-    _ text: Substring.UTF8View.SubSequence, isLaterPart: Bool, prefilter: (any Prefilter)? = nil
+    _ text: Substring.UTF8View.SubSequence, isLaterPart: Bool
   ) throws -> (messages: [String], unsure: String?) {
     var options = LogReader.Options()
     options.head = Array(Self.text.utf8.prefix(1 << 16))
     options.isPart = true
     options.isLaterPart = isLaterPart
-    let reader = LogReader(options: options, prefilter: prefilter)
+    let reader = LogReader(options: options)
     var messages: [String] = []
     try reader.read(from: MemorySource(Array(text))) {
       messages.append(($0.container ?? "-") + ": " + $0.text.string)
@@ -62,13 +62,11 @@ struct CombinedRangeTests {
     ])
   func unsure(line: String, container: String) throws {
     let text = "web-1     | {\"level\":\"info\",\"msg\":\"x\"}\n\(line)\n\(line)\n"
-    for prefilter in [nil, EmptyPrefilter()] {
-      #expect(
-        try Self.records(text[...].utf8, isLaterPart: true, prefilter: prefilter).unsure
-          == container)
-      #expect(
-        try Self.records(text[...].utf8, isLaterPart: false, prefilter: prefilter).unsure == nil)
-    }
+    #expect(
+      try Self.records(text[...].utf8, isLaterPart: true).unsure
+        == container)
+    #expect(
+      try Self.records(text[...].utf8, isLaterPart: false).unsure == nil)
   }
 
   @Test(
@@ -79,10 +77,8 @@ struct CombinedRangeTests {
     ])
   func sure(line: String) throws {
     let text = "\(line)\nworker-1  |   indented behind it\n"
-    for prefilter in [nil, EmptyPrefilter()] {
-      #expect(
-        try Self.records(text[...].utf8, isLaterPart: true, prefilter: prefilter).unsure == nil)
-    }
+    #expect(
+      try Self.records(text[...].utf8, isLaterPart: true).unsure == nil)
   }
 
   @Test func anEdgeIsALineThatBeginsARecordBehindItsPrefix() throws {

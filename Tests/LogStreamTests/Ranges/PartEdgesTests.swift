@@ -7,18 +7,17 @@ import Testing
   /// Reads both halves as parts; says whether the second begins with records of its own, and what
   /// both said.
   private static func read(
-    _ halves: [String], prefilter: (any Prefilter)?
-  ) throws -> (isSound: Bool, records: [String], count: Int) {
+    _ halves: [String]
+  ) throws -> (isSound: Bool, records: [String]) {
     var joined = PartEdges()
     var isSound = true
     var records: [String] = []
-    var count = 0
     for (place, half) in halves.enumerated() {
       var options = LogReader.Options()
       options.head = Array("a-1  | x\nb-1  | y\nc-1  | z\na-1  | x\nb-1  | y\n".utf8)
       options.isPart = true
       options.isLaterPart = place > 0
-      let reader = LogReader(options: options, prefilter: prefilter)
+      let reader = LogReader(options: options)
       var own: [String] = []
       try reader.read(from: MemorySource(Array(half.utf8))) {
         own.append(($0.container ?? "-") + ": " + $0.text.string)
@@ -26,9 +25,8 @@ import Testing
       let fits = joined.append(reader.edges)
       isSound = isSound && (place == 0 || fits)
       records += own
-      count += reader.statistics.records
     }
-    return (isSound, records, count)
+    return (isSound, records)
   }
 
   private static let header = "2026-11-23 00:00:01 ERROR "
@@ -49,10 +47,10 @@ import Testing
       ("a-1  | \(header)x\n", "a-1  | \(header)y\na-1  |   behind it\n"),
     ])
   func sound(before: String, after: String) throws {
-    let found = try Self.read([before, after], prefilter: nil)
+    let found = try Self.read([before, after])
     #expect(found.isSound)
     #expect(
-      found.records.sorted() == (try Self.read([before + after], prefilter: nil)).records.sorted())
+      found.records.sorted() == (try Self.read([before + after])).records.sorted())
   }
 
   @Test(
@@ -72,16 +70,14 @@ import Testing
       ("a-1  | x\n", "a-1  |   \(String(repeating: "y", count: 5000))\n"),
     ])
   func torn(before: String, after: String) throws {
-    for prefilter in [nil, EmptyPrefilter()] {
-      #expect(try Self.read([before, after], prefilter: prefilter).isSound == false)
-    }
+    #expect(try Self.read([before, after]).isSound == false)
   }
 
   @Test("what a container was left with is known behind parts in which it is silent")
   func silence() throws {
     let parts = ["a-1  | TypeError: x\n", "b-1  | x\n", "a-1  |     at f (x.js:1)\n"]
-    #expect(try !Self.read(parts, prefilter: nil).isSound)
-    #expect(try Self.read([parts[1], parts[1], parts[2]], prefilter: nil).isSound)
+    #expect(try !Self.read(parts).isSound)
+    #expect(try Self.read([parts[1], parts[1], parts[2]]).isSound)
   }
 
   /// Lines of three services, of which some are traces that go on while others write.
@@ -112,15 +108,13 @@ import Testing
   private static func sound(seed: Int) throws -> Int {
     var random = SeededGenerator(seed: UInt64(seed))
     let lines = Self.lines(&random)
-    let whole = try Self.read([lines.joined()], prefilter: nil)
+    let whole = try Self.read([lines.joined()])
     var sound = 0
     for cut in 1..<lines.count {
       let second = min(lines.count, cut + Int.random(in: 0..<6, using: &random))
       let parts = [lines[..<cut], lines[cut..<second], lines[second...]]
         .map { $0.joined() }.filter { !$0.isEmpty }
-      let found = try Self.read(parts, prefilter: nil)
-      let skimmed = try Self.read(parts, prefilter: EmptyPrefilter())
-      #expect(skimmed.isSound == found.isSound && skimmed.count == found.count)
+      let found = try Self.read(parts)
       guard found.isSound else { continue }
       sound += 1
       #expect(

@@ -10,7 +10,7 @@ import Testing
 
 /// Logs that are read in parts say what they say as a whole.
 @Suite struct LogPartTests {
-  private static let index = FilteringTests.index
+  private static let index = ScannedSamples.index
 
   /// Every log of the samples with its parts cut at random places.
   private static func cut(
@@ -50,7 +50,7 @@ import Testing
     return again.logs(index)
   }
 
-  @Test(arguments: FilteringTests.samples, 0..<4)
+  @Test(arguments: ScannedSamples.names, 0..<4)
   func partsInAnyOrderAreTheWhole(name: String, seed: Int) throws {
     var random = SeededGenerator(seed: seed)
     let folder = Repository.samples.appending(path: name)
@@ -63,7 +63,7 @@ import Testing
     let merged = LogPass(cover.parts, Self.index)
     #expect(merged.matcher.findings == whole.matcher.findings)
     #expect(
-      merged.logs.map(FilteringTests.withoutCounts) == whole.logs.map(FilteringTests.withoutCounts))
+      merged.logs == whole.logs)
     #expect(merged.inputs == whole.inputs)
     #expect(merged.unmatched.groups == whole.unmatched.groups)
     #expect(merged.problems == whole.problems)
@@ -83,7 +83,7 @@ import Testing
         == (isUsed ? LogPart.read(set, Self.index).spans : nil))
   }
 
-  @Test(arguments: FilteringTests.samples, 0..<2)
+  @Test(arguments: ScannedSamples.names, 0..<2)
   func whatWasMinedInPartsIsTheWhole(name: String, seed: Int) throws {
     var random = SeededGenerator(seed: seed)
     let folder = Repository.samples.appending(path: name)
@@ -96,9 +96,23 @@ import Testing
     #expect(merged.mined.mapValues(\.contents.groups) == whole.mined.mapValues(\.contents.groups))
   }
 
+  @Test(arguments: [1, 7, 4096, 1 << 18])
+  func templatesDoNotDependOnTheBuffer(size: Int) throws {
+    let log = Repository.samples.appending(path: "healthy-cluster/logs/weaviate-node1.log")
+    func mined(_ size: Int) throws -> TemplateBaseline {
+      var miner = TemplateMiner()
+      let reader = LogReader(options: LogReader.Options(chunkSize: size))
+      try reader.read(from: try DescriptorSource(path: log.path())) { miner.add($0.message) }
+      return TemplateBaseline(miner)
+    }
+    let text = try mined(size).text
+    #expect(try text == mined(1000).text)
+    #expect(text.contains("prefilled vector cache"))
+  }
+
   @Test func aMissingPartAndOneTwiceAreReported() throws {
     var random = SeededGenerator(seed: 5)
-    let folder = Repository.samples.appending(path: FilteringTests.samples[0])
+    let folder = Repository.samples.appending(path: ScannedSamples.names[0])
     let all = try Self.cut(folder, &random) + Self.cut(folder, &random)
     #expect(PartCover.checked(all).problems.contains { $0.contains("are in two parts") })
     let late = all.filter { $0.offset > 0 }

@@ -42,18 +42,39 @@ import Testing
     try Data(text.utf8).write(to: folder.appending(path: "compose.log"))
     let sets = LogSet.all(of: EvidenceIntake(paths: [folder.path()]).files).sets
     #expect(sets.map(\.isCombined) == [true])
-    var reading = LogReading(index: FilteringTests.index)
+    var reading = LogReading(index: ScannedSamples.index)
     let whole = reading.parts(of: sets)
     reading.threads = 2 + seed
     reading.minPieceBytes = text.utf8.count / (3 + seed)
     reading.minShared = text.utf8.count / 20
     let parts = reading.parts(of: sets)
     #expect(whole.count == 1 && parts.count > 1)
-    let (one, other) = (LogPass(whole, FilteringTests.index), LogPass(parts, FilteringTests.index))
+    let (one, other) = (LogPass(whole, ScannedSamples.index), LogPass(parts, ScannedSamples.index))
     #expect(one.matcher.findings == other.matcher.findings)
     #expect(
-      one.logs.map(FilteringTests.withoutCounts) == other.logs.map(FilteringTests.withoutCounts))
+      one.logs == other.logs)
     #expect(one.inputs == other.inputs)
+  }
+
+  /// A Go panic of 40 frames in the engine's own file, which spells a tab `\u0009`.
+  @Test(arguments: [1, 2])
+  func tracesFarIntoALogAreWholeRecords(threads: Int) throws {
+    let frames = (0..<40).flatMap { _ in ["main.f(0x1)", #"\u0009/app/main.go:1 +0x1"#] }
+    let trace = [
+      "2026/11/23 00:55:34 http: panic serving 10.0.0.2:384: no", "goroutine 3 [running]:",
+    ]
+    let entries = (trace + frames + ["2026/11/23 00:55:35 done"]).map {
+      #"{"log":"\#($0)\n","stream":"stderr","time":"2026-11-23T00:55:34.5Z"}"# + "\n"
+    }
+    let folder = FileManager.default.temporaryDirectory.appending(path: "traces-\(UUID())")
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: folder) }
+    let text = String(repeating: entries.joined(), count: 700)
+    try Data(text.utf8).write(to: folder.appending(path: "web-json.log"))
+    var reading = LogReading(index: ScannedSamples.index, threads: threads)
+    reading.minPieceBytes = 1 << 20
+    let parts = reading.parts(of: LogSet.all(of: EvidenceIntake(paths: [folder.path()]).files).sets)
+    #expect(parts.flatMap(\.files).reduce(0) { $0 + $1.statistics.records } == 2 * 700)
   }
 
   @Test func aTraceOverAnEdgeIsOneRecord() throws {
@@ -67,7 +88,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: folder) }
     try Data(text.utf8).write(to: folder.appending(path: "compose.log"))
     let sets = LogSet.all(of: EvidenceIntake(paths: [folder.path()]).files).sets
-    var reading = LogReading(index: FilteringTests.index, threads: 2)
+    var reading = LogReading(index: ScannedSamples.index, threads: 2)
     reading.minPieceBytes = 2000
     let parts = reading.parts(of: sets)
     let records = parts.reduce(0) { $0 + $1.files.reduce(0) { $0 + $1.statistics.records } }

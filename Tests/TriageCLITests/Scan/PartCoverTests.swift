@@ -7,7 +7,7 @@ import Testing
 struct PartCoverTests {
   private func part(_ bytes: Range<Int>, of path: String = "a.log") -> LogPart {
     let name = LogName(paths: [path], isCombined: false)
-    var part = LogPart(name, offset: bytes.lowerBound, SignatureIndex([]))
+    var part = LogPart(name, offset: bytes.lowerBound, RuleLibrary.empty.index)
     part.files[0].statistics.bytes = bytes.count
     return part
   }

@@ -31,7 +31,8 @@ enum PatternsCheck {
     let counts =
       "\(library.signatures.count) signatures, \(library.causeFiles.count) causes"
       + (products == 0 ? "" : ", \(products) products")
-      + (library.messages.rules.isEmpty ? "" : ", \(library.messages.rules.count) other rules")
+      + (library.index.messageRules.isEmpty
+        ? "" : ", \(library.index.messageRules.count) other rules")
     if problems.isEmpty { return ("\(counts), no problems\n", "", 0) }
     return (lines, "\(counts), \(problems.count) problems\n", 1)
   }

@@ -1,5 +1,6 @@
 import Analysis
 import LogStream
+import Matching
 import Rules
 
 /// `logtriage patterns count`: how many lines hold each literal by which signatures are found.
@@ -23,56 +24,35 @@ package enum PatternsCountCommand: Command {
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     PatternFolders(words, commandContext).withLibrary { library in
-      count(SignaturePrefilter(library.signatures), words.operands)
-    }
-  }
-
-  private static func count(_ prefilter: SignaturePrefilter, _ paths: [String])
-    -> CommandLineProgram.Outcome
-  {
-    let literals = prefilter.literals.map { String(decoding: $0, as: UTF8.self) }
-    guard !paths.isEmpty else { return (literals.map { $0 + "\n" }.joined(), "", 0) }
-    var census = LiteralCounter(prefilter)
-    for path in paths {
+      let templates = library.signatures.flatMap { $0.match + ($0.sequence?.templates ?? []) }
+      let literals = Set(templates.map(\.longestLiteral)).sorted {
+        $0.lexicographicallyPrecedes($1)
+      }
+      let texts = literals.map { String(decoding: $0, as: UTF8.self) + "\n" }
+      guard !words.operands.isEmpty else { return (texts.joined(), "", 0) }
       do throws(LogStreamError) {
-        try read(path) { census.add($0) }
+        let counts = try lineCounts(of: literals, in: words.operands)
+        return (zip(counts, texts).map { "\($0)\t\($1)" }.joined(), "", 0)
       } catch {
         return ("", "error: \(EvidenceIntake.words(error))\n", ExitStatus.incomplete.rawValue)
       }
     }
-    let lines = zip(census.counts, literals).map { "\($0)\t\($1)\n" }
-    return (lines.joined(), "", 0)
   }
 
-  /// Hands out blocks of whole lines of one file, all from one buffer.
-  private static func read(
-    _ path: String, _ body: (ByteText) -> Void
-  ) throws(LogStreamError) {
-    let source = try DescriptorSource(path: path)
-    var buffer = [UInt8](repeating: 0, count: 1 << 20)
-    var filled = 0
-    while true {
-      if filled == buffer.count { buffer += [UInt8](repeating: 0, count: buffer.count) }
-      var failure: LogStreamError?
-      let length = buffer.withUnsafeMutableBytes { bytes -> Int in
-        do throws(LogStreamError) {
-          return try source.read(into: UnsafeMutableRawBufferPointer(rebasing: bytes[filled...]))
-        } catch {
-          failure = error
-          return 0
-        }
+  private static func lineCounts(of literals: [[UInt8]], in paths: [String]) throws(LogStreamError)
+    -> [Int]
+  {
+    let scanner = LiteralScanner(literals)
+    var counts = [Int](repeating: 0, count: literals.count)
+    var options = LogReader.Options()
+    options.keepsLinesApart = true
+    for path in paths {
+      try LogReader(options: options).read(from: try DescriptorSource(path: path)) { line in
+        var found: Set<Int> = []
+        line.text.withBytes { bytes in scanner.scan(bytes) { found.insert($0.literal) } }
+        for literal in found { counts[literal] += 1 }
       }
-      if let failure { throw failure }
-      filled += length
-      let last = buffer[..<filled].lastIndex(of: UInt8(ascii: "\n")) ?? -1
-      let end = length == 0 ? filled : last + 1
-      buffer.withUnsafeMutableBytes { bytes in
-        body(ByteText(UnsafeRawBufferPointer(rebasing: bytes[..<end])))
-        let rest = UnsafeRawBufferPointer(rebasing: bytes[end..<filled])
-        UnsafeMutableRawBufferPointer(rebasing: bytes[..<rest.count]).copyMemory(from: rest)
-      }
-      filled -= end
-      if length == 0 { return }
     }
+    return counts
   }
 }

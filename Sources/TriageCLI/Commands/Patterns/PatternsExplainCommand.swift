@@ -23,7 +23,7 @@ package enum PatternsExplainCommand: Command {
   private static func explain(_ library: RuleLibrary, _ line: String)
     -> CommandLineProgram.Outcome
   {
-    let index = SignatureIndex(library.signatures)
+    let index = library.index
     var text = ""
     ExampleLine.read(line) { record in
       let firing = index.firing(on: record)
@@ -36,7 +36,7 @@ package enum PatternsExplainCommand: Command {
   }
 
   private static func messages(_ library: RuleLibrary, _ record: Record) -> [String] {
-    library.messages.hits(in: FoldedText(record.text.string)).map { hit in
+    library.index.messageHits(in: FoldedText(record.text.string)).map { hit in
       var rule = hit.rule.filled(with: hit.match.values)
       rule.match = [hit.template]
       return "matches  \(rule.id)  (\(rule.label)) \(rule.summary)\n"

@@ -3,13 +3,13 @@ package import LogStream
 import Matching
 import YAML
 
-extension SignatureIndex {
+extension RuleIndex {
   /// The signatures that match one record, whatever the service and earlier records are.
   ///
   /// A version that the record itself states counts; others are unknown.
   package func firing(on record: Record) -> [Rule] {
     let stated = record.fields[SignatureMatcher.versionField]?.string
-    let numbers = candidates(record).filter { !$0.isSequence }.map(\.signature).sorted()
+    let numbers = candidates(record).filter { !$0.isSequence }.map(\.number).sorted()
     return numbers.map { self[$0] }.filter { entry in
       let version = entry.signature.product == SignatureMatcher.weaviate ? stated : nil
       return entry.signature.versions?.admits(version) ?? true && entry.captures(of: record) != nil
@@ -41,16 +41,16 @@ extension Rule {
   }
 }
 
-extension SignatureIndex {
+extension RuleIndex {
   /// The signatures some literal of which stands in a record, whether they match it or not.
   package func near(_ record: Record) -> [Rule] {
-    Set(candidates(record).map(\.signature)).sorted().map { self[$0].signature }
+    Set(candidates(record).map(\.number)).sorted().map { self[$0].signature }
   }
 
-  private func candidates(_ record: Record) -> [TemplateIndex.Candidate] {
-    var (found, phrases): ([TemplateIndex.Candidate], [LiteralScanner.Hit]) = ([], [])
-    templates.value.search(record, SearchedTexts(record), candidates: &found, phrases: &phrases)
-    return found
+  private func candidates(_ record: Record) -> [SignatureCandidate] {
+    var search = RecordSearch(table.value)
+    search.search(record, SearchedTexts(record))
+    return search.candidates
   }
 }
 

@@ -1,12 +1,12 @@
 import LogStream
 import Matching
 
-/// Short pieces of words by which a line is kept while a log is read.
+/// Pieces of words by which a line is kept while a log is read.
 ///
-/// They show that it may say that something went wrong, or that a program serves. What the line really
-/// says is judged later, for few lines.
-package enum KeywordFilter {
-  /// In lines that tell of a failure.
+/// A keyword shows that a line may report a failure, or that a program serves. Only the few kept
+/// lines are classified later.
+package enum Keywords {
+  /// In lines that report a failure: `dial tcp 172.18.0.2:5432: connect: connection refused`.
   package static let failure = [
     "fail", "error", "cannot", "can't", "could not", "couldn't", "can not", "unable", "refus",
     "denied", "invalid", "missing", "not found", "no such", "unknown", "unexpected", "exception",
@@ -21,19 +21,18 @@ package enum KeywordFilter {
     "already", "mandatory", "unavailable",
   ]
 
-  /// In lines that tell that a program serves.
-  package static let ready = [
+  /// In lines of a program that serves: `database system is ready to accept connections`.
+  private static let ready = [
     "ready", "listen", "serving", "accept", "startup", "running on", "running at",
     "launched",
   ]
 
-  /// In the lines with which a program starts.
-  package static let start = ["starting", "started", "boot", "initiali"]
+  /// In lines that say that a program starts or where it serves, but also in many others.
+  private static let activity = [
+    "start", "boot", "initiali", "running", "available", "port", "http:", "https:",
+  ]
 
-  /// In lines that say where a program serves, but also in too many others to search a long log for.
-  static let activity = ["start", "running", "available", "port", "http:", "https:"]
-
-  /// What a text may tell, the weightiest last.
+  /// What a text may report, the most important last.
   package enum Mark: Comparable {
     case activity, ready, failure
   }
@@ -43,15 +42,15 @@ package enum KeywordFilter {
 
   /// All words with their marks.
   static let marked: [(literal: [UInt8], mark: Mark)] =
-    [(failure, Mark.failure), (ready, .ready), (start + activity, .activity)].flatMap {
+    [(failure, Mark.failure), (ready, .ready), (activity, .activity)].flatMap {
       words, mark in
       words.map { (Array($0.utf8), mark) }
     }
 
   private static let scanner = LiteralScanner(marked.map(\.literal), isFolding: true)
 
-  /// The weightiest mark in a text.
-  package static func found(in text: UnsafeRawBufferPointer) -> Mark? {
+  /// The most important mark of the keywords in a text, whatever the rules are.
+  package static func mark(in text: UnsafeRawBufferPointer) -> Mark? {
     var found: Mark?
     _ = scanner.contains(in: ByteText(text)[0..<maxBytes]) { hit in
       found = max(found ?? .activity, marked[hit.literal].mark)

@@ -1,0 +1,48 @@
+package import Matching
+import YAML
+
+/// Finds the rules that may match a line with one search, without trying each of thousands.
+///
+/// A class: all matchers share it.
+package final class RuleIndex: Sendable {
+  /// One template of a rule without an id that matches a line.
+  package struct MessageHit {
+    package var rule: Rule
+    package var template: Template
+    package var match: LooseMatch
+  }
+
+  /// Sorted by id; a signature's number is its index here.
+  private let signatures: [CompiledSignature]
+  /// The rules without an id.
+  package let messageRules: [Rule]
+  /// Built for the first line, which commands such as `patterns list` never have.
+  let table: Lazy<LiteralTable>
+
+  init(signatures: [Rule], messageRules: [Rule]) {
+    self.signatures = signatures.map(CompiledSignature.init)
+    self.messageRules = messageRules
+    table = Lazy { LiteralTable(signatures: signatures, messageRules: messageRules) }
+  }
+
+  subscript(number: Int) -> CompiledSignature { signatures[number] }
+
+  var numbers: Range<Int> { signatures.indices }
+
+  /// The id of each number.
+  package var ids: [String] { signatures.map { $0.signature.id } }
+
+  /// The templates of rules without an id that match a line, in the order of the rules.
+  package func messageHits(in text: FoldedText) -> [MessageHit] {
+    table.value.messageCandidates(in: text).compactMap { rule, template in
+      template.looseMatch(in: text).map {
+        MessageHit(rule: messageRules[rule], template: template, match: $0)
+      }
+    }
+  }
+
+  /// The rules without an id that match a line.
+  package func messageRules(matching line: String) -> [Rule] {
+    messageHits(in: FoldedText(line)).map(\.rule)
+  }
+}
