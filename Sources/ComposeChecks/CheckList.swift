@@ -8,13 +8,18 @@ package struct CheckList: Sendable {
   package init(_ checks: [any ComposeCheck]) { self.checks = checks }
 
   /// The checks that apply to any stack.
-  package static let general: CheckList = CheckList([
-    RefusedText(), UndeclaredNames(), SettingConflicts(),
-    PeerHosts(), PeerPorts(), Credentials(), PostgresSettings(), ClusterMembers(),
-    ProductSettings(), SharedVolumes(), DataPersistence(), HostPorts(), Healthchecks(),
-    StartOrder(), ProjectVariables(), ProjectFilesPresent(), MemoryLimits(), ResourceLimits(),
-    Privileges(), AllowedHosts(), Hygiene(),
-  ])
+  package static let general: CheckList = general(skippingHostsIn: [])
+
+  /// The checks that apply to any stack, without variables whose hosts a product's check reports.
+  package static func general(skippingHostsIn variables: Set<String>) -> CheckList {
+    CheckList([
+      RefusedText(), UndeclaredNames(), SettingConflicts(), PeerHosts(skippedVariables: variables),
+      PeerPorts(), Credentials(), PostgresSettings(), ClusterMembers(), ProductSettings(),
+      SharedVolumes(), DataPersistence(), HostPorts(), Healthchecks(), StartOrder(),
+      ProjectVariables(), ProjectFilesPresent(), MemoryLimits(), ResourceLimits(), Privileges(),
+      AllowedHosts(), Hygiene(),
+    ])
+  }
 
   /// Every rule of every check, by id.
   package var rules: [CheckRule] {

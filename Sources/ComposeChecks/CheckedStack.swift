@@ -6,8 +6,6 @@ package struct CheckedStack {
   package let project: ComposeProject
   /// The services that compose would start, in the order of the files.
   package let services: [ComposeService]
-  /// The Weaviate services, grouped into the clusters that they are meant to be.
-  package let clusters: [WeaviateCluster]
   /// Reads a project file; nil if the files are not available.
   package let readFile: ComposeProject.FileReader?
   /// Whether a file that cannot be read is not there; a saved bundle may lack some.
@@ -21,7 +19,7 @@ package struct CheckedStack {
   /// The configured connections of each service, by its name.
   private var peers: [String: [ClientConnection]] = [:]
 
-  /// Keeps the active services and groups the Weaviate nodes among them.
+  /// Keeps the active services and finds their connections.
   ///
   /// - Parameters:
   ///   - project: The resolved project.
@@ -33,7 +31,6 @@ package struct CheckedStack {
     self.project = project
     self.hasAllFiles = hasAllFiles
     services = project.services.filter(\.isActive)
-    clusters = WeaviateCluster.all(in: services)
     self.readFile = readFile
     awaitedToEnd = Set(
       services.flatMap(\.dependencies).filter { $0.condition == .completed }.map(\.service))
@@ -81,9 +78,6 @@ package struct CheckedStack {
         && connections(of: client).contains { service.answers(to: $0.endpoint.host) }
     }
   }
-
-  /// Every Weaviate node of every cluster.
-  package var weaviateNodes: [WeaviateNode] { clusters.flatMap(\.nodes) }
 
   /// The service that a host name leads to: by service, container or host name, alias or link.
   package func service(called host: String, by client: ComposeService) -> ComposeService? {

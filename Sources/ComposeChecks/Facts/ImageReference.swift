@@ -5,7 +5,7 @@ package struct ImageReference: Equatable {
   /// The registry and the path, without `docker.io` and `library`; empty for official images.
   var namespace: String
   /// The last part of the path.
-  var name: String
+  package var name: String
   /// Nil when none is written.
   var tag: String?
   var hasDigest: Bool

@@ -1,5 +1,5 @@
-import ComposeFile
-import Findings
+package import ComposeFile
+package import Findings
 
 /// Checks the hosts that clients are configured to connect to.
 struct PeerHosts: ComposeCheck {
@@ -16,6 +16,9 @@ struct PeerHosts: ComposeCheck {
     "compose/networks-disjoint", "A client and the service that it names share no network.")
   static let rules = [unknown, gateway, localhost, disjoint]
 
+  /// The variables whose unknown hosts another check reports.
+  let skippedVariables: Set<String>
+
   func findings(in stack: CheckedStack) -> [Finding] {
     stack.services.flatMap { client in
       stack.connections(of: client).compactMap { connection in
@@ -26,14 +29,14 @@ struct PeerHosts: ComposeCheck {
         if connection.endpoint.isLoopback { return localhost(connection, stack) }
         return unknown(connection, stack)
       }
-    } + clusterNetworks(stack)
+    }
   }
 
   private func unknown(_ connection: ClientConnection, _ stack: CheckedStack) -> Finding? {
     let host = connection.endpoint.host
     let client = connection.client
     guard connection.endpoint.isPlainName, !stack.mayKnow(host, client), !client.answers(to: host),
-      connection.endpoint.scheme != "file", !WeaviateModule.isEndpoint(connection.host.variable)
+      connection.endpoint.scheme != "file", !skippedVariables.contains(connection.host.variable)
     else { return nil }
     let near = Spelling.nearest(host, in: stack.services.map(\.name))
     // A host called `postgres` implies the product, as a scheme does.
@@ -108,30 +111,7 @@ struct PeerHosts: ComposeCheck {
     guard target.name != connection.client.name, !stack.canReach(connection.client, target) else {
       return nil
     }
-    return networks(connection.client, target, [connection.host.evidence])
-  }
-
-  /// Nodes of one Weaviate cluster that share no network with the others.
-  private func clusterNetworks(_ stack: CheckedStack) -> [Finding] {
-    stack.clusters.filter(\.isMultiNode).flatMap { cluster in
-      let founder = cluster.nodes[cluster.founderIndex].service
-      return cluster.nodes.map(\.service)
-        .filter { $0.name != founder.name && !stack.canReach($0, founder) }
-        .map { networks($0, founder, [$0.evidence(of: "networks")]) }
-    }
-  }
-
-  private func networks(
-    _ client: ComposeService, _ target: ComposeService, _ evidence: [Evidence]
-  ) -> Finding {
-    let own = client.networks.map(\.name)
-    let others = target.networks.map(\.name)
-    return Self.disjoint.finding(
-      .error, client, "\(client.name) and \(target.name) share no network",
-      proves: "\(client.name) is on \(own.joined(separator: ", ")), \(target.name) on "
-        + "\(others.joined(separator: ", ")): the name does not even resolve.",
-      at: evidence + [target.evidence(of: "networks")],
-      values: ["peer": [target.name], "networks": own + others])
+    return connection.client.noSharedNetwork(with: target, at: connection.host.evidence)
   }
 }
 
@@ -139,5 +119,19 @@ extension ClientConnection {
   /// The variable, or the file and line, that names the peer.
   var settingName: String {
     host.variable.isEmpty ? host.evidence.location : host.variable
+  }
+}
+
+extension ComposeService {
+  /// The finding that this service cannot reach another, because they share no network.
+  package func noSharedNetwork(with target: ComposeService, at evidence: Evidence) -> Finding {
+    let own = networks.map(\.name)
+    let others = target.networks.map(\.name)
+    return PeerHosts.disjoint.finding(
+      .error, self, "\(name) and \(target.name) share no network",
+      proves: "\(name) is on \(own.joined(separator: ", ")), \(target.name) on "
+        + "\(others.joined(separator: ", ")): the name does not even resolve.",
+      at: [evidence, target.evidence(of: "networks")],
+      values: ["peer": [target.name], "networks": own + others])
   }
 }

@@ -1,4 +1,5 @@
-@testable import ComposeChecks
+import ComposeChecks
+@testable import WeaviateTriage
 import Testing
 
 @Suite struct WeaviateVersionTests {
@@ -22,6 +23,6 @@ import Testing
   ])
   func backPortsCount(_ tag: String, _ hasIt: Bool) throws {
     let version = try #require(WeaviateVersion(tag: tag))
-    #expect(version.isAtLeast(.gossipFallback) == hasIt)
+    #expect(WeaviateCutOff.gossipFallback.isReached(by: version) == hasIt)
   }
 }

@@ -1,17 +1,13 @@
 package import ComposeFile
-package import Findings
 
 /// A service that runs a Weaviate server, with its settings as that server reads them.
+///
+/// This part is what the general checks and remedies need: the ports and the data path.
+/// `WeaviateTriage` adds the rest.
 package struct WeaviateNode {
   package let service: ComposeService
   /// Nil if the image's tag has no version (`latest`, a build).
   package let version: WeaviateVersion?
-  /// RAFT_JOIN's entries; nil when it is unset.
-  package let raftJoin: [String]?
-  /// RAFT_JOIN's names without ports; nil when it is unset.
-  package let raftJoinNames: [String]?
-  /// The entries of CLUSTER_JOIN, split the way the server does; empty when it is unset.
-  package let joinEntries: [GossipEntry]
   private let settings: [String: WeaviateSetting]
 
   /// Nil unless the image is named `weaviate` or the service sets two of `markerVariables`.
@@ -24,11 +20,9 @@ package struct WeaviateNode {
     let isVersioned = image?.name.contains("weaviate") ?? false
     version = isVersioned ? (image?.tag).flatMap(WeaviateVersion.init(tag:)) : nil
     settings = Self.settings(of: service)
-    raftJoin = settings["RAFT_JOIN"]?.list
-    raftJoinNames = raftJoin?.map { String($0.prefix { $0 != ":" }) }
-    joinEntries = settings["CLUSTER_JOIN"]?.list.map(GossipEntry.init) ?? []
   }
 
+  /// Variables that identify Weaviate in an image of another name: `RAFT_JOIN: node1,node2,node3`.
   private static let markerVariables: Set<String> = [
     "CLUSTER_HOSTNAME", "CLUSTER_GOSSIP_BIND_PORT", "DEFAULT_VECTORIZER_MODULE",
     "PERSISTENCE_DATA_PATH", "RAFT_BOOTSTRAP_EXPECT", "RAFT_JOIN",
@@ -63,36 +57,8 @@ package struct WeaviateNode {
   /// Whether a switch is on.
   package func isOn(_ variable: String) -> Bool { setting(variable)?.isTrue ?? false }
 
-  /// Whether the release has a change; nil when the release is unknown.
-  package func has(_ cutOff: WeaviateCutOff) -> Bool? {
-    version?.isAtLeast(cutOff)
-  }
-
-  /// Whether the RAFT settings mean something to this release; an unknown one is taken as new.
-  package var usesRaft: Bool { has(.raft) ?? true }
-
-  /// A change of one environment variable; nil when a flag would still win, or when it is so set.
-  package func change(_ variable: String, to value: String?) -> SettingChange? {
-    if let now = setting(variable), now.isFlag || now.text == value { return nil }
-    if value == nil, service[environment: variable] == nil { return nil }
-    return .environment(service.name, variable, value)
-  }
-}
-
-extension WeaviateNode {
-  /// The fixed node name: CLUSTER_HOSTNAME or the compose file's `hostname`; nil: the container id.
-  package var hostname: String? { setting("CLUSTER_HOSTNAME")?.text ?? service.hostname?.value }
-
-  package var hostnameEvidence: Evidence? {
-    setting("CLUSTER_HOSTNAME")?.evidence
-      ?? service.hostname.map { $0.origin.evidence(text: "hostname: \($0.value)") }
-  }
-
-  /// RAFT_BOOTSTRAP_EXPECT as a number, 1 when unset; nil when it is no positive number.
-  package var expect: Int? {
-    guard let setting = setting("RAFT_BOOTSTRAP_EXPECT") else { return 1 }
-    return Int(setting.text).flatMap { $0 > 0 ? $0 : nil }
-  }
+  /// Whether the release reads the `RAFT_*` settings; an unknown release counts as new.
+  package var usesRaft: Bool { version?.isAtLeast(line: 25) ?? true }
 
   /// A port setting, or its default; nil when it is no number.
   package func port(_ variable: String, default fallback: Int) -> Int? {
@@ -101,11 +67,6 @@ extension WeaviateNode {
   }
 
   package var gossipPort: Int? { port("CLUSTER_GOSSIP_BIND_PORT", default: 7946) }
-
-  /// Gossip port + 1 unless it is set.
-  package var dataPort: Int? {
-    port("CLUSTER_DATA_BIND_PORT", default: (gossipPort ?? 7946) + 1)
-  }
 
   package var restPort: Int? {
     guard let text = service.option("--port") ?? setting("PORT")?.text else { return 8080 }

@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 
 /// One setting of a Weaviate node as the server reads it: a flag is stronger than the environment.
@@ -7,7 +8,7 @@ package struct WeaviateSetting {
   package var text: String
   package var evidence: Evidence
   /// Whether it is set on the command line, where a change of the environment has no effect.
-  var isFlag: Bool
+  package var isFlag: Bool
 }
 
 extension WeaviateSetting {
@@ -17,5 +18,10 @@ extension WeaviateSetting {
   /// A list as Weaviate splits it: at commas, without trimming blanks.
   package var list: [String] {
     text.split(separator: ",", omittingEmptySubsequences: false).prefix(256).map(String.init)
+  }
+
+  /// The entries without spaces around them, and without empty ones.
+  package var trimmedList: [String] {
+    list.map { String($0.trimming { $0 == " " }) }.filter { !$0.isEmpty }
   }
 }

@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Checks the address that a node advertises to its peers.
-struct AdvertisedAddress: ComposeCheck {
+struct AdvertisedAddress: WeaviateCheck {
   static let loopback = CheckRule(
     "compose/weaviate/advertise-loopback",
     "CLUSTER_ADVERTISE_ADDR leads every peer back to itself.")
@@ -18,8 +18,8 @@ struct AdvertisedAddress: ComposeCheck {
     "CLUSTER_IN_LOCALHOST is meant for several nodes on one address, never for containers.")
   static let rules = [loopback, bind, invalid, localhost]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.filter(\.isMultiNode).flatMap(\.nodes).flatMap { node in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.filter(\.isMultiNode).flatMap(\.nodes).flatMap { node in
       [
         address(node, "CLUSTER_ADVERTISE_ADDR", Self.loopback),
         address(node, "CLUSTER_BIND_ADDR", Self.bind), localhost(node),

@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Checks which node founds the gossip cluster, and whether all others reach it.
-struct GossipFounder: ComposeCheck {
+struct GossipFounder: WeaviateCheck {
   static let unsetEverywhere = CheckRule(
     "compose/weaviate/join-unset-everywhere",
     "No node of a multi-node cluster has CLUSTER_JOIN, so gossip never unites them.")
@@ -21,8 +21,8 @@ struct GossipFounder: ComposeCheck {
     "What lets the founding node find the others again when it alone was restarted.")
   static let rules = [unsetEverywhere, unset, selfOnly, founder, rejoin]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
       if cluster.nodes.allSatisfy({ $0.setting("CLUSTER_JOIN") == nil }) {
         return cluster.nodes.dropFirst().map { unset(Self.unsetEverywhere, $0, cluster) }
       }

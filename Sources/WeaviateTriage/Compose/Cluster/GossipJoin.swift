@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// CLUSTER_JOIN against the services and the gossip ports that it names.
-struct GossipJoin: ComposeCheck {
+struct GossipJoin: WeaviateCheck {
   static let hostUnknown = CheckRule(
     "compose/weaviate/join-host-unknown",
     "CLUSTER_JOIN names a host that is no service, alias, container or host of the stack.")
@@ -18,8 +18,8 @@ struct GossipJoin: ComposeCheck {
     "CLUSTER_JOIN has blanks, quotes, empty entries or a URL instead of host:port.")
   static let rules = [hostUnknown, notWeaviate, portWrong, malformed]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.flatMap { cluster in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap { cluster in
       cluster.nodes.flatMap { findings($0, cluster, stack) }
     }
   }

@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// CLUSTER_HOSTNAME: fixed, and one per node.
-struct NodeNames: ComposeCheck {
+struct NodeNames: WeaviateCheck {
   static let unset = CheckRule(
     "compose/weaviate/hostname-unset",
     "CLUSTER_HOSTNAME is unset, so the node is named after its container and renamed with it.")
@@ -14,8 +14,8 @@ struct NodeNames: ComposeCheck {
     "One Weaviate service runs as several containers, which share its name and volume.")
   static let rules = [unset, duplicate, shared]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.flatMap { cluster in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap { cluster in
       let wanted = cluster.wanted.hostnames
       return zip(cluster.nodes, wanted).flatMap { node, name -> [Finding] in
         [unset(node, cluster, name), duplicate(node, cluster, name), shared(node)].compactMap { $0 }

@@ -6,7 +6,7 @@ import Findings
 ///
 /// A node advertises the address of its first interface. With a network that the peers lack, that
 /// may be an address which none of them can reach.
-struct NodeNetworks: ComposeCheck {
+struct NodeNetworks: WeaviateCheck {
   static let notShared = CheckRule(
     "compose/weaviate/network-not-shared",
     "A node is on a network that its peers are not on, and may advertise its address there.")
@@ -15,8 +15,9 @@ struct NodeNetworks: ComposeCheck {
     "All networks of a node have public subnets, so gossip finds no address to advertise.")
   static let rules = [publicSubnet, notShared]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.weaviateNodes.compactMap { publicSubnet($0, stack) } + unshared(stack)
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap(\.nodes).compactMap { publicSubnet($0, stack) }
+      + clusters.filter(\.isMultiNode).flatMap { unshared($0) + unreachable($0, stack) }
   }
 
   private func publicSubnet(_ node: WeaviateNode, _ stack: CheckedStack) -> Finding? {
@@ -44,11 +45,15 @@ struct NodeNetworks: ComposeCheck {
     }
   }
 
-  private func unshared(_ stack: CheckedStack) -> [Finding] {
-    stack.clusters.filter(\.isMultiNode).flatMap(findings)
+  /// Nodes that share no network with the founder.
+  private func unreachable(_ cluster: WeaviateCluster, _ stack: CheckedStack) -> [Finding] {
+    let founder = cluster.nodes[cluster.founderIndex].service
+    return cluster.nodes.map(\.service)
+      .filter { $0.name != founder.name && !stack.canReach($0, founder) }
+      .map { $0.noSharedNetwork(with: founder, at: $0.evidence(of: "networks")) }
   }
 
-  private func findings(_ cluster: WeaviateCluster) -> [Finding] {
+  private func unshared(_ cluster: WeaviateCluster) -> [Finding] {
     let services = cluster.nodes.map(\.service)
     guard services.allSatisfy({ $0.networkMode == nil }) else { return [] }
     let names = services.map { Set($0.networks.map(\.name)) }

@@ -3,13 +3,13 @@ import ComposeFile
 import Findings
 
 /// Weaviate services that clients name and that compose does not start by default.
-struct NodeProfiles: ComposeCheck {
+struct NodeProfiles: WeaviateCheck {
   static let inactive = CheckRule(
     "compose/weaviate/profile-inactive",
     "A client names a Weaviate service whose profile is not enabled by the project's files.")
   static let rules = [inactive]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
     stack.project.services.compactMap { service in
       guard !service.isActive, WeaviateNode(service) != nil, let profile = service.profiles.first,
         !stack.clients(of: service).isEmpty

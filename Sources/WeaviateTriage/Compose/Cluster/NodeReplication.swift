@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Replication settings of the nodes of a cluster.
-struct NodeReplication: ComposeCheck {
+struct NodeReplication: WeaviateCheck {
   static let async = CheckRule(
     "compose/weaviate/async-replication-disabled",
     "ASYNC_REPLICATION_DISABLED stops the repair of replicas on a cluster.")
@@ -21,8 +21,8 @@ struct NodeReplication: ComposeCheck {
     "A setting that all nodes of a cluster must share is not the same on all of them.")
   static let rules = [async, aboveNodes, aboveMaximum, auth, settings]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.flatMap { cluster in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in
         [async(node, cluster), aboveNodes(node, cluster), aboveMaximum(node)].compactMap { $0 }
       } + (cluster.isMultiNode ? auth(cluster) + shared(cluster) : [])

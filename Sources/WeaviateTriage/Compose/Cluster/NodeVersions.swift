@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// The releases that the nodes of a cluster run.
-struct NodeVersions: ComposeCheck {
+struct NodeVersions: WeaviateCheck {
   static let mixed = CheckRule(
     "compose/weaviate/mixed-versions", "The nodes of a cluster run different releases.")
   static let knownBad = CheckRule(
@@ -14,10 +14,10 @@ struct NodeVersions: ComposeCheck {
     "A restart of this release can delete the objects of a collection that was made again.")
   static let rules = [mixed, knownBad, wipes]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.filter(\.isMultiNode).flatMap { cluster in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.filter(\.isMultiNode).flatMap { cluster in
       mixed(cluster) + cluster.nodes.compactMap(knownBad)
-    } + stack.clusters.filter { !$0.isMultiNode }.flatMap(\.nodes).compactMap(wipes)
+    } + clusters.filter { !$0.isMultiNode }.flatMap(\.nodes).compactMap(wipes)
   }
 
   /// 1.25.12 to 1.25.19 and 1.26.2 to 1.26.5, on a single node (weaviate/weaviate #5971).

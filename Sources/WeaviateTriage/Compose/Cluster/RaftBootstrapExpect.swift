@@ -2,7 +2,7 @@ import ComposeChecks
 import Findings
 
 /// Checks RAFT_BOOTSTRAP_EXPECT against RAFT_JOIN.
-struct RaftBootstrapExpect: ComposeCheck {
+struct RaftBootstrapExpect: WeaviateCheck {
   static let invalid = CheckRule(
     "compose/weaviate/raft-expect-invalid",
     "RAFT_BOOTSTRAP_EXPECT is no positive number, which ends the process at start.")
@@ -23,8 +23,8 @@ struct RaftBootstrapExpect: ComposeCheck {
     "The number of voters is even, which tolerates no more failures than one voter fewer.")
   static let rules = [invalid, aboveList, aboveNodes, low, differs, even]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.flatMap { cluster in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap { cluster in
       let nodes = cluster.nodes.filter(\.usesRaft)
       return nodes.compactMap { invalid($0, cluster) ?? size($0, cluster) }
         + differing(nodes, cluster) + evenVoters(nodes, cluster)

@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Checks the RAFT_JOIN lists against the node names and against each other.
-struct RaftJoinContent: ComposeCheck {
+struct RaftJoinContent: WeaviateCheck {
   static let names = CheckRule(
     "compose/weaviate/raft-join-names",
     "RAFT_JOIN lists names that are no node's CLUSTER_HOSTNAME while a node's own name is missing.")
@@ -21,8 +21,8 @@ struct RaftJoinContent: ComposeCheck {
     "RAFT_JOIN lists a name twice, which ends the process at start.")
   static let rules = [names, differs, incomplete, malformed, repeated]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.flatMap { cluster -> [Finding] in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap { cluster -> [Finding] in
       let nodes = cluster.nodes.filter(\.usesRaft)
       let written = nodes.filter { malformed($0, cluster) != nil || repeated($0, cluster) != nil }
       if !written.isEmpty {

@@ -2,14 +2,14 @@ import ComposeChecks
 import Findings
 
 /// Detects cluster nodes without RAFT_JOIN.
-struct RaftJoinUnset: ComposeCheck {
+struct RaftJoinUnset: WeaviateCheck {
   static let unset = CheckRule(
     "compose/weaviate/raft-join-unset",
     "A node of a multi-node cluster (1.25 and later) has no RAFT_JOIN, so it bootstraps alone.")
   static let rules = [unset]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.filter(\.isMultiNode).flatMap { cluster in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.filter(\.isMultiNode).flatMap { cluster in
       cluster.nodes.filter { $0.usesRaft && $0.setting("RAFT_JOIN") == nil }
         .map { finding($0, cluster) }
     }

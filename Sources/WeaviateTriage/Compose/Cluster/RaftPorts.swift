@@ -2,7 +2,7 @@ import ComposeChecks
 import Findings
 
 /// RAFT ports that are not the same on all nodes.
-struct RaftPorts: ComposeCheck {
+struct RaftPorts: WeaviateCheck {
   static let differ = CheckRule(
     "compose/weaviate/raft-ports-differ",
     "RAFT_PORT or RAFT_INTERNAL_RPC_PORT differs between the nodes of a cluster.")
@@ -10,8 +10,8 @@ struct RaftPorts: ComposeCheck {
 
   private static let ports = [("RAFT_PORT", 8300), ("RAFT_INTERNAL_RPC_PORT", 8301)]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
       let nodes = cluster.nodes.filter(\.usesRaft)
       guard !nodes.contains(where: { $0.setting("CLUSTER_IN_LOCALHOST")?.isTrue ?? false }) else {
         return []

@@ -4,7 +4,7 @@ import Findings
 /// Reports correct settings as neutral findings, which rule out causes.
 ///
 /// A diagnosis must not advise what is already set; these say so with the file and line.
-struct CorrectSettings: ComposeCheck {
+struct CorrectSettings: WeaviateCheck {
   static let raftJoin = CheckRule(
     "compose/weaviate/raft-join-complete",
     "RAFT_JOIN is the same on all nodes and names all of them.")
@@ -19,11 +19,11 @@ struct CorrectSettings: ComposeCheck {
     "Every entry of CLUSTER_JOIN has the gossip port of the node that it names.")
   static let rules = [raftJoin, unsetEverywhere, hostnames, joinHosts, joinPorts]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
     // Of several independent nodes, one with a name says nothing about the others.
-    let single = stack.weaviateNodes.count == 1 ? stack.clusters.flatMap(names) : []
+    let single = clusters.flatMap(\.nodes).count == 1 ? clusters.flatMap(names) : []
     return single
-      + stack.clusters.filter(\.isMultiNode).flatMap { cluster in
+      + clusters.filter(\.isMultiNode).flatMap { cluster in
         raft(cluster) + names(cluster) + hosts(cluster, stack) + ports(cluster)
       }
   }

@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Checks a node's authentication, authorization and listening address.
-struct NodeAccess: ComposeCheck {
+struct NodeAccess: WeaviateCheck {
   static let host = CheckRule(
     "compose/weaviate/command-without-host",
     "The command is overridden without --host 0.0.0.0, so REST listens inside the container only.")
@@ -29,8 +29,8 @@ struct NodeAccess: ComposeCheck {
     "RBAC is on and anonymous access too, with which the release does not start.")
   static let rules = [host, scheme, anonymous, open, keys, both, root, login]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.weaviateNodes.flatMap { node in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap(\.nodes).flatMap { node in
       [command(node), anonymous(node), open(node), keys(node), roles(node), login(node)].compactMap
       { $0 }
     }

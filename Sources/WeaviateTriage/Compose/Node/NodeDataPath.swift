@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Whether a node's data lies on a volume that survives its container.
-struct NodeDataPath: ComposeCheck {
+struct NodeDataPath: WeaviateCheck {
   static let notOnVolume = CheckRule(
     "compose/weaviate/data-path-not-on-volume",
     "PERSISTENCE_DATA_PATH does not lie on a volume, so all data is lost with the container.")
@@ -15,8 +15,8 @@ struct NodeDataPath: ComposeCheck {
     "PERSISTENCE_DATA_PATH is unset on a release (before 1.24) that does not start without it.")
   static let rules = [notOnVolume, network, required]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.weaviateNodes.flatMap { node in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap(\.nodes).flatMap { node in
       [notOnVolume(node), network(node, stack), required(node)].compactMap { $0 }
     }
   }

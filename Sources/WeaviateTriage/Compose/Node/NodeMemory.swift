@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Memory and disk settings of a node.
-struct NodeMemory: ComposeCheck {
+struct NodeMemory: WeaviateCheck {
   static let unlimited = CheckRule(
     "compose/weaviate/memory-limit-without-gomemlimit",
     "The container has a memory limit that the server does not know of.")
@@ -18,8 +18,8 @@ struct NodeMemory: ComposeCheck {
     "vm.max_map_count cannot be set per container; the engine refuses it.")
   static let rules = [unlimited, invalid, disk, mapCount]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.weaviateNodes.flatMap { node in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap(\.nodes).flatMap { node in
       [unlimited(node), invalid(node), disk(node), mapCount(node)].compactMap { $0 }
     }
   }

@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Modules, and where their services are.
-struct NodeModules: ComposeCheck {
+struct NodeModules: WeaviateCheck {
   static let hostUnknown = CheckRule(
     "compose/weaviate/module-host-unknown",
     "An enabled module's service is a host that the stack does not have; the node waits for it.")
@@ -32,8 +32,8 @@ struct NodeModules: ComposeCheck {
     hostUnknown, localhost, port, endpoint, notEnabled, unused, fileBackup, backupPath,
   ]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.flatMap { cluster in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in
         modules(node, stack)
           + [notEnabled(node), fileBackup(node, cluster), backupPath(node)].compactMap { $0 }

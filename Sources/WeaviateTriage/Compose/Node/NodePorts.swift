@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// The ports on which one node listens, against each other.
-struct NodePorts: ComposeCheck {
+struct NodePorts: WeaviateCheck {
   static let dataClash = CheckRule(
     "compose/weaviate/data-port-clash",
     "CLUSTER_DATA_BIND_PORT is also another port of the node, which no log line tells.")
@@ -20,8 +20,8 @@ struct NodePorts: ComposeCheck {
     "A port for traffic between nodes is published on the host.")
   static let rules = [dataClash, dataNotNext, inside, advertised, published]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.weaviateNodes.flatMap { node in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap(\.nodes).flatMap { node in
       [dataPort(node)].compactMap { $0 } + clashes(node)
         + [advertised(node), published(node)].compactMap { $0 }
     }

@@ -5,7 +5,7 @@ import Findings
 /// Proxy variables that also catch the traffic inside the stack.
 ///
 /// The findings are no faults by themselves: a proxy may forward such requests.
-struct NodeProxies: ComposeCheck {
+struct NodeProxies: WeaviateCheck {
   static let node = CheckRule(
     "compose/weaviate/node-proxied",
     "A node has a proxy, and NO_PROXY does not exempt its own network or its modules' services.")
@@ -16,8 +16,8 @@ struct NodeProxies: ComposeCheck {
 
   private static let privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.weaviateNodes.flatMap { node in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap(\.nodes).flatMap { node in
       [own(node, stack)].compactMap { $0 }
         + stack.clients(of: node.service).compactMap { client($0, of: node, stack) }
     }

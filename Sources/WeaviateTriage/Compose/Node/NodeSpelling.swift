@@ -4,14 +4,14 @@ import ComposePatch
 import Findings
 
 /// Variables that the server ignores because their names are slightly wrong.
-struct NodeSpelling: ComposeCheck {
+struct NodeSpelling: WeaviateCheck {
   static let misspelled = CheckRule(
     "compose/weaviate/variable-misspelled",
     "A variable is unknown to the server and resembles one that it reads and that is not set.")
   static let rules = [misspelled]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.weaviateNodes.flatMap { node in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap(\.nodes).flatMap { node in
       node.misspellings.map { variable, intended in
         // An env_file is often shared with the application, which has its own names.
         Self.misspelled.finding(

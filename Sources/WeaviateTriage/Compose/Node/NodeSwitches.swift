@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Switches for tests and rescue work that do harm when they are left on.
-struct NodeSwitches: ComposeCheck {
+struct NodeSwitches: WeaviateCheck {
   static let recovery = CheckRule(
     "compose/weaviate/one-node-recovery",
     "One-node recovery is switched on: on a node of a cluster it rewrites the membership.")
@@ -27,8 +27,8 @@ struct NodeSwitches: ComposeCheck {
     "The health check asks a path that needs a key, so it always fails.")
   static let rules = [recovery, detection, maintenance, logLevel, timeout, deadlock, guarded]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.clusters.flatMap { cluster in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in
         [
           recovery(node, cluster), detection(node), maintenance(node), logLevel(node),

@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 
 /// Detects values that the server cannot parse, or interprets unexpectedly.
-struct NodeValues: ComposeCheck {
+struct NodeValues: WeaviateCheck {
   static let invalid = CheckRule(
     "compose/weaviate/env-value-invalid",
     "A value cannot be read as the number, duration or port that the server wants; it ends at start."
@@ -15,8 +15,8 @@ struct NodeValues: ComposeCheck {
     "compose/weaviate/ignored-variable", "A variable has no effect on this release.")
   static let rules = [invalid, boolean, ignored]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
-    stack.weaviateNodes.flatMap { node in
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+    clusters.flatMap(\.nodes).flatMap { node in
       invalid(node) + booleans(node) + [ignored(node)].compactMap { $0 }
     }
   }

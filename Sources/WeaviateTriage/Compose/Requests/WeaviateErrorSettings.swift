@@ -9,18 +9,20 @@ package import Findings
 /// when their error was logged, by a node or by a client.
 package struct WeaviateErrorSettings {
   let stack: CheckedStack
+  private let clusters: [WeaviateCluster]
   private let logged: FindingSet
 
   package init(
     _ project: ComposeProject, logged: FindingSet, readFile: @escaping ComposeProject.FileReader
   ) {
     stack = CheckedStack(project, readFile: readFile)
+    clusters = WeaviateCluster.all(in: stack.services)
     self.logged = logged
   }
 
   /// The findings, with ids below `compose/weaviate/for-error/`.
   package var findings: [Finding] {
-    stack.clusters.isEmpty ? [] : accessFindings + moduleFindings + limitFindings
+    clusters.isEmpty ? [] : accessFindings + moduleFindings + limitFindings
   }
 
   // MARK: Errors
@@ -34,9 +36,9 @@ package struct WeaviateErrorSettings {
   /// which logged one connects to.
   func nodes(_ errors: [Finding]) -> [WeaviateNode] {
     guard !errors.isEmpty else { return [] }
-    guard stack.clusters.count > 1 else { return stack.weaviateNodes }
+    guard clusters.count > 1 else { return clusters.flatMap(\.nodes) }
     let speakers = Set(errors.compactMap(\.subject?.name))
-    return stack.clusters.filter { cluster in
+    return clusters.filter { cluster in
       cluster.nodes.contains { node in
         ([node.service] + stack.clients(of: node.service)).contains { speakers.contains($0.name) }
       }

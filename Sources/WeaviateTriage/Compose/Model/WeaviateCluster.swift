@@ -1,13 +1,15 @@
-package import ComposeFile
+import ComposeChecks
+import ComposeFile
+import Findings
 
 /// The Weaviate services that are meant to be one cluster; a cluster may have one node.
-package struct WeaviateCluster {
+struct WeaviateCluster {
   /// In the order of the file; not empty.
-  package let nodes: [WeaviateNode]
+  let nodes: [WeaviateNode]
   /// What every node should be called and should list.
-  package let wanted: WantedMembership
+  let wanted: WantedMembership
   /// The index of the node that the others join.
-  package let founderIndex: Int
+  let founderIndex: Int
   private let indexByService: [String: Int]
 
   private init(_ nodes: [WeaviateNode]) {
@@ -20,11 +22,11 @@ package struct WeaviateCluster {
   }
 
   /// The node that a service runs; nil when it is not of this cluster.
-  package func node(of service: ComposeService) -> WeaviateNode? {
+  func node(of service: ComposeService) -> WeaviateNode? {
     indexByService[service.name].map { nodes[$0] }
   }
 
-  package var isMultiNode: Bool { nodes.count > 1 }
+  var isMultiNode: Bool { nodes.count > 1 }
 
   /// Groups the Weaviate services of a stack by their CLUSTER_JOIN and RAFT_JOIN entries.
   ///
@@ -38,14 +40,14 @@ package struct WeaviateCluster {
     let groups = connectedGroups(nodes)
     let clusters = groups.filter { $0.count > 1 }
     let alone = groups.filter { $0.count == 1 }.flatMap { $0 }
-    let strays = clusters.isEmpty ? alone : alone.filter { nodes[$0].wantsCluster }
+    let unmatched = clusters.isEmpty ? alone : alone.filter { nodes[$0].wantsCluster }
     var result = clusters.map(Set.init)
     if result.isEmpty {
-      result = [Set(strays)]
+      result = [Set(unmatched)]
     } else {
-      result[0].formUnion(strays)
+      result[0].formUnion(unmatched)
     }
-    let singles = Set(alone).subtracting(strays).map { [$0] as Set }
+    let singles = Set(alone).subtracting(unmatched).map { [$0] as Set }
     return (result + singles).filter { !$0.isEmpty }
       .sorted { ($0.min() ?? 0) < ($1.min() ?? 0) }
       .map { group in WeaviateCluster(group.sorted().map { nodes[$0] }) }
@@ -79,7 +81,7 @@ package struct WeaviateCluster {
 extension WeaviateCluster {
   /// The index of the node named most in CLUSTER_JOIN; ties go to one that joins nobody, then to
   /// the first.
-  static func founder(among nodes: [WeaviateNode]) -> Int {
+  private static func founder(among nodes: [WeaviateNode]) -> Int {
     let byHost = indexByHost(nodes)
     var named = [Int](repeating: 0, count: nodes.count)
     for (index, node) in nodes.enumerated() {
@@ -94,7 +96,7 @@ extension WeaviateCluster {
   }
 
   /// The indices of the nodes by their DNS names.
-  package static func indexByHost(_ nodes: [WeaviateNode]) -> [String: Int] {
+  static func indexByHost(_ nodes: [WeaviateNode]) -> [String: Int] {
     Dictionary(
       nodes.enumerated().flatMap { index, node in node.service.hostNames.map { ($0, index) } }
     ) { first, _ in first }
@@ -102,10 +104,36 @@ extension WeaviateCluster {
 }
 
 extension WeaviateNode {
-  /// Whether any setting implies that this server has peers.
+  /// Whether any setting implies that this server has peers: `CLUSTER_GOSSIP_BIND_PORT: 7100`.
   fileprivate var wantsCluster: Bool {
     if setting("CLUSTER_JOIN") != nil || (raftJoin?.count ?? 0) > 1 { return true }
     return (expect ?? 2) > 1 || setting("CLUSTER_GOSSIP_BIND_PORT") != nil
       || setting("CLUSTER_DATA_BIND_PORT") != nil
+  }
+}
+
+extension WeaviateCluster {
+  /// CLUSTER_JOIN as a node should have it: the founder's service and gossip port.
+  ///
+  /// For the founder itself it is the next node's; nil in a cluster of one.
+  func wantedJoin(of node: WeaviateNode) -> String? {
+    let founder = nodes[founderIndex]
+    let peer =
+      founder.service.name == node.service.name
+      ? nodes.first { $0.service.name != node.service.name } : founder
+    return peer.map { "\($0.service.name):\($0.gossipPort ?? 7946)" }
+  }
+
+  /// The node that a wrong host name was probably meant for: `node1` for the service
+  /// `weaviate-node-1`.
+  func nodeMeant(by host: String, from node: WeaviateNode) -> WeaviateNode? {
+    let others = nodes.filter { $0.service.name != node.service.name }
+    if let named = others.first(where: { $0.hostname == host }) { return named }
+    let names = others.map(\.service.name)
+    if let near = Spelling.nearest(host, in: names) {
+      return others.first { $0.service.name == near }
+    }
+    let founder = nodes[founderIndex]
+    return founder.service.name == node.service.name ? others.first : founder
   }
 }

@@ -1,10 +1,10 @@
 /// One entry of CLUSTER_JOIN.
-package struct GossipEntry: Equatable {
+struct GossipEntry: Equatable {
   /// As it was written.
-  package var text: String
-  package var host: String
+  var text: String
+  var host: String
   /// Nil means the joining node's own gossip port; 0 means an invalid number.
-  package var port: Int?
+  var port: Int?
 
   init(_ text: String) {
     let sides = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)

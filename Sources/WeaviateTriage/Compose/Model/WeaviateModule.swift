@@ -1,21 +1,21 @@
-import Basics
+import ComposeChecks
 
-/// A Weaviate module that needs a service or a place beside the server.
-package struct WeaviateModule: Sendable {
+/// A Weaviate module that needs a service or a storage location.
+struct WeaviateModule: Sendable {
   /// As ENABLE_MODULES names it.
-  package let name: String
+  let name: String
   /// The variables for that location; one of them must be set.
-  package let variables: [String]
+  let variables: [String]
   /// Whether the variable is the address of a service.
-  package var isService = true
+  var isService = true
   /// What the names of its published images have in common; nil where there is no service.
   var image: String?
   /// The switch that lets a node start without the service; nil where there is none.
-  package var waitSwitch: String?
+  var waitSwitch: String?
   /// The ports on which the published inference containers listen.
-  package var ports: Set<Int> = [8080]
+  var ports: Set<Int> = [8080]
 
-  package static let all: [WeaviateModule] = [
+  static let all: [WeaviateModule] = [
     WeaviateModule(
       name: "text2vec-transformers",
       variables: ["TRANSFORMERS_INFERENCE_API", "TRANSFORMERS_PASSAGE_INFERENCE_API"],
@@ -57,22 +57,32 @@ package struct WeaviateModule: Sendable {
   ]
 
   /// The module whose published image a service runs; nil for images of other names.
-  package static func served(by image: ImageReference) -> WeaviateModule? {
+  static func served(by image: ImageReference) -> WeaviateModule? {
     all.first { $0.image.map(image.name.contains) ?? false }
   }
 
-  private static let endpoints: Set<String> = Set(
+  /// The variables that hold the address of a module's service.
+  static let endpointVariables: Set<String> = Set(
     all.filter(\.isService).flatMap(\.variables) + ["TRANSFORMERS_QUERY_INFERENCE_API"])
-
-  /// Whether a variable is the address of a module's service.
-  static func isEndpoint(_ variable: String) -> Bool { endpoints.contains(variable) }
 }
 
 extension WeaviateNode {
   /// The names in ENABLE_MODULES, without blanks around them.
-  package var enabledModules: [String] {
-    (setting("ENABLE_MODULES")?.list ?? []).map { name in
-      String(name.trimming { $0 == " " })
-    }.filter { !$0.isEmpty }
+  var enabledModules: [String] { setting("ENABLE_MODULES")?.trimmedList ?? [] }
+
+  /// Vendors whose modules need nothing beside the server (`configure_api.go`, default modules).
+  private static let vendors: Set<String> = [
+    "aws", "cohere", "databricks", "digitalocean", "google", "huggingface", "jinaai", "mistral",
+    "morph", "nvidia", "octoai", "openai", "palm", "twelvelabs", "voyageai", "weaviate",
+  ]
+
+  /// Whether a module such as `text2vec-cohere` is on without being named in ENABLE_MODULES.
+  func hasVendorModule(_ name: String) -> Bool {
+    guard let vendor = name.split(separator: "-").last, Self.vendors.contains(String(vendor)) else {
+      return false
+    }
+    let isSwitchedOn = isOn("ENABLE_API_BASED_MODULES") && has(.vendorModulesByDefault) != true
+    let isDefault = has(.vendorModulesByDefault) ?? true
+    return isSwitchedOn || (isDefault && !isOn("API_BASED_MODULES_DISABLED"))
   }
 }

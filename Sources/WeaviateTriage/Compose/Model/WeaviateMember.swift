@@ -1,3 +1,4 @@
+import ComposeChecks
 import ComposeFile
 
 /// A Weaviate node according to the compose file, for comparison with live nodes.
@@ -26,7 +27,7 @@ extension ComposeProject {
       cluster.nodes.enumerated().map { index, node in
         WeaviateMember(
           service: node.service.name, node: node.hostname,
-          version: node.version.map(\.text), restPort: node.publishedRestPort,
+          version: node.version?.description, restPort: node.publishedRestPort,
           volume: node.service.mount(holding: node.dataPath)?.source, dataPath: node.dataPath,
           hasJoin: !node.joinEntries.isEmpty, isFounder: index == cluster.founderIndex)
       }
@@ -46,12 +47,5 @@ extension WeaviateNode {
       }
     }
     return nil
-  }
-}
-
-extension WeaviateVersion {
-  /// `1.32.5`, or `1.32` for a floating tag.
-  fileprivate var text: String {
-    "\(major).\(minor)" + (patch.map { ".\($0)" } ?? "")
   }
 }

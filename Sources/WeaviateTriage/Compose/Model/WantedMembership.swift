@@ -1,13 +1,14 @@
+import ComposeChecks
 import ComposeFile
 
 /// The correct node names and RAFT_JOIN list of a cluster.
-package struct WantedMembership {
+struct WantedMembership {
   /// The node names by the order of the nodes: each its own, unless that is unset or taken.
-  package let hostnames: [String]
+  let hostnames: [String]
   /// RAFT_JOIN as every node should have it.
-  package let raftJoin: String
+  let raftJoin: String
   /// RAFT_BOOTSTRAP_EXPECT as every node should have it.
-  package let expect: String
+  let expect: String
 
   init(_ nodes: [WeaviateNode]) {
     hostnames = Self.hostnames(nodes)
@@ -16,11 +17,11 @@ package struct WantedMembership {
   }
 
   private static func hostnames(_ nodes: [WeaviateNode]) -> [String] {
-    let keepers = keepers(nodes)
-    var taken = Set(keepers.keys)
+    let owners = owners(nodes)
+    var taken = Set(owners.keys)
     let listed = nodes.compactMap(\.raftJoinNames).max { $0.count < $1.count } ?? []
     return nodes.indices.map { index in
-      if let name = nodes[index].hostname, keepers[name] == index { return name }
+      if let name = nodes[index].hostname, owners[name] == index { return name }
       let name = replacement(
         at: index, for: nodes[index].service.name, count: nodes.count, listed: listed, taken: taken)
       taken.insert(name)
@@ -29,20 +30,22 @@ package struct WantedMembership {
   }
 
   /// The index of the node that keeps each name: the best match by service name, else the first.
-  private static func keepers(_ nodes: [WeaviateNode]) -> [String: Int] {
+  private static func owners(_ nodes: [WeaviateNode]) -> [String: Int] {
     let named = nodes.indices.filter { nodes[$0].hostname != nil }
-    return Dictionary(grouping: named) { nodes[$0].hostname ?? "" }.compactMapValues { rivals in
-      guard rivals.count > 1, let name = rivals.first.flatMap({ nodes[$0].hostname }) else {
-        return rivals.first
+    return Dictionary(grouping: named) { nodes[$0].hostname ?? "" }.compactMapValues { candidates in
+      guard candidates.count > 1, let name = candidates.first.flatMap({ nodes[$0].hostname }) else {
+        return candidates.first
       }
-      return rivals.first { nodes[$0].service.name == name }
-        ?? rivals.first { nodes[$0].service.name.trailingNumber == name.trailingNumber }
-        ?? rivals.first
+      return candidates.first { nodes[$0].service.name == name }
+        ?? candidates.first { nodes[$0].service.name.trailingNumber == name.trailingNumber }
+        ?? candidates.first
     }
   }
 
-  /// A name that RAFT_JOIN already holds for this node, one after the pattern of the other names,
-  /// or the service's own.
+  /// A name for a node that has none of its own.
+  ///
+  /// It is one that RAFT_JOIN already lists for it (`node2` for `weaviate-node-2`), else one in the
+  /// pattern of the other names, else the name of the service.
   private static func replacement(
     at index: Int, for service: String, count: Int, listed: [String], taken: Set<String>
   ) -> String {
@@ -69,11 +72,11 @@ package struct WantedMembership {
     let wanted = Set(names)
     let counts = Dictionary(
       nodes.compactMap { $0.setting("RAFT_JOIN")?.text }.map { ($0, 1) }, uniquingKeysWith: +)
-    let settled = counts.first { $0.value * 2 > nodes.count }?.key
-    if let settled, let node = nodes.first(where: { $0.setting("RAFT_JOIN")?.text == settled }),
+    let majority = counts.first { $0.value * 2 > nodes.count }?.key
+    if let majority, let node = nodes.first(where: { $0.setting("RAFT_JOIN")?.text == majority }),
       node.raftJoin?.count == names.count, Set(node.raftJoinNames ?? []) == wanted
     {
-      return settled
+      return majority
     }
     guard nodes.contains(where: { $0.raftJoin?.contains { $0.contains(":") } ?? false }) else {
       return names.joined(separator: ",")
@@ -86,12 +89,10 @@ package struct WantedMembership {
 
 extension String {
   /// The digits at the end: `2` of `weaviate-node-2`; nil when there are none.
-  var trailingNumber: String? {
+  fileprivate var trailingNumber: String? {
     let digits = String(reversed().prefix { $0.isASCII && $0.isNumber }.reversed())
     return digits.isEmpty ? nil : digits
   }
 
-  var withoutTrailingNumber: String {
-    String(dropLast(trailingNumber?.count ?? 0))
-  }
+  fileprivate var withoutTrailingNumber: String { String(dropLast(trailingNumber?.count ?? 0)) }
 }

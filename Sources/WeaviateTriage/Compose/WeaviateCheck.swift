@@ -1,0 +1,34 @@
+package import ComposeChecks
+import Findings
+
+/// A check of the Weaviate services in a compose project, with one rule or a few related ones.
+protocol WeaviateCheck: Sendable {
+  /// The rules that it adds to the list of all rules.
+  static var rules: [CheckRule] { get }
+
+  /// The faults and risks in the clusters of a stack; a single node is a cluster too.
+  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding]
+}
+
+extension CheckList {
+  /// Weaviate's checks and the general ones.
+  package static let all: CheckList = CheckList(
+    [WeaviateChecks()] + general(skippingHostsIn: WeaviateModule.endpointVariables).checks)
+}
+
+/// Groups the nodes of a stack into clusters once, and runs every `WeaviateCheck` on them.
+private struct WeaviateChecks: ComposeCheck {
+  static let rules = checks.flatMap { type(of: $0).rules }
+
+  private static let checks: [any WeaviateCheck] = [
+    RaftJoinUnset(), RaftJoinContent(), RaftBootstrapExpect(), RaftPorts(), GossipJoin(),
+    GossipFounder(), NodeNames(), NodePorts(), AdvertisedAddress(), NodeDataPath(), NodeVersions(),
+    CorrectSettings(), NodeNetworks(), NodeSpelling(), NodeProxies(), NodeProfiles(),
+    NodeReplication(), NodeModules(), NodeValues(), NodeMemory(), NodeAccess(), NodeSwitches(),
+  ]
+
+  func findings(in stack: CheckedStack) -> [Finding] {
+    let clusters = WeaviateCluster.all(in: stack.services)
+    return Self.checks.flatMap { $0.findings(in: clusters, stack) }
+  }
+}
