@@ -99,6 +99,12 @@ import Testing
     }
   }
 
+  @Test func theSmallestIntegerIsALimitOfConnectionsLikeAnyOther() {
+    let text = CheckCase.services("db: {image: postgres, command: -c max_connections=\(Int.min)}")
+    let check = CheckCase(rule: "connection-pool-above-max", fires: text, isSilent: text)
+    #expect(check.findings(in: text).count == 1)
+  }
+
   @Test func aBombOfAliasesIsRefused() {
     var text = "x0: &x0 {a: 1, b: 2, c: 3, d: 4}\n"
     for level in 1...12 {

@@ -22,6 +22,7 @@ import Testing
     arguments: [
       ("1m30s", .seconds(90)), ("1.5h", .seconds(5400)), ("500ms", .milliseconds(500)),
       ("10s", .seconds(10)), ("0", .zero), ("2us", .microseconds(2)), ("1h1m1s", .seconds(3661)),
+      ("9999999999s", .seconds(9_999_999_999)), ("9999999999999s", nil),
       ("", nil), ("10", nil), ("s", nil), ("1y", nil), ("-1s", nil), ("1e999s", nil),
     ] as [(String, Duration?)])
   func durations(text: String, duration: Duration?) {

@@ -47,7 +47,7 @@ struct PostgresSettings: ComposeCheck {
       sum += size * min(client.replicaCount, 10_000)
       samples += pools.map(\.evidence)
     }
-    guard sum > maximum - 3 else { return nil }
+    guard sum + 3 > maximum else { return nil }
     return Self.pool.finding(
       .warning, server, "max_connections is \(maximum); the clients' pools add up to \(sum)",
       proves: "Three connections are kept for superusers; clients beyond the rest are turned away "

@@ -14,7 +14,7 @@ package enum TimeSpan {
       seconds += number * factor
     }
     guard !text.isEmpty, seconds.isFinite, seconds < 1e12 else { return nil }
-    return .nanoseconds(Int64((seconds * 1e6).rounded()) * 1000)
+    return .microseconds(Int64((seconds * 1e6).rounded()))
   }
 
   // "ms" before "m": the first that fits is taken.
