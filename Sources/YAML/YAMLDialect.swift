@@ -2,8 +2,8 @@
 package enum YAMLDialect: Sendable {
   /// As YAML 1.2.2 says: lines deeper than the block around them, a blank before `#`.
   ///
-  /// A closing bracket that begins its
-  /// line may stand anywhere, because every reader in use takes it and files are written so.
+  /// A closing bracket that begins its line may be in any column, because all common readers
+  /// accept that and files rely on it.
   case yaml12
   /// As go-yaml and PyYAML read: lines anywhere, and `#` at once behind a quote or a bracket.
   ///

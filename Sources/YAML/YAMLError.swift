@@ -7,11 +7,5 @@ package struct YAMLError: Error, Equatable, CustomStringConvertible {
   /// The problem, and what was expected.
   package var message: String
 
-  package init(line: Int, column: Int, message: String) {
-    self.line = line
-    self.column = column
-    self.message = message
-  }
-
   package var description: String { "\(line):\(column): \(message)" }
 }

@@ -1,7 +1,7 @@
 /// One step of reading a YAML text, as YAML 1.2 (3.1) serialises a stream.
 package struct YAMLEvent: Sendable {
   /// What was read; starts and ends come in pairs.
-  package enum Kind: Sendable, Equatable {
+  enum Kind: Sendable, Equatable {
     case streamStart
     case streamEnd
     /// Explicit: written as `---`.
@@ -18,27 +18,24 @@ package struct YAMLEvent: Sendable {
     case alias(String)
   }
 
-  package var kind: Kind
+  var kind: Kind
   /// Anchor and tag, nil when none was written.
   var written: YAMLProperties?
   /// The bytes in the source, 0-based, without anchor and tag; a start event has no end yet, so
-  /// its range is empty, and an end event's range is the place where the collection's bytes end.
-  package var range: Range<Int>
+  /// its range is empty, and an end event's range is at the end of the collection's bytes.
+  var range: Range<Int>
   /// 1-based line of the range's first byte.
-  package var line: Int
+  var line: Int
   /// 1-based column of the range's first byte, counted in bytes.
-  package var column: Int
+  var column: Int
 }
 
 extension YAMLEvent {
   /// The anchor's name without `&`.
-  package var anchor: String? { written?.anchor }
+  var anchor: String? { written?.anchor }
 
   /// The tag as resolved, nil when none was written.
-  package var tag: String? { written?.tag }
-
-  /// The bytes of anchor and tag in the source, 0-based, nil when none was written.
-  package var properties: Range<Int>? { written?.range }
+  var tag: String? { written?.tag }
 }
 
 extension YAMLEvent: CustomStringConvertible {

@@ -9,11 +9,6 @@ package struct YAMLNode: Sendable {
   package struct Entry: Sendable {
     package var key: YAMLNode
     package var value: YAMLNode
-
-    package init(key: YAMLNode, value: YAMLNode) {
-      self.key = key
-      self.value = value
-    }
   }
 
   /// What a node is.

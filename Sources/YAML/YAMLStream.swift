@@ -1,4 +1,4 @@
-/// The documents of one YAML text, with the text.
+/// The documents of one YAML text, with its comments.
 package struct YAMLStream: Sendable {
   /// The limits on input; a text beyond them is rejected with an error.
   package struct Limits: Sendable {
@@ -14,8 +14,6 @@ package struct YAMLStream: Sendable {
     package init() {}
   }
 
-  /// The text as it was read.
-  package let source: [UInt8]
   /// The root node of each document.
   package let documents: [YAMLNode]
   /// All comments in the order of the text.
@@ -32,7 +30,6 @@ package struct YAMLStream: Sendable {
     let parser = try Self.parse(source, limits: limits, dialect: dialect)
     var builder = YAMLTreeBuilder(limits: limits)
     for event in parser.events { try builder.add(event) }
-    self.source = source
     documents = builder.documents
     comments = parser.comments
   }
@@ -40,10 +37,8 @@ package struct YAMLStream: Sendable {
   /// Reads a text into events, without resolving aliases.
   ///
   /// - Throws: As the initialiser, but for unknown aliases.
-  package static func events(
-    of source: [UInt8], limits: Limits = Limits(), dialect: YAMLDialect = .yaml12
-  ) throws(YAMLError) -> [YAMLEvent] {
-    try parse(source, limits: limits, dialect: dialect).events
+  package static func events(of source: [UInt8]) throws(YAMLError) -> [YAMLEvent] {
+    try parse(source, limits: Limits(), dialect: .yaml12).events
   }
 
   private static func parse(

@@ -2,7 +2,7 @@ import Testing
 
 @testable import YAML
 
-/// Expects that node ranges and the gaps between them make up the text, and that places agree.
+/// Expects that node ranges and the gaps between them make up the text, and that positions agree.
 func expectByteExact(
   _ source: [UInt8], _ name: String, sourceLocation: SourceLocation = #_sourceLocation
 ) throws {
@@ -39,14 +39,14 @@ private struct SourceEmitter {
   }
 
   mutating func emit(_ node: YAMLNode) {
-    let place = "\(node.line):\(node.column)"
-    if node.range.lowerBound < output.count { faults.append("\(place) overlaps its neighbour") }
-    if node.range.upperBound > source.count { faults.append("\(place) is beyond the text") }
+    let position = "\(node.line):\(node.column)"
+    if node.range.lowerBound < output.count { faults.append("\(position) overlaps its neighbour") }
+    if node.range.upperBound > source.count { faults.append("\(position) is beyond the text") }
     if lineStarts[node.line - 1] + node.column - 1 != node.range.lowerBound {
-      faults.append("\(place) is not at \(node.range.lowerBound)")
+      faults.append("\(position) is not at \(node.range.lowerBound)")
     }
     if let properties = node.properties, properties.upperBound > node.range.lowerBound {
-      faults.append("\(place) begins before its properties end")
+      faults.append("\(position) begins before its properties end")
     }
     expectTrimmed(node)
     output += source[output.count..<max(node.range.lowerBound, output.count)]
@@ -57,7 +57,9 @@ private struct SourceEmitter {
         emit(entry.value)
       }
     }
-    if output.count > node.range.upperBound { faults.append("\(place) ends before its children") }
+    if output.count > node.range.upperBound {
+      faults.append("\(position) ends before its children")
+    }
     output += source[output.count..<max(node.range.upperBound, output.count)]
   }
 

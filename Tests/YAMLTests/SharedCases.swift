@@ -43,14 +43,20 @@ enum PlainTree: Decodable, Equatable {
   }
 
   /// The tree of a node with merge keys resolved.
-  init(_ node: YAMLNode) throws {
+  init(_ node: YAMLNode) {
     switch node.content {
     case .scalar(let text, _): self = .text(text)
-    case .sequence(let items): self = .list(try items.map(PlainTree.init))
-    case .mapping:
+    case .sequence(let items): self = .list(items.map(PlainTree.init))
+    case .mapping(let entries):
       var map: [String: PlainTree] = [:]
-      for entry in try node.mergedEntries() {
-        map[entry.key.text ?? ""] = try PlainTree(entry.value)
+      for entry in entries where entry.key.text != "<<" {
+        map[entry.key.text ?? ""] = PlainTree(entry.value)
+      }
+      // Own entries win over merged ones, and an earlier merge wins over a later one.
+      for merge in entries.filter({ $0.key.text == "<<" }).map(\.value) {
+        for case .map(let merged) in (merge.isMapping ? [merge] : merge.items).map(PlainTree.init) {
+          map.merge(merged) { own, _ in own }
+        }
       }
       self = .map(map)
     }

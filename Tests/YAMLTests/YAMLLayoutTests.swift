@@ -38,20 +38,10 @@ struct YAMLLayoutTests {
       (["services", "web", "list"], "- x\n    -  - y", 12, 5),
       (["services", "other"], "*web", 14, 10),
     ])
-  func aNodeKnowsItsBytesAndPlace(path: [String], text: String, line: Int, column: Int) throws {
+  func aNodeKnowsItsBytesAndPosition(path: [String], text: String, line: Int, column: Int) throws {
     let (node, bytes) = try Self.node(path)
     #expect(bytes == text)
     #expect([node.line, node.column] == [line, column])
-  }
-
-  @Test func blockCollectionsKnowTheColumnOfTheirEntries() throws {
-    #expect(try Self.node(["services"]).0.entryIndent == 2)
-    #expect(try Self.node(["services", "web"]).0.entryIndent == 4)
-    #expect(try Self.node(["services", "web", "list"]).0.entryIndent == 4)
-    #expect(try Self.node(["services", "web", "list"]).0.items.last?.entryIndent == 7)
-    #expect(try Self.node(["services", "web", "command"]).0.entryIndent == nil)
-    #expect(try Self.node(["services", "other"]).0.entryIndent == nil)
-    #expect(try Self.node(["services", "web", "empty"]).0.isMissing)
   }
 
   @Test func anchorAndTagStandBeforeTheNodesBytes() throws {
@@ -59,7 +49,6 @@ struct YAMLLayoutTests {
     let source = Array(Self.text.utf8)
     let properties = try #require(web.properties)
     #expect(String(decoding: source[properties], as: UTF8.self) == "&web !!map")
-    #expect(web.wholeRange == properties.lowerBound..<web.range.upperBound)
     #expect(web.anchor == "web")
     #expect(web.tag == "tag:yaml.org,2002:map")
   }
@@ -77,8 +66,6 @@ struct YAMLLayoutTests {
     #expect(
       comments.map { String(decoding: source[$0.range], as: UTF8.self) }
         == ["# head", "# the site", "# pinned", "# why"])
-    #expect(comments.map(\.line) == [1, 3, 4, 6])
-    #expect(comments.map(\.column) == [1, 21, 25, 15])
     #expect(comments.map(\.isWholeLine) == [true, false, false, false])
   }
 

@@ -34,16 +34,16 @@ struct YAMLMutationTests {
   ) -> [UInt8] {
     var bytes = seed
     for _ in 0..<Int.random(in: 1...4, using: &random) {
-      let place = Int.random(in: 0...bytes.count, using: &random)
-      let end = min(bytes.count, place + Int.random(in: 0...6, using: &random))
+      let offset = Int.random(in: 0...bytes.count, using: &random)
+      let end = min(bytes.count, offset + Int.random(in: 0...6, using: &random))
       switch Int.random(in: 0..<5, using: &random) {
-      case 0: bytes.removeSubrange(place..<end)
-      case 1: bytes.insert(contentsOf: bytes[place..<end], at: place)
-      case 2: bytes.insert(alphabet.randomElement(using: &random) ?? 0, at: place)
-      case 3: bytes.replaceSubrange(place..<end, with: [.random(in: 0...255, using: &random)])
+      case 0: bytes.removeSubrange(offset..<end)
+      case 1: bytes.insert(contentsOf: bytes[offset..<end], at: offset)
+      case 2: bytes.insert(alphabet.randomElement(using: &random) ?? 0, at: offset)
+      case 3: bytes.replaceSubrange(offset..<end, with: [.random(in: 0...255, using: &random)])
       default:
         let cut = Int.random(in: 0...other.count, using: &random)
-        bytes.replaceSubrange(place..., with: other[cut...])
+        bytes.replaceSubrange(offset..., with: other[cut...])
       }
     }
     return bytes
@@ -55,16 +55,16 @@ struct YAMLMutationTests {
     let inputs = (suite + Self.seeds).map { Array($0.utf8) }
     var random = Random(state: seed)
     var trees = 0
-    var refusals = 0
+    var errors = 0
     for _ in 0..<2_500 {
       let mutant = Self.mutate(
         inputs.randomElement(using: &random) ?? [],
         with: inputs.randomElement(using: &random) ?? [],
         using: &random)
-      if try Self.isReadExactly(mutant) { trees += 1 } else { refusals += 1 }
+      if try Self.isReadExactly(mutant) { trees += 1 } else { errors += 1 }
     }
     #expect(trees > 100)
-    #expect(refusals > 100)
+    #expect(errors > 100)
   }
 
   @Test func everyRunOfIndicatorsEndsInATreeOrAnError() throws {
@@ -82,7 +82,7 @@ struct YAMLMutationTests {
   private static func isReadExactly(_ bytes: [UInt8]) throws -> Bool {
     do throws(YAMLError) {
       let stream = try YAMLStream(bytes)
-      _ = stream.documents.map { $0.json(schema: .compose) }
+      _ = stream.documents.map { $0.json() }
       _ = try YAMLStream(bytes, dialect: .lenient)
     } catch {
       let text = String(decoding: bytes, as: UTF8.self)

@@ -46,7 +46,7 @@ struct YAMLStreamTests {
 
   @Test(
     arguments: [
-      // The place of each error is marked by ‸.
+      // The position of each error is marked by ‸.
       ("a:\n  b: c\n   d‸: e\n", "one line"),
       ("a:\n    b: c\n  ‸d: e\n", "indented by 2 spaces, the entries around it by 0"),
       ("a: b‸: c\n", "inside a value"),
@@ -81,7 +81,7 @@ struct YAMLStreamTests {
       ("a: \"x\n‸--- y\"\n", "document marker"),
       ("a: ‸\u{1}\n", "\\x01"),
     ])
-  func anErrorNamesItsPlaceAndWhatWouldBeRight(marked: String, part: String) {
+  func anErrorNamesItsPositionAndWhatWouldBeRight(marked: String, part: String) {
     let before = marked.prefix { $0 != "‸" }
     let text = marked.replacing("‸", with: "")
     let error = #expect(throws: YAMLError.self) { try YAMLStream(Array(text.utf8)) }

@@ -27,7 +27,7 @@ struct YAMLSuiteTests {
     }
   }
 
-  @Test func everyErrorCaseIsRefusedWithAPlace() throws {
+  @Test func everyErrorCaseIsRejectedWithAPosition() throws {
     let cases = try SuiteCase.all().filter(\.error)
     #expect(cases.count == 94)
     for testCase in cases {
@@ -53,7 +53,7 @@ struct YAMLSuiteTests {
     for testCase in cases {
       let stream = try YAMLStream(Array(testCase.text.utf8), dialect: dialect)
       #expect(stream.documents.count == 1, "\(testCase.id)")
-      #expect(try stream.documents.map(PlainTree.init) == [testCase.value], "\(testCase.id)")
+      #expect(stream.documents.map(PlainTree.init) == [testCase.value], "\(testCase.id)")
     }
   }
 

@@ -1,6 +1,6 @@
 extension YAMLParser {
   /// The context of a block node, which restricts its kind.
-  enum Place {
+  enum NodeContext {
     /// The first node of a document without `---`.
     case bareDocument
     /// Behind `---`: a block collection must begin on a later line.
@@ -20,10 +20,10 @@ extension YAMLParser {
   ///
   /// - Parameters:
   ///   - parent: The 0-based column of the collection around it, -1 at the top.
-  ///   - place: What stands before it.
+  ///   - context: The indicator before it.
   /// - Throws: When the text is not a node there.
-  mutating func parseBlockNode(parent: Int, place: Place) throws(YAMLError) {
-    try requireRoom()
+  mutating func parseBlockNode(parent: Int, context: NodeContext) throws(YAMLError) {
+    try checkNodeLimit()
     let indicatorEnd = mark
     endContent()
     var outer: YAMLProperties?
@@ -36,7 +36,7 @@ extension YAMLParser {
         outer = try merge(outer, inner)
         inner = nil
       }
-      guard blockNodeFollows(parent: parent, place: place, since: indicatorEnd) else {
+      guard blockNodeFollows(parent: parent, context: context, since: indicatorEnd) else {
         emitEmpty(at: outer == nil && inner == nil ? indicatorEnd : contentEnd)
         return try apply(merge(outer, inner), to: events.count - 1)
       }
@@ -44,9 +44,9 @@ extension YAMLParser {
       guard isAtProperty else { break }
       try parseProperties(into: &inner, inFlow: false)
     }
-    let isCompact = nodeStart.line == indicatorEnd.line && place != .bareDocument
+    let isCompact = nodeStart.line == indicatorEnd.line && context != .bareDocument
     let frame = NodeFrame(
-      parent: parent, place: place, indicatorEnd: indicatorEnd, nodeStart: nodeStart,
+      parent: parent, context: context, indicatorEnd: indicatorEnd, nodeStart: nodeStart,
       isCompact: isCompact)
     try parseBlockContent(frame, outer: outer, inner: inner)
   }
@@ -54,7 +54,7 @@ extension YAMLParser {
   /// What is known of a block node when its content begins.
   struct NodeFrame {
     var parent: Int
-    var place: Place
+    var context: NodeContext
     var indicatorEnd: Mark
     /// Where the node or the properties on its line begin.
     var nodeStart: Mark
@@ -64,12 +64,12 @@ extension YAMLParser {
 
   /// Whether the token here belongs to the node that is read, by its indentation.
   private func blockNodeFollows(
-    parent: Int, place: Place, since indicatorEnd: Mark
+    parent: Int, context: NodeContext, since indicatorEnd: Mark
   ) -> Bool {
     if isAtEnd || isAtDocumentMarker { return false }
-    guard isFirstOnLine, line != indicatorEnd.line || place == .bareDocument else { return true }
+    guard isFirstOnLine, line != indicatorEnd.line || context == .bareDocument else { return true }
     if lineIndent > parent { return true }
-    return lineIndent == parent && place.allowsSequenceInParentColumn && !isIndentedByTab
+    return lineIndent == parent && context.allowsSequenceInParentColumn && !isIndentedByTab
       && isAtBlockIndicator(.dash)
   }
 
@@ -117,7 +117,7 @@ extension YAMLParser {
       return try expectLineEnd(after: "this value")
     }
     try requireImplicitKey(from: frame.nodeStart, firstLine: firstLine)
-    guard !frame.isCompact || frame.place.allowsCompact else {
+    guard !frame.isCompact || frame.context.allowsCompact else {
       throw failure(
         "': ' inside a value; put the value in quotes, or the mapping on the next line, indented")
     }
@@ -129,7 +129,7 @@ extension YAMLParser {
     try startMapping(properties: outer, at: first, from: frame.nodeStart)
     position += 1
     let mappingColumn = frame.nodeStart.position - frame.nodeStart.lineStart
-    try parseBlockNode(parent: mappingColumn, place: .implicitValue)
+    try parseBlockNode(parent: mappingColumn, context: .implicitValue)
     try parseBlockMappingEntries(column: mappingColumn)
   }
 
@@ -148,7 +148,7 @@ extension YAMLParser {
   /// Requires that a block collection may begin here.
   private func requireCollectionStart(_ frame: NodeFrame, _ what: String) throws(YAMLError) {
     if frame.isCompact {
-      guard frame.place.allowsCompact else {
+      guard frame.context.allowsCompact else {
         throw failure("\(what) may not begin on this line; put it on the next one, indented")
       }
       let gap = source[frame.indicatorEnd.position..<frame.nodeStart.position]

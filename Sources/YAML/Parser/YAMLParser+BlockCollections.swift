@@ -1,11 +1,11 @@
 extension YAMLParser {
-  /// Puts the start of a block mapping before the event at an index.
+  /// Inserts the start of a mapping before the event at an index.
   mutating func startMapping(
-    properties: YAMLProperties?, at index: Int, from start: Mark
+    properties: YAMLProperties?, at index: Int, from start: Mark, isFlow: Bool = false
   ) throws(YAMLError) {
     try enterCollection()
     let event = YAMLEvent(
-      kind: .mappingStart(isFlow: false), range: start.position..<start.position,
+      kind: .mappingStart(isFlow: isFlow), range: start.position..<start.position,
       line: start.line, column: start.position - start.lineStart + 1)
     events.insert(event, at: index)
     try apply(properties, to: index)
@@ -19,7 +19,7 @@ extension YAMLParser {
     try apply(properties, to: events.count - 1)
     repeat {
       position += 1
-      try parseBlockNode(parent: sequenceColumn, place: .sequenceEntry)
+      try parseBlockNode(parent: sequenceColumn, context: .sequenceEntry)
     } while try entryFollows(column: sequenceColumn) && isAtBlockIndicator(.dash)
     emitEnd(.sequenceEnd)
   }
@@ -54,12 +54,12 @@ extension YAMLParser {
   /// Reads `? key` and the `: value` that may follow.
   mutating func parseExplicitEntry(column: Int) throws(YAMLError) {
     position += 1
-    try parseBlockNode(parent: column, place: .explicitEntry)
+    try parseBlockNode(parent: column, context: .explicitEntry)
     guard try entryFollows(column: column), isAtBlockIndicator(.colon) else {
       return emitEmpty(at: contentEnd)
     }
     position += 1
-    try parseBlockNode(parent: column, place: .explicitEntry)
+    try parseBlockNode(parent: column, context: .explicitEntry)
   }
 
   /// Reads `key: value`.
@@ -82,6 +82,6 @@ extension YAMLParser {
     }
     try requireImplicitKey(from: start, firstLine: start.line)
     position += 1
-    try parseBlockNode(parent: column, place: .implicitValue)
+    try parseBlockNode(parent: column, context: .implicitValue)
   }
 }

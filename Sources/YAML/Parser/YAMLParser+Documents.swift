@@ -34,7 +34,7 @@ extension YAMLParser {
     if isExplicit { position += 3 }
     emit(.documentStart(isExplicit: isExplicit), from: start, to: position)
     endContent()
-    try parseBlockNode(parent: -1, place: isExplicit ? .markerLine : .bareDocument)
+    try parseBlockNode(parent: -1, context: isExplicit ? .markerLine : .bareDocument)
 
     skipSeparation()
     let end = mark

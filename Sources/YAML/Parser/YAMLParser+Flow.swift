@@ -66,7 +66,7 @@ extension YAMLParser {
     let start = mark
     let first = events.count
     if isAtBlockIndicator(.questionMark) {
-      try startFlowPair(at: first, from: start)
+      try startMapping(properties: nil, at: first, from: start, isFlow: true)
       try parseFlowMappingEntry(in: frame)
       return emitEnd(.mappingEnd)
     }
@@ -79,18 +79,9 @@ extension YAMLParser {
     try skipFlowSeparation(indent: frame.indent, from: frame.open)
     guard isAtFlowValue(afterJSONKey: isJSONKey) else { return }
     try requireImplicitKey(from: start, firstLine: start.line)
-    try startFlowPair(at: first, from: start)
+    try startMapping(properties: nil, at: first, from: start, isFlow: true)
     try parseFlowValue(in: frame)
     emitEnd(.mappingEnd)
-  }
-
-  private mutating func startFlowPair(at index: Int, from start: Mark) throws(YAMLError) {
-    try enterCollection()
-    events.insert(
-      YAMLEvent(
-        kind: .mappingStart(isFlow: true), range: start.position..<start.position,
-        line: start.line, column: start.position - start.lineStart + 1),
-      at: index)
   }
 
   /// Reads `key: value`, `key`, `: value` or `? key : value` (ns-flow-map-entry).
@@ -130,7 +121,7 @@ extension YAMLParser {
 
   /// Reads a node with its properties; returns whether it is quoted or bracketed, as in JSON.
   private mutating func parseFlowNode(in frame: FlowFrame) throws(YAMLError) -> Bool {
-    try requireRoom()
+    try checkNodeLimit()
     var properties: YAMLProperties?
     while isAtProperty {
       try parseProperties(into: &properties, inFlow: true)

@@ -1,7 +1,7 @@
 extension YAMLParser {
   /// Skips blanks, comments and line breaks up to the next token (s-l-comments).
   ///
-  /// Calling it again at the same place does nothing.
+  /// Calling it again at the same position does nothing.
   mutating func skipSeparation() {
     while true {
       skipBlanks()
@@ -51,9 +51,6 @@ extension YAMLParser {
   private mutating func readComment() {
     let start = position
     while !isAtEnd, !byte.isBreak { position += 1 }
-    comments.append(
-      YAMLComment(
-        range: start..<position, line: line, column: start - lineStart + 1,
-        isWholeLine: start <= lineLead))
+    comments.append(YAMLComment(range: start..<position, isWholeLine: start <= lineLead))
   }
 }

@@ -128,7 +128,7 @@ extension YAMLParser {
       line: mark.line, column: mark.position - mark.lineStart + 1, message: message)
   }
 
-  /// Adds an event whose bytes begin at a mark and end at the content read last.
+  /// Adds an event whose bytes run from a mark to an offset.
   mutating func emit(_ kind: YAMLEvent.Kind, from mark: Mark, to end: Int) {
     events.append(
       YAMLEvent(
@@ -147,8 +147,8 @@ extension YAMLParser {
     depth -= 1
   }
 
-  /// Refuses a text of too many nodes before they take memory; ends count as half.
-  func requireRoom() throws(YAMLError) {
+  /// Rejects a text of too many nodes before they take memory; two events count as one node.
+  func checkNodeLimit() throws(YAMLError) {
     guard events.count / 2 <= limits.nodes else {
       throw failure("more than \(limits.nodes) nodes; split the text")
     }
