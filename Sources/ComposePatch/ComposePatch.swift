@@ -21,14 +21,14 @@ package struct ComposePatch: Sendable {
   }
 
   /// The limit per patch, since each change is tried at several locations.
-  package static let maxChanges = 256
+  private static let maxChanges = 256
 
   /// Makes the smallest edit of the project's files that gives the wanted settings and nothing else.
   ///
   /// A value is changed where it is written: in a shared anchor or in `.env` when everything that
   /// uses it wants the change, otherwise in the service. Every edit is read back before it is taken.
   ///
-  /// - Throws: A `ComposePatchError` when a change cannot be placed, or when the edited files do not
+  /// - Throws: A `ComposePatchError` when a change cannot be written, or when the edited files do not
   ///   read back as exactly the wanted model.
   /// - Complexity: Reads the project a few times per change.
   package init(
@@ -43,7 +43,7 @@ package struct ComposePatch: Sendable {
   }
 
   private init(_ changes: [SettingChange], _ original: EditedFiles) throws(ComposePatchError) {
-    let wanted = try Self.understood(changes)
+    let wanted = try Self.parse(changes)
     let first = original.first
     guard !first.services.isEmpty else {
       throw .unreadable(
@@ -55,7 +55,7 @@ package struct ComposePatch: Sendable {
       guard first[service: setting.service] != nil else {
         throw .unknownService(setting.service)
       }
-      try trial.take(setting)
+      try trial.apply(setting)
     }
     try trial.check(against: first)
     notes = trial.notes
@@ -65,18 +65,20 @@ package struct ComposePatch: Sendable {
     }
   }
 
-  private static func understood(_ changes: [SettingChange]) throws(ComposePatchError)
+  private static func parse(_ changes: [SettingChange]) throws(ComposePatchError)
     -> [WantedSetting]
   {
     var wanted: [WantedSetting] = []
     for change in changes where !wanted.contains(where: { $0.isSame(as: change) }) {
       let setting = try WantedSetting(change)
-      let rival = wanted.contains {
+      let isContradicted = wanted.contains {
         $0.service == setting.service && $0.target == setting.target && $0.value != setting.value
       }
-      guard !rival else { throw .contradiction(service: change.service, path: change.path) }
+      guard !isContradicted else {
+        throw .contradiction(service: change.service, path: change.path)
+      }
       guard wanted.count < maxChanges else {
-        throw .unplaceable(
+        throw .notEditable(
           service: change.service, path: change.path,
           reason: "more than \(maxChanges) changes in one patch")
       }

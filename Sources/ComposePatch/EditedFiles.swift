@@ -42,6 +42,17 @@ struct EditedFiles {
     return try ComposeText(path: path, bytes: bytes)
   }
 
+  /// The file that holds a node, and the slots from its root down to that node.
+  func locate(_ node: ComposeNode) throws(EditError) -> (
+    text: ComposeText, trail: [ComposeText.Slot]
+  ) {
+    let text = try text(node.origin.file)
+    guard let trail = text.trail(to: node.origin.range.lowerBound) else {
+      throw EditError("\(node.origin): the place is not found again")
+    }
+    return (text, trail)
+  }
+
   /// The files with more edits; nil when the edits do not fit together.
   func applying(_ edits: [String: [TextEdit]]) -> EditedFiles? {
     var next = self

@@ -2,16 +2,10 @@ import ComposeFile
 
 /// Decides whether a shared value may change: all of its users must want the change.
 struct PatchAgreement {
-  private let project: ComposeProject
-  private let wanted: [WantedSetting]
-
-  /// - Parameters:
-  ///   - project: The project before any edit, so that the order of edits decides nothing.
-  ///   - wanted: All settings of the patch.
-  init(project: ComposeProject, wanted: [WantedSetting]) {
-    self.project = project
-    self.wanted = wanted
-  }
+  /// The project before any edit, so that the order of edits decides nothing.
+  let project: ComposeProject
+  /// All settings of the patch.
+  let wanted: [WantedSetting]
 
   /// Whether all services that share the setting's origin want the same value.
   func isWanted(_ setting: WantedSetting) -> Bool {

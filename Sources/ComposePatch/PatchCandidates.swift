@@ -9,7 +9,7 @@ struct PatchCandidates {
 
   private(set) var candidates: [Candidate] = []
   /// The reasons why other locations were rejected.
-  private(set) var refusals: [String] = []
+  private(set) var rejections: [String] = []
 
   mutating func attempt(
     _ note: String? = nil, _ edits: () throws(EditError) -> [String: [TextEdit]]
@@ -17,7 +17,7 @@ struct PatchCandidates {
     do {
       candidates.append(Candidate(edits: try edits(), note: note))
     } catch {
-      refusals.append(error.reason)
+      rejections.append(error.reason)
     }
   }
 }

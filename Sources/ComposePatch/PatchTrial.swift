@@ -26,11 +26,11 @@ struct PatchTrial {
   }
 
   /// Applies the candidate for a setting that satisfies the most wanted settings at once.
-  mutating func take(_ setting: WantedSetting) throws(ComposePatchError) {
-    let list = SettingPlacer(files: files, project: project, agreement: agreement).candidates(
+  mutating func apply(_ setting: WantedSetting) throws(ComposePatchError) {
+    let list = EditPlanner(files: files, project: project, agreement: agreement).candidates(
       for: setting)
     var best: Outcome?
-    var reasons = list.refusals
+    var reasons = list.rejections
     let before = ProjectSettings(project)
     let pending = wanted.count { !$0.isSatisfied(in: project) }
     for candidate in list.candidates {
@@ -43,7 +43,7 @@ struct PatchTrial {
     }
     guard let best else {
       let distinct = reasons.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
-      throw .unplaceable(
+      throw .notEditable(
         service: setting.service, path: setting.path,
         reason: distinct.isEmpty ? "no place for it was found" : distinct.joined(separator: "; "))
     }
@@ -60,7 +60,7 @@ struct PatchTrial {
     var round = 0
     // A removal may uncover a value in an override's base, a merged map or an env_file.
     while setting.value == nil, !setting.isSatisfied(in: after), round < Self.maxRemovals {
-      let list = SettingPlacer(files: next, project: after, agreement: agreement).candidates(
+      let list = EditPlanner(files: next, project: after, agreement: agreement).candidates(
         for: setting)
       guard let first = list.candidates.first, let further = next.applying(first.edits),
         further.edited != next.edited

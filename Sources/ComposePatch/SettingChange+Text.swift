@@ -18,3 +18,12 @@ extension ComposeProject {
       service: service, path: isSetting ? key : "environment.\(key)", value: value)
   }
 }
+
+extension SettingChange {
+  /// A change that sets an environment variable to `${SOURCE}`, so that a secret stays in `.env`.
+  package static func reference(
+    _ service: String, _ variable: String, to source: String
+  ) -> SettingChange {
+    .environment(service, variable, "${\(source)}")
+  }
+}

@@ -29,7 +29,7 @@ struct WantedSetting {
     let keys = change.path.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     let rest = keys.dropFirst().joined(separator: ".")
     guard let section = keys.first, !keys.contains("") || Self.assignments.contains(section) else {
-      throw .unplaceable(service: service, path: path, reason: "a path is keys with dots between")
+      throw .notEditable(service: service, path: path, reason: "a path is keys with dots between")
     }
     switch section {
     case _ where Self.assignments.contains(section) && !rest.isEmpty:
@@ -73,7 +73,7 @@ struct WantedSetting {
     case "volumes": VolumeMount.shortTarget(item)
     case "tmpfs": String(item.prefix { $0 != ":" })
     case "ports":
-      PortMapping(short: item, origin: SettingOrigin(file: "", line: 0)).map {
+      PortMapping(short: item, origin: .unwritten).map {
         $0.target.count == 1
           ? "\($0.target.lowerBound)" : "\($0.target.lowerBound)-\($0.target.upperBound)"
       } ?? item
@@ -165,4 +165,12 @@ extension WantedSetting {
 
   /// Whether the list form of the section holds names only.
   var isNameList: Bool { ["depends_on", "networks"].contains(keys.first) }
+
+  /// Whether an environment variable is to be exactly `${NAME}`, which is written unescaped.
+  var isReference: Bool {
+    guard case .assignment("environment", _) = target, let value, value.hasPrefix("${"),
+      value.hasSuffix("}"), value.utf8.count > 3
+    else { return false }
+    return value.dropFirst(2).dropLast().allSatisfy { $0.isUppercase || $0.isNumber || $0 == "_" }
+  }
 }

@@ -42,7 +42,7 @@ import Testing
     #expect(found == ["H": "file", "U": "project"])
   }
 
-  @Test func anotherEnvironmentFileTakesThePlaceOfDotEnv() {
+  @Test func anotherEnvironmentFileReplacesDotEnv() {
     let files = [
       "compose.yaml": "services: {a: {image: x, environment: {H: $H, N: '${N-none}'}}}",
       ".env": "H=dev\nN=dev\n", "prod.env": "H=prod\n", "more.env": "H=more\nN=$H\n",
@@ -112,14 +112,14 @@ import Testing
     #expect(Self.service("ports: ['8081:80']", "ports: [\(other)]")?.ports.count == 2)
   }
 
-  @Test func aRepeatedEnvFileKeepsItsPlace() {
+  @Test func aRepeatedEnvFileKeepsItsPosition() {
     let service = Self.service("env_file: [a.env, b.env]", "env_file: [a.env]")
     #expect(service?.environmentFiles.map(\.path) == ["a.env", "b.env"])
   }
 
-  @Test func devicesAreToldApartByTheirPathInside() {
+  @Test func devicesAreIdentifiedByTheirPathInside() {
     let service = Self.service("devices: [/dev/fuse]", "devices: [/dev/kvm, '/dev/x:/dev/fuse']")
-    #expect(service?.devices.map(\.value) == ["/dev/x:/dev/fuse", "/dev/kvm"])
+    #expect(service?.node["devices"]?.texts.map(\.value) == ["/dev/x:/dev/fuse", "/dev/kvm"])
   }
 
   @Test func loggingIsReplacedByAnotherDriverOnly() {
@@ -129,9 +129,10 @@ import Testing
     #expect(Self.service(file, "logging: {driver: local}")?.logging?.options.count == 0)
   }
 
-  @Test func aBuildFolderKeepsItsPlaceUnderArguments() {
-    let build = Self.service("build: ./app", "build: {args: {X: '1'}}")?.build
-    #expect(build?.context == "./app" && build?.arguments == ["X": "1"])
+  @Test func aBuildFolderSurvivesAddedArguments() {
+    let service = Self.service("build: ./app", "build: {args: {X: '1'}}")
+    #expect(service?.build?.context == "./app")
+    #expect(service?.node[path: ["build", "args", "X"]]?.text == "1")
     #expect(Self.service("build: {args: {X: '1'}}", "build: ./b")?.build?.context == "./b")
   }
 }

@@ -164,15 +164,6 @@ import Testing
     #expect(service.environment.map { "\($0.name)=\($0.value)" } == ["A=1", "B=2"])
   }
 
-  @Test func labelsOfFilesStandBelowTheServicesOwn() throws {
-    let project = Self.project([
-      "compose.yaml": "services: {a: {image: x, label_file: l, labels: {c: own}}}",
-      "l": "a.b=1\nc=file\n",
-    ])
-    let labels = try #require(project[service: "a"]).labels.mapValues(\.value)
-    #expect(labels == ["a.b": "1", "c": "own"])
-  }
-
   @Test func extendsTakesFromThisFileAndOthers() throws {
     let project = Self.project([
       "compose.yaml": """
@@ -227,7 +218,7 @@ import Testing
       ["compose.yaml": "include: [../out.yaml]\nservices: {a: {image: x}}"],
       ["compose.yaml": "services: {a: {image: x, extends: {file: no.yaml, service: b}}}"],
     ])
-  func cyclesAndMissingFilesAreSaidAndTheRestIsRead(files: [String: String]) {
+  func cyclesAndMissingFilesAreReportedAndTheRestIsRead(files: [String: String]) {
     let project = Self.project(files)
     #expect(!project.warnings.isEmpty)
     #expect(project[service: "a"]?.image?.value == "x")

@@ -43,9 +43,8 @@ import Testing
 
   @Test func outcomesSayWhyAValueIsWhatItIs() {
     let uses = expansion("$SET ${U} ${U:-d} ${U:?must} ${SET:+x}").use.variables
-    let shell = SettingOrigin(kind: .shell, file: "", line: 0)
     #expect(
-      uses.map(\.outcome) == [.set(shell), .unset, .defaulted, .required("must"), .replaced])
+      uses.map(\.outcome) == [.set(.shell), .unset, .defaulted, .required("must"), .replaced])
   }
 
   @Test func branchesNotTakenAreNotLookedUp() {

@@ -29,8 +29,8 @@ extension ServiceDecoder {
   private func ulimit(_ entry: ComposeNode.Entry) -> Ulimit? {
     let both = entry.value.text.flatMap { Int($0) }
     guard let soft = both ?? entry.value["soft"]?.text.flatMap({ Int($0) }),
-      let hard = both ?? entry.value["hard"]?.text.flatMap({ Int($0) })
+      both ?? entry.value["hard"]?.text.flatMap({ Int($0) }) != nil
     else { return nil }
-    return Ulimit(name: entry.key, soft: soft, hard: hard, origin: entry.value.origin)
+    return Ulimit(name: entry.key, soft: soft, origin: entry.value.origin)
   }
 }

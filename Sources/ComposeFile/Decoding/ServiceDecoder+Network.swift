@@ -24,7 +24,7 @@ extension ServiceDecoder {
       service.networks.append(
         NetworkAttachment(
           name: entry.key, aliases: list(entry.value, "aliases").map(\.value),
-          ipv4Address: text(entry.value, "ipv4_address")?.value, origin: entry.value.origin))
+          origin: entry.value.origin))
     }
     if service.networks.isEmpty, service.networkMode == nil {
       service.networks = [NetworkAttachment(name: "default", aliases: [], origin: service.origin)]

@@ -16,14 +16,15 @@ extension ServiceDecoder {
 
   private mutating func check(_ node: ComposeNode) -> Healthcheck {
     let test = node["test"]
+    let isDisabled = flag(node, "disable")?.value == true
+    // No check uses these values; reading them reports the invalid ones.
+    for key in ["interval", "timeout", "start_period", "start_interval"] { _ = span(node, key) }
+    _ = number(node, "retries")
     return Healthcheck(
-      test: flag(node, "disable")?.value == true ? .disabled : self.test(test),
-      origin: (test ?? node).origin, interval: span(node, "interval")?.value,
-      timeout: span(node, "timeout")?.value, startPeriod: span(node, "start_period")?.value,
-      startInterval: span(node, "start_interval")?.value, retries: number(node, "retries")?.value)
+      test: isDisabled ? .disabled : self.test(test), origin: (test ?? node).origin)
   }
 
-  private mutating func test(_ node: ComposeNode?) -> Healthcheck.Test {
+  private func test(_ node: ComposeNode?) -> Healthcheck.Test {
     guard let node, !node.isNull else { return .image }
     if let text = node.text { return .shell(text) }
     let words = node.items.map { $0.text ?? "" }

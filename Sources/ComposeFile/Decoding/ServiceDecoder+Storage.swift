@@ -11,16 +11,14 @@ extension ServiceDecoder {
       }
     }
     for item in list(node, "tmpfs") {
-      let parts = item.value.split(separator: ":", maxSplits: 1)
+      let target = item.value.split(separator: ":").first ?? ""
       service.volumes.append(
         VolumeMount(
-          kind: .tmpfs, source: nil, target: String(parts.first ?? ""), isReadOnly: false,
-          options: parts.dropFirst().flatMap { $0.split(separator: ",").map(String.init) },
-          origin: item.origin))
+          kind: .tmpfs, source: nil, target: String(target), isReadOnly: false, origin: item.origin)
+      )
     }
     service.secrets = grants(node, "secrets")
     service.configs = grants(node, "configs")
-    service.devices = list(node, "devices").map { $0 }
   }
 
   /// The long form of a mount.
@@ -32,10 +30,10 @@ extension ServiceDecoder {
     if kind == .volume, source == nil { kind = .anonymous }
     return VolumeMount(
       kind: kind, source: source, target: target,
-      isReadOnly: flag(item, "read_only")?.value ?? false, options: [], origin: item.origin)
+      isReadOnly: flag(item, "read_only")?.value ?? false, origin: item.origin)
   }
 
-  private mutating func grants(_ node: ComposeNode, _ key: String) -> [FileGrant] {
+  private func grants(_ node: ComposeNode, _ key: String) -> [FileGrant] {
     (node[key]?.items ?? []).compactMap { item in
       guard let source = item.text ?? item["source"]?.text else { return nil }
       return FileGrant(source: source, target: item["target"]?.text, origin: item.origin)

@@ -7,17 +7,7 @@ struct ServiceDecoder {
   let readFile: ComposeProject.FileReader
   var warnings: [ComposeWarning] = []
   /// The service that is being read.
-  private var name = ""
-
-  init(
-    scope: VariableScope, folders: [String: String], activeProfiles: Set<String>,
-    readFile: @escaping ComposeProject.FileReader
-  ) {
-    self.scope = scope
-    self.folders = folders
-    self.activeProfiles = activeProfiles
-    self.readFile = readFile
-  }
+  private(set) var name = ""
 
   mutating func service(_ name: String, _ node: ComposeNode) -> ComposeService {
     var service = ComposeService(name: name, node: node)
@@ -48,9 +38,8 @@ struct ServiceDecoder {
 // MARK: - Scalars
 
 extension ServiceDecoder {
-  mutating func text(_ node: ComposeNode, _ key: String) -> Sourced<String>? {
-    guard let value = node[key], !value.isNull else { return nil }
-    return value.text.map { Sourced($0, value.origin) }
+  func text(_ node: ComposeNode, _ key: String) -> Sourced<String>? {
+    node[key].flatMap { value in value.text.map { Sourced($0, value.origin) } }
   }
 
   mutating func parsed<Value: Sendable>(
@@ -85,13 +74,10 @@ extension ServiceDecoder {
   }
 
   /// A list of texts; one text alone counts as a list of it.
-  mutating func list(_ node: ComposeNode, _ key: String) -> [Sourced<String>] {
-    guard let value = node[key], !value.isNull else { return [] }
-    return value.texts
-  }
+  func list(_ node: ComposeNode, _ key: String) -> [Sourced<String>] { node[key]?.texts ?? [] }
 
   /// A string split like a shell does, or a list as it is.
-  mutating func words(_ node: ComposeNode, _ key: String) -> Sourced<[String]>? {
+  func words(_ node: ComposeNode, _ key: String) -> Sourced<[String]>? {
     guard let value = node[key], !value.isNull else { return nil }
     if let text = value.text { return Sourced(ShellWords.split(text), value.origin) }
     guard !value.isMap else { return nil }

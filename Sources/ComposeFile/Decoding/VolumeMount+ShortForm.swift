@@ -19,12 +19,12 @@ extension VolumeMount {
     let kind: Kind = source.map { Self.isPath($0) ? .bind : .volume } ?? .anonymous
     self.init(
       kind: kind, source: source, target: target, isReadOnly: options.contains("ro"),
-      options: options.filter { $0 != "ro" && $0 != "rw" }, origin: origin)
+      origin: origin)
   }
 
   /// The path in the container of a short form.
   package static func shortTarget(_ text: String) -> String {
-    VolumeMount(short: text, origin: SettingOrigin(file: "", line: 0))?.target ?? text
+    VolumeMount(short: text, origin: .unwritten)?.target ?? text
   }
 
   private static func isPath(_ text: String) -> Bool {

@@ -31,28 +31,15 @@ package struct ComposeNode: Sendable {
   /// The text of a scalar before interpolation, when interpolation changed it.
   package var written: String?
   /// Whether a scalar was written in quotes or as a block; a plain `1` is a number, a quoted one is not.
-  package var isQuoted: Bool
+  package var isQuoted = false
   /// Whether it was written as `- NAME=value`.
   package var isAssignment = false
   /// The variables that interpolation looked up in this scalar.
-  package var variables: [VariableUse]
-  /// The collections that a collection was put together from, the strongest first.
-  package var sources: [Source]
+  package var variables: [VariableUse] = []
+  /// The collections that a collection was merged from, highest precedence first.
+  package var sources: [Source] = []
   /// A local tag such as `!reset`; nil when none was written.
   package var tag: String?
-
-  package init(
-    _ content: Content, origin: SettingOrigin, written: String? = nil, isQuoted: Bool = false,
-    variables: [VariableUse] = [], sources: [Source] = [], tag: String? = nil
-  ) {
-    self.content = content
-    self.origin = origin
-    self.written = written
-    self.isQuoted = isQuoted
-    self.variables = variables
-    self.sources = sources
-    self.tag = tag
-  }
 }
 
 extension ComposeNode {
@@ -106,5 +93,24 @@ extension ComposeNode {
   package var texts: [Sourced<String>] {
     if let text { return [Sourced(text, origin)] }
     return items.compactMap { item in item.text.map { Sourced($0, item.origin) } }
+  }
+}
+
+extension ComposeNode {
+  /// A copy with other content and the same origin.
+  func with(_ content: Content) -> ComposeNode {
+    var node = self
+    node.content = content
+    return node
+  }
+
+  /// A map with each value transformed; any other node as it is.
+  func mapEntries(_ transform: (Entry) -> ComposeNode) -> ComposeNode {
+    isMap ? with(.map(entries.map { Entry(key: $0.key, value: transform($0)) })) : self
+  }
+
+  /// A map with the value of one key transformed; any other node as it is.
+  func updating(_ key: String, _ transform: (ComposeNode) -> ComposeNode) -> ComposeNode {
+    mapEntries { $0.key == key ? transform($0.value) : $0.value }
   }
 }

@@ -70,16 +70,14 @@ package struct ComposeProject: Sendable {
     var decoder = ServiceDecoder(
       scope: scope, folders: loader.folders, activeProfiles: Set(active.isEmpty ? [""] : active),
       readFile: readFile)
-    decode(&decoder, folders: loader.folders)
+    decode(&decoder)
   }
 
-  private mutating func decode(_ decoder: inout ServiceDecoder, folders: [String: String]) {
+  private mutating func decode(_ decoder: inout ServiceDecoder) {
     name = root["name"].flatMap { node in node.text.map { Sourced($0, node.origin) } }
     services = root["services"]?.entries.map { decoder.service($0.key, $0.value) } ?? []
     func resources(_ key: String) -> [TopLevelResource] {
-      root[key]?.entries.map {
-        TopLevelResource(name: $0.key, node: $0.value, folders: folders)
-      } ?? []
+      root[key]?.entries.map(TopLevelResource.init) ?? []
     }
     volumes = resources("volumes")
     networks = resources("networks")

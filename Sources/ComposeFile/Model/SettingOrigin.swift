@@ -9,7 +9,7 @@ package struct SettingOrigin: Hashable, Sendable {
     case shell
   }
 
-  package var kind: Kind
+  package var kind: Kind = .compose
   /// The path relative to the project; empty for `shell`.
   package var file: String
   /// The 1-based line of the key or list item; 0 for `shell`.
@@ -19,19 +19,12 @@ package struct SettingOrigin: Hashable, Sendable {
   /// The anchor (without `&`) through which the service gets it; nil when it is written in place.
   package var anchor: String?
   /// The bytes of the entry or list item in the file, 0-based.
-  package var range: Range<Int>
+  package var range: Range<Int> = 0..<0
 
-  package init(
-    kind: Kind = .compose, file: String, line: Int, column: Int? = nil, anchor: String? = nil,
-    range: Range<Int> = 0..<0
-  ) {
-    self.kind = kind
-    self.file = file
-    self.line = line
-    self.column = column
-    self.anchor = anchor
-    self.range = range
-  }
+  /// The origin of the shell's variables.
+  static let shell = SettingOrigin(kind: .shell, file: "", line: 0)
+  /// The origin of a value that is in no file yet.
+  package static let unwritten: SettingOrigin = SettingOrigin(file: "", line: 0)
 }
 
 extension SettingOrigin: CustomStringConvertible {

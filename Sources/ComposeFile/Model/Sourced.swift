@@ -3,7 +3,7 @@ package struct Sourced<Value: Sendable>: Sendable {
   package var value: Value
   package var origin: SettingOrigin
 
-  package init(_ value: Value, _ origin: SettingOrigin) {
+  init(_ value: Value, _ origin: SettingOrigin) {
     self.value = value
     self.origin = origin
   }

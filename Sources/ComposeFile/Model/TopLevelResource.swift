@@ -7,9 +7,21 @@ package struct TopLevelResource: Sendable {
   package var driverOptions: [String: String]
   /// Made and removed outside compose.
   package var isExternal: Bool
-  /// `file:` of a secret or config, relative to the project.
-  package var file: String?
   /// Everything that is written about it.
   package var node: ComposeNode
   package var origin: SettingOrigin { node.origin }
+}
+
+extension TopLevelResource {
+  init(_ entry: ComposeNode.Entry) {
+    (name, node) = (entry.key, entry.value)
+    let external = node["external"]
+    // Version 3 files: `external: {name: real}`.
+    isExternal = external?.text.flatMap(ServiceDecoder.flag) ?? (external?.entries.isEmpty == false)
+    givenName = node["name"]?.text ?? external?["name"]?.text
+    driverOptions = [:]
+    for option in node["driver_opts"]?.entries ?? [] {
+      driverOptions[option.key] = option.value.text
+    }
+  }
 }

@@ -18,10 +18,4 @@ package struct VariableUse: Hashable, Sendable {
   package var outcome: Outcome
   /// Where the expression is written.
   package var origin: SettingOrigin
-
-  package init(name: String, outcome: Outcome, origin: SettingOrigin) {
-    self.name = name
-    self.outcome = outcome
-    self.origin = origin
-  }
 }

@@ -3,33 +3,25 @@ struct CanonicalService {
   private(set) var warnings: [ComposeWarning] = []
 
   mutating func canonical(_ service: ComposeNode) -> ComposeNode {
-    guard case .map(var entries) = service.content else { return service }
-    for index in entries.indices {
-      let value = entries[index].value
-      switch entries[index].key {
+    service.mapEntries { entry in
+      let value = entry.value
+      switch entry.key {
       case "environment", "labels", "sysctls", "annotations":
-        entries[index].value = assignments(value, separators: "=")
-      case "extra_hosts":
-        entries[index].value = assignments(value, separators: "=:")
+        return assignments(value, separators: "=")
+      case "extra_hosts": return assignments(value, separators: "=:")
       case "depends_on":
-        entries[index].value = names(value) { item in
-          let condition = ComposeNode(.scalar("service_started"), origin: item.origin)
+        return names(value) { item in
+          let condition = ComposeNode(content: .scalar("service_started"), origin: item.origin)
           return ComposeNode(
-            .map([ComposeNode.Entry(key: "condition", value: condition)]), origin: item.origin)
+            content: .map([ComposeNode.Entry(key: "condition", value: condition)]),
+            origin: item.origin)
         }
-      case "networks":
-        entries[index].value = names(value) { ComposeNode(.null, origin: $0.origin) }
+      case "networks": return names(value) { ComposeNode(content: .null, origin: $0.origin) }
       case "env_file", "label_file", "tmpfs", "dns":
-        guard case .scalar = value.content else { continue }
-        var list = value
-        list.content = .list([value])
-        entries[index].value = list
-      default: break
+        return value.text == nil ? value : value.with(.list([value]))
+      default: return value
       }
     }
-    var node = service
-    node.content = .map(entries)
-    return node
   }
 
   /// The `- NAME=VALUE` items as a map: the last of a name wins, a name alone becomes null.
@@ -63,9 +55,7 @@ struct CanonicalService {
         entries.append(ComposeNode.Entry(key: name, value: value))
       }
     }
-    var node = list
-    node.content = .map(entries)
-    return node
+    return list.with(.map(entries))
   }
 
   private mutating func names(_ list: ComposeNode, value: (ComposeNode) -> ComposeNode)
@@ -85,9 +75,7 @@ struct CanonicalService {
       guard let name = item.text, !entries.contains(where: { $0.key == name }) else { continue }
       entries.append(ComposeNode.Entry(key: name, value: value(item)))
     }
-    var node = list
-    node.content = .map(entries)
-    return node
+    return list.with(.map(entries))
   }
 
   /// Warns about `- 80`, a number where a string is required.

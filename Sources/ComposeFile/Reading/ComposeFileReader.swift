@@ -11,12 +11,6 @@ struct ComposeFileReader {
   /// How many nodes may still be made.
   private(set) var budget: Int
 
-  init(file: String, scope: VariableScope, budget: Int) {
-    self.file = file
-    self.scope = scope
-    self.budget = budget
-  }
-
   /// The trees of a file's documents, of which each later one adds to those before; none when it is
   /// no YAML.
   mutating func read(_ bytes: [UInt8]) -> [ComposeNode] {
@@ -48,7 +42,7 @@ struct ComposeFileReader {
     budget -= 1
     guard budget >= 0 else {
       if budget == -1 { warn(origin, "more than \(Self.maxNodes) nodes; the rest is not read") }
-      return ComposeNode(.null, origin: origin)
+      return ComposeNode(content: .null, origin: origin)
     }
     let via = yaml.alias ?? anchor
     var origin = origin
@@ -64,18 +58,19 @@ struct ComposeFileReader {
     case .mapping(let entries):
       return map(yaml, entries, at: origin, via: via)
     }
-    return ComposeNode(content, origin: origin, sources: [source(yaml, via)], tag: yaml.tag)
+    return ComposeNode(
+      content: content, origin: origin, sources: [source(yaml, via)], tag: yaml.tag)
   }
 
   private mutating func scalar(
     _ text: String, isNull: Bool, isPlain: Bool, _ tag: String?, _ origin: SettingOrigin
   ) -> ComposeNode {
-    if isNull { return ComposeNode(.null, origin: origin, tag: tag) }
+    if isNull { return ComposeNode(content: .null, origin: origin, tag: tag) }
     var expansion = Interpolation(scope: scope, origin: origin)
     let expanded = expansion.expanded(text)
     for problem in expansion.problems { warn(origin, problem, .wrongValue) }
     return ComposeNode(
-      .scalar(expanded), origin: origin, written: expanded == text ? nil : text,
+      content: .scalar(expanded), origin: origin, written: expanded == text ? nil : text,
       isQuoted: !isPlain, variables: expansion.variables, tag: tag)
   }
 
@@ -109,7 +104,7 @@ struct ComposeFileReader {
       }
     }
     own += merged.filter { indexByKey[$0.key] == nil }
-    return ComposeNode(.map(own), origin: origin, sources: sources, tag: yaml.tag)
+    return ComposeNode(content: .map(own), origin: origin, sources: sources, tag: yaml.tag)
   }
 
   /// Adds the entries of a `<<` value; what was merged earlier stays (YAML merge: earlier wins).

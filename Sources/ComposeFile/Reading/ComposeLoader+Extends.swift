@@ -5,22 +5,12 @@ extension ComposeLoader {
   mutating func extended(
     _ tree: ComposeNode, path: String, scope: VariableScope, chain: [String]
   ) -> ComposeNode {
-    guard let services = tree["services"],
-      services.entries.contains(where: { $0.value["extends"] != nil })
-    else { return tree }
     var others: [String: ComposeNode] = [:]
-    var result = services
-    result.content = .map(
-      services.entries.map { entry in
-        let value = extended(
-          entry, in: services, files: &others, scope: scope, chain: chain + [path], visited: [])
-        return ComposeNode.Entry(key: entry.key, value: value)
-      })
-    var tree = tree
-    tree.content = .map(
-      tree.entries.map { $0.key == "services" ? ComposeNode.Entry(key: $0.key, value: result) : $0 }
-    )
-    return tree
+    return tree.updating("services") { services in
+      services.mapEntries {
+        extended($0, in: services, files: &others, scope: scope, chain: chain + [path], visited: [])
+      }
+    }
   }
 
   private mutating func extended(
@@ -28,12 +18,12 @@ extension ComposeLoader {
     scope: VariableScope, chain: [String], visited: [String]
   ) -> ComposeNode {
     guard let extends = entry.value["extends"] else { return entry.value }
-    let own = entry.value.without("extends")
+    let own = entry.value.with(.map(entry.value.entries.filter { $0.key != "extends" }))
     guard let name = extends.text ?? extends["service"]?.text else {
       warn(extends.origin, "extends without a service", .reference)
       return own
     }
-    var pool: ComposeNode? = services
+    var candidates: ComposeNode? = services
     var id = "\(entry.value.origin.file)#\(entry.key)"
     if let file = extends["file"]?.text {
       let from = folders[extends.origin.file] ?? ""
@@ -48,15 +38,15 @@ extension ComposeLoader {
           path, folder: ProjectPath.folder(of: path), scope: scope,
           chain: chain.filter { $0 != path }, at: extends.origin)
       }
-      pool = others[path]?["services"]
+      candidates = others[path]?["services"]
     }
     guard !visited.contains(id), visited.count < Self.maxChainDepth else {
       warn(extends.origin, "\(entry.key) extends itself", .reference)
       return own
     }
-    guard let pool, let base = pool[name] else {
-      let near = pool.flatMap { pool in
-        Spelling.nearest(name, in: pool.entries.map(\.key).filter { $0 != entry.key })
+    guard let candidates, let base = candidates[name] else {
+      let near = candidates.flatMap { candidates in
+        Spelling.nearest(name, in: candidates.entries.map(\.key).filter { $0 != entry.key })
       }
       warn(
         extends.origin,
@@ -65,17 +55,8 @@ extension ComposeLoader {
       return own
     }
     let whole = extended(
-      ComposeNode.Entry(key: name, value: base), in: pool, files: &others, scope: scope,
+      ComposeNode.Entry(key: name, value: base), in: candidates, files: &others, scope: scope,
       chain: chain, visited: visited + [id])
     return ComposeMerge.merged(whole, own, path: ["services", entry.key])
-  }
-}
-
-extension ComposeNode {
-  /// The map without a key.
-  fileprivate func without(_ key: String) -> ComposeNode {
-    var node = self
-    node.content = .map(entries.filter { $0.key != key })
-    return node
   }
 }

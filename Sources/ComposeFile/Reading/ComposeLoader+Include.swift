@@ -33,20 +33,14 @@ extension ComposeLoader {
 
   /// Fills `- NAME` items from the included project's variables; map entries are not filled.
   private static func passingOn(_ scope: VariableScope, to tree: ComposeNode) -> ComposeNode {
-    tree.changing("services") { services in
-      services.changingAll { service in
-        service.changing("environment") { variables in
-          guard case .map(let entries) = variables.content else { return variables }
-          var variables = variables
-          variables.content = .map(
-            entries.map { entry in
-              guard entry.value.isNull, entry.value.isAssignment, let value = scope[entry.key]
-              else { return entry }
-              return ComposeNode.Entry(
-                key: entry.key,
-                value: ComposeNode(.scalar(value.text), origin: value.origin, isQuoted: true))
-            })
-          return variables
+    tree.updating("services") { services in
+      services.mapEntries { service in
+        service.value.updating("environment") { variables in
+          variables.mapEntries { entry in
+            guard entry.value.isNull, entry.value.isAssignment, let value = scope[entry.key]
+            else { return entry.value }
+            return ComposeNode(content: .scalar(value.text), origin: value.origin, isQuoted: true)
+          }
         }
       }
     }
@@ -71,31 +65,10 @@ extension ComposeLoader {
       }
       entries[index].value.content = .map(own)
     }
-    var tree = tree
-    tree.content = .map(entries)
-    return tree
+    return tree.with(.map(entries))
   }
 
   private static let sections: Set<String> = [
     "services", "volumes", "networks", "secrets", "configs", "models",
   ]
-}
-
-extension ComposeNode {
-  /// The map with one value replaced; the node itself when it has no such key.
-  fileprivate func changing(_ key: String, _ change: (ComposeNode) -> ComposeNode) -> ComposeNode {
-    guard case .map(let entries) = content else { return self }
-    var node = self
-    node.content = .map(
-      entries.map { $0.key == key ? Entry(key: key, value: change($0.value)) : $0 })
-    return node
-  }
-
-  /// The map with every value replaced.
-  fileprivate func changingAll(_ change: (ComposeNode) -> ComposeNode) -> ComposeNode {
-    guard case .map(let entries) = content else { return self }
-    var node = self
-    node.content = .map(entries.map { Entry(key: $0.key, value: change($0.value)) })
-    return node
-  }
 }

@@ -1,4 +1,4 @@
-/// Reads the files of a project and puts them together: include, extends, overrides.
+/// Reads the files of a project and combines them: include, extends, overrides.
 ///
 /// Order of work per file as in compose-spec/compose-go `loader/loader.go`: parse, interpolate,
 /// include, extends, merge into what came before.
@@ -12,17 +12,14 @@ struct ComposeLoader {
   private(set) var files: [String] = []
   /// The base folder for the relative paths of each file.
   private(set) var folders: [String: String] = [:]
-  private var budget = ComposeFileReader.maxNodes
-
-  init(readFile: @escaping ComposeProject.FileReader) {
-    self.readFile = readFile
-  }
+  /// How many more nodes the files may have.
+  private(set) var budget = ComposeFileReader.maxNodes
 
   /// The merged tree of the files, or null.
   mutating func load(_ paths: [String], scope: VariableScope) -> ComposeNode {
     let folder = ProjectPath.folder(of: paths.first ?? "")
     let origin = SettingOrigin(file: paths.first ?? "", line: 1)
-    var tree = ComposeNode(.null, origin: origin)
+    var tree = ComposeNode(content: .null, origin: origin)
     for path in paths {
       guard let next = load(path, folder: folder, scope: scope, chain: [], at: origin) else {
         continue
@@ -82,23 +79,9 @@ struct ComposeLoader {
   }
 
   private mutating func canonical(_ tree: ComposeNode) -> ComposeNode {
-    guard case .map(let entries) = tree.content else { return tree }
     var forms = CanonicalService()
     defer { warnings += forms.warnings }
-    var tree = tree
-    tree.content = .map(
-      entries.map { entry in
-        guard entry.key == "services", case .map(let services) = entry.value.content else {
-          return entry
-        }
-        var entry = entry
-        entry.value.content = .map(
-          services.map {
-            ComposeNode.Entry(key: $0.key, value: forms.canonical($0.value))
-          })
-        return entry
-      })
-    return tree
+    return tree.updating("services") { $0.mapEntries { forms.canonical($0.value) } }
   }
 
   mutating func warn(

@@ -3,7 +3,9 @@
 /// The rules are those of compose-spec/compose-go `override/merge.go` and `override/uncity.go`.
 enum ComposeMerge {
   static func merged(_ base: ComposeNode, _ over: ComposeNode, path: [String] = []) -> ComposeNode {
-    if over.tag == "!reset" { return ComposeNode(.null, origin: over.origin, tag: over.tag) }
+    if over.tag == "!reset" {
+      return ComposeNode(content: .null, origin: over.origin, tag: over.tag)
+    }
     if over.tag == "!override" || base.isNull { return over }
     if replaced.contains(path.dropFirst(2).joined(separator: ".")) { return over }
     if over.isNull { return isVariable(path) ? over : base }
@@ -15,13 +17,11 @@ enum ComposeMerge {
       {
         return over
       }
-      var node = over
-      node.content = .map(mergedEntries(lower, upper, path: path))
+      var node = over.with(.map(mergedEntries(lower, upper, path: path)))
       node.sources = over.sources + base.sources
       return node
     case (.list(let lower), .list(let upper)):
-      var node = over
-      node.content = .list(mergedItems(lower, upper, path: path))
+      var node = over.with(.list(mergedItems(lower, upper, path: path)))
       node.sources = over.sources + base.sources
       return node
     case (.scalar, .map) where isBuild(path): return merged(buildMap(base), over, path: path)
@@ -35,7 +35,8 @@ enum ComposeMerge {
 
   /// `build: ./app` as `build: {context: ./app}`.
   private static func buildMap(_ text: ComposeNode) -> ComposeNode {
-    ComposeNode(.map([ComposeNode.Entry(key: "context", value: text)]), origin: text.origin)
+    ComposeNode(
+      content: .map([ComposeNode.Entry(key: "context", value: text)]), origin: text.origin)
   }
 
   private static func mergedEntries(

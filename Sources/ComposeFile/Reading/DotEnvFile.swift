@@ -51,7 +51,7 @@ package struct DotEnvFile: Sendable {
     }
   }
 
-  static let maxBytes = 4 << 20  // bytes
+  static let maxBytes = 4 << 20
 
   /// Reads the assignment whose line starts at `start`; returns the start of the next line.
   private mutating func readLine(at start: Int, line: Int, format: Format) -> Int {

@@ -12,11 +12,6 @@ struct Interpolation {
   private(set) var variables: [VariableUse] = []
   private(set) var problems: [String] = []
 
-  init(scope: VariableScope, origin: SettingOrigin) {
-    self.scope = scope
-    self.origin = origin
-  }
-
   /// The text with every expression replaced.
   mutating func expanded(_ text: String) -> String {
     guard text.utf8.contains(UInt8(ascii: "$")) else { return text }

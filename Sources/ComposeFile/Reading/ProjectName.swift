@@ -22,13 +22,12 @@ struct ProjectName {
     guard scope[variable]?.text.isEmpty ?? true else { return }
     if let written {
       var expansion = Interpolation(scope: scope, origin: written.origin)
-      scope.add(variable, Self.normal(expansion.expanded(written.text)), at: written.origin)
+      scope.add(variable, Self.normalized(expansion.expanded(written.text)), at: written.origin)
       return
     }
     // If the folder's name is unknown, any name will do.
-    let name = Self.normal(folder)
-    let origin = SettingOrigin(kind: .shell, file: "", line: 0)
-    scope.add(variable, name.isEmpty ? "default" : name, at: origin)
+    let name = Self.normalized(folder)
+    scope.add(variable, name.isEmpty ? "default" : name, at: .shell)
   }
 
   private static func written(
@@ -48,7 +47,7 @@ struct ProjectName {
   }
 
   /// Lower case without what container names may not have.
-  private static func normal(_ name: String) -> String {
+  private static func normalized(_ name: String) -> String {
     let kept = name.lowercased().filter { character in
       character.isASCII && (character.isLetter || character.isNumber || "_-".contains(character))
     }

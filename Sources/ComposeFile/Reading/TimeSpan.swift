@@ -1,7 +1,7 @@
 /// Durations such as `1m30s`, `1.5h` or `500ms`, as Go's `time.ParseDuration` reads them.
-package enum TimeSpan {
+enum TimeSpan {
   /// The duration; nil for what is none, also for a number without a unit.
-  package static func duration(_ text: String) -> Duration? {
+  static func duration(_ text: String) -> Duration? {
     if text == "0" { return .zero }
     var rest = Substring(text)
     var seconds = 0.0

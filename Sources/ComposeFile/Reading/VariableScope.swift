@@ -11,8 +11,7 @@ package struct VariableScope: Sendable {
   private var fromFiles: [String: Value] = [:]
 
   package init(shell: [String: String]) {
-    let origin = SettingOrigin(kind: .shell, file: "", line: 0)
-    values = shell.mapValues { Value(text: $0, origin: origin) }
+    values = shell.mapValues { Value(text: $0, origin: .shell) }
   }
 
   subscript(name: String) -> Value? { values[name] ?? fromFiles[name] }
@@ -30,7 +29,7 @@ package struct VariableScope: Sendable {
 
   /// Ends a group of files, so that files read later have lower precedence.
   mutating func settle() {
-    values.merge(fromFiles) { strong, _ in strong }
+    values.merge(fromFiles) { current, _ in current }
     fromFiles = [:]
   }
 }

@@ -22,7 +22,7 @@ extension ComposeText {
     }
   }
 
-  /// Adds an item to the list of the entry at the end of a trail.
+  /// Appends an item to a list.
   func insertingItem(_ item: NewSetting, into list: YAMLNode) throws(EditError) -> TextEdit {
     let style = style(list.items, isFlow: list.isFlow, keepsType: false)
     guard let last = list.items.last else {
@@ -177,7 +177,7 @@ extension ComposeText {
     return style(siblings, isFlow: isFlow, keepsType: !isText)
   }
 
-  /// Whether the value of a key is a text even when it looks like a number or a truth value.
+  /// Whether the value of a key is a string even when it looks like a number: `user: "1000"`.
   static func isText(_ key: String) -> Bool {
     // Settings are in lower case; variables mostly are not, and are texts.
     key != key.lowercased() || key.contains(".") || key.contains("-") || textKeys.contains(key)

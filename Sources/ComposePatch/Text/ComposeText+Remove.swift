@@ -1,7 +1,7 @@
 import YAML
 
 extension ComposeText {
-  /// Takes out the entry or item at the end of a trail; a map or list that becomes empty goes too.
+  /// Removes the entry or item at the end of a trail; a map or list that becomes empty goes too.
   func removing(_ trail: [Slot]) throws(EditError) -> [TextEdit] {
     guard let slot = trail.last else { throw EditError("no place in \(path)") }
     if slot.count > 1 {
@@ -33,7 +33,7 @@ extension ComposeText {
     let first = slot.key == nil ? dash(of: slot.value) ?? slot.start : slot.start
     let end = lineEnd(max(slot.end - 1, first))
     guard isFirstOnLine(first) else {
-      // `- a: 1`: the next entry takes the place of the first.
+      // `- a: 1`: the next entry replaces the first.
       guard slot.index + 1 < slot.count else {
         throw EditError("it shares its line with something else")
       }

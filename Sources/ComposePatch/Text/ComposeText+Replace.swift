@@ -22,10 +22,10 @@ extension ComposeText {
       }
       return [TextEdit(old.range, text)]
     }
-    if old.isFlow { return [TextEdit(old.range, text)] }
-    guard slot.key != nil else { return [TextEdit(old.range, text)] }
-    // The lines of a block go; the value moves behind its key.
-    let head = slot.key?.range.upperBound ?? slot.start
+    guard !old.isFlow, let head = slot.key?.range.upperBound else {
+      return [TextEdit(old.range, text)]
+    }
+    // The lines of a block are removed; the value moves behind its key.
     let colon = bytes[head...].firstIndex(of: UInt8(ascii: ":")) ?? head
     return [
       TextEdit((colon + 1)..<(colon + 1), " " + text), TextEdit(linesOfBlock(old), ""),
@@ -84,7 +84,7 @@ extension ComposeText {
   /// Converts `- db` items to `db:` entries, so that one of them can have its own settings.
   ///
   /// `setting` is the default entry for the other items; nil for none.
-  func turningIntoMap(
+  func convertingToMap(
     _ slot: Slot, entry wanted: NewSetting.Entry, setting: NewSetting.Entry?
   ) throws(EditError) -> [TextEdit] {
     let list = slot.value

@@ -6,24 +6,21 @@ struct ComposeText {
   let path: String
   let bytes: [UInt8]
   let root: YAMLNode
-  /// Whole-line comments, by the byte of their `#`.
-  private let comments: [Int: YAMLComment]
+  /// The offsets of the `#` of whole-line comments.
+  private let commentOffsets: Set<Int>
 
   init(path: String, bytes: [UInt8]) throws(EditError) {
+    let stream: YAMLStream
     do {
-      let stream = try YAMLStream(bytes, dialect: .lenient)
-      guard let root = stream.documents.first else { throw EditError("\(path) is empty") }
-      self.path = path
-      self.bytes = bytes
-      self.root = root
-      comments = Dictionary(
-        stream.comments.filter(\.isWholeLine).map { ($0.range.lowerBound, $0) },
-        uniquingKeysWith: { first, _ in first })
-    } catch let refusal as EditError {
-      throw refusal
+      stream = try YAMLStream(bytes, dialect: .lenient)
     } catch {
       throw EditError("\(path): \(error)")
     }
+    guard let root = stream.documents.first else { throw EditError("\(path) is empty") }
+    self.path = path
+    self.bytes = bytes
+    self.root = root
+    commentOffsets = Set(stream.comments.filter(\.isWholeLine).map(\.range.lowerBound))
   }
 }
 
@@ -137,7 +134,7 @@ extension ComposeText {
     return bytes[first - 1] == UInt8(ascii: "\r") ? "\r\n" : "\n"
   }
 
-  /// Puts whole lines behind the line that holds a byte.
+  /// Inserts whole lines after the line that holds a byte.
   func insertion(of lines: [String], behindLineOf offset: Int) -> TextEdit {
     let end = lineEnd(offset)
     guard end < bytes.count else {
@@ -153,7 +150,7 @@ extension ComposeText {
       let next = lineEnd(last) + 1
       guard next < bytes.count,
         let mark = bytes[next...].firstIndex(where: { $0 != UInt8(ascii: " ") }),
-        mark - next > column, comments[mark] != nil
+        mark - next > column, commentOffsets.contains(mark)
       else { return last }
       last = mark
     }

@@ -46,7 +46,7 @@ struct ScalarText {
 
   let context: Context
   let neighbours: Neighbours
-  /// Whether a number or a truth value may become one (`mem_limit: 1`), or must stay a text as in `environment`.
+  /// Whether a number or a Boolean may stay unquoted (`read_only: true`); false in `environment`.
   let keepsType: Bool
 
   /// The scalar as YAML text; `old` is the scalar that it replaces.
@@ -78,13 +78,12 @@ struct ScalarText {
 
   private static func quoted(_ text: String, _ style: YAMLNode.Style) -> String {
     guard style == .singleQuoted else { return doubleQuoted(text) }
-    let parts = text.split(separator: "'", omittingEmptySubsequences: false)
-    return "'" + parts.joined(separator: "''") + "'"
+    return "'" + text.replacing("'", with: "''") + "'"
   }
 
   /// Escapes each `$` as `$$`, so that compose does not interpolate it.
   static func escapingVariables(_ text: String) -> String {
-    text.split(separator: "$", omittingEmptySubsequences: false).joined(separator: "$$")
+    text.replacing("$", with: "$$")
   }
 
   /// Whether YAML 1.1 or 1.2 reads a plain scalar as null, a Boolean, a number or a date.
@@ -100,7 +99,7 @@ struct ScalarText {
     else {
       return false
     }
-    if Double(unsigned) != nil || [".inf"].contains(unsigned.lowercased()) { return true }
+    if Double(unsigned) != nil || unsigned.lowercased() == ".inf" { return true }
     for prefix in ["0x", "0o", "0b"] where unsigned.lowercased().hasPrefix(prefix) {
       return unsigned.dropFirst(2).allSatisfy(\.isHexDigit)
     }

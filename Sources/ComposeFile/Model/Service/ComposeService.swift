@@ -1,8 +1,6 @@
 /// One service as compose would run it; nil or empty is "not written".
 package struct ComposeService: Sendable {
   package var name: String
-  /// Where the service's key is.
-  package var origin: SettingOrigin
   /// The whole resolved service, for settings that have no field here.
   package var node: ComposeNode
 
@@ -39,7 +37,6 @@ package struct ComposeService: Sendable {
   package var volumes: [VolumeMount] = []
   package var secrets: [FileGrant] = []
   package var configs: [FileGrant] = []
-  package var devices: [Sourced<String>] = []
 
   package var dependencies: [ServiceDependency] = []
   package var healthcheck: Healthcheck?
@@ -48,9 +45,8 @@ package struct ComposeService: Sendable {
   /// Whether no profile is needed or one of them is active.
   package var isActive = true
   package var logging: ServiceLogging?
-  package var labels: [String: Sourced<String>] = [:]
 
-  /// Bytes; the stronger of `deploy.resources.limits.memory` and `mem_limit`.
+  /// Bytes; from `mem_limit` or `deploy.resources.limits.memory`.
   package var memoryLimit: Sourced<Int>?
   /// Bytes; from `mem_reservation` or `deploy.resources.reservations.memory`.
   package var memoryReservation: Sourced<Int>?
@@ -62,7 +58,7 @@ package struct ComposeService: Sendable {
   /// Bytes of `/dev/shm`; the engine's default is 64 MiB.
   package var sharedMemory: Sourced<Int>?
   package var ulimits: [Ulimit] = []
-  /// `deploy.replicas` or `scale`; 1 when not written.
+  /// `deploy.replicas` or `scale`.
   package var replicas: Sourced<Int>?
 
   package var addedCapabilities: [Sourced<String>] = []
@@ -72,11 +68,8 @@ package struct ComposeService: Sendable {
   package var isReadOnly: Sourced<Bool>?
   package var isPrivileged: Sourced<Bool>?
 
-  package init(name: String, node: ComposeNode) {
-    self.name = name
-    self.origin = node.origin
-    self.node = node
-  }
+  /// The location of the service's key.
+  package var origin: SettingOrigin { node.origin }
 
   /// The value of an environment variable that the container gets; nil when it has none.
   package subscript(environment name: String) -> EnvironmentVariable? {

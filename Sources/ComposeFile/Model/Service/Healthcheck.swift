@@ -1,4 +1,4 @@
-/// A service's `healthcheck`; what is nil is taken from the image or the engine's default.
+/// The test of a service's `healthcheck`.
 package struct Healthcheck: Equatable, Sendable {
   package enum Test: Equatable, Sendable {
     /// `NONE` or `disable: true`: no check, also none of the image.
@@ -14,9 +14,4 @@ package struct Healthcheck: Equatable, Sendable {
   package var test: Test
   /// Where `test` (or the whole check) is written.
   package var origin: SettingOrigin
-  package var interval: Duration?
-  package var timeout: Duration?
-  package var startPeriod: Duration?
-  package var startInterval: Duration?
-  package var retries: Int?
 }

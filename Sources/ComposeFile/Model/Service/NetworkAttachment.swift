@@ -3,7 +3,6 @@ package struct NetworkAttachment: Equatable, Sendable {
   /// The network's name as the service calls it; `default` where none is named.
   package var name: String
   package var aliases: [String]
-  package var ipv4Address: String?
   package var origin: SettingOrigin
 }
 

@@ -12,7 +12,5 @@ package struct VolumeMount: Equatable, Sendable {
   /// The path in the container.
   package var target: String
   package var isReadOnly: Bool
-  /// The other options of the short form (`z`, `cached`, `nocopy`, …).
-  package var options: [String]
   package var origin: SettingOrigin
 }

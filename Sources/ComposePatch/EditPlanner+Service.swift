@@ -1,7 +1,8 @@
 import ComposeFile
 import YAML
 
-extension SettingPlacer {
+extension EditPlanner {
+  /// The edits that write a setting into the service itself, in one of the files.
   func insertingInService(
     _ wanted: WantedSetting, _ value: NewSetting, _ service: ComposeService, file: String
   ) throws(EditError) -> [String: [TextEdit]] {
@@ -39,7 +40,7 @@ extension SettingPlacer {
       let setting: NewSetting.Entry? =
         wanted.keys.first == "depends_on"
         ? NewSetting.Entry(key: "condition", value: .scalar("service_started")) : nil
-      return try text.turningIntoMap(
+      return try text.convertingToMap(
         slot, entry: NewSetting.Entry(key: key, value: .nested(rest, value)), setting: setting)
     }
     let merged =
@@ -108,7 +109,7 @@ extension SettingPlacer {
   /// A named volume that a new mount uses must be declared at the top of the file.
   func declaringVolume(_ wanted: WantedSetting, _ text: ComposeText) -> [TextEdit] {
     guard case .item("volumes", _) = wanted.target,
-      let mount = VolumeMount(short: wanted.value ?? "", origin: SettingOrigin(file: "", line: 0)),
+      let mount = VolumeMount(short: wanted.value ?? "", origin: .unwritten),
       mount.kind == .volume, let name = mount.source,
       !project.volumes.contains(where: { $0.name == name })
     else { return [] }

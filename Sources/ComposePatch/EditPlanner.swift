@@ -2,7 +2,7 @@ import ComposeFile
 import YAML
 
 /// Finds the locations where a wanted setting could be written, in order of preference.
-struct SettingPlacer {
+struct EditPlanner {
   let files: EditedFiles
   let project: ComposeProject
   let agreement: PatchAgreement
@@ -12,18 +12,15 @@ struct SettingPlacer {
     var list = PatchCandidates()
     guard let service = project[service: wanted.service] else { return list }
     if let value = wanted.value {
-      place(wanted, value, in: service, &list)
+      set(wanted, value, in: service, &list)
     } else {
       remove(wanted, in: service, &list)
     }
     return list
   }
-}
 
-// MARK: - Setting
-
-extension SettingPlacer {
-  private func place(
+  /// Adds the edits that give a setting a value.
+  private func set(
     _ wanted: WantedSetting, _ value: String, in service: ComposeService,
     _ list: inout PatchCandidates
   ) {
@@ -31,15 +28,12 @@ extension SettingPlacer {
     let new: NewSetting =
       wanted.isNameOnly ? .null : wanted.flow == nil ? .scalar(written) : .verbatim(written)
     if let node = wanted.written(in: service) {
-      placeInVariable(node, wanted, value, &list)
+      setInVariable(node, wanted, value, &list)
       list.attempt { () throws(EditError) in
         guard agreement.isWanted(wanted) else {
           throw EditError("\(node.origin): other services that share it want another value")
         }
-        let text = try files.text(node.origin.file)
-        guard let trail = text.trail(to: node.origin.range.lowerBound) else {
-          throw EditError("\(node.origin): the place is not found again")
-        }
+        let (text, trail) = try files.locate(node)
         let edits = try text.replacing(
           trail, with: new, name: wanted.assignmentName, isText: wanted.isText)
         return [text.path: edits + declaringVolume(wanted, text)]
@@ -58,7 +52,7 @@ extension SettingPlacer {
         try insertingInService(wanted, new, service, file: file)
       }
     }
-    for (source, rest) in sharedPlaces(wanted, in: service) {
+    for (source, rest) in sharedCollections(wanted, in: service) {
       let anchor = source.anchor.map { "written at &\($0), which several services share" }
       list.attempt(anchor) { () throws(EditError) in
         let text = try files.text(source.file)
@@ -72,11 +66,11 @@ extension SettingPlacer {
         ]
       }
     }
-    placeBesideOthers(wanted, new, in: service, &list)
+    editSharedMap(wanted, new, in: service, &list)
   }
 
   /// `${NAME}` from `.env` is changed there; of `${NAME:-default}` the default is changed.
-  private func placeInVariable(
+  private func setInVariable(
     _ node: ComposeNode, _ wanted: WantedSetting, _ value: String,
     _ list: inout PatchCandidates
   ) {
@@ -99,10 +93,7 @@ extension SettingPlacer {
     case .defaulted where !value.contains { "${}".contains($0) }:
       list.attempt(note) { () throws(EditError) in
         guard let dash = written.firstIndex(of: "-") else { throw EditError("no default") }
-        let text = try files.text(node.origin.file)
-        guard let trail = text.trail(to: node.origin.range.lowerBound) else {
-          throw EditError("\(node.origin): the place is not found again")
-        }
+        let (text, trail) = try files.locate(node)
         let name = trail.last?.key == nil ? trail.last?.value.text?.prefix { $0 != "=" } : nil
         return [
           text.path: try text.replacing(
@@ -126,7 +117,7 @@ extension SettingPlacer {
 
   /// The collections that the service shares or owns and that could hold a new setting, each with
   /// the keys to add.
-  private func sharedPlaces(_ wanted: WantedSetting, in service: ComposeService)
+  private func sharedCollections(_ wanted: WantedSetting, in service: ComposeService)
     -> [(ComposeNode.Source, [String])]
   {
     guard wanted.keys.count > 1 || service.node.sources.count > 1 else { return [] }

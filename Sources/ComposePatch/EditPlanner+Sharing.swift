@@ -1,9 +1,9 @@
 import ComposeFile
 
 /// Edits of a map that other services merge.
-extension SettingPlacer {
+extension EditPlanner {
   /// Changes a shared value and writes the old one into each other service that uses it.
-  func placeBesideOthers(
+  func editSharedMap(
     _ wanted: WantedSetting, _ value: NewSetting?, in service: ComposeService,
     _ list: inout PatchCandidates
   ) {
@@ -20,10 +20,7 @@ extension SettingPlacer {
       var edits: [String: [TextEdit]] = [:]
       let node = wanted.written(in: service)
       if let node {
-        let text = try files.text(node.origin.file)
-        guard let trail = text.trail(to: node.origin.range.lowerBound) else {
-          throw EditError("\(node.origin): the place is not found again")
-        }
+        let (text, trail) = try files.locate(node)
         edits[text.path] =
           if let value {
             try text.replacing(trail, with: value, name: name, isText: wanted.isText)

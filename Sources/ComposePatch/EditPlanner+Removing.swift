@@ -1,6 +1,7 @@
 import ComposeFile
 
-extension SettingPlacer {
+extension EditPlanner {
+  /// Adds the edits that remove a setting from a service.
   func remove(
     _ wanted: WantedSetting, in service: ComposeService, _ list: inout PatchCandidates
   ) {
@@ -9,10 +10,7 @@ extension SettingPlacer {
         guard agreement.isWanted(wanted) else {
           throw EditError("\(node.origin): other services that share it keep it")
         }
-        let text = try files.text(node.origin.file)
-        guard let trail = text.trail(to: node.origin.range.lowerBound) else {
-          throw EditError("\(node.origin): the place is not found again")
-        }
+        let (text, trail) = try files.locate(node)
         return [text.path: try text.removing(trail)]
       }
     } else if case .assignment("environment", let name) = wanted.target,
@@ -32,6 +30,6 @@ extension SettingPlacer {
         try insertingInService(wanted, .null, service, file: file)
       }
     }
-    placeBesideOthers(wanted, nil, in: service, &list)
+    editSharedMap(wanted, nil, in: service, &list)
   }
 }
