@@ -13,7 +13,8 @@ package struct CheckList: Sendable {
   /// The checks that apply to any stack, without variables whose hosts a product's check reports.
   package static func general(skippingHostsIn variables: Set<String>) -> CheckList {
     CheckList([
-      RefusedText(), UndeclaredNames(), SettingConflicts(), PeerHosts(skippedVariables: variables),
+      ParserWarnings(), UndeclaredNames(), SettingConflicts(),
+      PeerHosts(skippedVariables: variables),
       PeerPorts(), Credentials(), PostgresSettings(), ClusterMembers(), ProductSettings(),
       SharedVolumes(), DataPersistence(), HostPorts(), Healthchecks(), StartOrder(),
       ProjectVariables(), ProjectFilesPresent(), MemoryLimits(), ResourceLimits(), Privileges(),

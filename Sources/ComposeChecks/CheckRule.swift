@@ -14,14 +14,16 @@ package struct CheckRule: Hashable, Sendable {
   }
 
   /// A finding of this rule about one service; without evidence it points at the service's key.
+  ///
+  /// Nil items of `evidence` and `fixes` are left out.
   package func finding(
     _ severity: Severity, _ service: ComposeService, _ title: String, proves: String,
-    at evidence: [Evidence?] = [], values: [String: [String]] = [:], fixes: [SettingChange] = []
+    at evidence: [Evidence?] = [], values: [String: [String]] = [:], fixes: [SettingChange?] = []
   ) -> Finding {
     let samples = evidence.compactMap { $0 }
     return Finding(
       id: id, kind: .compose, severity: severity, title: title, proves: proves,
       subject: .service(service.name), samples: samples.isEmpty ? [service.evidence] : samples,
-      values: values, fixes: fixes)
+      values: values, fixes: fixes.compactMap { $0 })
   }
 }

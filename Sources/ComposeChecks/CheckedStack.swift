@@ -75,7 +75,7 @@ package struct CheckedStack {
   package func clients(of service: ComposeService) -> [ComposeService] {
     services.filter { client in
       client.name != service.name
-        && connections(of: client).contains { service.answers(to: $0.endpoint.host) }
+        && connections(of: client).contains { service.hasHostName($0.endpoint.host) }
     }
   }
 
@@ -86,7 +86,7 @@ package struct CheckedStack {
   }
 
   /// Whether a host name may resolve outside the project: by `extra_hosts` or an external network.
-  package func mayKnow(_ host: String, _ client: ComposeService) -> Bool {
+  package func mayResolve(_ host: String, _ client: ComposeService) -> Bool {
     client.extraHosts.contains { $0.name == host } || client.externalLinks.contains(host)
       || client.networks.contains { isExternalNetwork($0.name) }
       || client.networkMode.map { $0.value != .bridge } ?? false

@@ -115,7 +115,7 @@ import Testing
     #expect(one.keys.sorted() == ["compose.yaml"])
   }
 
-  @Test func whatCannotBeDoneIsSaid() {
+  @Test func anImpossibleChangeThrows() {
     let read: ComposeProject.FileReader = { path in
       path == "compose.yaml" ? Array("services:\n  a:\n    image: x\n".utf8) : nil
     }

@@ -1,26 +1,11 @@
 @testable import ComposeFile
 @testable import ComposePatch
 import Findings
-import Foundation
 import TestSupport
 import Testing
 
-/// Patches of files that nobody here wrote, judged by GNU patch, git and PyYAML.
+/// Patches of public compose files, verified by GNU patch, git and PyYAML.
 @Suite struct ComposePatchPropertyTests {
-  struct Sample: Decodable {
-    var id: String
-    var text: String
-  }
-
-  static func samples() throws -> [Sample] {
-    guard let shared = Repository.shared else { return [] }
-    let lines = try String(
-      contentsOf: shared.appending(path: "suites/compose-files.jsonl"), encoding: .utf8)
-    return try lines.split(separator: "\n").map {
-      try JSONDecoder().decode(Sample.self, from: Data($0.utf8))
-    }
-  }
-
   enum Edit: String, CaseIterable {
     case add, change, remove
   }
@@ -42,7 +27,7 @@ import Testing
   func allServicesOfAFileCanBeEditedTogether() throws {
     var cases: [PatchJudge.Case] = []
     var failures: [String] = []
-    for sample in try Self.samples() {
+    for sample in try PublicFile.all() {
       let bytes = Array(sample.text.utf8)
       let read: (String) -> [UInt8]? = { $0 == "compose.yaml" ? bytes : nil }
       let names = ComposeProject(readFile: read).services.map(\.name)
@@ -63,9 +48,9 @@ import Testing
         failures.append("\(sample.id): \(error)")
       }
     }
-    let complaints = failures + (try PatchJudge.complaints(cases))
+    let problems = failures + (try PatchJudge.problems(cases))
     #expect(cases.count > 150)
-    #expect(complaints.isEmpty, "\(complaints.prefix(20).joined(separator: "\n"))")
+    #expect(problems.isEmpty, "\(problems.prefix(20).joined(separator: "\n"))")
   }
 
   @Test(
@@ -75,7 +60,7 @@ import Testing
   func eachVariableCanBeEditedAlone(edit: Edit) throws {
     var cases: [PatchJudge.Case] = []
     var failures: [String] = []
-    for sample in try Self.samples() {
+    for sample in try PublicFile.all() {
       let bytes = Array(sample.text.utf8)
       let read: (String) -> [UInt8]? = { $0 == "compose.yaml" ? bytes : nil }
       for service in ComposeProject(readFile: read).services {
@@ -92,7 +77,7 @@ import Testing
       }
     }
     #expect(cases.count > 190)
-    let complaints = failures + (try PatchJudge.complaints(cases))
-    #expect(complaints.isEmpty, "\(complaints.prefix(20).joined(separator: "\n"))")
+    let problems = failures + (try PatchJudge.problems(cases))
+    #expect(problems.isEmpty, "\(problems.prefix(20).joined(separator: "\n"))")
   }
 }

@@ -38,8 +38,8 @@ import Testing
         id: form.name, files: ["compose.yaml": form.before], diff: patch.diff,
         wanted: form.changes.map { [$0.service, String($0.path.dropFirst(12)), $0.value] })
     }
-    let complaints = try PatchJudge.complaints(cases)
-    #expect(complaints.isEmpty, "\(complaints.joined(separator: "\n"))")
+    let problems = try PatchJudge.problems(cases)
+    #expect(problems.isEmpty, "\(problems.joined(separator: "\n"))")
   }
 
   static let forms = environmentForms + sharedForms + settingForms

@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test(arguments: ["no setting", "A B=1", "A=\"open", "Ä!=1"])
-  func whatComposeRefusesIsSaid(line: String) {
+  func whatComposeRejectsIsReported(line: String) {
     #expect(read(line).warnings.map(\.kind) == [.wrongValue])
   }
 

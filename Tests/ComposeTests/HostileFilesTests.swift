@@ -7,7 +7,7 @@ import Testing
 /// Broken and hostile files: reading and patching end, without a trap, in bounded time.
 @Suite struct HostileFilesTests {
   /// A small generator, so that a failure can be repeated.
-  private struct Dice: RandomNumberGenerator {
+  private struct SplitMix64: RandomNumberGenerator {
     var state: UInt64
 
     mutating func next() -> UInt64 {
@@ -52,32 +52,32 @@ import Testing
 
     """
 
-  private static func damaged(_ text: String, _ dice: inout Dice) -> [UInt8] {
+  private static func damaged(_ text: String, _ random: inout SplitMix64) -> [UInt8] {
     var bytes = Array(text.utf8)
-    for _ in 0..<Int.random(in: 1...4, using: &dice) {
-      let place = Int.random(in: 0...bytes.count, using: &dice)
-      let length = min(Int.random(in: 0...12, using: &dice), bytes.count - place)
-      let piece = Bool.random(using: &dice) ? pieces.randomElement(using: &dice) ?? "" : ""
-      bytes.replaceSubrange(place..<(place + length), with: Array(piece.utf8))
+    for _ in 0..<Int.random(in: 1...4, using: &random) {
+      let offset = Int.random(in: 0...bytes.count, using: &random)
+      let length = min(Int.random(in: 0...12, using: &random), bytes.count - offset)
+      let piece = Bool.random(using: &random) ? pieces.randomElement(using: &random) ?? "" : ""
+      bytes.replaceSubrange(offset..<(offset + length), with: Array(piece.utf8))
     }
     return bytes
   }
 
   @Test(arguments: 0..<4)
   func damagedFilesAreReadAndPatchedOrRefused(run: Int) throws {
-    var dice = Dice(state: UInt64(run))
+    var random = SplitMix64(state: UInt64(run))
     let samples =
       [Self.seed]
-      + ((try? ComposePatchPropertyTests.samples().map(\.text)) ?? []).shuffled(using: &dice)
+      + ((try? PublicFile.all().map(\.text)) ?? []).shuffled(using: &random)
       .prefix(20)
     for text in samples {
       for _ in 0..<(text == Self.seed ? 40 : 2) {
-        let bytes = Self.damaged(text, &dice)
+        let bytes = Self.damaged(text, &random)
         let read: ComposeProject.FileReader = {
           $0 == "compose.yaml" ? bytes : $0 == ".env" ? Array("TAG=1\nA=2\n".utf8) : nil
         }
         let project = ComposeProject(readFile: read)
-        guard let service = project.services.randomElement(using: &dice) else { continue }
+        guard let service = project.services.randomElement(using: &random) else { continue }
         let changes: [SettingChange] = [
           .environment(service.name, "A", "new"), .environment(service.name, "NEW", "1"),
           .environment(service.name, service.environment.last?.name ?? "X", nil),

@@ -21,8 +21,8 @@ enum PatchJudge {
     ]))?
     .status == 0
 
-  /// The complaints about the cases, one line each.
-  static func complaints(_ cases: [Case]) throws -> [String] {
+  /// The problems with the cases, one line each.
+  static func problems(_ cases: [Case]) throws -> [String] {
     let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -35,8 +35,7 @@ enum PatchJudge {
   }
 
   /// Lets the scorer's own check judge the patch of a recording.
-  static func complaints(recording: URL, scorer: URL, diff: String, wanted: String) throws -> String
-  {
+  static func problems(recording: URL, scorer: URL, diff: String, wanted: String) throws -> String {
     let code = """
       import sys, json
       source = open(sys.argv[1]).read().rsplit("main()", 1)[0]

@@ -42,9 +42,9 @@ import Testing
     let patch = try ComposePatch(changes) { path in
       (try? Data(contentsOf: recording.appending(path: path))).map { Array($0) }
     }
-    let complaints = try PatchJudge.complaints(
+    let problems = try PatchJudge.problems(
       recording: recording, scorer: shared.appending(path: "tools/score.py"), diff: patch.diff,
       wanted: String(decoding: JSONEncoder().encode(wanted), as: UTF8.self))
-    #expect(complaints == "", "\(patch.diff)")
+    #expect(problems == "", "\(patch.diff)")
   }
 }

@@ -34,7 +34,7 @@ import Testing
     #expect(Self.project.differences(from: [ObservedService(service: "other", image: "x")]).isEmpty)
   }
 
-  @Test func eachKindOfDifferenceIsNamedWithItsPlace() throws {
+  @Test func eachKindOfDifferenceIsNamedWithItsOrigin() throws {
     #expect(paths { $0.environment?["A"] = "2" } == ["environment.A"])
     #expect(paths { $0.environment?["B"] = nil } == ["environment.B"])
     #expect(paths { $0.image = "redis:6" } == ["image"])

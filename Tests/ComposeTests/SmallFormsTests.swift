@@ -39,7 +39,7 @@ import Testing
     #expect(ShellWords.split(text) == words)
   }
 
-  private static let place = SettingOrigin(file: "f", line: 1)
+  private static let origin = SettingOrigin(file: "f", line: 1)
 
   @Test(
     arguments: [
@@ -55,14 +55,14 @@ import Testing
     text: String, address: String?, published: ClosedRange<Int>?, target: ClosedRange<Int>,
     name: String
   ) throws {
-    let port = try #require(PortMapping(short: text, origin: Self.place))
+    let port = try #require(PortMapping(short: text, origin: Self.origin))
     #expect(port.hostAddress == address && port.published == published)
     #expect(port.target == target && port.networkProtocol == name)
   }
 
   @Test(arguments: ["", "x", "70000", "80:", "9000-9005:80-90", "90-80", "1:2:3:x", "80/tcp/udp"])
   func whatIsNoPort(text: String) {
-    #expect(PortMapping(short: text, origin: Self.place) == nil)
+    #expect(PortMapping(short: text, origin: Self.origin) == nil)
   }
 
   @Test(
@@ -78,7 +78,7 @@ import Testing
   )
     throws
   {
-    let mount = try #require(VolumeMount(short: text, origin: Self.place))
+    let mount = try #require(VolumeMount(short: text, origin: Self.origin))
     #expect(mount.kind == kind && mount.source == source)
     #expect(mount.target == target && mount.isReadOnly == isReadOnly)
   }

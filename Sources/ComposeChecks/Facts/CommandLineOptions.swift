@@ -30,7 +30,7 @@ extension ComposeService {
     commandWords.flatMap(Self.words).contains { $0 == name || $0.hasPrefix(name + "=") }
   }
 
-  /// Splits a shell script that was passed as one argument into words.
+  /// Splits an argument that is a whole command line: `redis-server --requirepass abc`.
   private static func words(_ word: String) -> [String] {
     guard word.utf8.count <= 16_384, word.contains(" "), word.contains("-") else { return [word] }
     return word.split(whereSeparator: \.isWhitespace).map(String.init)

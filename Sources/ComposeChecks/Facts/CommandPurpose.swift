@@ -7,20 +7,21 @@ extension ComposeService {
     "liquibase",
   ]
 
-  /// Whether the command is a one-off task, such as `migrate`, and starts no server.
+  /// Whether the command is a one-off task and starts no server: `python manage.py migrate`.
   var looksOneShot: Bool {
-    guard let words = command?.value, !words.isEmpty else { return false }
-    let all = words.flatMap { $0.split(whereSeparator: { " ;&".contains($0) }).map(String.init) }
+    let all = (command?.value ?? []).flatMap {
+      $0.split(whereSeparator: { " ;&".contains($0) }).map(String.init)
+    }
     guard let first = all.first else { return false }
     if ["true", "echo", "date", "ls"].contains(first) { return true }
-    let stays: Set<String> = [
+    let serverWords: Set<String> = [
       "serve", "server", "runserver", "start", "gunicorn", "uvicorn", "exec", "daemon", "worker",
       "run", "start:prod",
     ]
-    return !all.allSatisfy { !Self.taskWords.contains($0) } && stays.isDisjoint(with: all)
+    return all.contains(where: Self.taskWords.contains) && serverWords.isDisjoint(with: all)
   }
 
-  /// Whether the container only offers a shell, or sleeps until somebody uses it.
+  /// Whether the container only offers a shell or idles: `sleep infinity`.
   var isPlainShell: Bool {
     let words = commandWords
     guard let first = words.first?.split(separator: "/").last else { return false }
@@ -29,15 +30,15 @@ extension ComposeService {
       && words.dropFirst().allSatisfy { ["-l", "-i", "-li", "-il", "--login"].contains($0) }
   }
 
-  private static let waiters = [
+  private static let waitCommands = [
     "wait-for", "wait_for", "waitfor", "dockerize", "wait4x", "wait-on", "pg_isready", "nc -z",
     "mysqladmin ping", "/dev/tcp/", "until ",
   ]
 
-  /// Whether the command or a variable makes the program wait for its peers.
+  /// Whether the program waits for its peers: `./wait-for-it.sh db:5432 -- serve`.
   var waitsItself: Bool {
     let text = commandWords.joined(separator: " ")
-    return Self.waiters.contains { text.contains($0) }
+    return Self.waitCommands.contains { text.contains($0) }
       || environment.contains { variable in
         let name = variable.name.uppercased()
         return name.hasPrefix("WAIT_") || name.contains("WAIT_FOR") || name.contains("WAIT_HOSTS")

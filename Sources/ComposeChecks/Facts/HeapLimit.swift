@@ -17,6 +17,7 @@ extension ComposeService {
     javaHeap ?? nodeHeap ?? goLimit ?? redisMaximum ?? postgresBuffers
   }
 
+  /// The heap limit of a JVM: `ES_JAVA_OPTS: "-Xms512m -Xmx512m"`.
   private var javaHeap: HeapLimit? {
     let variables = environment.filter {
       $0.name.contains("JAVA") || $0.name.contains("JVM") || $0.name.contains("HEAP")
@@ -34,6 +35,7 @@ extension ComposeService {
     return HeapLimit(name: "-Xmx", bytes: bytes, evidence: evidence(of: "command"))
   }
 
+  /// The heap limit of Node.js: `NODE_OPTIONS: '--max-old-space-size=128'`.
   private var nodeHeap: HeapLimit? {
     let name = "--max-old-space-size"
     if let variable = self[environment: "NODE_OPTIONS"] {
@@ -74,7 +76,7 @@ extension ComposeService {
 
   /// A PostgreSQL setting given as `-c name=value` or `--name=value`.
   func serverSetting(_ name: String) -> String? {
-    let dashed = name.split(separator: "_").joined(separator: "-")
+    let dashed = name.replacing("_", with: "-")
     if let value = option("--" + dashed) ?? option("--" + name) { return value.trimmingQuotes }
     let words = commandWords.flatMap { $0.split(separator: " ").map(String.init) }
     let found = words.last { $0.hasPrefix(name + "=") || $0.hasPrefix("-c" + name + "=") }

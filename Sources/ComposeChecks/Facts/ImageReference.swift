@@ -35,7 +35,7 @@ package struct ImageReference: Equatable {
 }
 
 extension ComposeService {
-  /// The image, taken apart; nil for a service that is only built.
+  /// The parts of the image's name; nil for a service that is only built.
   package var imageReference: ImageReference? {
     image.map { ImageReference($0.value) }
   }

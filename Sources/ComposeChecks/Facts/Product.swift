@@ -2,8 +2,7 @@ import BuiltInPatterns
 import ComposeFile
 import YAML
 
-/// A server program that checks know something about, told by its image's name: a row of
-/// `Patterns/tables/servers.yaml`.
+/// A known server program: a row of `Patterns/tables/servers.yaml`.
 struct Product: Sendable {
   /// One word: `postgres`; families with one protocol share it (`mariadb` is a `mysql`).
   let kind: String
@@ -24,7 +23,7 @@ struct Product: Sendable {
   let dataVariable: String?
   /// The capabilities that the official image's start needs when it starts as root.
   let capabilities: Set<String>
-  /// Programs that the official image does not have, which health checks like to call.
+  /// Programs that the official image does not have, but that health checks often call.
   let lacks: Set<String>
   /// The user that the image runs as; nil when it starts as root.
   let user: String?
@@ -59,7 +58,7 @@ extension ComposeService {
     return runs(product) ? product : nil
   }
 
-  /// Whether the command still starts the server, and not a client or a job of the same image.
+  /// Whether the command starts the server, and not a client or a job: `mysqldump -h a shop`.
   private func runs(_ product: Product) -> Bool {
     let programs = product.programs
     guard !programs.isEmpty else { return true }
@@ -88,13 +87,13 @@ extension Product {
     "semitechnologies", "cr.weaviate.io/semitechnologies", "valkey", "opensearchproject",
   ]
 
-  /// The product whose clients use such URLs or variable names; nil when none is known.
-  static func implied(scheme: String?, hint: String?) -> Product? {
+  /// The product whose clients use a URL scheme or a variable such as `REDIS_URL`; nil if none.
+  static func implied(scheme: String? = nil, hint: String) -> Product? {
     if let scheme {
       let base = scheme.split(separator: "+").first.map(String.init) ?? scheme
-      return all.first { $0.schemes.contains(scheme) || $0.schemes.contains(base) }
+      let product = all.first { $0.schemes.contains(scheme) || $0.schemes.contains(base) }
+      if let product { return product }
     }
-    guard let hint else { return nil }
     let words = Set(hint.uppercased().split(separator: "_").map(String.init))
     return all.first { !$0.hints.isDisjoint(with: words) }
   }

@@ -24,7 +24,8 @@ struct ServerAccounts {
   var users: [Account] = []
   var databases: [String] = []
   var databaseEvidence: Evidence
-  /// Whether init scripts or files can create accounts and databases beyond the environment.
+  /// Whether init scripts can create more accounts and databases:
+  /// `./i.sql:/docker-entrypoint-initdb.d/i.sql`.
   let isOpenEnded: Bool
 
   /// Nil when the service is no server whose accounts are known from the file.
@@ -39,15 +40,18 @@ struct ServerAccounts {
     switch kind {
     case "postgres": readPostgres(service)
     case "mysql": readMySQL(service)
-    case "mongodb": readMongo(service)
+    case "mongodb":
+      readAccount(
+        service, user: "MONGO_INITDB_ROOT_USERNAME", password: "MONGO_INITDB_ROOT_PASSWORD")
     case "redis": readRedis(service)
-    case "rabbitmq": readRabbit(service)
+    case "rabbitmq":
+      readAccount(service, user: "RABBITMQ_DEFAULT_USER", password: "RABBITMQ_DEFAULT_PASS")
     default: return nil
     }
   }
 
   private mutating func readPostgres(_ service: ComposeService) {
-    let user = service.first("POSTGRES_USER", "POSTGRESQL_USERNAME")
+    let user = service.first(of: ["POSTGRES_USER", "POSTGRESQL_USERNAME"])
     let password = service.secret("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD")
     let name = user?.value ?? "postgres"
     users = [
@@ -55,13 +59,13 @@ struct ServerAccounts {
         name: name, password: password,
         evidence: user?.evidence ?? service.evidence(of: "image"))
     ]
-    let database = service.first("POSTGRES_DB", "POSTGRESQL_DATABASE")
+    let database = service.first(of: ["POSTGRES_DB", "POSTGRESQL_DATABASE"])
     databases = [database?.value ?? name, "postgres", "template1"]
     databaseEvidence = database?.evidence ?? user?.evidence ?? service.evidence
   }
 
   private mutating func readMySQL(_ service: ComposeService) {
-    if let user = service.first("MARIADB_USER", "MYSQL_USER") {
+    if let user = service.first(of: ["MARIADB_USER", "MYSQL_USER"]) {
       users.append(
         Account(
           name: user.value, password: service.secret("MARIADB_PASSWORD", "MYSQL_PASSWORD"),
@@ -70,19 +74,15 @@ struct ServerAccounts {
     let root = service.secret("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD")
     users.append(
       Account(name: "root", password: root, evidence: root?.evidence ?? service.evidence))
-    if let database = service.first("MARIADB_DATABASE", "MYSQL_DATABASE") {
+    if let database = service.first(of: ["MARIADB_DATABASE", "MYSQL_DATABASE"]) {
       databases = [database.value, "mysql", "information_schema"]
       databaseEvidence = database.evidence
     }
   }
 
-  private mutating func readMongo(_ service: ComposeService) {
-    guard let user = service.first("MONGO_INITDB_ROOT_USERNAME") else { return }
-    users = [
-      Account(
-        name: user.value, password: service.secret("MONGO_INITDB_ROOT_PASSWORD"),
-        evidence: user.evidence)
-    ]
+  private mutating func readAccount(_ service: ComposeService, user: String, password: String) {
+    guard let user = service.first(of: [user]) else { return }
+    users = [Account(name: user.value, password: service.secret(password), evidence: user.evidence)]
   }
 
   private mutating func readRedis(_ service: ComposeService) {
@@ -98,30 +98,19 @@ struct ServerAccounts {
     guard let secret, !secret.value.isEmpty, !secret.value.contains("$") else { return }
     users = [Account(name: "default", password: secret, evidence: secret.evidence)]
   }
-
-  private mutating func readRabbit(_ service: ComposeService) {
-    guard let user = service.first("RABBITMQ_DEFAULT_USER") else { return }
-    users = [
-      Account(
-        name: user.value, password: service.secret("RABBITMQ_DEFAULT_PASS"),
-        evidence: user.evidence)
-    ]
-  }
 }
 
 extension ComposeService {
   /// The first of some variables that is set, not empty, and not made of unset ones.
-  fileprivate func first(_ names: String...) -> EnvironmentVariable? {
+  fileprivate func first(of names: [String]) -> EnvironmentVariable? {
     names.lazy.compactMap { self[environment: $0] }
       .first { !$0.value.isEmpty && $0.unsetVariables.isEmpty }
   }
 
   fileprivate func secret(_ names: String...) -> ServerAccounts.Secret? {
-    names.lazy.compactMap { self[environment: $0] }
-      .first { !$0.value.isEmpty && $0.unsetVariables.isEmpty }
-      .map {
-        ServerAccounts.Secret(
-          name: $0.name, value: $0.value, written: $0.written, evidence: $0.evidence)
-      }
+    first(of: names).map {
+      ServerAccounts.Secret(
+        name: $0.name, value: $0.value, written: $0.written, evidence: $0.evidence)
+    }
   }
 }

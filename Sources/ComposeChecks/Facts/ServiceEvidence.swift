@@ -6,9 +6,10 @@ extension ComposeService {
   package var evidence: Evidence { origin.evidence(text: "\(name):") }
 
   /// The location of a key of the service, or of the service if the key is absent.
-  package func evidence(of key: String...) -> Evidence {
-    guard let node = node[path: key] else { return evidence }
-    return node.origin.evidence(text: [key.joined(separator: "."), node.text].joinedAsSetting)
+  package func evidence(of key: String) -> Evidence {
+    guard let node = node[key] else { return evidence }
+    let value = node.text.map { " " + $0 } ?? ""
+    return node.origin.evidence(text: key + ":" + value)
   }
 
   /// The location of an environment variable; nil if it is not set.
@@ -30,11 +31,11 @@ extension SettingOrigin {
     let source = kind == .shell ? "shell" : file
     return Evidence(source: source, line: line > 0 ? line : nil, text: text)
   }
-}
 
-extension [String?] {
-  /// `key: value`, or `key:` for a value that is no scalar.
-  fileprivate var joinedAsSetting: String {
-    compactMap { $0 }.joined(separator: ": ") + (last == .some(nil) ? ":" : "")
+  /// The origin as evidence with a column, for errors that make compose reject the file.
+  func evidenceWithColumn(_ text: String) -> Evidence {
+    var evidence = evidence(text: text)
+    evidence.column = column
+    return evidence
   }
 }

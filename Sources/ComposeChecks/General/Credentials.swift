@@ -100,19 +100,20 @@ struct Credentials: ComposeCheck {
   private func database(
     _ connection: ClientConnection, _ target: ComposeService, _ accounts: ServerAccounts
   ) -> Finding? {
-    guard let asked = connection.endpoint.database, let part = connection.database,
-      !asked.isEmpty, !part.isUnset, !accounts.isOpenEnded, let created = accounts.databases.first,
-      !accounts.databases.contains(asked), !asked.contains("$"),
+    guard let requested = connection.endpoint.database, let part = connection.database,
+      !requested.isEmpty, !part.isUnset, !accounts.isOpenEnded,
+      let created = accounts.databases.first,
+      !accounts.databases.contains(requested), !requested.contains("$"),
       ["postgres", "mysql"].contains(accounts.kind)
     else { return nil }
     // A volume can hold databases that were made by hand.
     return Self.database.finding(
       target.dataMount?.source == nil ? .error : .warning, connection.client,
-      "\(part.variable) asks for database \(asked); \(target.name) creates \(created)",
+      "\(part.variable) asks for database \(requested); \(target.name) creates \(created)",
       proves: "The image creates one database at the first start; no init script is mounted that "
         + "could create another.",
       at: [part.evidence, accounts.databaseEvidence],
-      values: ["peer": [target.name], "asked": [asked], "wanted": [created]],
+      values: ["peer": [target.name], "asked": [requested], "wanted": [created]],
       fixes: part.variable == connection.host.variable
         ? [] : [.environment(connection.client.name, part.variable, created)])
   }
@@ -132,8 +133,9 @@ struct Credentials: ComposeCheck {
 }
 
 extension ComposeService {
-  /// Whether a password can reach the service under a name that is not known here: as the value of
-  /// any variable, in a file, or in its command.
+  /// Whether a password can reach the service under an unknown name: `CACHE_KEY: geheim`.
+  ///
+  /// It may also be in a file or in the command.
   fileprivate func mayHold(_ password: String) -> Bool {
     environment.contains { $0.value.contains(password) || $0.name.hasSuffix("_FILE") }
       || environmentFiles.contains { !$0.exists } || !secrets.isEmpty || mountsConfiguration

@@ -47,7 +47,7 @@ struct DataPersistence: ComposeCheck {
         ? ["path": [path]] : ["path": [path], "in-container": [path]])
   }
 
-  /// A mount that was probably meant for the data: above the declared volume, or misspelt.
+  /// A mount within two edits of the data path, which was probably meant for the data.
   private func near(_ service: ComposeService, _ path: String) -> VolumeMount? {
     service.volumes.first { mount in
       [.volume, .bind].contains(mount.kind) && Spelling.distance(mount.target, path) <= 2
@@ -109,7 +109,7 @@ struct DataPersistence: ComposeCheck {
 }
 
 extension ComposeService {
-  /// Whether Redis is configured to persist its data.
+  /// Whether Redis is configured to persist its data, with `--appendonly yes` or `--save`.
   fileprivate var redisIsStore: Bool {
     option("--appendonly") == "yes"
       || (option("--save").map { !$0.isEmpty && $0 != "\"\"" } ?? false)

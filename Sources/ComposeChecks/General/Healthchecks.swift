@@ -47,16 +47,16 @@ struct Healthchecks: ComposeCheck {
   }
 
   private func port(_ service: ComposeService) -> Finding? {
-    guard let check = service.healthcheck, let asked = check.probedPort,
-      let known = ListeningPorts(service), known.isComplete, !known.ports.contains(asked)
+    guard let check = service.healthcheck, let probed = check.probedPort,
+      let known = ListeningPorts(service), known.isComplete, !known.ports.contains(probed)
     else { return nil }
     return Self.port.finding(
       .warning, service,
-      "The health check asks port \(asked); the service listens on "
+      "The health check asks port \(probed); the service listens on "
         + known.ports.sorted().map(String.init).joined(separator: ", "),
       proves: "A check of the wrong port fails although the service works.",
       at: [check.evidence, known.evidence],
-      values: ["port": ["\(asked)"], "wanted": known.ports.map(String.init)])
+      values: ["port": ["\(probed)"], "wanted": known.ports.map(String.init)])
   }
 
   private func form(_ service: ComposeService) -> Finding? {
@@ -113,11 +113,7 @@ struct Healthchecks: ComposeCheck {
 
 extension Healthcheck {
   package var evidence: Evidence {
-    switch test {
-    case .arguments(let words): origin.evidence(text: "test: " + words.joined(separator: " "))
-    case .shell(let text): origin.evidence(text: "test: \(text)")
-    case .disabled, .image: origin.evidence(text: "healthcheck:")
-    }
+    origin.evidence(text: test == .disabled || test == .image ? "healthcheck:" : "test: \(text)")
   }
 
   /// What the check runs, as text.
@@ -129,7 +125,10 @@ extension Healthcheck {
     }
   }
 
-  /// The first program, and those behind `&&`, `|` and `;` in a shell text without an alternative.
+  /// The program that the check cannot work without.
+  ///
+  /// Of a shell command, that is curl or wget:
+  /// `curl -f http://localhost:8080/v1/.well-known/ready || exit 1`.
   fileprivate var programs: [String] {
     if case .arguments(let words) = test, words.first?.hasSuffix("sh") != true {
       return words.first.map { [$0] } ?? []
@@ -141,7 +140,7 @@ extension Healthcheck {
     return tools.count == 1 ? tools : []
   }
 
-  /// The local port that the check probes; nil for none or several.
+  /// The only local port that the check probes, as in `http://localhost:8000/`; otherwise nil.
   fileprivate var probedPort: Int? {
     var found: Set<Int> = []
     for host in ["localhost:", "127.0.0.1:", "0.0.0.0:"] {
@@ -157,7 +156,7 @@ extension Healthcheck {
 }
 
 extension ComposeService {
-  /// Official language images in their slim form have neither curl nor wget.
+  /// Whether the program is curl or wget, which slim images such as `python:3.11.2-slim` lack.
   fileprivate func slimBaseLacks(_ program: String) -> Bool {
     guard let image = imageReference, image.isOfficial, build == nil,
       ["python", "node", "ruby", "php", "openjdk", "golang", "debian", "ubuntu"].contains(

@@ -25,10 +25,11 @@ struct PostgresSettings: ComposeCheck {
       }
   }
 
+  /// The endings of variables that limit the connections of a client: `DB_POOL_SIZE: 10`.
   private static let poolWords = [
     "POOL_SIZE", "POOL_MAX", "MAX_POOL", "POOLSIZE", "MAX_CONNECTIONS", "MAX_CONNS",
-    "CONNECTION_LIMIT",
-    "DB_POOL", "POOL", "MAX_OPEN_CONNS", "WORKERS", "CONCURRENCY", "MAX_THREADS",
+    "CONNECTION_LIMIT", "DB_POOL", "POOL", "MAX_OPEN_CONNS", "WORKERS", "CONCURRENCY",
+    "MAX_THREADS",
   ]
 
   private func pool(_ server: ComposeService, _ stack: CheckedStack) -> Finding? {
@@ -38,12 +39,12 @@ struct PostgresSettings: ComposeCheck {
     var sum = 0
     var samples: [Evidence] = []
     for client in stack.services where client.name != server.name {
-      let asks = stack.connections(of: client).contains { server.answers(to: $0.endpoint.host) }
+      let isClient = stack.connections(of: client).contains { server.hasHostName($0.endpoint.host) }
       let pools = client.environment.filter { variable in
         Self.poolWords.contains { variable.name.uppercased().hasSuffix($0) }
       }
       let sizes = pools.compactMap { Int($0.value) }.filter { (1...100_000).contains($0) }
-      guard asks, let size = sizes.max() else { continue }
+      guard isClient, let size = sizes.max() else { continue }
       sum += size * min(client.replicaCount, 10_000)
       samples += pools.map(\.evidence)
     }
@@ -56,7 +57,7 @@ struct PostgresSettings: ComposeCheck {
       values: ["maximum": ["\(maximum)"], "pools": ["\(sum)"]])
   }
 
-  private static let demands: Set<String> = ["require", "verify-ca", "verify-full"]
+  private static let requiringModes: Set<String> = ["require", "verify-ca", "verify-full"]
 
   private func tls(
     _ connection: ClientConnection, _ client: ComposeService, _ stack: CheckedStack
@@ -73,12 +74,12 @@ struct PostgresSettings: ComposeCheck {
       !["on", "true", "1", "yes"].contains(server.serverSetting("ssl") ?? "off")
     else { return nil }
     let option = connection.endpoint.options["sslmode"]
-    if let option, Self.demands.contains(option) {
+    if let option, Self.requiringModes.contains(option) {
       return differ(client, server, connection.host.evidence, "sslmode=\(option)", [])
     }
     let variable = client.environment.first {
-      ($0.name == "PGSSLMODE" || $0.name.hasSuffix("SSLMODE") || $0.name.hasSuffix("SSL_MODE"))
-        && Self.demands.contains($0.value)
+      ($0.name.hasSuffix("SSLMODE") || $0.name.hasSuffix("SSL_MODE"))
+        && Self.requiringModes.contains($0.value)
     }
     guard let variable else { return nil }
     return differ(
@@ -116,12 +117,12 @@ struct PostgresSettings: ComposeCheck {
     }
     let given = names.compactMap { server[environment: $0] }
     guard !given.contains(where: { !$0.value.isEmpty }) else { return nil }
-    let filesMayTell = server.environmentFiles.contains { !$0.exists }
+    let hasUnreadFile = server.environmentFiles.contains { !$0.exists }
     let passed = server.unsetPassThroughs.map(\.value).filter(SecretName.isSecret)
     let unset = given.flatMap(\.unsetVariables) + passed
     let hasOldData = server.dataMount?.source != nil
     return Self.password.finding(
-      !unset.isEmpty || filesMayTell || hasOldData ? .warning : .error, server,
+      !unset.isEmpty || hasUnreadFile || hasOldData ? .warning : .error, server,
       "\(server.officialProduct?.title ?? "The image") gets no superuser password"
         + (unset.first.map { ": \($0) is not set" } ?? ""),
       proves: "On an empty data directory the image prints how to set one and ends; with a "

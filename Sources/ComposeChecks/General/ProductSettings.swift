@@ -61,8 +61,7 @@ struct ProductSettings: ComposeCheck {
     else { return nil }
     let ends = variable.value.split(separator: ",").flatMap { Endpoint.all(in: String($0)) }
     guard !ends.isEmpty, ends.allSatisfy(\.isLoopback) else { return nil }
-    let client = stack.clients(of: service).first
-    guard let client else { return nil }
+    guard let client = stack.clients(of: service).first else { return nil }
     return Self.kafka.finding(
       .error, service, "Kafka advertises \(ends.map(\.host).joined(separator: ", "))",
       proves: "A client asks where the partitions are and is sent to localhost, its own container: "
@@ -124,6 +123,7 @@ struct ProductSettings: ComposeCheck {
       at: [service.evidence(of: "command")], values: ["size": [text]])
   }
 
+  /// Detects a service with clients or ports that listens on its loopback: `BIND: '127.0.0.1:80'`.
   private func loopback(_ service: ComposeService, _ stack: CheckedStack) -> Finding? {
     guard service.networkMode == nil else { return nil }
     let names = [

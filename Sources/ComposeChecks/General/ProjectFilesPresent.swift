@@ -18,7 +18,7 @@ struct ProjectFilesPresent: ComposeCheck {
     let isComplete =
       stack.hasAllFiles
       || stack.services.contains { service in
-        service.neighbours.contains { readFile($0) != nil }
+        service.expectedFiles.contains { readFile($0) != nil }
       }
     return stack.services.flatMap { service in
       scripts(service, stack, readFile)
@@ -42,7 +42,7 @@ struct ProjectFilesPresent: ComposeCheck {
     }
   }
 
-  /// `#!` and a carriage return at the end of the first line.
+  /// Whether the first line starts with `#!` and ends with a carriage return.
   private static func isBrokenScript(_ bytes: [UInt8]) -> Bool {
     guard bytes.starts(with: [35, 33]), let end = bytes.prefix(256).firstIndex(of: 10) else {
       return false
@@ -66,6 +66,7 @@ struct ProjectFilesPresent: ComposeCheck {
     }
   }
 
+  /// Whether a path ends like a file and not a folder: `/etc/nginx/conf.d/default.conf`.
   private static func looksLikeFile(_ path: String) -> Bool {
     guard let last = path.split(separator: "/").last, let dot = last.lastIndex(of: ".") else {
       return false
@@ -92,8 +93,8 @@ struct ProjectFilesPresent: ComposeCheck {
 }
 
 extension ComposeService {
-  /// Files that lie beside the compose file when the whole project is at hand.
-  fileprivate var neighbours: [String] {
+  /// The mounted paths and the Dockerfile, which can be read when the whole project is available.
+  fileprivate var expectedFiles: [String] {
     let mounted = volumes.compactMap { mount in
       mount.kind == .bind ? mount.source.flatMap { ProjectPath.joined("", $0) } : nil
     }
@@ -109,7 +110,7 @@ extension ComposeService {
     buildFolder.flatMap { ProjectPath.joined($0, build?.dockerfile ?? "Dockerfile") }
   }
 
-  /// The scripts of the build's folder that its Dockerfile makes the start of the container.
+  /// The scripts in the build's folder that its Dockerfile starts: `ENTRYPOINT ["/app/start.sh"]`.
   fileprivate func builtScripts(_ readFile: ComposeProject.FileReader) -> [String] {
     guard let folder = buildFolder, let path = dockerfilePath, let bytes = readFile(path) else {
       return []

@@ -44,7 +44,7 @@ struct ProjectVariables: ComposeCheck {
     ]
   }
 
-  /// `$` in the middle of a secret: what follows it is taken for a variable's name.
+  /// Detects a `$` inside a secret, where compose reads a variable: `PASSWORD: a$bc`.
   private func dollar(_ service: ComposeService) -> [Finding] {
     service.environment.compactMap { variable in
       guard SecretName.isSecret(variable.name), let written = variable.written,
@@ -60,7 +60,7 @@ struct ProjectVariables: ComposeCheck {
     }
   }
 
-  /// Variables of volumes, networks and the like, which no service has.
+  /// Reports unset variables outside services, as in volumes and networks.
   private func elsewhere(_ project: ComposeProject) -> [Finding] {
     var uses: [VariableUse] = []
     for entry in project.root.entries where entry.key != "services" && !entry.key.hasPrefix("x-") {
@@ -96,6 +96,7 @@ struct ProjectVariables: ComposeCheck {
     ]
   }
 
+  /// Detects quotes that become part of a value in the list form: `TZ="Europe/Berlin"`.
   private func quotes(_ service: ComposeService) -> [Finding] {
     service.environment.compactMap { variable in
       let value = variable.value
@@ -140,7 +141,7 @@ extension ResolvedSetting {
     path.hasPrefix("environment.") ? String(path.dropFirst("environment.".count)) : path
   }
 
-  /// As written, but for a secret that is more than a variable.
+  /// The value as written; hidden for a secret that does not start with `${`.
   fileprivate var shownText: String {
     let written = written ?? ""
     return SecretName.isSecret(shortName) && !written.hasPrefix("${") ? "(hidden)" : written

@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// Settings of one service that compose refuses together, or the lack of one that it needs.
+/// Checks for settings that contradict each other, and for required ones that are missing.
 struct SettingConflicts: ComposeCheck {
   static let image = CheckRule(
     "compose/image-unset", "A service has neither an image nor a build, so nothing can be started.")

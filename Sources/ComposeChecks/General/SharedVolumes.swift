@@ -1,4 +1,4 @@
-package import ComposeFile
+import ComposeFile
 import Findings
 
 /// Volumes that two services use although only one may.
@@ -23,7 +23,8 @@ struct SharedVolumes: ComposeCheck {
       if let finding = tiny(service, mount, stack) { found.append(finding) }
       guard let source = mount.source, [.volume, .bind].contains(mount.kind) else { continue }
       // Different subfolders of one mount do not conflict.
-      let key = "\(mount.kind) \(source) \(service.dataPathBelow(mount))"
+      let subfolder = (service.dataPath ?? "").dropFirst(mount.target.count)
+      let key = "\(mount.kind) \(source) \(subfolder)"
       if let first = firstUser[key] {
         found += [
           shared(service, mount, first, spare),
@@ -81,55 +82,6 @@ struct SharedVolumes: ComposeCheck {
       proves: "A server with a full data volume refuses writes or ends.",
       at: [volume.origin.evidence(text: "\(name): size=\(size)"), mount.evidence],
       values: ["size": [size]])
-  }
-}
-
-extension ComposeService {
-  /// Where the server keeps its data; nil when the service is no known server.
-  var dataPath: String? {
-    if let node = WeaviateNode(self) { return node.dataPath }
-    guard let product = officialProduct else { return nil }
-    if let variable = product.dataVariable, let set = self[environment: variable],
-      set.value.hasPrefix("/")
-    {
-      return set.value
-    }
-    if let major = postgresMajor, major >= 18 { return "/var/lib/postgresql/\(major)/docker" }
-    if product.kind == "etcd" { return option("--data-dir", "-data-dir") }
-    return product.dataPath
-  }
-
-  /// The mount on which the server keeps its data.
-  var dataMount: VolumeMount? { dataPath.flatMap { mount(holding: $0) } }
-
-  /// The data path relative to the mount that holds it.
-  fileprivate func dataPathBelow(_ mount: VolumeMount) -> String {
-    String((dataPath ?? "").dropFirst(mount.target.count))
-  }
-}
-
-extension ComposeProject {
-  /// Whether a server keeps its data on a tmpfs, which is emptied when its container stops.
-  package func keepsDataInMemory(_ service: ComposeService) -> Bool {
-    service.dataMount?.kind == .tmpfs || !memoryVolumes(of: service).isEmpty
-  }
-
-  /// The named tmpfs volumes that hold a service's data.
-  ///
-  /// Where its data folder is not known, that is each one outside of the usual scratch folders.
-  package func memoryVolumes(of service: ComposeService) -> [VolumeMount] {
-    let mounts =
-      service.dataPath != nil
-      ? service.dataMount.map { [$0] } ?? []
-      : service.volumes.filter { mount in
-        !mount.isReadOnly
-          && Set(mount.target.split(separator: "/")).isDisjoint(with: [
-            "tmp", "run", "cache", "shm",
-          ])
-      }
-    return mounts.filter { mount in
-      volumes.contains { $0.name == mount.source && $0.driverOptions["type"] == "tmpfs" }
-    }
   }
 }
 

@@ -79,6 +79,7 @@ struct StartOrder: ComposeCheck {
     }
   }
 
+  /// The servers that accept connections only some time after their container starts.
   private static let slowStarters: Set<String> = [
     "postgres", "mysql", "mongodb", "mssql", "rabbitmq", "kafka", "elasticsearch", "opensearch",
     "cassandra", "neo4j", "clickhouse", "keycloak", "influxdb", "couchdb",

@@ -96,12 +96,3 @@ struct UndeclaredNames: ComposeCheck {
       values: [kind: [name], "wanted": near.map { [$0] } ?? []])
   }
 }
-
-extension SettingOrigin {
-  /// The origin as evidence with a column, for errors that make compose reject the file.
-  func evidenceWithColumn(_ text: String) -> Evidence {
-    var evidence = evidence(text: text)
-    evidence.column = column
-    return evidence
-  }
-}

@@ -1,7 +1,7 @@
 import ComposeFile
 import Findings
 
-/// Lists of allowed host names that lack the names by which the stack reaches the service.
+/// Checks that lists of allowed hosts have the names by which the stack reaches a service.
 struct AllowedHosts: ComposeCheck {
   static let missing = CheckRule(
     "compose/host-not-allowed",
@@ -36,7 +36,7 @@ struct AllowedHosts: ComposeCheck {
       service.ports.isEmpty ? [] : Self.loopback
     }
     func names(of server: ComposeService, usedBy client: ComposeService) -> [String] {
-      stack.connections(of: client).map(\.endpoint.host).filter { server.answers(to: $0) }
+      stack.connections(of: client).map(\.endpoint.host).filter { server.hasHostName($0) }
         .map { $0.lowercased() }
     }
     return published(service)
@@ -47,7 +47,7 @@ struct AllowedHosts: ComposeCheck {
       }
   }
 
-  /// Whether a proxy forwards its clients' Host header; only nginx needs a setting for it.
+  /// Whether a proxy forwards its clients' Host header; nginx needs `proxy_set_header Host $host;`.
   private func forwardsHost(_ client: ComposeService, _ stack: CheckedStack) -> Bool {
     guard !stack.proxyConnections(of: client).isEmpty else { return false }
     guard client.product?.kind == "nginx" else { return true }

@@ -130,8 +130,7 @@ extension ComposeService {
     if let text = option("--" + name, "-" + name) {
       return EtcdSetting(text: text, evidence: evidence(of: "command"))
     }
-    let variable =
-      "ETCD_" + name.uppercased().split(separator: "-").joined(separator: "_")
+    let variable = "ETCD_" + name.uppercased().replacing("-", with: "_")
     return self[environment: variable].map { EtcdSetting(text: $0.value, evidence: $0.evidence) }
   }
 }

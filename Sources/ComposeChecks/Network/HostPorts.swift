@@ -11,16 +11,16 @@ struct HostPorts: ComposeCheck {
   static let namespace = CheckRule(
     "compose/port-in-use-shared-namespace",
     "Services that share one network namespace listen on one port.")
-  static let nothing = CheckRule(
+  static let notListening = CheckRule(
     "compose/published-port-not-listening",
     "A published port leads to a port of the container where the server does not listen.")
   static let name = CheckRule(
     "compose/container-name-twice", "Two services want one container name.")
-  static let rules = [twice, replicas, namespace, nothing, name]
+  static let rules = [twice, replicas, namespace, notListening, name]
 
   func findings(in stack: CheckedStack) -> [Finding] {
     published(stack) + stack.services.compactMap(replicas) + namespaces(stack)
-      + stack.services.flatMap(nothing) + names(stack)
+      + stack.services.flatMap(notListening) + names(stack)
   }
 
   private func published(_ stack: CheckedStack) -> [Finding] {
@@ -78,13 +78,13 @@ struct HostPorts: ComposeCheck {
   private func namespace(
     _ service: ComposeService, _ others: ArraySlice<ComposeService>
   ) -> Finding? {
-    let own = service.listens
+    let own = service.certainMainPort
     for other in others {
       let isSameProgram =
         service.build != nil && service.build?.context == other.build?.context
         && service.build?.target == other.build?.target && service.command == other.command
         && service.entrypoint == other.entrypoint && !service.setsPort && !other.setsPort
-      let port = own.intersection(other.listens).min()
+      let port = own == other.certainMainPort ? own : nil
       guard isSameProgram || port != nil else { continue }
       return Self.namespace.finding(
         .error, service,
@@ -98,7 +98,7 @@ struct HostPorts: ComposeCheck {
     return nil
   }
 
-  private func nothing(_ service: ComposeService) -> [Finding] {
+  private func notListening(_ service: ComposeService) -> [Finding] {
     guard let product = service.officialProduct, !product.ports.isEmpty,
       WeaviateNode(service) == nil, !service.mountsConfiguration, service.command == nil,
       service.entrypoint == nil, !service.setsPort, product.kind != "kafka"
@@ -107,7 +107,7 @@ struct HostPorts: ComposeCheck {
       guard port.target.count == 1, !product.ports.contains(port.target.lowerBound),
         port.networkProtocol == "tcp", product.ports.count <= 2
       else { return nil }
-      return Self.nothing.finding(
+      return Self.notListening.finding(
         .warning, service,
         "A host port leads to \(port.target.lowerBound), where \(product.title) does not listen",
         proves:
@@ -135,15 +135,9 @@ struct HostPorts: ComposeCheck {
 }
 
 extension ComposeService {
-  /// Whether a setting of its own may move its port.
-  fileprivate var setsPort: Bool {
-    environment.contains { $0.name.contains("PORT") || $0.name.contains("LISTEN") }
-  }
-
-  /// The ports that it surely opens.
-  fileprivate var listens: Set<Int> {
-    guard let known = ListeningPorts(self), known.isSure || known.isComplete else { return [] }
-    return known.main.map { [$0] } ?? []
+  /// The main port, if the file rules out others.
+  fileprivate var certainMainPort: Int? {
+    ListeningPorts(self).flatMap { $0.isComplete ? $0.main : nil }
   }
 }
 

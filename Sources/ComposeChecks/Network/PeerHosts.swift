@@ -35,14 +35,16 @@ struct PeerHosts: ComposeCheck {
   private func unknown(_ connection: ClientConnection, _ stack: CheckedStack) -> Finding? {
     let host = connection.endpoint.host
     let client = connection.client
-    guard connection.endpoint.isPlainName, !stack.mayKnow(host, client), !client.answers(to: host),
+    guard connection.endpoint.isPlainName, !stack.mayResolve(host, client),
+      !client.hasHostName(host),
       connection.endpoint.scheme != "file", !skippedVariables.contains(connection.host.variable)
     else { return nil }
     let near = Spelling.nearest(host, in: stack.services.map(\.name))
     // A host called `postgres` implies the product, as a scheme does.
-    let product = connection.product ?? Product.implied(scheme: nil, hint: host)
-    let kin = product.map { wanted in stack.services.filter { $0.product?.kind == wanted.kind } }
-    let sameKind = kin?.count == 1 ? kin?.first?.name : nil
+    let product = connection.product ?? Product.implied(hint: host)
+    let matching = product.map { wanted in stack.services.filter { $0.product?.kind == wanted.kind }
+    }
+    let sameKind = matching?.count == 1 ? matching?.first?.name : nil
     let isInactive = stack.service(named: host) != nil
     let wanted = isInactive ? nil : near ?? sameKind
     return Self.unknown.finding(
@@ -60,17 +62,15 @@ struct PeerHosts: ComposeCheck {
 
   private func gateway(_ connection: ClientConnection, _ stack: CheckedStack) -> Finding? {
     let client = connection.client
-    guard !client.extraHosts.contains(where: { $0.name == connection.endpoint.host }),
-      !stack.mayKnow(connection.endpoint.host, client)
-    else { return nil }
-    let kin = service(for: connection, stack)
+    guard !stack.mayResolve(connection.endpoint.host, client) else { return nil }
+    let intended = service(for: connection, stack)
     return Self.gateway.finding(
       .warning, client, "\(connection.settingName) uses host.docker.internal",
       proves: "Docker Desktop defines the name; an engine on Linux does so only for services with "
         + "extra_hosts: \"host.docker.internal:host-gateway\"."
-        + (kin.map { " The stack has a service of that kind: \($0.name)." } ?? ""),
-      at: [connection.host.evidence], values: ["wanted": kin.map { [$0.name] } ?? []],
-      fixes: kin.map { connection.change(host: $0.name) } ?? [])
+        + (intended.map { " The stack has a service of that kind: \($0.name)." } ?? ""),
+      at: [connection.host.evidence], values: ["wanted": intended.map { [$0.name] } ?? []],
+      fixes: intended.map { connection.change(host: $0.name) } ?? [])
   }
 
   private func localhost(_ connection: ClientConnection, _ stack: CheckedStack) -> Finding? {
@@ -101,8 +101,8 @@ struct PeerHosts: ComposeCheck {
       }
       return databases.count == 1 ? databases.first : nil
     }
-    let kin = others.filter { $0.product?.kind == product.kind }
-    return kin.count == 1 ? kin.first : nil
+    let matching = others.filter { $0.product?.kind == product.kind }
+    return matching.count == 1 ? matching.first : nil
   }
 
   private func disjoint(

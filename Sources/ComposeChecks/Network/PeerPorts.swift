@@ -17,7 +17,8 @@ struct PeerPorts: ComposeCheck {
     }
   }
 
-  /// The gRPC port of a Weaviate node, if the connection is meant for it and not for REST.
+  /// The gRPC port of a Weaviate node, for a connection such as
+  /// `WEAVIATE_GRPC_URL: 'http://w:50051'`.
   private func grpcPort(_ connection: ClientConnection, _ target: ComposeService) -> Int? {
     let variable = connection.port?.variable ?? connection.host.variable
     guard connection.endpoint.port == 50_051 || variable.uppercased().contains("GRPC") else {
@@ -27,24 +28,26 @@ struct PeerPorts: ComposeCheck {
   }
 
   private func finding(_ connection: ClientConnection, _ target: ComposeService) -> Finding? {
-    guard let asked = connection.endpoint.port, target.name != connection.client.name,
-      target.networkMode == nil, let known = ListeningPorts(target), !known.ports.contains(asked)
+    guard let requested = connection.endpoint.port, target.name != connection.client.name,
+      target.networkMode == nil, let known = ListeningPorts(target),
+      !known.ports.contains(requested)
     else { return nil }
-    let mapped = target.ports.first { $0.published?.contains(asked) ?? false }
+    let mapped = target.ports.first { $0.published?.contains(requested) ?? false }
     guard known.isComplete || mapped != nil else { return nil }
     let wanted =
       mapped.map(\.target.lowerBound) ?? grpcPort(connection, target)
       ?? (known.ports.count == 1 ? known.ports.first : known.main)
+    let setting = connection.port?.variable ?? ""
     return Self.differs.finding(
       known.isSure ? .error : .warning, connection.client,
-      "\(connection.port?.variable.isEmpty == false ? connection.port?.variable ?? "" : connection.settingName)"
-        + " asks \(target.name) on port \(asked); it listens on "
+      (setting.isEmpty ? connection.settingName : setting)
+        + " asks \(target.name) on port \(requested); it listens on "
         + known.ports.sorted().map(String.init).joined(separator: ", "),
       proves: mapped == nil
         ? "Nothing listens on that port in \(target.name), so connections are refused."
-        : "\(asked) is the port on the host; between services the port inside the container counts.",
+        : "\(requested) is the port on the host; between services the port inside the container counts.",
       at: [connection.port?.evidence ?? connection.host.evidence, known.evidence],
-      values: ["port": ["\(asked)"], "wanted": wanted.map { ["\($0)"] } ?? []],
+      values: ["port": ["\(requested)"], "wanted": wanted.map { ["\($0)"] } ?? []],
       fixes: wanted.map { connection.change(port: $0) } ?? [])
   }
 }

@@ -27,6 +27,8 @@ extension VolumeMount {
     VolumeMount(short: text, origin: .unwritten)?.target ?? text
   }
 
+  /// Whether the source of a mount is a host path (`./conf`, `C:\data`) and not the name of a
+  /// volume.
   private static func isPath(_ text: String) -> Bool {
     text.hasPrefix("/") || text.hasPrefix(".") || text.hasPrefix("~") || text.hasPrefix("\\")
       || text.dropFirst().hasPrefix(":\\") || text.dropFirst().hasPrefix(":/")

@@ -74,7 +74,7 @@ extension ComposeProject {
     }
   }
 
-  /// Whether a container's mount can be the written one; compose puts the project before volume names.
+  /// Whether a container's mount can be the written one; the volume `data` becomes `stack_data`.
   private func fits(_ mount: VolumeMount, _ observed: ObservedService.Mount) -> Bool {
     guard let source = mount.source else { return observed.kind == "volume" }
     switch mount.kind {

@@ -205,7 +205,7 @@ extension ValueShape {
 }
 
 extension ComposeNode {
-  /// `8080: 80` that was meant as the text `8080:80`, as written and as meant.
+  /// A map that was meant as a string, as written and as intended: `80: 80` for `80:80`.
   fileprivate func textSplitByBlank(_ known: [String: ValueShape]) -> (String, String)? {
     guard entries.count == 1, known[entries[0].key] == nil, let value = entries[0].value.text
     else { return nil }

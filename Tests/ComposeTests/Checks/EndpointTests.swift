@@ -62,8 +62,8 @@ import Testing
     ("postgress", ["postgres", "redis"], "postgres"),
     ("dbb", ["db", "api"], "db"),
   ])
-  func misspeltNamesAreFound(_ name: String, _ candidates: [String], _ meant: String) {
-    #expect(Spelling.nearest(name, in: candidates) == meant)
+  func misspeltNamesAreFound(_ name: String, _ candidates: [String], _ intended: String) {
+    #expect(Spelling.nearest(name, in: candidates) == intended)
   }
 
   @Test func namesEquallyNearOrFarAreNotGuessed() {

@@ -2,23 +2,14 @@
 @testable import ComposeChecks
 @testable import ComposeFile
 import Findings
-import Foundation
 import TestSupport
 import Testing
 
 /// The checks on compose files of public repositories, which mostly work.
 @Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
 struct PublicStacksTests {
-  private struct Row: Decodable {
-    let id: String
-    let text: String
-  }
-
   @Test func noCheckWarnsOnMoreThanATwelfthOfThem() throws {
-    let url = try #require(Repository.shared).appending(path: "suites/compose-files.jsonl")
-    let rows = try String(contentsOf: url, encoding: .utf8).split(separator: "\n").map {
-      try JSONDecoder().decode(Row.self, from: Data($0.utf8))
-    }
+    let rows = try PublicFile.all()
     var warned: [String: Set<String>] = [:]
     for row in rows {
       let project = ComposeProject(files: ["c.yaml"]) {
@@ -37,11 +28,9 @@ struct PublicStacksTests {
   /// Compose 5 takes all of them but two, which have a mount and a port of no known form, and one
   /// that wants variables from the shell.
   @Test func onlyWhatComposeRefusesIsCalledRefused() throws {
-    let url = try #require(Repository.shared).appending(path: "suites/compose-files.jsonl")
-    let rows = try String(contentsOf: url, encoding: .utf8).split(separator: "\n").map {
-      try JSONDecoder().decode(Row.self, from: Data($0.utf8))
-    }
-    let rules = Set((RefusedText.rules + UndeclaredNames.rules + SettingConflicts.rules).map(\.id))
+    let rows = try PublicFile.all()
+    let rules = Set(
+      (ParserWarnings.rules + UndeclaredNames.rules + SettingConflicts.rules).map(\.id))
     var refused: Set<String> = []
     for row in rows {
       let project = ComposeProject(files: ["c.yaml"]) {
@@ -57,18 +46,15 @@ struct PublicStacksTests {
 
   @Test(arguments: 0..<8)
   func cutAndMixedFilesDoNotTrap(_ seed: Int) throws {
-    let url = try #require(Repository.shared).appending(path: "suites/compose-files.jsonl")
-    let rows = try String(contentsOf: url, encoding: .utf8).split(separator: "\n").map {
-      try JSONDecoder().decode(Row.self, from: Data($0.utf8))
-    }
+    let rows = try PublicFile.all()
     var random = Numbers(state: UInt64(seed + 1))
     for row in rows where random.next() % 6 == 0 {
       var bytes = Array(row.text.utf8)
       for _ in 0..<8 where !bytes.isEmpty {
-        let place = Int(random.next() % UInt64(bytes.count))
+        let offset = Int(random.next() % UInt64(bytes.count))
         let words = ["-1", "99999999999999999999", ":", "\"", ",,", "${X", "é", "0", " ", "[]"]
-        let end = min(bytes.count, place + Int(random.next() % 4))
-        bytes.replaceSubrange(place..<end, with: words[Int(random.next() % 10)].utf8)
+        let end = min(bytes.count, offset + Int(random.next() % 4))
+        bytes.replaceSubrange(offset..<end, with: words[Int(random.next() % 10)].utf8)
       }
       let text = bytes
       let project = ComposeProject(files: ["c.yaml"]) { $0 == "c.yaml" ? text : nil }

@@ -39,8 +39,8 @@ struct RecordedStack: CustomStringConvertible {
 
   /// Reads a file of the project; mounted files and build folders lie under `files`.
   func read(_ path: String) -> [UInt8]? {
-    for place in [folder, folder.appending(path: "files")] {
-      if let data = try? Data(contentsOf: place.appending(path: path)) { return [UInt8](data) }
+    for base in [folder, folder.appending(path: "files")] {
+      if let data = try? Data(contentsOf: base.appending(path: path)) { return [UInt8](data) }
     }
     return nil
   }

@@ -1,7 +1,7 @@
 import Findings
 import Testing
 
-/// What the finding about a data path says to those who write remedies.
+/// The values that the finding about a data path gives to remedies.
 @Suite struct NodeDataPathTests {
   private static func inContainer(_ extra: [String]) -> [String]? {
     let text = NodesText(

@@ -2,7 +2,7 @@ import ComposeFile
 import Findings
 
 extension ComposeService {
-  /// The peers that the environment names: URLs, `host:port`, and groups such as DB_HOST, DB_PORT.
+  /// The peers that the environment names: `KAFKA_BROKERS: k:9092`, a URL, or a `ClientGroup`.
   var clientConnections: [ClientConnection] {
     environment.prefix(512).flatMap { variable -> [ClientConnection] in
       guard !variable.value.isEmpty, !OwnAddress.isOwn(variable.name) else { return [] }
@@ -15,12 +15,11 @@ extension ComposeService {
       else { return [] }
       return Endpoint.all(in: variable.value).prefix(16).map { end in
         let part = part(variable)
-        let byScheme = Product.implied(scheme: end.scheme, hint: variable.name)
         return ClientConnection(
           client: self, endpoint: end, host: part, port: end.port == nil ? nil : part,
           user: end.user == nil ? nil : part, password: end.password == nil ? nil : part,
           database: end.database == nil ? nil : part,
-          product: byScheme ?? Product.implied(scheme: nil, hint: variable.name))
+          product: Product.implied(scheme: end.scheme, hint: variable.name))
       }
     }
   }
@@ -43,8 +42,7 @@ extension ComposeService {
       port: port == end.port ? siblings[.port].map(part) : own,
       user: siblings[.user].map(part), password: siblings[.password].map(part),
       database: siblings[.database].map(part),
-      product: Product.implied(scheme: end.scheme, hint: nil)
-        ?? Product.implied(scheme: nil, hint: group.prefix))
+      product: Product.implied(scheme: end.scheme, hint: group.prefix))
   }
 
   private func part(_ variable: EnvironmentVariable) -> ClientConnection.Part {

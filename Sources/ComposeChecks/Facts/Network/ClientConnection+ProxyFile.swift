@@ -26,14 +26,14 @@ extension CheckedStack {
     }
   }
 
-  /// `upstream NAME {` defines a name that is no host.
+  /// The name that `upstream NAME {` defines, which is no host.
   private static func upstreamName(_ line: String) -> String? {
     let words = line.split(whereSeparator: \.isWhitespace)
     guard words.count >= 2, words[0] == "upstream" else { return nil }
     return String(words[1].prefix { $0 != "{" })
   }
 
-  /// `server host:port …;` of an upstream, `proxy_pass http://host:port;` and its relatives.
+  /// The address in `proxy_pass http://api:8000;`, a similar directive, or `server` of an upstream.
   private static func nginxPeer(_ line: String) -> String? {
     let words = line.split { $0.isWhitespace || $0 == ";" }.map(String.init)
     guard words.count >= 2, !words[0].hasPrefix("#"), !words[1].contains("$") else { return nil }

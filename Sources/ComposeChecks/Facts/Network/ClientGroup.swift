@@ -27,7 +27,7 @@ struct ClientGroup {
   var impliesPeer: Bool {
     let words = prefix.split(separator: "_").map(String.init)
     return words.contains { ["DB", "DATABASE", "CACHE", "QUEUE", "BROKER", "SMTP"].contains($0) }
-      || Product.implied(scheme: nil, hint: prefix) != nil
+      || Product.implied(hint: prefix) != nil
   }
 
   /// The other variables of the group, by role.

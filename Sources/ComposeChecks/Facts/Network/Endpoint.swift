@@ -3,29 +3,21 @@ import ComposeFile
 /// An address in a client's setting: a URL, `host:port`, or libpq's `host=… dbname=…`.
 package struct Endpoint: Equatable, Sendable {
   /// In lower case, without `jdbc:`; nil for `host:port`.
-  package var scheme: String?
-  package var user: String?
+  var scheme: String?
+  var user: String?
   /// Not redacted; it must never reach a finding's text.
-  package var password: String?
+  var password: String?
   package var host: String
   package var port: Int?
   /// The first part of the path or the `dbname`: the database, where the scheme has databases.
-  package var database: String?
+  var database: String?
   /// What follows `?`, by key in lower case.
-  package var options: [String: String] = [:]
+  var options: [String: String] = [:]
+}
 
-  package init(
-    scheme: String? = nil, user: String? = nil, password: String? = nil, host: String,
-    port: Int? = nil, database: String? = nil, options: [String: String] = [:]
-  ) {
-    self.scheme = scheme
-    self.user = user
-    self.password = password
-    self.host = host
-    self.port = port
-    self.database = database
-    self.options = options
-  }
+extension Endpoint {
+  /// A host without a port.
+  package init(host: String) { self.init(host: host, port: nil) }
 
   /// Parses the comma-separated endpoints in a value; empty if it is not an address.
   ///
@@ -82,7 +74,7 @@ package struct Endpoint: Equatable, Sendable {
     return options
   }
 
-  /// `user:password@tcp(host:3306)/database`, as Go's MySQL driver wants it.
+  /// `user:password@tcp(host:3306)/database`, the form of Go's MySQL driver.
   private static func goMySQL(_ text: String) -> Endpoint? {
     guard let open = text.firstRange(of: "@tcp("),
       let close = text[open.upperBound...].firstIndex(of: ")"),

@@ -12,6 +12,7 @@ struct ListeningPorts {
   let isSure: Bool
   let evidence: Evidence
 
+  /// The variables in which an application usually gets its own port: `PORT: 5000`.
   private static let ownVariables = [
     "PORT", "HTTP_PORT", "SERVER_PORT", "APP_PORT", "LISTEN_PORT", "FLASK_RUN_PORT",
   ]
@@ -20,8 +21,7 @@ struct ListeningPorts {
   init?(_ service: ComposeService) {
     let declared = service.declaredPorts
     if let weaviate = WeaviateNode(service) {
-      let listeners = weaviate.listeners
-      ports = declared.union(listeners.map(\.port))
+      ports = declared.union(weaviate.listeners.map(\.port))
       main = weaviate.restPort
       isComplete = true
       isSure = true
@@ -33,7 +33,7 @@ struct ListeningPorts {
       let isConfigured =
         service.mountsConfiguration || service.imageReference?.isOfficial == false
         || service.commandWords.contains { $0.contains("port") || $0.contains("listen") }
-        || service.environment.contains { $0.name.contains("PORT") || $0.name.contains("LISTEN") }
+        || service.setsPort
       ports = declared.union(moved.map { [$0] } ?? product.ports)
       main = moved ?? product.ports.first
       isComplete = moved != nil || !isConfigured
@@ -57,7 +57,13 @@ struct ListeningPorts {
 }
 
 extension ComposeService {
-  /// Whether a configuration file is mounted, which can change ports and more.
+  /// Whether a variable may move its port, such as `GRPC_PORT`.
+  var setsPort: Bool {
+    environment.contains { $0.name.contains("PORT") || $0.name.contains("LISTEN") }
+  }
+
+  /// Whether a configuration file is mounted, which can change ports:
+  /// `./n.conf:/etc/nginx/nginx.conf`.
   var mountsConfiguration: Bool {
     !configs.isEmpty
       || volumes.contains { mount in

@@ -1,16 +1,17 @@
 /// Recognizes variables that hold a service's own address, or one that only browsers use.
 enum OwnAddress {
-  /// Names as a whole.
+  /// Whole names, as in `APP_URL: 'http://localhost:5432'`.
   private static let ownNames: Set<String> = [
     "HOST", "HOSTNAME", "SERVER", "SERVER_NAME", "ADDRESS", "IP", "SERVER_HOST", "BASE_URL",
     "APP_URL", "APP_BASE_URL", "SITE_URL", "ROOT_URL", "SERVER_URL", "SERVERURL", "WEBHOOK_URL",
   ]
-  /// Parts of names.
+  /// Parts of names, as in `KAFKA_ADVERTISED_LISTENERS`.
   private static let ownWords = [
     "ADVERTISE", "LISTEN", "BIND", "PUBLIC", "EXTERNAL", "ORIGIN", "CORS", "CALLBACK", "REDIRECT",
     "VIRTUAL_HOST", "LETSENCRYPT", "ALLOWED", "DOMAIN", "NO_PROXY", "FRONTEND", "CSRF", "TRUSTED",
     "JMX_HOSTNAME", "CLUSTER_HOSTNAME", "NODE_HOSTNAME", "ASPNETCORE", "HEALTHCHECK", "WHITELIST",
   ]
+  /// Prefixes of addresses that a browser uses, as in `NEXT_PUBLIC_BACKEND_URL`.
   private static let browserPrefixes = ["NEXT_PUBLIC_", "VITE_", "REACT_APP_", "VUE_APP_", "NUXT_"]
   private static let peerWords = [
     "URL", "URI", "DSN", "BROKER", "ENDPOINT", "SERVERS", "UPSTREAM", "BACKEND", "_API", "ADDRESS",
@@ -24,7 +25,7 @@ enum OwnAddress {
       || browserPrefixes.contains { name.hasPrefix($0) }
   }
 
-  /// Whether a value `host:port` under this name is a peer's address.
+  /// Whether `host:port` under this name is a peer's address: `KAFKA_BROKERS: 'k:9092'`.
   static func mayBePeer(_ variable: String) -> Bool {
     let name = variable.uppercased()
     return peerWords.contains { name.contains($0) }

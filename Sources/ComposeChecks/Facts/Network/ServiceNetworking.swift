@@ -7,7 +7,7 @@ extension ComposeService {
   }
 
   /// Whether the engine's DNS gives this service for a host name.
-  package func answers(to host: String) -> Bool {
+  package func hasHostName(_ host: String) -> Bool {
     name == host || containerName?.value == host || hostname?.value == host
       || networks.contains { $0.aliases.contains(host) }
   }

@@ -41,10 +41,10 @@ extension WeaviateNode {
     if setting("GRPC_PORT") != nil || version.map({ $0.isAtLeast(line: 23) }) ?? true {
       add("GRPC_PORT", "gRPC", 50_051, isInternal: false)
     }
-    if setting("PROMETHEUS_MONITORING_ENABLED")?.isTrue ?? false {
+    if isOn("PROMETHEUS_MONITORING_ENABLED") {
       add("PROMETHEUS_MONITORING_PORT", "metrics", 2112, isInternal: false)
     }
-    if setting("GO_PROFILING_PORT") != nil, setting("GO_PROFILING_DISABLE")?.isTrue != true {
+    if setting("GO_PROFILING_PORT") != nil, !isOn("GO_PROFILING_DISABLE") {
       add("GO_PROFILING_PORT", "profiling", 6060)
     }
     return found

@@ -1,7 +1,7 @@
 import Basics
 package import Findings
 
-/// One setting of a Weaviate node as the server reads it: a flag is stronger than the environment.
+/// One setting of a Weaviate node as the server reads it: a flag overrides the environment.
 package struct WeaviateSetting {
   /// The environment variable's name.
   package var variable: String

@@ -29,7 +29,7 @@ struct AdvertisedAddress: WeaviateCheck {
 
   private func address(_ node: WeaviateNode, _ variable: String, _ rule: CheckRule) -> Finding? {
     guard let setting = node.setting(variable) else { return nil }
-    let fixes = [node.change(variable, to: nil)].compactMap { $0 }
+    let fixes = [node.change(variable, to: nil)]
     let host = Endpoint(host: setting.text)
     if host.isLoopback, setting.text != "0.0.0.0" || variable == "CLUSTER_ADVERTISE_ADDR" {
       return rule.finding(
@@ -45,6 +45,7 @@ struct AdvertisedAddress: WeaviateCheck {
       at: [setting.evidence], values: ["address": [setting.text]], fixes: fixes)
   }
 
+  /// Whether a text is an IP address (`10.5.0.2`) and not a host name.
   private func isAddress(_ text: String) -> Bool {
     if text.contains(":") { return text.allSatisfy { $0.isHexDigit || ":.".contains($0) } }
     let parts = text.split(separator: ".", omittingEmptySubsequences: false)
@@ -59,6 +60,6 @@ struct AdvertisedAddress: WeaviateCheck {
       proves: "It makes the ports of RAFT_JOIN count and derives the RPC port from the RAFT port, "
         + "which is only right for several nodes on one address.",
       at: [setting.evidence],
-      fixes: [node.change("CLUSTER_IN_LOCALHOST", to: nil)].compactMap { $0 })
+      fixes: [node.change("CLUSTER_IN_LOCALHOST", to: nil)])
   }
 }

@@ -45,10 +45,8 @@ struct GossipFounder: WeaviateCheck {
     let founders = groups.representative(of: cluster.founderIndex)
     let apart = nodes.indices.filter { groups.representative(of: $0) != founders }
     return apart.map { index in
-      guard nodes[index].setting("CLUSTER_JOIN") != nil else {
-        return unset(Self.unset, nodes[index], cluster)
-      }
-      return selfOnly(nodes[index], cluster)
+      nodes[index].setting("CLUSTER_JOIN") == nil
+        ? unset(Self.unset, nodes[index], cluster) : selfOnly(nodes[index], cluster)
     }
   }
 
@@ -62,7 +60,7 @@ struct GossipFounder: WeaviateCheck {
       proves: "A node without it joins nobody; unless another node joins it, it is alone: nodes do "
         + "not find each other, whatever RAFT_JOIN says.",
       at: [node.hostnameEvidence], values: ["wanted": wanted.map { [$0] } ?? []],
-      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }].compactMap { $0 })
+      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
 
   private func selfOnly(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding {
@@ -71,11 +69,13 @@ struct GossipFounder: WeaviateCheck {
       .error, node.service, "CLUSTER_JOIN leads to no node of the rest of the cluster",
       proves: "Joining oneself succeeds and changes nothing, so the node founds a cluster apart.",
       at: [node.setting("CLUSTER_JOIN")?.evidence], values: ["wanted": wanted.map { [$0] } ?? []],
-      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }].compactMap { $0 })
+      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
 
-  /// With CLUSTER_JOIN on every node, each ends when the one that it joins is not up yet, so all of
-  /// them need a restart policy.
+  /// The change that lets the founder join another node.
+  ///
+  /// With CLUSTER_JOIN on every node, each exits while the one that it joins is not up yet, so all
+  /// of them need a restart policy.
   private func rejoin(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> [Finding] {
     let join = cluster.wantedJoin(of: node).flatMap { node.change("CLUSTER_JOIN", to: $0) }
     guard let join else { return [] }
@@ -95,11 +95,11 @@ struct GossipFounder: WeaviateCheck {
     guard without.count == 1, let node = without.first,
       cluster.nodes[cluster.founderIndex].service.name == node.service.name
     else { return [] }
-    let heals = node.has(.periodicRejoin) ?? true
+    let rejoinsByItself = node.has(.periodicRejoin) ?? true
     return rejoin(node, cluster) + [
       Self.founder.finding(
         .info, node.service, "The founding node has no CLUSTER_JOIN",
-        proves: heals
+        proves: rejoinsByItself
           ? "Usual and working; after a restart alone, the others take it in again within a minute."
           : "Usual and working; restarted alone it can stay apart in gossip until another node is "
             + "restarted.",

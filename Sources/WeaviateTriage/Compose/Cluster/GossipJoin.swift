@@ -31,17 +31,10 @@ struct GossipJoin: WeaviateCheck {
     if let bad = setting.list.first(where: Self.isMalformed) {
       return [malformed(node, cluster, bad)]
     }
-    let entries = node.joinEntries
-    var works = entries.map { _ in true }
-    var found: [Finding] = []
-    for (index, entry) in entries.enumerated() {
-      guard let problem = problem(entry, node, cluster, stack) else { continue }
-      works[index] = false
-      found.append(problem)
-    }
+    let problems = node.joinEntries.map { problem($0, node, cluster, stack) }
+    let found = problems.compactMap { $0 }
     // One reachable entry is enough, but only the first is resolved, and its failure fails all.
-    let firstUnknown = found.first?.id == Self.hostUnknown.id && works.first == false
-    guard works.contains(true), !firstUnknown else { return found }
+    guard found.count < problems.count, problems[0]?.id != Self.hostUnknown.id else { return found }
     return found.map { finding in
       var finding = finding
       finding.severity = .warning
@@ -49,6 +42,7 @@ struct GossipJoin: WeaviateCheck {
     }
   }
 
+  /// Whether an entry is not `host` or `host:port`, such as `http://w1:7946`.
   private static func isMalformed(_ entry: String) -> Bool {
     entry.isEmpty || entry.contains("/") || entry.contains { $0.isWhitespace || "\"'".contains($0) }
       || (entry.split(separator: ":", omittingEmptySubsequences: false).dropFirst().contains {
@@ -65,7 +59,7 @@ struct GossipJoin: WeaviateCheck {
       proves: "The list is split at commas only; blanks, quotes and schemes become part of a host "
         + "name that does not resolve.",
       at: [node.setting("CLUSTER_JOIN")?.evidence], values: ["entry": [entry]],
-      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }].compactMap { $0 })
+      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
 
   private func problem(
@@ -97,15 +91,15 @@ struct GossipJoin: WeaviateCheck {
   private func unknownHost(
     _ entry: GossipEntry, _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: CheckedStack
   ) -> Finding? {
-    let isOwnName = Endpoint(host: entry.host).isPlainName
-    guard isOwnName, !stack.mayKnow(entry.host, node.service) else { return nil }
-    let meant = cluster.nodeMeant(by: entry.host, from: node)
-    let wanted = meant.map { "\($0.service.name):\($0.gossipPort ?? 7946)" }
+    let isPlainName = Endpoint(host: entry.host).isPlainName
+    guard isPlainName, !stack.mayResolve(entry.host, node.service) else { return nil }
+    let intended = cluster.nodeMeant(by: entry.host, from: node)
+    let wanted = intended.map { "\($0.service.name):\($0.gossipPort ?? 7946)" }
     return Self.hostUnknown.finding(
       .error, node.service, "CLUSTER_JOIN names \(entry.host), which is no host of this stack",
       proves: "The name does not resolve, so the node stays alone in gossip; when it is the first "
         + "of the list, the other entries are not tried either.",
-      at: [node.setting("CLUSTER_JOIN")?.evidence, meant?.service.evidence],
+      at: [node.setting("CLUSTER_JOIN")?.evidence, intended?.service.evidence],
       values: ["host": [entry.host], "wanted": wanted.map { [$0] } ?? []],
       fixes: wanted.map { replacing(entry, with: $0, node) } ?? [])
   }
@@ -119,13 +113,13 @@ struct GossipJoin: WeaviateCheck {
       proves: "The peers to join are Weaviate nodes; another product does not answer gossip.",
       at: [node.setting("CLUSTER_JOIN")?.evidence, target.evidence],
       values: ["host": [entry.host]],
-      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }].compactMap { $0 })
+      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
 
   private func replacing(
     _ entry: GossipEntry, with text: String, _ node: WeaviateNode
-  ) -> [SettingChange] {
+  ) -> [SettingChange?] {
     let joined = node.joinEntries.map { $0 == entry ? text : $0.text }.joined(separator: ",")
-    return [node.change("CLUSTER_JOIN", to: joined)].compactMap { $0 }
+    return [node.change("CLUSTER_JOIN", to: joined)]
   }
 }

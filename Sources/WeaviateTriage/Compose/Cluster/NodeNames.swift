@@ -35,7 +35,7 @@ struct NodeNames: WeaviateCheck {
         + "shards on the volume belong to the old name. On a volume that holds data the name to "
         + "set is the old one, which the log shows under \"initial configuration\".",
       values: ["wanted": [wanted]],
-      fixes: [node.change("CLUSTER_HOSTNAME", to: wanted)].compactMap { $0 })
+      fixes: [node.change("CLUSTER_HOSTNAME", to: wanted)])
   }
 
   private func duplicate(
@@ -52,7 +52,7 @@ struct NodeNames: WeaviateCheck {
         + "conflicting addresses.",
       at: [node.hostnameEvidence, other?.hostnameEvidence],
       values: ["name": [name], "wanted": [wanted]],
-      fixes: [node.change("CLUSTER_HOSTNAME", to: wanted)].compactMap { $0 })
+      fixes: [node.change("CLUSTER_HOSTNAME", to: wanted)])
   }
 
   private func shared(_ node: WeaviateNode) -> Finding? {

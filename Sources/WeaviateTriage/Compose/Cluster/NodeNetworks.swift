@@ -34,7 +34,7 @@ struct NodeNetworks: WeaviateCheck {
       at: [first.origin.evidence(text: "subnet: \(text)")], values: ["object": [text]])
   }
 
-  /// Whether an IPv4 subnet is outside the private and the reserved ranges that gossip accepts.
+  /// Whether an IPv4 subnet is outside the ranges that gossip accepts: `172.40.0.0/16`.
   private static func isPublic(_ subnet: String) -> Bool {
     let parts = subnet.split(separator: ".").prefix(2).compactMap { Int($0) }
     guard parts.count == 2 else { return false }

@@ -38,7 +38,7 @@ struct NodeReplication: WeaviateCheck {
       proves: "Replicas that missed writes stay different: the switch is stronger than what a "
         + "collection asks for.",
       at: [setting.evidence],
-      fixes: [node.change("ASYNC_REPLICATION_DISABLED", to: nil)].compactMap { $0 })
+      fixes: [node.change("ASYNC_REPLICATION_DISABLED", to: nil)])
   }
 
   private func aboveNodes(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
@@ -53,7 +53,7 @@ struct NodeReplication: WeaviateCheck {
       at: [setting.evidence], values: ["factor": ["\(factor)"]],
       fixes: [
         node.change("REPLICATION_MINIMUM_FACTOR", to: "\(cluster.nodes.count)")
-      ].compactMap { $0 })
+      ])
   }
 
   private func aboveMaximum(_ node: WeaviateNode) -> Finding? {

@@ -20,7 +20,7 @@ struct NodeVersions: WeaviateCheck {
     } + clusters.filter { !$0.isMultiNode }.flatMap(\.nodes).compactMap(wipes)
   }
 
-  /// 1.25.12 to 1.25.19 and 1.26.2 to 1.26.5, on a single node (weaviate/weaviate #5971).
+  /// Detects releases that can delete data on a single node (weaviate/weaviate #5971).
   private func wipes(_ node: WeaviateNode) -> Finding? {
     guard let version = node.version, let patch = version.patch, version.major == 1,
       let image = node.service.image?.value
@@ -31,32 +31,35 @@ struct NodeVersions: WeaviateCheck {
     case (26, 2...5): repaired = "1.26.6"
     default: return nil
     }
-    let wanted = image.replacingLast(version.description, repaired)
+    let wanted = image.ranges(of: version.description).last.map {
+      image[..<$0.lowerBound] + repaired + image[$0.upperBound...]
+    }
     return Self.wipes.finding(
       .warning, node.service, "Release \(version) can delete data at a restart",
       proves: "A collection that was deleted and made again under the same name loses its objects "
         + "when the node starts again. \(repaired) does not do this, its first start included.",
       at: [node.service.evidence(of: "image")], values: ["fixed": [repaired]],
-      fixes: wanted.map { [SettingChange(service: node.service.name, path: "image", value: $0)] }
-        ?? [])
+      fixes: [
+        wanted.map { SettingChange(service: node.service.name, path: "image", value: String($0)) }
+      ])
   }
 
   private func mixed(_ cluster: WeaviateCluster) -> [Finding] {
     let versions = cluster.nodes.compactMap(\.version)
     guard Set(versions).count > 1, let newest = versions.max(),
-      let model = cluster.nodes.first(where: { $0.version == newest }),
-      let image = model.service.image?.value
+      let newestNode = cluster.nodes.first(where: { $0.version == newest }),
+      let image = newestNode.service.image?.value
     else { return [] }
     return cluster.nodes.compactMap { node in
       guard let version = node.version, version != newest else { return nil }
       let isPatch = version.major == newest.major && version.minor == newest.minor
       return Self.mixed.finding(
         isPatch ? .warning : .error, node.service,
-        "\(node.service.name) runs \(version), \(model.service.name) runs \(newest)",
+        "\(node.service.name) runs \(version), \(newestNode.service.name) runs \(newest)",
         proves: "An older node does not know the commands and queries of newer ones and skips "
           + "them; a mix is meant for the minutes of a rolling upgrade. Downgrading the newer "
           + "nodes would lose data.",
-        at: [node.service.evidence(of: "image"), model.service.evidence(of: "image")],
+        at: [node.service.evidence(of: "image"), newestNode.service.evidence(of: "image")],
         values: ["version": versions.map(\.description), "wanted": [image]],
         fixes: [SettingChange(service: node.service.name, path: "image", value: image)])
     }
@@ -80,13 +83,5 @@ struct NodeVersions: WeaviateCheck {
         ? "It is the first release with RAFT; bootstrap and recovery were repaired soon after."
         : "The replication factor of a collection can be taken wrongly.",
       at: [node.service.evidence(of: "image")], values: ["fixed": [fixed]])
-  }
-}
-
-extension String {
-  /// The text with the last occurrence of a part replaced; nil when it has none.
-  fileprivate func replacingLast(_ part: String, _ other: String) -> String? {
-    guard let start = indices.last(where: { self[$0...].hasPrefix(part) }) else { return nil }
-    return self[..<start] + other + self[index(start, offsetBy: part.count)...]
   }
 }

@@ -39,7 +39,7 @@ struct RaftBootstrapExpect: WeaviateCheck {
       .error, node.service, "RAFT_BOOTSTRAP_EXPECT is \"\(setting.text)\", which is no number",
       proves: "The server ends at start when it cannot read the number of voters.",
       at: [setting.evidence], values: ["value": [setting.text], "wanted": [cluster.wanted.expect]],
-      fixes: [node.change("RAFT_BOOTSTRAP_EXPECT", to: cluster.wanted.expect)].compactMap { $0 })
+      fixes: [node.change("RAFT_BOOTSTRAP_EXPECT", to: cluster.wanted.expect)])
   }
 
   private func size(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
@@ -68,10 +68,10 @@ struct RaftBootstrapExpect: WeaviateCheck {
       proves: "The server refuses to start: it must be less than or equal to the length of "
         + "RAFT_JOIN, which is the node itself when it is unset.",
       at: [node.setting("RAFT_BOOTSTRAP_EXPECT")?.evidence, node.setting("RAFT_JOIN")?.evidence],
-      values: ["expect": ["\(expect)"], "listed": ["\(listed)"]], fixes: fixes.compactMap { $0 })
+      values: ["expect": ["\(expect)"], "listed": ["\(listed)"]], fixes: fixes)
   }
 
-  /// Nodes on other hosts may make up the number, so this is only a doubt.
+  /// A warning and not an error, since nodes on other hosts may make up the number.
   private func aboveNodes(
     _ node: WeaviateNode, _ cluster: WeaviateCluster, _ expect: Int, _ names: [String]
   ) -> Finding {
@@ -89,17 +89,18 @@ struct RaftBootstrapExpect: WeaviateCheck {
   private func low(
     _ node: WeaviateNode, _ cluster: WeaviateCluster, _ expect: Int, _ listed: Int
   ) -> Finding {
-    let isDesign = expect >= 3 && expect % 2 == 1
+    // An odd number of three or more voters is a deliberate choice.
+    let isIntended = expect >= 3 && expect % 2 == 1
     let isSet = node.setting("RAFT_BOOTSTRAP_EXPECT") != nil
     return Self.low.finding(
-      isDesign ? .info : .warning, node.service,
+      isIntended ? .info : .warning, node.service,
       "RAFT_BOOTSTRAP_EXPECT is \(isSet ? "\(expect)" : "unset (1)"), RAFT_JOIN has \(listed) names",
       proves: "Only the first \(expect) of RAFT_JOIN vote: \((expect - 1) / 2) of them may fail, "
         + "and with one voter nobody takes over the lead.",
       at: [node.setting("RAFT_BOOTSTRAP_EXPECT")?.evidence ?? node.setting("RAFT_JOIN")?.evidence],
       values: ["expect": ["\(expect)"], "listed": ["\(listed)"], "wanted": ["\(listed)"]],
-      fixes: isDesign
-        ? [] : [node.change("RAFT_BOOTSTRAP_EXPECT", to: "\(listed)")].compactMap { $0 })
+      fixes: isIntended
+        ? [] : [node.change("RAFT_BOOTSTRAP_EXPECT", to: "\(listed)")])
   }
 
   private func differing(_ nodes: [WeaviateNode], _ cluster: WeaviateCluster) -> [Finding] {
@@ -118,7 +119,7 @@ struct RaftBootstrapExpect: WeaviateCheck {
           node.setting("RAFT_BOOTSTRAP_EXPECT")?.evidence ?? node.setting("RAFT_JOIN")?.evidence
         ],
         values: ["wanted": [wanted]],
-        fixes: [node.change("RAFT_BOOTSTRAP_EXPECT", to: wanted)].compactMap { $0 })
+        fixes: [node.change("RAFT_BOOTSTRAP_EXPECT", to: wanted)])
     }
   }
 

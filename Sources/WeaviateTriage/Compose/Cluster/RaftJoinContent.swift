@@ -24,11 +24,8 @@ struct RaftJoinContent: WeaviateCheck {
   func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
     clusters.flatMap { cluster -> [Finding] in
       let nodes = cluster.nodes.filter(\.usesRaft)
-      let written = nodes.filter { malformed($0, cluster) != nil || repeated($0, cluster) != nil }
-      if !written.isEmpty {
-        return written.compactMap { malformed($0, cluster) ?? repeated($0, cluster) }
-      }
-      return names(cluster, nodes) + differs(cluster, nodes)
+      let invalid = nodes.compactMap { malformed($0, cluster) ?? repeated($0, cluster) }
+      return invalid.isEmpty ? names(cluster, nodes) + differs(cluster, nodes) : invalid
     }
   }
 
@@ -42,6 +39,7 @@ struct RaftJoinContent: WeaviateCheck {
       at: [setting.evidence], values: ["entry": [bad]], fixes: fix(node, cluster))
   }
 
+  /// Whether an entry is not `name` or `name:port`, such as the second of `n1, n2,n3`.
   private static func isMalformed(_ entry: String) -> Bool {
     let sides = entry.split(separator: ":", omittingEmptySubsequences: false)
     guard sides.count <= 2, let name = sides.first, !name.isEmpty else { return true }
@@ -73,12 +71,12 @@ struct RaftJoinContent: WeaviateCheck {
       guard let setting = node.setting("RAFT_JOIN"), let listed = node.raftJoinNames else {
         return nil
       }
-      let excluded = listed.filter { !hostnames.contains($0) }
+      let unknown = listed.filter { !hostnames.contains($0) }
       let missing = hostnames.subtracting(listed).sorted()
-      guard !excluded.isEmpty, !missing.isEmpty else { return nil }
+      guard !unknown.isEmpty, !missing.isEmpty else { return nil }
       return Self.names.finding(
         .error, node.service,
-        "RAFT_JOIN names \(excluded.joined(separator: ", ")), which no node is called",
+        "RAFT_JOIN names \(unknown.joined(separator: ", ")), which no node is called",
         proves: "The entries are node names (CLUSTER_HOSTNAME), not services or hosts; the nodes "
           + "are called \(hostnames.sorted().joined(separator: ", ")), so no leader is elected.",
         at: [setting.evidence, node.hostnameEvidence],
@@ -101,16 +99,16 @@ struct RaftJoinContent: WeaviateCheck {
     let missing = nodes.filter { $0.hostname.map { !listedSet.contains($0) } ?? false }
     return missing.enumerated().map { index, node in
       let voters = min(node.expect ?? 1, listed.count)
-      let isDesign = voters >= 3 && voters % 2 == 1
+      let isIntended = voters >= 3 && voters % 2 == 1
       return Self.incomplete.finding(
-        isDesign ? .info : .warning, node.service,
+        isIntended ? .info : .warning, node.service,
         "\(node.hostname ?? node.service.name) is not in RAFT_JOIN, so it is no voter",
         proves: "A non-voter holds schema and data, but does not count for quorum: the "
           + "\(voters) voter\(voters == 1 ? "" : "s") tolerate \((max(1, voters) - 1) / 2) failures.",
         at: [node.setting("RAFT_JOIN")?.evidence, node.hostnameEvidence],
         values: ["missing": [node.hostname ?? ""], "wanted": [cluster.wanted.raftJoin]],
         // All lists have to change; the first finding carries all the changes.
-        fixes: isDesign || index > 0
+        fixes: isIntended || index > 0
           ? [] : cluster.nodes.flatMap { fix($0, cluster, withExpect: true) })
     }
   }
@@ -125,7 +123,7 @@ struct RaftJoinContent: WeaviateCheck {
       "RAFT_JOIN is \(setting?.text ?? "unset") here and another list elsewhere",
       proves: "Nodes with different lists bootstrap different RAFT clusters; content and order "
         + "must be equal, because the first RAFT_BOOTSTRAP_EXPECT entries are the voters. "
-        + WeaviateAdvice.stateOnDisk,
+        + RaftJoinUnset.stateOnDisk,
       at: [setting?.evidence ?? node.hostnameEvidence],
       values: ["listed": [setting?.text ?? ""], "wanted": [cluster.wanted.raftJoin]],
       fixes: fix(node, cluster, withExpect: true)

@@ -8,6 +8,12 @@ struct RaftJoinUnset: WeaviateCheck {
     "A node of a multi-node cluster (1.25 and later) has no RAFT_JOIN, so it bootstraps alone.")
   static let rules = [unset]
 
+  /// Why a change of membership settings is not the whole repair.
+  static let stateOnDisk = """
+    Volumes that hold data keep the membership they were made with: adding the setting and \
+    restarting can merge separate histories and lose schema silently.
+    """
+
   func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
     clusters.filter(\.isMultiNode).flatMap { cluster in
       cluster.nodes.filter { $0.usesRaft && $0.setting("RAFT_JOIN") == nil }
@@ -32,11 +38,11 @@ struct RaftJoinUnset: WeaviateCheck {
     return Self.unset.finding(
       isCertain ? .error : .warning, node.service,
       "RAFT_JOIN is not set in a cluster of \(cluster.nodes.count) nodes",
-      proves: proves + " " + WeaviateAdvice.stateOnDisk,
+      proves: proves + " " + Self.stateOnDisk,
       at: [node.hostnameEvidence], values: ["wanted": [join], "nodes": cluster.wanted.hostnames],
       fixes: [
         node.change("RAFT_JOIN", to: join),
         node.change("RAFT_BOOTSTRAP_EXPECT", to: cluster.wanted.expect),
-      ].compactMap { $0 })
+      ])
   }
 }

@@ -13,15 +13,13 @@ struct RaftPorts: WeaviateCheck {
   func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
     clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
       let nodes = cluster.nodes.filter(\.usesRaft)
-      guard !nodes.contains(where: { $0.setting("CLUSTER_IN_LOCALHOST")?.isTrue ?? false }) else {
-        return []
-      }
+      guard !nodes.contains(where: { $0.isOn("CLUSTER_IN_LOCALHOST") }) else { return [] }
       return nodes.compactMap { deviating($0, nodes) }
     }
   }
 
   private func deviating(_ node: WeaviateNode, _ nodes: [WeaviateNode]) -> Finding? {
-    var fixes: [SettingChange] = []
+    var fixes: [SettingChange?] = []
     var evidence: [Evidence?] = []
     var values: [String: [String]] = [:]
     for (variable, fallback) in Self.ports {
@@ -31,8 +29,7 @@ struct RaftPorts: WeaviateCheck {
       guard node.port(variable, default: fallback) != wanted else { continue }
       values[variable] = used.map { "\($0)" }
       evidence.append(node.setting(variable)?.evidence)
-      let change = node.change(variable, to: wanted == fallback ? nil : "\(wanted)")
-      if let change { fixes.append(change) }
+      fixes.append(node.change(variable, to: wanted == fallback ? nil : "\(wanted)"))
     }
     guard !values.isEmpty else { return nil }
     return Self.differ.finding(

@@ -3,7 +3,7 @@ import Findings
 
 /// Reports correct settings as neutral findings, which rule out causes.
 ///
-/// A diagnosis must not advise what is already set; these say so with the file and line.
+/// A diagnosis must not advise what is already set; these findings show it with the file and line.
 struct CorrectSettings: WeaviateCheck {
   static let raftJoin = CheckRule(
     "compose/weaviate/raft-join-complete",

@@ -31,8 +31,8 @@ struct NodeAccess: WeaviateCheck {
 
   func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
-      [command(node), anonymous(node), open(node), keys(node), roles(node), login(node)].compactMap
-      { $0 }
+      [command(node), anonymous(node), open(node), keys(node), roles(node), login(node)]
+        .compactMap { $0 }
     }
   }
 
@@ -81,25 +81,26 @@ struct NodeAccess: WeaviateCheck {
     let keys = node.setting("AUTHENTICATION_APIKEY_ALLOWED_KEYS")
     let users = node.setting("AUTHENTICATION_APIKEY_USERS")
     let lists = [keys, users].compactMap { $0 }
-    let untidy = lists.first { list in
+    let malformed = lists.first { list in
       list.list.contains { $0.isEmpty || $0.first == " " || $0.last == " " }
     }
     let repeated = keys.map { Set($0.list).count < $0.list.count } ?? false
     let counts = (keys?.list.count ?? 0, users?.list.count ?? 0)
     let fits = users == nil || keys == nil || counts.1 == 1 || counts.0 == counts.1
-    guard untidy != nil || repeated || !fits else { return nil }
+    guard malformed != nil || repeated || !fits else { return nil }
     return Self.keys.finding(
       fits ? .warning : .error, node.service,
-      untidy.map { "\($0.variable) has blanks or empty entries" }
+      malformed.map { "\($0.variable) has blanks or empty entries" }
         ?? (fits ? "A key is listed twice" : "\(counts.0) keys and \(counts.1) users"),
       proves: "The lists are split at commas without trimming, and each key belongs to the user "
         + "at its place: there must be one user, or as many as keys.",
       at: lists.map(\.evidence))
   }
 
+  private static let roleSwitches = ["AUTHORIZATION_RBAC_ENABLED", "AUTHORIZATION_ENABLE_RBAC"]
+
   private func login(_ node: WeaviateNode) -> Finding? {
-    let switches = ["AUTHORIZATION_RBAC_ENABLED", "AUTHORIZATION_ENABLE_RBAC"]
-    guard let roles = switches.first(where: node.isOn).flatMap(node.setting), node.isOpen,
+    guard let roles = Self.roleSwitches.first(where: node.isOn).flatMap(node.setting), node.isOpen,
       node.has(.rolesWantLogin) == true
     else { return nil }
     return Self.login.finding(
@@ -107,16 +108,13 @@ struct NodeAccess: WeaviateCheck {
       proves: "The server ends at start: it cannot give roles to users without a name.",
       at: [node.setting("AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED")?.evidence, roles.evidence],
       fixes: node.hasLogin
-        ? [node.change("AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED", to: "false")].compactMap { $0 }
+        ? [node.change("AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED", to: "false")]
         : [])
   }
 
   private func roles(_ node: WeaviateNode) -> Finding? {
-    guard node.isOn("AUTHORIZATION_RBAC_ENABLED") || node.isOn("AUTHORIZATION_ENABLE_RBAC") else {
-      return nil
-    }
-    let switches = ["AUTHORIZATION_RBAC_ENABLED", "AUTHORIZATION_ENABLE_RBAC"]
-    let evidence = switches.lazy.compactMap { node.setting($0)?.evidence }.first
+    guard Self.roleSwitches.contains(where: node.isOn) else { return nil }
+    let evidence = Self.roleSwitches.lazy.compactMap { node.setting($0)?.evidence }.first
     if let list = node.setting("AUTHORIZATION_ADMINLIST_ENABLED"), list.isTrue {
       return Self.both.finding(
         .error, node.service, "Admin list and RBAC are both on",

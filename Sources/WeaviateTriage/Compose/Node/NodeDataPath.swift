@@ -44,9 +44,10 @@ struct NodeDataPath: WeaviateCheck {
         durable.first.map { $0.origin.evidence(text: "volumes: \($0.target)") },
       ],
       values: values,
-      fixes: [wanted.flatMap { node.change("PERSISTENCE_DATA_PATH", to: $0) }].compactMap { $0 })
+      fixes: [wanted.flatMap { node.change("PERSISTENCE_DATA_PATH", to: $0) }])
   }
 
+  /// Whether a mount is probably a single file, such as `/etc/x.conf`.
   private func isFile(_ target: String) -> Bool {
     target.split(separator: "/").last?.contains(".") ?? false
   }
@@ -70,6 +71,6 @@ struct NodeDataPath: WeaviateCheck {
     return Self.required.finding(
       .error, node.service, "PERSISTENCE_DATA_PATH is not set",
       proves: "Release \(version) ends at start without it.",
-      fixes: [node.change("PERSISTENCE_DATA_PATH", to: "/var/lib/weaviate")].compactMap { $0 })
+      fixes: [node.change("PERSISTENCE_DATA_PATH", to: "/var/lib/weaviate")])
   }
 }

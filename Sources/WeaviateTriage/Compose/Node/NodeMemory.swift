@@ -42,13 +42,13 @@ struct NodeMemory: WeaviateCheck {
     guard let setting = node.setting("GOMEMLIMIT"), RuntimeSize.goBytes(setting.text) == nil else {
       return nil
     }
-    let meant = ByteSize.bytes(setting.text).map { "\(max(1, $0 >> 20))MiB" }
+    let intended = ByteSize.bytes(setting.text).map { "\(max(1, $0 >> 20))MiB" }
     return Self.invalid.finding(
       .error, node.service, "GOMEMLIMIT is \"\(setting.text)\", which Go cannot read",
       proves: "Go takes B, KiB, MiB, GiB and TiB only; the process ends at once with \"malformed "
         + "GOMEMLIMIT\".",
       at: [setting.evidence], values: ["value": [setting.text]],
-      fixes: [meant.flatMap { node.change("GOMEMLIMIT", to: $0) }].compactMap { $0 })
+      fixes: [intended.flatMap { node.change("GOMEMLIMIT", to: $0) }])
   }
 
   private func disk(_ node: WeaviateNode) -> Finding? {

@@ -61,7 +61,7 @@ struct NodeModules: WeaviateCheck {
       at: [node.setting("ENABLE_MODULES")?.evidence],
       values: ["module": [module.name], "variable": module.variables],
       fixes: module.name == "backup-filesystem"
-        ? [node.change(module.variables[0], to: node.dataPath + "/backups")].compactMap { $0 } : [])
+        ? [node.change(module.variables[0], to: node.dataPath + "/backups")] : [])
   }
 
   /// The services that may be a module's: not those that run, or are named for, another module.
@@ -102,11 +102,13 @@ struct NodeModules: WeaviateCheck {
         at: [setting.evidence], values: values)
     }
     guard let target = stack.service(called: end.host, by: node.service) else {
-      guard end.isPlainName, !stack.mayKnow(end.host, node.service) else { return nil }
+      guard end.isPlainName, !stack.mayResolve(end.host, node.service) else { return nil }
       let near = Spelling.nearest(end.host, in: candidates(module, setting, node, stack))
       let fixes = near.flatMap { name in
         setting.text.split(separator: end.host, maxSplits: 1).isEmpty
-          ? nil : node.change(setting.variable, to: setting.text.replacingFirst(end.host, name))
+          ? nil
+          : node.change(
+            setting.variable, to: setting.text.replacing(end.host, with: name, maxReplacements: 1))
       }
       return Self.hostUnknown.finding(
         .error, node.service,
@@ -115,8 +117,7 @@ struct NodeModules: WeaviateCheck {
           + "ends or goes on without it.",
         at: [setting.evidence, node.setting("ENABLE_MODULES")?.evidence], values: values,
         // Without a service to name, the node can at least start.
-        fixes: [fixes ?? module.waitSwitch.flatMap { node.change($0, to: "false") }]
-          .compactMap { $0 })
+        fixes: [fixes ?? module.waitSwitch.flatMap { node.change($0, to: "false") }])
     }
     let known = target.declaredPorts.union(module.ports)
     guard let port = end.port, !known.contains(port), target.image != nil else { return nil }
@@ -138,15 +139,15 @@ struct NodeModules: WeaviateCheck {
       at: [setting.evidence, node.setting("ENABLE_MODULES")?.evidence],
       values: ["module": [setting.text]],
       fixes: [
-        wasTakenOut(setting.text, node)
+        lacksAddress(setting.text, node)
           ? node.change("DEFAULT_VECTORIZER_MODULE", to: "none")
           : node.change(
             "ENABLE_MODULES", to: (node.enabledModules + [setting.text]).joined(separator: ","))
-      ].compactMap { $0 })
+      ])
   }
 
   /// Whether a module needs a service whose address is no longer set.
-  private func wasTakenOut(_ name: String, _ node: WeaviateNode) -> Bool {
+  private func lacksAddress(_ name: String, _ node: WeaviateNode) -> Bool {
     guard let module = WeaviateModule.all.first(where: { $0.name == name }), module.isService
     else { return false }
     return module.variables.allSatisfy { node.setting($0) == nil }
@@ -169,13 +170,5 @@ struct NodeModules: WeaviateCheck {
       .warning, node.service, "Backups go to \(setting.text), which is on no volume",
       proves: "They are lost with the container, when they are needed most.",
       at: [setting.evidence], values: ["path": [setting.text]])
-  }
-}
-
-extension String {
-  /// The text with the first occurrence of a part replaced.
-  fileprivate func replacingFirst(_ part: String, _ other: String) -> String {
-    guard let range = firstRange(of: part) else { return self }
-    return self[..<range.lowerBound] + other + self[range.upperBound...]
   }
 }

@@ -40,8 +40,7 @@ struct NodePorts: WeaviateCheck {
           + "is ready, and every request of its peers fails.",
         at: [setting.evidence, other.evidence],
         values: ["port": ["\(data)"], "wanted": wanted.map { ["\($0)"] } ?? []],
-        fixes: [wanted.flatMap { node.change("CLUSTER_DATA_BIND_PORT", to: "\($0)") }]
-          .compactMap { $0 })
+        fixes: [wanted.flatMap { node.change("CLUSTER_DATA_BIND_PORT", to: "\($0)") }])
     }
     guard data != gossip + 1, node.has(.gossipedDataPort) == false else { return nil }
     return Self.dataNotNext.finding(
@@ -51,7 +50,7 @@ struct NodePorts: WeaviateCheck {
         + "with another one.",
       at: [setting.evidence, node.setting("CLUSTER_GOSSIP_BIND_PORT")?.evidence],
       values: ["wanted": ["\(gossip + 1)"]],
-      fixes: [node.change("CLUSTER_DATA_BIND_PORT", to: "\(gossip + 1)")].compactMap { $0 })
+      fixes: [node.change("CLUSTER_DATA_BIND_PORT", to: "\(gossip + 1)")])
   }
 
   private func clashes(_ node: WeaviateNode) -> [Finding] {
@@ -75,7 +74,7 @@ struct NodePorts: WeaviateCheck {
           at: [listener.evidence, first.evidence], values: ["port": ["\(listener.port)"]],
           fixes: [
             node.change(listener.variable, to: isDefault ? nil : wanted.map { "\($0)" })
-          ].compactMap { $0 }))
+          ]))
     }
     return found
   }
@@ -92,7 +91,7 @@ struct NodePorts: WeaviateCheck {
       proves: "Peers are told to come to a port that leads to nothing in this file.",
       at: [setting.evidence, node.setting("CLUSTER_GOSSIP_BIND_PORT")?.evidence],
       values: ["port": ["\(port)"]],
-      fixes: [node.change("CLUSTER_ADVERTISE_PORT", to: nil)].compactMap { $0 })
+      fixes: [node.change("CLUSTER_ADVERTISE_PORT", to: nil)])
   }
 
   private func published(_ node: WeaviateNode) -> Finding? {

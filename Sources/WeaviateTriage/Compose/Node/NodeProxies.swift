@@ -41,7 +41,7 @@ struct NodeProxies: WeaviateCheck {
   ) -> Finding? {
     guard WeaviateNode(service) == nil, let proxy = ProxySettings(service) else { return nil }
     let hosts = stack.connections(of: service).map(\.endpoint.host)
-      .filter { node.service.answers(to: $0) && !proxy.exempts($0) }
+      .filter { node.service.hasHostName($0) && !proxy.exempts($0) }
     return hosts.isEmpty ? nil : proxy.finding(Self.client, missing: Set(hosts).sorted())
   }
 }

@@ -3,7 +3,7 @@ import ComposeFile
 import ComposePatch
 import Findings
 
-/// Variables that the server ignores because their names are slightly wrong.
+/// Detects variables that the server ignores because of a slightly wrong name: `COHERE_API_KEY`.
 struct NodeSpelling: WeaviateCheck {
   static let misspelled = CheckRule(
     "compose/weaviate/variable-misspelled",

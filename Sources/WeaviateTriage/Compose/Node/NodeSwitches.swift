@@ -22,17 +22,17 @@ struct NodeSwitches: WeaviateCheck {
   static let deadlock = CheckRule(
     "compose/weaviate/ready-deadlock",
     "A node waits for another to be ready, which needs the waiting node to elect a leader.")
-  static let guarded = CheckRule(
+  static let needsKey = CheckRule(
     "compose/weaviate/healthcheck-authenticated",
     "The health check asks a path that needs a key, so it always fails.")
-  static let rules = [recovery, detection, maintenance, logLevel, timeout, deadlock, guarded]
+  static let rules = [recovery, detection, maintenance, logLevel, timeout, deadlock, needsKey]
 
   func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in
         [
           recovery(node, cluster), detection(node), maintenance(node), logLevel(node),
-          timeout(node), deadlock(node, cluster), guarded(node),
+          timeout(node), deadlock(node, cluster), needsKey(node),
         ].compactMap { $0 }
       }
     }
@@ -40,53 +40,50 @@ struct NodeSwitches: WeaviateCheck {
 
   private func recovery(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
     let names = ["RAFT_FORCE_ONE_NODE_RECOVERY", "RAFT_ENABLE_ONE_NODE_RECOVERY"]
-    guard let name = names.first(where: node.isOn), let setting = node.setting(name) else {
-      return nil
-    }
+    guard let setting = names.first(where: node.isOn).flatMap(node.setting) else { return nil }
     return Self.recovery.finding(
-      cluster.isMultiNode ? .error : .info, node.service, "\(name) is on",
+      cluster.isMultiNode ? .error : .info, node.service, "\(setting.variable) is on",
       proves: "It makes the node the only member of its RAFT cluster; in a cluster of "
         + "\(cluster.nodes.count) it splits off and schema can be lost. It is for a genuine single "
         + "node after a rename, for one start.",
-      at: [setting.evidence], fixes: [node.change(name, to: nil)].compactMap { $0 })
+      at: [setting.evidence], fixes: [node.change(setting.variable, to: nil)])
   }
 
   private func detection(_ node: WeaviateNode) -> Finding? {
     let names = ["FAST_FAILURE_DETECTION", "MEMBERLIST_FAST_FAILURE_DETECTION"]
-    guard let name = names.first(where: node.isOn), let setting = node.setting(name) else {
-      return nil
-    }
+    guard let setting = names.first(where: node.isOn).flatMap(node.setting) else { return nil }
     return Self.detection.finding(
-      .warning, node.service, "\(name) is on",
+      .warning, node.service, "\(setting.variable) is on",
       proves: "One missed probe is enough to call a peer failed.", at: [setting.evidence],
-      fixes: [node.change(name, to: nil)].compactMap { $0 })
+      fixes: [node.change(setting.variable, to: nil)])
   }
 
   private func maintenance(_ node: WeaviateNode) -> Finding? {
     if let list = node.setting("MAINTENANCE_NODES"), let name = node.hostname,
       list.list.contains(name)
     {
-      return left(node, list, "MAINTENANCE_NODES names this node")
+      return leftOn(node, list, "MAINTENANCE_NODES names this node")
     }
     if let mode = node.setting("OPERATIONAL_MODE"), mode.text.lowercased() != "readwrite" {
-      return left(node, mode, "OPERATIONAL_MODE is \(mode.text)")
+      return leftOn(node, mode, "OPERATIONAL_MODE is \(mode.text)")
     }
     let names = [
       "RECOUNT_PROPERTIES_AT_STARTUP", "REINDEX_VECTOR_DIMENSIONS_AT_STARTUP",
       "DISABLE_RECOVERY_ON_PANIC", "FORCE_FULL_REPLICAS_SEARCH",
     ]
     return names.first(where: node.isOn).flatMap(node.setting).map {
-      left(node, $0, "\($0.variable) is on")
+      leftOn(node, $0, "\($0.variable) is on")
     }
   }
 
-  private func left(_ node: WeaviateNode, _ setting: WeaviateSetting, _ title: String) -> Finding {
+  private func leftOn(_ node: WeaviateNode, _ setting: WeaviateSetting, _ title: String) -> Finding
+  {
     Self.maintenance.finding(
       .warning, node.service, title,
       proves: "It is meant for one start or one repair; while it is set the node is not ready, "
         + "refuses writes, or repeats the work at every start.",
       at: [setting.evidence], values: ["variable": [setting.variable]],
-      fixes: [node.change(setting.variable, to: nil)].compactMap { $0 })
+      fixes: [node.change(setting.variable, to: nil)])
   }
 
   private func logLevel(_ node: WeaviateNode) -> Finding? {
@@ -99,7 +96,7 @@ struct NodeSwitches: WeaviateCheck {
         ? "Every request is written down."
         : "Elections, joins and read-only shards are logged as "
           + "info and warning, so they cannot be seen.",
-      at: [setting.evidence], fixes: [node.change("LOG_LEVEL", to: "info")].compactMap { $0 })
+      at: [setting.evidence], fixes: [node.change("LOG_LEVEL", to: "info")])
   }
 
   private func timeout(_ node: WeaviateNode) -> Finding? {
@@ -111,9 +108,10 @@ struct NodeSwitches: WeaviateCheck {
       proves: "A node that finds no leader in that time ends; images that are still being pulled "
         + "and volumes that are still being loaded take longer.",
       at: [setting.evidence],
-      fixes: [node.change("RAFT_BOOTSTRAP_TIMEOUT", to: nil)].compactMap { $0 })
+      fixes: [node.change("RAFT_BOOTSTRAP_TIMEOUT", to: nil)])
   }
 
+  /// Detects a voter that waits for a peer whose health check requests `/v1/.well-known/ready`.
   private func deadlock(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
     guard cluster.isMultiNode, node.usesRaft else { return nil }
     for dependency in node.service.dependencies where dependency.condition == .healthy {
@@ -132,14 +130,15 @@ struct NodeSwitches: WeaviateCheck {
     return nil
   }
 
-  private func guarded(_ node: WeaviateNode) -> Finding? {
+  /// Detects a health check without a key for a protected path: `http://127.0.0.1:8080/v1/meta`.
+  private func needsKey(_ node: WeaviateNode) -> Finding? {
     guard let check = node.service.healthcheck,
       let setting = node.setting("AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"), !setting.isTrue,
       node.isOn("AUTHENTICATION_APIKEY_ENABLED") || node.isOn("AUTHENTICATION_OIDC_ENABLED"),
       ["/v1/meta", "/v1/schema", "/v1/nodes"].contains(where: check.evidence.text.contains),
       !check.evidence.text.lowercased().contains("authorization")
     else { return nil }
-    return Self.guarded.finding(
+    return Self.needsKey.finding(
       .warning, node.service, "The health check asks a path that needs a key",
       proves: "Without a key the answer is 401; /v1/.well-known/live and /ready need none.",
       at: [check.evidence, setting.evidence])

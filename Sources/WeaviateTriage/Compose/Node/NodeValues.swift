@@ -38,39 +38,25 @@ struct NodeValues: WeaviateCheck {
   ]
 
   private func invalid(_ node: WeaviateNode) -> [Finding] {
-    var bad: [(variable: EnvironmentVariable, what: String, fix: String?)] = []
-    for name in Self.ports {
-      guard let variable = node.service[environment: name] else { continue }
+    (Self.ports + Self.numbers + Self.anyNumbers + Self.percentages).compactMap { name in
+      guard let variable = node.service[environment: name] else { return nil }
+      return problem(variable, node).map { finding(variable, $0, node) }
+    }
+  }
+
+  /// Why the server cannot read a number, as in `RAFT_ELECTION_TIMEOUT: 5s`; nil if it can.
+  private func problem(_ variable: EnvironmentVariable, _ node: WeaviateNode) -> String? {
+    let (name, number) = (variable.name, Int(variable.value))
+    if Self.ports.contains(name) {
       // Unlike elsewhere, an empty value does not select the default.
-      if Int(variable.value).map({ (1...65_535).contains($0) }) != true {
-        bad.append((variable, "no port", nil))
-      } else if let port = Int(variable.value), port < 1024, node.has(.validatedAddresses) == true {
-        bad.append((variable, "below 1024, which this release refuses", nil))
-      }
+      guard let number, (1...65_535).contains(number) else { return "no port" }
+      let isRejected = number < 1024 && node.has(.validatedAddresses) == true
+      return isRejected ? "below 1024, which this release refuses" : nil
     }
-    for name in Self.numbers {
-      guard let variable = node.service[environment: name], !variable.value.isEmpty,
-        !name.hasPrefix("RAFT_") || node.usesRaft
-      else { continue }
-      if Int(variable.value).map({ $0 > 0 }) != true {
-        bad.append((variable, "no positive number", nil))
-      }
-    }
-    for name in Self.anyNumbers {
-      guard let variable = node.service[environment: name], !variable.value.isEmpty,
-        Int(variable.value) == nil
-      else { continue }
-      bad.append((variable, "no number", nil))
-    }
-    for name in Self.percentages {
-      guard let variable = node.service[environment: name], !variable.value.isEmpty else {
-        continue
-      }
-      if Int(variable.value).map({ (0...100).contains($0) }) != true {
-        bad.append((variable, "no percentage", nil))
-      }
-    }
-    return bad.map { finding($0.variable, $0.what, node) }
+    guard !variable.value.isEmpty, !name.hasPrefix("RAFT_") || node.usesRaft else { return nil }
+    if Self.numbers.contains(name) { return (number ?? 0) > 0 ? nil : "no positive number" }
+    if Self.anyNumbers.contains(name) { return number == nil ? "no number" : nil }
+    return (0...100).contains(number ?? -1) ? nil : "no percentage"
   }
 
   private func finding(
@@ -91,6 +77,7 @@ struct NodeValues: WeaviateCheck {
     "RAFT_ENABLE_ONE_NODE_RECOVERY", "RAFT_METADATA_ONLY_VOTERS", "CLUSTER_IN_LOCALHOST",
   ]
 
+  /// Detects switches that the server reads the other way round: `AUTOSCHEMA_ENABLED: no`.
   private func booleans(_ node: WeaviateNode) -> [Finding] {
     var found: [Finding] = Self.switches.sorted().compactMap { name in
       guard let setting = node.setting(name), !setting.isTrue,
@@ -108,7 +95,7 @@ struct NodeValues: WeaviateCheck {
           .warning, node.service, "AUTOSCHEMA_ENABLED is \"\(setting.text)\", which leaves it on",
           proves: "Only the word false switches auto-schema off.", at: [setting.evidence],
           values: ["variable": [setting.variable]],
-          fixes: [node.change("AUTOSCHEMA_ENABLED", to: "false")].compactMap { $0 }))
+          fixes: [node.change("AUTOSCHEMA_ENABLED", to: "false")]))
     }
     if let setting = node.setting("LIMIT_RESOURCES"), setting.text != "true",
       setting.isTrue || setting.text.lowercased() == "yes"
@@ -125,7 +112,7 @@ struct NodeValues: WeaviateCheck {
       .warning, node.service, "\(setting.variable) is \"\(setting.text)\", which is read as no",
       proves: "Only \(accepted) switch it on; nothing is logged about other values.",
       at: [setting.evidence], values: ["variable": [setting.variable]],
-      fixes: [node.change(setting.variable, to: "true")].compactMap { $0 })
+      fixes: [node.change(setting.variable, to: "true")])
   }
 
   private func ignored(_ node: WeaviateNode) -> Finding? {

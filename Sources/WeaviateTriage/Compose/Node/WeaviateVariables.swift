@@ -9,6 +9,8 @@ enum WeaviateVariables {
     resembled(by: name).flatMap { firstMinor[$0] ?? 0 <= minor ?? .max ? $0 : nil }
   }
 
+  /// The known variable with the same letters (`COHERE_API_KEY`), or the only one within one or two
+  /// edits (`QUERY_MAXIMUM_RESULT`).
   private static func resembled(by name: String) -> String? {
     guard !known.contains(name), (8...64).contains(name.utf8.count) else { return nil }
     let letters = lettersOnly(name)

@@ -77,7 +77,7 @@ extension WeaviateErrorSettings {
     }
   }
 
-  /// The variable that holds a client's key for Weaviate, if exactly one looks like it.
+  /// The only variable that looks like a client's key for Weaviate, such as `WEAVIATE_KEY`.
   private static func key(of client: ComposeService) -> EnvironmentVariable? {
     let keys = client.environment.filter { variable in
       let name = variable.name.uppercased()

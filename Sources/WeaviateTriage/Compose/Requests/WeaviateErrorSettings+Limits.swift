@@ -85,16 +85,18 @@ extension WeaviateErrorSettings {
     let written = node.setting("GOMEMLIMIT").flatMap { RuntimeSize.goBytes($0.text) }
     guard let heap = written ?? limit.map({ $0 / 5 * 4 }), heap < 1 << 50 else { return nil }
     var fixes: [SettingChange?] = []
-    var room = limit ?? heap / 2 * 5
+    var containerLimit = limit ?? heap / 2 * 5
     if let limit, heap > limit / 10 * 7 {
-      room = limit * 2
+      containerLimit = limit * 2
       let isDeployed = service.node[path: ["deploy", "resources", "limits", "memory"]] != nil
       fixes.append(
         SettingChange(
           service: service.name, path: isDeployed ? "deploy.resources.limits.memory" : "mem_limit",
-          value: "\(room >> 20)m"))
+          value: "\(containerLimit >> 20)m"))
     }
-    if written != nil { fixes.append(node.change("GOMEMLIMIT", to: "\((room >> 20) * 4 / 5)MiB")) }
+    if written != nil {
+      fixes.append(node.change("GOMEMLIMIT", to: "\((containerLimit >> 20) * 4 / 5)MiB"))
+    }
     return finding(
       "heap-limit", service,
       "\(service.name) may use \(RuntimeSize.text(heap)) of heap"

@@ -133,17 +133,19 @@ extension WeaviateErrorSettings {
     }
   }
 
-  /// A client that is set to one of the two lengths in the error gets the other: that of the data.
+  /// Finds the client whose variable has one of the two lengths in the error: `DIMENSIONS: '8'`.
+  ///
+  /// The fix is the other length, which is that of the stored data.
   private var vectorLengths: [Finding] {
     let errors = errors("api/vector-length")
     let lengths = Set(errors.numbers("got") + errors.numbers("want")).map { "\($0)" }
     // Without the client's own line, the client with that length may be the one that is right.
-    let speakers = Set(errors.compactMap(\.subject?.name))
+    let reporters = Set(errors.compactMap(\.subject?.name))
     return clients(errors).compactMap { client -> Finding? in
       let sizes = client.environment.filter { variable in
         ["DIM", "VECTOR_SIZE", "VECTOR_LENGTH"].contains { variable.name.uppercased().contains($0) }
       }
-      if lengths.count == 2, speakers.contains(client.name),
+      if lengths.count == 2, reporters.contains(client.name),
         let size = sizes.first(where: { lengths.contains($0.value) }),
         let stored = lengths.first(where: { $0 != size.value })
       {

@@ -1,18 +1,18 @@
 import ComposeChecks
-package import ComposeFile
-package import Findings
+import ComposeFile
+import Findings
 
 /// Links errors that Weaviate returned or logged to the settings that cause them.
 ///
 /// Each finding is about the service whose setting has to change, and carries the change where one
 /// is known. Most of these settings are right until a request needs more, so they are checked only
 /// when their error was logged, by a node or by a client.
-package struct WeaviateErrorSettings {
+struct WeaviateErrorSettings {
   let stack: CheckedStack
   private let clusters: [WeaviateCluster]
   private let logged: FindingSet
 
-  package init(
+  init(
     _ project: ComposeProject, logged: FindingSet, readFile: @escaping ComposeProject.FileReader
   ) {
     stack = CheckedStack(project, readFile: readFile)
@@ -21,7 +21,7 @@ package struct WeaviateErrorSettings {
   }
 
   /// The findings, with ids below `compose/weaviate/for-error/`.
-  package var findings: [Finding] {
+  var findings: [Finding] {
     clusters.isEmpty ? [] : accessFindings + moduleFindings + limitFindings
   }
 
@@ -37,18 +37,18 @@ package struct WeaviateErrorSettings {
   func nodes(_ errors: [Finding]) -> [WeaviateNode] {
     guard !errors.isEmpty else { return [] }
     guard clusters.count > 1 else { return clusters.flatMap(\.nodes) }
-    let speakers = Set(errors.compactMap(\.subject?.name))
+    let reporters = Set(errors.compactMap(\.subject?.name))
     return clusters.filter { cluster in
       cluster.nodes.contains { node in
-        ([node.service] + stack.clients(of: node.service)).contains { speakers.contains($0.name) }
+        ([node.service] + stack.clients(of: node.service)).contains { reporters.contains($0.name) }
       }
     }.flatMap(\.nodes)
   }
 
   /// The services that logged the errors and are no nodes; if only nodes did, their clients.
   func clients(_ errors: [Finding]) -> [ComposeService] {
-    let speakers = Set(errors.compactMap(\.subject?.name))
-    let own = stack.services.filter { speakers.contains($0.name) && WeaviateNode($0) == nil }
+    let reporters = Set(errors.compactMap(\.subject?.name))
+    let own = stack.services.filter { reporters.contains($0.name) && WeaviateNode($0) == nil }
     guard own.isEmpty else { return own }
     return nodes(errors).flatMap { stack.clients(of: $0.service) }.filter {
       WeaviateNode($0) == nil
@@ -64,7 +64,7 @@ package struct WeaviateErrorSettings {
   ) -> Finding {
     CheckRule("compose/weaviate/for-error/\(name)", "").finding(
       .info, service, title, proves: "", at: objects.map { service.evidence(ofVariable: $0) },
-      values: ["object": objects], fixes: fixes.compactMap { $0 })
+      values: ["object": objects], fixes: fixes)
   }
 
   /// A finding about a variable that a node lacks; if it is only misspelled, the fix renames it.
@@ -79,12 +79,13 @@ package struct WeaviateErrorSettings {
     let renaming = node.rename(wrong, to: variable)
     return finding(
       name, node.service, "\(node.service.name) has \(wrong.name), but Weaviate reads \(variable)",
-      objects: [variable, wrong.name], fixes: renaming.isEmpty ? fixes.compactMap { $0 } : renaming)
+      objects: [variable, wrong.name], fixes: renaming.isEmpty ? fixes : renaming)
   }
 }
 
 extension [Finding] {
-  /// The names captured under a key, without the quotes and brackets that clients put around them.
+  /// The names captured under a key, without the quotes and brackets that clients add:
+  /// `MISTRAL_APIKEY"}]}`.
   func names(_ key: String) -> [String] {
     func isInName(_ character: Character) -> Bool {
       character.isASCII && (character.isLetter || character.isNumber || "_-".contains(character))

@@ -2,7 +2,7 @@ import ComposeFile
 import Findings
 
 /// Reports the parser's warnings: what compose rejects, and what was not read.
-struct RefusedText: ComposeCheck {
+struct ParserWarnings: ComposeCheck {
   static let unreadable = CheckRule(
     "compose/file-unreadable", "A compose file is no YAML, so compose reads nothing of it.")
   static let keyTwice = CheckRule(
