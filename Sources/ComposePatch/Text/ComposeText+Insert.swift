@@ -4,7 +4,7 @@ import YAML
 extension ComposeText {
   /// Adds `key: value` below the entry at the end of a trail, whatever form that has.
   ///
-  /// `copied` is the resolved content, for an alias that cannot be merged (a list); `isText` says
+  /// `copied` is the resolved content, for an alias that cannot be merged (a list); `isText` means
   /// that the value stays a text even when it looks like a number.
   func inserting(
     _ key: String, _ value: NewSetting, below trail: [Slot], copied: ComposeNode?, isText: Bool
@@ -177,7 +177,7 @@ extension ComposeText {
     return style(siblings, isFlow: isFlow, keepsType: !isText)
   }
 
-  /// Whether the value of a key is a string even when it looks like a number: `user: "1000"`.
+  /// Whether the value of a key is a string even when it looks like a number: `user: '1000'`.
   static func isText(_ key: String) -> Bool {
     // Settings are in lower case; variables mostly are not, and are texts.
     key != key.lowercased() || key.contains(".") || key.contains("-") || textKeys.contains(key)

@@ -11,9 +11,9 @@ protocol WeaviateCheck: Sendable {
 }
 
 extension CheckList {
-  /// Weaviate's checks and the general ones.
+  /// The general checks and Weaviate's.
   package static let all: CheckList = CheckList(
-    [WeaviateChecks()] + general(skippingHostsIn: WeaviateModule.endpointVariables).checks)
+    general(skippingHostsIn: WeaviateModule.endpointVariables).checks + [WeaviateChecks()])
 }
 
 /// Groups the nodes of a stack into clusters once, and runs every `WeaviateCheck` on them.

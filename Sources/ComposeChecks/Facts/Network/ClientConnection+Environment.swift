@@ -2,7 +2,7 @@ import ComposeFile
 import Findings
 
 extension ComposeService {
-  /// The peers that the environment names: `KAFKA_BROKERS: k:9092`, a URL, or a `ClientGroup`.
+  /// The peers that the environment names: `KAFKA_BROKERS: 'k:9092'`, a URL, or a group.
   var clientConnections: [ClientConnection] {
     environment.prefix(512).flatMap { variable -> [ClientConnection] in
       guard !variable.value.isEmpty, !OwnAddress.isOwn(variable.name) else { return [] }
