@@ -48,7 +48,7 @@ package struct ComposePatch: Sendable {
     guard !first.services.isEmpty else {
       throw .unreadable(
         first.warnings.first
-          ?? ComposeWarning(file: first.files.first ?? "", line: 1, message: "no services"))
+          ?? ComposeWarning(file: first.files.first ?? "", message: "no services"))
     }
     var trial = PatchTrial(wanted: wanted, files: original, project: first)
     for setting in wanted where !setting.isSatisfied(in: trial.project) {

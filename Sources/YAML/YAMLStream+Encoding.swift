@@ -7,7 +7,7 @@ extension YAMLStream {
       throw YAMLError(line: 1, column: 1, message: "the text is UTF-16; save it as UTF-8")
     }
     var isPrintable = true
-    var offset = printableASCII(in: source, from: 0)
+    var offset = 0
     while offset < source.count {
       let byte = source[offset]
       var length = 1
@@ -24,29 +24,9 @@ extension YAMLStream {
             ? "a control character; write it as \\x\(hex(byte)) in double quotes"
             : "the text is not UTF-8 here; save it as UTF-8")
       }
-      offset = printableASCII(in: source, from: offset + length)
+      offset += length
     }
     return isPrintable
-  }
-
-  /// Skips eight bytes at a time while all of them are from space to `~`.
-  private static func printableASCII(in source: [UInt8], from start: Int) -> Int {
-    let tops: UInt64 = 0x8080_8080_8080_8080
-    let ones: UInt64 = 0x0101_0101_0101_0101
-    return source.withUnsafeBytes { bytes in
-      var offset = start
-      while offset + 8 <= bytes.count {
-        let word = bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
-        // The top bit of a byte shows that it is at least 0x7F, or that it is below a space.
-        let high = word | (word &+ ones)
-        let low = (word &- ones &* 0x20) & ~word
-        let found = UInt64(littleEndian: (high | low) & tops)
-        // A carry can cause a false match only after a true one.
-        guard found == 0 else { return offset + found.trailingZeroBitCount / 8 }
-        offset += 8
-      }
-      return offset
-    }
   }
 
   private static func failure(
@@ -106,21 +86,9 @@ extension YAMLStream {
 
   /// The bytes of the character at an offset; 0 when it is not UTF-8 (RFC 3629, 4).
   private static func sequenceLength(at offset: Int, of source: [UInt8]) -> Int {
-    let (length, low, high): (Int, UInt8, UInt8) =
-      switch source[offset] {
-      case 0xC2...0xDF: (2, 0x80, 0xBF)
-      case 0xE0: (3, 0xA0, 0xBF)
-      case 0xE1...0xEC, 0xEE, 0xEF: (3, 0x80, 0xBF)
-      case 0xED: (3, 0x80, 0x9F)
-      case 0xF0: (4, 0x90, 0xBF)
-      case 0xF1...0xF3: (4, 0x80, 0xBF)
-      case 0xF4: (4, 0x80, 0x8F)
-      default: (0, 0, 0)
-      }
-    guard length > 0, offset + length <= source.count,
-      source[offset + 1] >= low, source[offset + 1] <= high,
-      source[(offset + 1)..<(offset + length)].allSatisfy({ $0 & 0xC0 == 0x80 })
-    else { return 0 }
-    return length
+    var parser = UTF8.ForwardParser()
+    var bytes = source[offset...].makeIterator()
+    guard case .valid(let character) = parser.parseScalar(from: &bytes) else { return 0 }
+    return character.count
   }
 }

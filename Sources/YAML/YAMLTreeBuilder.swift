@@ -106,7 +106,7 @@ struct YAMLTreeBuilder {
     }
   }
 
-  /// Puts a complete node into the collection or the document around it.
+  /// Adds a complete node to the collection or the document around it.
   private mutating func finish(
     _ node: consuming YAMLNode, _ measure: Measure, at event: YAMLEvent
   ) throws(YAMLError) {

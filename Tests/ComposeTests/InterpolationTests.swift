@@ -41,7 +41,7 @@ import Testing
     #expect(result.use.problems.count == 1)
   }
 
-  @Test func outcomesSayWhyAValueIsWhatItIs() {
+  @Test func eachLookupHasItsOutcome() {
     let uses = expansion("$SET ${U} ${U:-d} ${U:?must} ${SET:+x}").use.variables
     #expect(
       uses.map(\.outcome) == [.set(.shell), .unset, .defaulted, .required("must"), .replaced])

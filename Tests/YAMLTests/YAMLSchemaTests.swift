@@ -39,7 +39,7 @@ struct YAMLSchemaTests {
   ]
 
   @Test(arguments: table)
-  func aTextMeansWhatItsSchemaSays(text: String, core: YAMLValue, compose: YAMLValue) {
+  func eachSchemaResolvesAText(text: String, core: YAMLValue, compose: YAMLValue) {
     #expect(YAMLSchema.core.value(of: text) == core)
     #expect(YAMLSchema.compose.value(of: text) == compose)
   }

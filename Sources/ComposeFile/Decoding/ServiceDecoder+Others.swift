@@ -1,4 +1,12 @@
 extension ServiceDecoder {
+  mutating func decodeSecurity(_ node: ComposeNode, _ service: inout ComposeService) {
+    service.addedCapabilities = list(node, "cap_add")
+    service.droppedCapabilities = list(node, "cap_drop")
+    service.sysctls = named(node["sysctls"])
+    service.isReadOnly = flag(node, "read_only")
+    service.isPrivileged = flag(node, "privileged")
+  }
+
   /// Validates settings that no check uses, since compose rejects any invalid value.
   mutating func checkOthers(_ node: ComposeNode) {
     for key in ["init", "tty", "attach", "oom_kill_disable", "stdin_open", "use_api_socket"] {

@@ -58,7 +58,7 @@ package struct ComposeProject: Sendable {
     }
     scope.settle()
     let paths = files.isEmpty ? ProjectFiles.found(scope, readFile: readFile) : files
-    ProjectName(paths, folder: folder, readFile: readFile).add(to: &scope)
+    ProjectName.add(to: &scope, files: paths, folder: folder, readFile: readFile)
     var loader = ComposeLoader(readFile: readFile)
     root = loader.load(paths, scope: scope)
     warnings += loader.warnings
@@ -115,16 +115,13 @@ extension ComposeNode {
 extension VariableUse {
   /// The warning that compose gives for an unset variable.
   fileprivate var warning: ComposeWarning? {
+    let message: String
     switch outcome {
-    case .unset:
-      ComposeWarning(
-        file: origin.file, line: max(origin.line, 1),
-        message: "the variable \(name) is not set; compose takes an empty text", kind: .variable)
-    case .required(let message):
-      ComposeWarning(
-        file: origin.file, line: max(origin.line, 1),
-        message: "required variable \(name) is missing a value: \(message)", kind: .variable)
-    case .set, .defaulted, .replaced: nil
+    case .unset: message = "the variable \(name) is not set; compose takes an empty text"
+    case .required(let reason): message = "required variable \(name) is missing a value: \(reason)"
+    case .set, .defaulted, .replaced: return nil
     }
+    return ComposeWarning(
+      file: origin.file, line: max(origin.line, 1), message: message, kind: .variable)
   }
 }

@@ -24,27 +24,18 @@ package struct ComposeWarning: Hashable, Sendable, CustomStringConvertible {
   /// 1-based, in bytes; nil when the line is all that is known.
   package var column: Int?
   package var message: String
-  package var kind: Kind
+  package var kind: Kind = .notRead
   /// The correction, as a sentence; empty if the message includes it.
-  package var remedy: String
+  package var remedy: String = ""
   /// The service that it is about; nil when it concerns the file.
   package var service: String?
   /// The word that was probably meant.
   package var wanted: String?
+}
 
-  package init(
-    file: String, line: Int, column: Int? = nil, message: String, kind: Kind = .notRead,
-    remedy: String = "", service: String? = nil, wanted: String? = nil
-  ) {
-    self.file = file
-    self.line = line
-    self.column = column
-    self.message = message
-    self.kind = kind
-    self.remedy = remedy
-    self.service = service
-    self.wanted = wanted
-  }
+extension ComposeWarning {
+  /// A warning about a file as a whole.
+  package init(file: String, message: String) { self.init(file: file, line: 1, message: message) }
 
   init(
     at origin: SettingOrigin, kind: Kind, message: String, remedy: String = "",

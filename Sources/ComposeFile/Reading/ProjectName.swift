@@ -2,34 +2,28 @@
 ///
 /// The shell's variable wins, then the top-level `name`, then the folder's name
 /// (compose-spec/compose-go `cli/options.go`, `loader/loader.go`).
-struct ProjectName {
-  private let written: (text: String, origin: SettingOrigin)?
-  private let folder: String
-
-  /// Looks for `name:` at the margin of the files, as it must be known before they are read.
-  init(_ files: [String], folder: String?, readFile: ComposeProject.FileReader) {
-    self.folder = folder ?? ""
-    var found: (text: String, origin: SettingOrigin)?
-    for file in files.prefix(16) where found == nil {
-      found = readFile(file).flatMap { Self.written(in: $0, file: file) }
-    }
-    written = found
-  }
-
+enum ProjectName {
   /// Sets the variable where nothing else did.
-  func add(to scope: inout VariableScope) {
+  static func add(
+    to scope: inout VariableScope, files: [String], folder: String?,
+    readFile: ComposeProject.FileReader
+  ) {
     let variable = "COMPOSE_PROJECT_NAME"
     guard scope[variable]?.text.isEmpty ?? true else { return }
-    if let written {
+    for file in files.prefix(16) {
+      guard let bytes = readFile(file), let written = written(in: bytes, file: file) else {
+        continue
+      }
       var expansion = Interpolation(scope: scope, origin: written.origin)
-      scope.add(variable, Self.normalized(expansion.expanded(written.text)), at: written.origin)
+      scope.add(variable, normalized(expansion.expanded(written.text)), at: written.origin)
       return
     }
     // If the folder's name is unknown, any name will do.
-    let name = Self.normalized(folder)
+    let name = normalized(folder ?? "")
     scope.add(variable, name.isEmpty ? "default" : name, at: .shell)
   }
 
+  /// Finds `name:` at the margin of a file, as it must be known before the file is parsed.
   private static func written(
     in bytes: [UInt8], file: String
   ) -> (text: String, origin: SettingOrigin)? {

@@ -22,12 +22,9 @@ struct ShapeReading {
       warn(node, .wrongType, Self.mismatch(node, shape, path), Self.rewriting(node, shape, path))
       return
     }
-    switch shape {
-    case .either(let shapes):
-      if let fitting = shapes.first(where: { $0.holds(node) }) {
-        readInside(node, fitting, among: shapes, path)
-      }
-    default: readInside(node, shape, among: [shape], path)
+    let shapes = if case .either(let shapes) = shape { shapes } else { [shape] }
+    if let fitting = shapes.first(where: { $0.holds(node) }) {
+      readInside(node, fitting, among: shapes, path)
     }
   }
 

@@ -51,15 +51,7 @@ extension YAMLParser {
   /// Scans the text on the current line and returns the position after its last byte.
   private mutating func scanPlainLine(inFlow: Bool) -> Mark {
     var end = position
-    let size = source.count
-    scan: while position < size {
-      let byte = source[position]
-      // Fast path: letters and digits are never indicators.
-      if byte.isWordByte {
-        position += 1
-        end = position
-        continue
-      }
+    scan: while !isAtEnd {
       switch byte {
       case .lineFeed, .carriageReturn: break scan
       case .space, .tab:

@@ -46,15 +46,7 @@ extension YAMLParser {
   private mutating func skipQuotedRun(to quote: UInt8) -> Range<Int> {
     let start = position
     let backslash = quote == .doubleQuote ? UInt8.backslash : quote
-    position = source.withUnsafeBufferPointer { bytes in
-      var end = start
-      while end < bytes.count {
-        let byte = bytes[end]
-        if byte == quote || byte == backslash || byte.isBreak { break }
-        end += 1
-      }
-      return end
-    }
+    while !isAtEnd, byte != quote, byte != backslash, !byte.isBreak { position += 1 }
     return start..<position
   }
 

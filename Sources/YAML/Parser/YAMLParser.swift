@@ -2,7 +2,7 @@
 /// blank lines after a plain scalar.
 ///
 /// A key is recognised after it was read, by the `:` behind it; its mapping's start event is then
-/// put before it. A key is at most 1024 characters, which bounds that step.
+/// inserted before it. A key is at most 1024 characters, which bounds that step.
 struct YAMLParser {
   let source: [UInt8]
   let limits: YAMLStream.Limits

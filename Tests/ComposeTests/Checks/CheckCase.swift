@@ -3,7 +3,7 @@
 @testable import ComposeFile
 import Findings
 
-/// A compose file with what the checks must and must not say about it.
+/// A compose file with what the checks must and must not report.
 struct CheckCase: Sendable, CustomStringConvertible {
   /// The rule's id without `compose/`.
   let rule: String

@@ -61,7 +61,7 @@ extension CheckCase {
     CheckCase(
       rule: "localhost-peer",
       fires: client("DATABASE_URL: 'postgres://shop:s3@localhost:5432/shop'"),
-      // Two databases: which one is meant cannot be told; and an address of its own is no peer.
+      // Two databases: which one is meant is unknown; and an address of its own is no peer.
       isSilent: client("APP_URL: 'http://localhost:5432', REDIS_URL: 'redis://localhost:6379'"),
       fixes: ["app.environment.DATABASE_URL=postgres://shop:s3@db:5432/shop"]),
     CheckCase(
@@ -229,7 +229,7 @@ extension CheckCase {
       fires: services("a: {build: ., ports: ['80:80'], environment: {BIND: '127.0.0.1:80'}}"),
       isSilent: services("a: {build: ., ports: ['80:80'], environment: {BIND: '0.0.0.0:80'}}"),
       fixes: ["a.environment.BIND=0.0.0.0:80"]),
-    // Nothing but depends_on tells that another service asks it.
+    // Nothing but depends_on shows that it has a client.
     CheckCase(
       rule: "listens-on-loopback",
       fires: services(

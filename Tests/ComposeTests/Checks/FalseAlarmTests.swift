@@ -32,7 +32,7 @@ import Testing
         "app: {image: 'a:1', environment: {REDIS_URL: 'redis://redis:6379'}}",
         "redis: {image: 'redis:7', command: 'redis-server --requirepass \"\"'}",
       ],
-      // The profile without a name is active where none is asked for.
+      // The profile without a name is active where none is requested.
       [
         "app: {image: 'a:1', environment: {QUEUE_URL: 'amqp://queue'}}",
         "queue: {image: 'rabbitmq:4', profiles: ['', extra]}",

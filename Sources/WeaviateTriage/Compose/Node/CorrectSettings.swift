@@ -20,7 +20,7 @@ struct CorrectSettings: WeaviateCheck {
   static let rules = [raftJoin, unsetEverywhere, hostnames, joinHosts, joinPorts]
 
   func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
-    // Of several independent nodes, one with a name says nothing about the others.
+    // Of several independent nodes, one with a name proves nothing about the others.
     let single = clusters.flatMap(\.nodes).count == 1 ? clusters.flatMap(names) : []
     return single
       + clusters.filter(\.isMultiNode).flatMap { cluster in
