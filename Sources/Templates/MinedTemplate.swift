@@ -6,27 +6,10 @@ package struct MinedTemplate: Equatable, Sendable {
   package let text: String
   /// How many messages it has; those of dropped shapes are not in it.
   package let count: Int
-  /// How many shapes it unites, at least 1.
-  package let shapes: Int
   /// The time of the first message by the clock, nil if none had a time.
   package let first: Timestamp?
   /// The time of the last message by the clock, nil if none had a time.
   package let last: Timestamp?
-  /// The start (200 bytes) of its earliest message.
-  package let sample: String
-
-  init(text: String, uniting shapes: [MessageShape]) {
-    var all: MessageShape?
-    for shape in shapes {
-      if all == nil { all = shape } else { all?.merge(shape) }
-    }
-    self.text = text
-    self.shapes = shapes.count
-    count = all?.count ?? 0
-    first = all?.first
-    last = all?.last
-    sample = String(decoding: all?.sample ?? [], as: UTF8.self)
-  }
 }
 
 /// The templates of a miner at one moment.
@@ -45,10 +28,10 @@ package struct MinedTemplates: Sendable {
   init(shapes: [MessageShape], messages: Int) {
     let groups = ShapeClustering.groups(of: shapes.map(\.text))
     let mined = groups.map { group in
-      (
-        template: MinedTemplate(text: group.text, uniting: group.members.map { shapes[$0] }),
-        members: group.members
-      )
+      let all = group.members.map { shapes[$0] }.merged
+      let template = MinedTemplate(
+        text: group.text, count: all?.count ?? 0, first: all?.first, last: all?.last)
+      return (template: template, members: group.members)
     }.sorted { left, right in
       if left.template.count != right.template.count {
         return left.template.count > right.template.count

@@ -4,7 +4,7 @@ import LogStream
 import TestSupport
 import Testing
 
-/// Known lines that say something else than in a good run.
+/// Known lines whose fields differ from those of a healthy run.
 @Suite struct ContentNoveltyTests {
   private static let usual = [
     #"{"msg":"open peers","servers":{"a":1,"b":1,"c":1},"node":"a"}"#,
@@ -13,7 +13,7 @@ import Testing
     #"{"msg":"raft init","hasState":false}"#, "plain text",
   ]
 
-  /// The lines of some numbers, each with its number as place and time.
+  /// The lines of some numbers, each with its number as line and time.
   private static func mined(_ lines: [String], at numbers: some Sequence<Int>) -> MinedLines {
     var all = MinedLines()
     for number in numbers {
@@ -35,7 +35,7 @@ import Testing
     ContentNovelty(of: mined(lines), against: TemplateBaseline(mined(good))).all
   }
 
-  @Test func aListOfOtherLengthIsTold() throws {
+  @Test func aListOfOtherLengthIsReported() throws {
     let line = #"{"msg":"open peers","servers":{"x":1},"node":"x"}"#
     let change = try #require(Self.novelty([line, line]).first)
     #expect(change.template == "open peers")
@@ -44,7 +44,7 @@ import Testing
     #expect(!change.hasNewError)
   }
 
-  @Test func aNewErrorOfAKnownLineIsTold() throws {
+  @Test func aNewErrorOfAKnownLineIsReported() throws {
     let change = try #require(
       Self.novelty([#"{"msg":"join","error":"dial tcp 10.0.0.1:1: i/o timeout"}"#]).first)
     #expect(change.fields.map(\.now) == [["dial tcp <*>: i/o timeout"]])
@@ -71,7 +71,7 @@ import Testing
     #expect(!Self.novelty([line], against: Array(good.dropLast())).isEmpty)
   }
 
-  @Test func theSameRunSaysNothingElse() {
+  @Test func theSameRunHasNoChange() {
     #expect(Self.novelty(Self.usual).isEmpty)
   }
 

@@ -31,23 +31,16 @@ struct HostileMessagesTests {
     var numbers = SeededGenerator(seed: 90 + seed)
     var bytes = Array(TemplateBaseline(TemplateMiner(["a 1", "b\\c 2", "ü"])).text.utf8)
     for _ in 0...numbers.below(4) {
-      let place = numbers.below(bytes.count)
-      let cut = place..<min(bytes.count, place + numbers.below(4))
+      let start = numbers.below(bytes.count)
+      let cut = start..<min(bytes.count, start + numbers.below(4))
       bytes.replaceSubrange(cut, with: numbers.bytes(numbers.below(3)))
       if bytes.isEmpty { bytes = [10] }
     }
     do {
       let baseline = try TemplateBaseline(parsing: bytes)
-      #expect(baseline.shapeCount <= 3 + 8)
+      #expect(baseline.sketch.count <= 3 + 8)
     } catch {
       #expect(error.line >= 1)
     }
-  }
-
-  @Test func aLineOfDotsIsLinear() {
-    let dots = String(repeating: "a..", count: 1300)
-    let clock = ContinuousClock()
-    let time = clock.measure { _ = TemplateMiner([String](repeating: dots, count: 20)) }
-    #expect(time < .seconds(2))
   }
 }

@@ -28,7 +28,7 @@ struct MessageShapeTests {
   }
 
   @Test(
-    "What tells messages apart stays",
+    "What distinguishes messages stays",
     arguments: [
       "disk is full", "ready=true", "state changed from NEW to RUNNING", "a/b", "java.io failed",
       "feed", "*** start ***", "\"quoted\" (text)", "größe zu klein",
@@ -83,7 +83,7 @@ struct MessageShapeTests {
     #expect(shape.hasSuffix("word <*>"))
   }
 
-  @Test(arguments: [" ", "(", "a.b..", ":", "<*>", "1", "/a=", "Jan "])
+  @Test(arguments: [" ", "(", "a..", "a.b..", ":", "<*>", "1", "/a=", "Jan "])
   func aShapeIsBounded(_ part: String) {
     let shape = shapeText(of: String(repeating: part, count: 5000))
     #expect(shape.utf8.count <= ShapeWriter.maxBytes + 4)

@@ -59,7 +59,7 @@ struct MinerOrderTests {
     var numbers = SeededGenerator(seed: 2)
     var miner = TemplateMiner()
     for event in Self.flood(9000, &numbers) { miner.add(event.message) }
-    #expect(miner.shapeCount <= ShapeSketch.maxPlaces)
+    #expect(miner.sketch.count <= ShapeSketch.maxSlots)
   }
 
   @Test func aFloodOfNamesDoesNotDriveOutAnotherTemplate() {

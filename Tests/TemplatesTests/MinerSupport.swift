@@ -1,6 +1,6 @@
 import Findings
 import LogStream
-@testable import Templates
+@testable package import Templates
 
 extension TemplateMiner {
   /// Counts a message given as text.
@@ -13,5 +13,17 @@ extension TemplateMiner {
   init(_ messages: [String]) {
     self.init()
     for message in messages { add(message) }
+  }
+
+  /// The number of messages whose shapes were not kept.
+  var leftOut: Int { sketch.shapes.reduce(messages) { $0 - $1.count } }
+}
+
+extension TemplateBaseline: Equatable {
+  package static func == (left: TemplateBaseline, right: TemplateBaseline) -> Bool {
+    func isSame(_ one: ShapeSketch, _ other: ShapeSketch) -> Bool {
+      one.messages == other.messages && one.level == other.level && one.shapes == other.shapes
+    }
+    return isSame(left.sketch, right.sketch) && isSame(left.contents, right.contents)
   }
 }

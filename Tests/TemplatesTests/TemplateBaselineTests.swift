@@ -58,7 +58,7 @@ struct TemplateBaselineTests {
   }
 
   @Test(
-    "What is wrong above the shapes is said with its line",
+    "What is wrong above the shapes is reported with its line",
     arguments: [
       ("", 1, .noTitle),
       ("logtriage-templates 1\nmessages 0 level 16384\n", 1, .noTitle),
@@ -69,12 +69,12 @@ struct TemplateBaselineTests {
       (title + "messages 1 level 16384\ncontents x level 1\n", 3, .noContents),
       (title + "messages 0 level 16384\n" + contents + "1 - - a\n", 3, .totalsDoNotFit),
     ] as [(String, Int, TemplateBaselineError.Reason)])
-  func refuses(_ text: String, _ line: Int, _ reason: TemplateBaselineError.Reason) {
+  func rejects(_ text: String, _ line: Int, _ reason: TemplateBaselineError.Reason) {
     #expect(Self.error(reading: text) == TemplateBaselineError(line: line, reason: reason))
   }
 
   @Test(
-    "What is wrong with a shape is said with its line",
+    "What is wrong with a shape is reported with its line",
     arguments: [
       ("1 - -\n", 3, .missingFields),
       ("0 - - a\n", 3, .badCount),
@@ -85,7 +85,7 @@ struct TemplateBaselineTests {
       ("1 - - a\n1 - - a\n", 4, .notSorted),
       ("1 - - a\n1 - - b\n", 2, .totalsDoNotFit),
     ] as [(String, Int, TemplateBaselineError.Reason)])
-  func refusesAShape(_ lines: String, _ line: Int, _ reason: TemplateBaselineError.Reason) {
+  func rejectsAShape(_ lines: String, _ line: Int, _ reason: TemplateBaselineError.Reason) {
     let text = Self.title + "messages 1 level 16384\n" + lines + Self.contents
     #expect(Self.error(reading: text) == TemplateBaselineError(line: line, reason: reason))
     let below = Self.title + "messages 0 level 1\ncontents 1 level 16384\n" + lines
@@ -99,7 +99,7 @@ struct TemplateBaselineTests {
   }
 
   @Test func moreShapesThanTheBoundAreRefused() {
-    let lines = (0...ShapeSketch.maxPlaces).map { "1 - - \($0)\n" }.sorted().joined()
+    let lines = (0...ShapeSketch.maxSlots).map { "1 - - \($0)\n" }.sorted().joined()
     let text = Self.title + "messages 20000 level 16384\n" + lines + Self.contents
     #expect(throws: TemplateBaselineError(line: 16_387, reason: .tooManyShapes)) {
       try TemplateBaseline(parsing: Array(text.utf8))

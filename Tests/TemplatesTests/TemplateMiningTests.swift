@@ -16,12 +16,12 @@ struct TemplateMiningTests {
     #expect(texts(many + few).contains("session opened for user <*> now"))
   }
 
-  @Test func aPlaceThatHoldsAVariableTakesInWords() {
+  @Test func aPositionWithAVariableAbsorbsWords() {
     let texts = texts(["lost peer 10.0.0.1 again today", "lost peer localhost again today"])
     #expect(texts == ["lost peer <*> again today"])
   }
 
-  @Test func manyWordsAtAnyPlaceAreOneVariable() {
+  @Test func manyWordsAtOnePositionAreOneVariable() {
     let words = ["red", "green", "blue", "brown", "black", "white"]
     #expect(templates("painting wall {} now please", words) == ["painting wall <*> now please"])
   }
@@ -76,14 +76,6 @@ struct TemplateMiningTests {
     let template = miner.templates().all.first
     #expect(template?.first == Timestamp(nanoseconds: 3))
     #expect(template?.last == Timestamp(nanoseconds: 9))
-  }
-
-  @Test func theSampleIsTheEarliestMessage() {
-    var miner = TemplateMiner()
-    for second in [5, 3, 9] as [Int64] {
-      miner.add("tick \(second)", at: Timestamp(nanoseconds: second))
-    }
-    #expect(miner.templates().all.first?.sample == "tick 3")
   }
 
   @Test func theIdOfAMessageLeadsToItsTemplate() {

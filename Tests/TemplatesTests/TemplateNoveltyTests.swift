@@ -49,10 +49,6 @@ struct TemplateNoveltyTests {
     #expect(novelty.new.map(\.template) == ["first", "second", "without time"])
   }
 
-  @Test func aNewTemplateHasItsSample() {
-    #expect(novelty(of: usual + ["lost shard x7"]).new.map(\.sample) == ["lost shard x7"])
-  }
-
   @Test func nothingIsNewThatTheBaselineHadToDrop() {
     var numbers = SeededGenerator(seed: 5)
     let flood = (0..<9000).map { _ in "\(numbers.word()) \(numbers.word()) \(numbers.word())" }

@@ -5,7 +5,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Loud lines that no signature knows, mined in parts.
+/// Warnings and errors that no signature matches, mined in parts.
 @Suite struct UnmatchedLinesTests {
   private static let messages = (0..<60).map { number in
     let kind = ["cannot reach peer", "disk is", "late by"][number % 3]
@@ -30,7 +30,7 @@ import Testing
     return lines
   }()
 
-  @Test func theLoudestAndMostFrequentComeFirst() {
+  @Test func theMostSevereAndFrequentComeFirst() {
     let groups = Self.whole.groups
     #expect(groups.map(\.count) == [20, 20, 20])
     #expect(groups.first?.template == "cannot reach peer <*>")
@@ -47,6 +47,14 @@ import Testing
     var merged = UnmatchedLines()
     for part in parts.reversed() { merged.merge(part) }
     #expect(merged.groups == Self.whole.groups)
+  }
+
+  @Test func rowsKeepTheSampleKeyOfEarlierReleases() throws {
+    let text = String(decoding: try JSONEncoder().encode(Self.whole), as: UTF8.self)
+    #expect(text.contains(#""sample":[]"#))
+    let earlier = text.replacing(#""sample":[]"#, with: #""sample":[104,105]"#)
+    let read = try JSONDecoder().decode(UnmatchedLines.self, from: Data(earlier.utf8))
+    #expect(read.groups == Self.whole.groups)
   }
 
   @Test func writtenAndReadItIsTheSame() throws {

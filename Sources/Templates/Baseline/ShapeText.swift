@@ -1,4 +1,4 @@
-/// The text of a shape in a line of a baseline.
+/// Escapes the text of a shape for a line of a baseline.
 enum ShapeText {
   private static let digits = Array("0123456789ABCDEF".utf8)
   private static let backslash = UInt8(ascii: "\\")

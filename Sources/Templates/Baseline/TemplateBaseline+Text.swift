@@ -40,7 +40,7 @@ extension TemplateBaseline {
   /// - Throws: What is wrong with the first line that is not as it should be.
   package init(parsing text: [UInt8]) throws(TemplateBaselineError) {
     var lines = text.split(
-      separator: UInt8(ascii: "\n"), maxSplits: 2 * ShapeSketch.maxPlaces + 4,
+      separator: UInt8(ascii: "\n"), maxSplits: 2 * ShapeSketch.maxSlots + 4,
       omittingEmptySubsequences: false)[...]
     guard let title = lines.popFirst(), title.elementsEqual(Self.title.utf8) else {
       throw TemplateBaselineError(line: 1, reason: .noTitle)
@@ -53,18 +53,18 @@ extension TemplateBaseline {
     }
     let count = lines.count
     guard end.isEmpty else {
-      let isTooLong = count > 2 * ShapeSketch.maxPlaces
+      let isTooLong = count > 2 * ShapeSketch.maxSlots
       throw TemplateBaselineError(
         line: count + 3, reason: isTooLong ? .tooManyShapes : .noLineEnd)
     }
     let messages = lines.prefix { $0.first != UInt8(ascii: "c") }
     lines = lines.dropFirst(messages.count)
     let number = messages.count + 3
-    guard let between = lines.popFirst().flatMap({ Totals("contents", $0, line: number) }) else {
+    guard let contents = lines.popFirst().flatMap({ Totals("contents", $0, line: number) }) else {
       throw TemplateBaselineError(line: number, reason: .noContents)
     }
     self.init(
-      sketch: try Self.sketch(messages, totals), contents: try Self.sketch(lines, between))
+      sketch: try Self.sketch(messages, totals), contents: try Self.sketch(lines, contents))
   }
 
   /// The line above a part's shapes.
@@ -78,7 +78,7 @@ extension TemplateBaseline {
       let fields = text.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false)
       guard fields.count == 4, fields[0].elementsEqual(part.utf8),
         fields[2].elementsEqual("level".utf8), let messages = number(fields[1]), messages >= 0,
-        let level = number(fields[3]), (1...Int64(ShapeSketch.maxPlaces)).contains(level)
+        let level = number(fields[3]), (1...Int64(ShapeSketch.maxSlots)).contains(level)
       else { return nil }
       self.line = line
       self.messages = Int(messages)
@@ -89,9 +89,9 @@ extension TemplateBaseline {
   private static func sketch(
     _ lines: ArraySlice<ArraySlice<UInt8>>, _ totals: Totals
   ) throws(TemplateBaselineError) -> ShapeSketch {
-    guard lines.count <= ShapeSketch.maxPlaces else {
+    guard lines.count <= ShapeSketch.maxSlots else {
       throw TemplateBaselineError(
-        line: totals.line + 1 + ShapeSketch.maxPlaces, reason: .tooManyShapes)
+        line: totals.line + 1 + ShapeSketch.maxSlots, reason: .tooManyShapes)
     }
     var sketch = ShapeSketch()
     sketch.lower(to: totals.level)
@@ -123,18 +123,18 @@ extension TemplateBaseline {
     guard fields.count == 4 else { throw failure(.missingFields) }
     guard let count = Self.number(fields[0]), count > 0 else { throw failure(.badCount) }
     guard let first = time(fields[1]), let last = time(fields[2]),
-      (first.time == nil) == (last.time == nil), !MessageShape.isEarlier(last.time, first.time)
+      (first == nil) == (last == nil), !MessageShape.isEarlier(last, first)
     else { throw failure(.badTimes) }
     guard let text = ShapeText.unescaped(fields[3]) else { throw failure(.badEscape) }
     guard text.count <= ContentRow.maxBytes else { throw failure(.tooLong) }
-    return MessageShape(
-      text: text, count: Int(count), first: first.time, last: last.time, sample: [])
+    return MessageShape(text: text, count: Int(count), first: first, last: last)
   }
 
-  /// A time, or the mark for none; nil when it is neither.
-  private static func time(_ field: ArraySlice<UInt8>) -> (time: Timestamp?, Void)? {
-    if field.elementsEqual("-".utf8) { return (nil, ()) }
-    return number(field).map { (Timestamp(nanoseconds: $0), ()) }
+  /// Parses a time, or `-` as `.some(nil)`; nil for anything else.
+  private static func time(_ field: ArraySlice<UInt8>) -> Timestamp?? {
+    if field.elementsEqual("-".utf8) { return .some(nil) }
+    guard let nanoseconds = number(field) else { return nil }
+    return Timestamp(nanoseconds: nanoseconds)
   }
 
   private static func number(_ field: ArraySlice<UInt8>) -> Int64? {

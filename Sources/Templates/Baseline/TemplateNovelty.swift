@@ -20,16 +20,14 @@ package struct TemplateNovelty: Equatable, Sendable {
     package let rateNow: Double
     /// The first message by the clock: of the run, of the baseline for what is gone; nil without times.
     package let first: Timestamp?
-    /// The start (200 bytes) of the run's earliest message; empty for what is gone.
-    package let sample: String
     /// The shapes of the run that it unites.
     package let shapes: [ShapeID]
   }
 
   /// The minimum factor between two rates.
-  package static let minFactor = 2.0
+  fileprivate static let minFactor = 2.0
   /// The minimum distance between two rates, in standard deviations.
-  package static let minDeviations = 4.0
+  fileprivate static let minDeviations = 4.0
 
   /// Templates of the run that the baseline has not, in order of first sight.
   package let new: [Change]
@@ -63,12 +61,12 @@ package struct TemplateNovelty: Equatable, Sendable {
         if change.isBeyondChance(baseline.messages, run.messages) { changed.append(change) }
       }
     }
-    self.new = new.sorted(by: Self.isSeenBefore)
-    self.gone = gone.sorted(by: Self.isSeenBefore)
-    self.changed = changed.sorted(by: Self.isSeenBefore)
+    self.new = new.sorted(by: Self.isEarlier)
+    self.gone = gone.sorted(by: Self.isEarlier)
+    self.changed = changed.sorted(by: Self.isEarlier)
   }
 
-  private static func isSeenBefore(_ left: Change, _ right: Change) -> Bool {
+  private static func isEarlier(_ left: Change, _ right: Change) -> Bool {
     if left.first != right.first { return MessageShape.isEarlier(left.first, right.first) }
     return left.template < right.template
   }
@@ -86,10 +84,11 @@ extension TemplateNovelty.Change {
     rateBefore = 1000 * Double(countBefore) / Double(max(1, messagesBefore))
     rateNow = 1000 * Double(countNow) / Double(max(1, messagesNow))
     first = now == nil ? before?.first : now?.first
-    sample = String(decoding: now?.sample ?? [], as: UTF8.self)
   }
 
-  /// Whether the rates differ by a factor and by the two-proportion test.
+  /// Whether the rates differ by `minFactor` and by the two-proportion test.
+  ///
+  /// 1 of 100 messages against 101 of 200 does; against 3 of 102 it does not.
   fileprivate func isBeyondChance(_ messagesBefore: Int, _ messagesNow: Int) -> Bool {
     let low = min(rateBefore, rateNow)
     let high = max(rateBefore, rateNow)

@@ -2,12 +2,14 @@
 /// value.
 extension ShapeClustering {
   /// The number of distinct words that makes a position after a cue a variable.
-  static let minAnnouncedWords = 4
+  static let minWordsAfterCue = 4
 
-  /// Unites patterns that agree but for expected names, where the words there are many, or vary in
-  /// other messages after the same two words, or one of them is a variable already.
+  /// Merges patterns that differ only in names: `session opened for user root` and `… user news`.
+  ///
+  /// The words there must be many, or vary in other messages after the same two words, or one of
+  /// them must be a variable already.
   mutating func uniteNamedValues() {
-    let vocabulary = announcedVocabulary()
+    let vocabulary = wordsAfterCues()
     var groups: [[Int32]: [Int]] = [:]
     for (index, pattern) in patterns.enumerated() {
       groups[skeleton(of: pattern.tokens), default: []].append(index)
@@ -19,7 +21,7 @@ extension ShapeClustering {
         }
       }
     }
-    tidy()
+    normalize()
   }
 
   /// The two tokens before a position.
@@ -34,14 +36,14 @@ extension ShapeClustering {
     }
   }
 
-  /// The words seen after two tokens that announce a name, in any message.
-  private func announcedVocabulary() -> [Context: Set<Int32>] {
+  /// The words seen after two tokens that are a cue for a name, in any message.
+  private func wordsAfterCues() -> [Context: Set<Int32>] {
     var words: [Context: Set<Int32>] = [:]
     for pattern in patterns {
       let tokens = pattern.tokens
       let first = firstWord(of: tokens)
       for (index, token) in tokens.enumerated() where index > first {
-        guard isPlainWord(token), isAnnounced(index, in: tokens),
+        guard isPlainWord(token), followsCue(index, in: tokens),
           let context = Context(index, in: tokens)
         else { continue }
         words[context, default: []].insert(token)
@@ -62,7 +64,7 @@ extension ShapeClustering {
       guard index > first, isPlainWord(token), !classes(token).contains(.capitals) else {
         return token
       }
-      let isName = classes(token).contains(.identifier) || isAnnounced(index, in: tokens)
+      let isName = classes(token).contains(.identifier) || followsCue(index, in: tokens)
       return isName ? -1 : token
     }
   }
@@ -75,12 +77,12 @@ extension ShapeClustering {
     if values.contains(table.variable) { return true }
     let variesElsewhere = members.allSatisfy { member in
       guard let context = Context(index, in: patterns[member].tokens) else { return false }
-      return vocabulary[context, default: []].count >= Self.minAnnouncedWords
+      return vocabulary[context, default: []].count >= Self.minWordsAfterCue
     }
     if variesElsewhere { return true }
-    var minValues = Self.minAnnouncedWords + 1
+    var minValues = Self.minWordsAfterCue + 1
     if values.allSatisfy({ classes($0).contains(.identifier) }) { minValues -= 1 }
-    if isAnnounced(index, in: patterns[members[0]].tokens) { minValues -= 1 }
+    if followsCue(index, in: patterns[members[0]].tokens) { minValues -= 1 }
     return values.count >= minValues
   }
 }

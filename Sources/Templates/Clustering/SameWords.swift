@@ -1,12 +1,13 @@
-/// Patterns whose words are the same and whose variables and marks differ in number.
+/// Merges patterns that differ only in the number of their variables and marks.
 extension ShapeClustering {
   /// The minimum number of equal words for merging.
   private static let minWords = 2
   /// The minimum total length of those words.
   private static let minBytes = 4
 
-  /// Unites patterns with the same words in the same order, such as a list of one and of many numbers
-  /// or a duration with and without its unit; the pattern with the most variables gives the text.
+  /// Merges patterns with the same words in order: `peers left [a1]` and `peers left [a1] [b2]`.
+  ///
+  /// Units of numbers do not count. The pattern with the most variables gives the text.
   mutating func uniteSameWords() {
     var groups: [[Int32]: [Int]] = [:]
     for (index, pattern) in patterns.enumerated() {
@@ -17,17 +18,17 @@ extension ShapeClustering {
     }
     var united = Set<Int>()
     for members in groups.values where members.count > 1 {
-      var face = members[0]
-      for member in members.dropFirst() where variables(in: member) > variables(in: face) {
-        face = member
+      var kept = members[0]
+      for member in members.dropFirst() where variables(in: member) > variables(in: kept) {
+        kept = member
       }
-      for member in members where member != face {
-        patterns[face].members += patterns[member].members
+      for member in members where member != kept {
+        patterns[kept].members += patterns[member].members
         united.insert(member)
       }
     }
     patterns = patterns.enumerated().filter { !united.contains($0.offset) }.map(\.element)
-    tidy()
+    normalize()
   }
 
   /// The words in order, without the units of numbers.

@@ -8,10 +8,10 @@ struct ShapeClustering {
   /// A sequence of tokens and the shapes that it covers.
   struct Pattern {
     var tokens: [Int32]
-    /// Indices into the list of shapes, ascending after `tidy`.
+    /// Indices into the list of shapes, ascending after `normalize`.
     var members: [Int]
     /// The index of the shape whose spacing the template uses.
-    var face: Int
+    var representative: Int
   }
 
   private static let maxRounds = 8
@@ -25,15 +25,17 @@ struct ShapeClustering {
   static func groups(of texts: [[UInt8]]) -> [(text: String, members: [Int])] {
     let table = TokenTable(texts)
     let patterns = texts.enumerated().map { index, text in
-      Pattern(tokens: table.numbers(of: TokenRow(text)), members: [index], face: index)
+      Pattern(tokens: table.numbers(of: TokenRow(text)), members: [index], representative: index)
     }
     var clustering = ShapeClustering(table: table, patterns: patterns)
     clustering.run()
-    return clustering.patterns.map { (clustering.text(of: $0, like: texts[$0.face]), $0.members) }
+    return clustering.patterns.map {
+      (clustering.text(of: $0, like: texts[$0.representative]), $0.members)
+    }
   }
 
   private mutating func run() {
-    tidy()
+    normalize()
     for _ in 0..<Self.maxRounds {
       let before = patterns.count
       uniteNamedValues()
@@ -44,10 +46,10 @@ struct ShapeClustering {
   }
 
   /// Sorts the patterns by their tokens and unites equal ones.
-  mutating func tidy() {
+  mutating func normalize() {
     let sorted = patterns.sorted { left, right in
       if left.tokens != right.tokens { return left.tokens.lexicographicallyPrecedes(right.tokens) }
-      return left.face < right.face
+      return left.representative < right.representative
     }
     patterns.removeAll(keepingCapacity: true)
     for pattern in sorted {
@@ -60,8 +62,8 @@ struct ShapeClustering {
     for index in patterns.indices { patterns[index].members.sort() }
   }
 
-  private func text(of pattern: Pattern, like face: [UInt8]) -> String {
-    let isSpaced = TokenRow(face).isSpaced
+  private func text(of pattern: Pattern, like representative: [UInt8]) -> String {
+    let isSpaced = TokenRow(representative).isSpaced
     var bytes: [UInt8] = []
     for (index, token) in pattern.tokens.enumerated() {
       if index > 0, index < isSpaced.count, isSpaced[index] { bytes.append(UInt8(ascii: " ")) }
@@ -83,7 +85,7 @@ extension ShapeClustering {
 
   /// Whether a token follows a cue for a name or value: `=`, an enclosing quote, `from`,
   /// `for user`.
-  func isAnnounced(_ index: Int, in tokens: [Int32]) -> Bool {
+  func followsCue(_ index: Int, in tokens: [Int32]) -> Bool {
     guard index > 0 else { return false }
     let before = classes(tokens[index - 1])
     if before.contains(.equals) { return true }

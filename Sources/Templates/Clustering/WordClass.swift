@@ -1,3 +1,5 @@
+import LogStream
+
 /// The lexical classes of a token in an English log.
 struct WordClass: OptionSet, Sendable {
   let rawValue: UInt16
@@ -11,7 +13,7 @@ struct WordClass: OptionSet, Sendable {
   static let naming = WordClass(rawValue: 1 << 3)
   /// Capitals only, such as `RUNNING` or `GET`: named states and methods.
   static let capitals = WordClass(rawValue: 1 << 4)
-  /// Mixed case or inner punctuation: the form of an identifier.
+  /// Mixed case or inner punctuation, such as `MNgIVAsE` or `java.io`.
   static let identifier = WordClass(rawValue: 1 << 5)
   static let equals = WordClass(rawValue: 1 << 6)
   static let quote = WordClass(rawValue: 1 << 7)
@@ -63,7 +65,7 @@ struct WordClass: OptionSet, Sendable {
 
   private static func isCapitals(_ token: [UInt8]) -> Bool {
     token.count > 1
-      && token.allSatisfy { $0.isUpperLetter || $0 == UInt8(ascii: "_") || $0 == UInt8(ascii: "-") }
+      && token.allSatisfy { $0.isUpper || $0 == UInt8(ascii: "_") || $0 == UInt8(ascii: "-") }
   }
 
   private static func isIdentifier(_ token: [UInt8]) -> Bool {
@@ -72,11 +74,7 @@ struct WordClass: OptionSet, Sendable {
     {
       return true
     }
-    let hasInnerCapital = token.dropFirst().contains(where: \.isUpperLetter)
+    let hasInnerCapital = token.dropFirst().contains(where: \.isUpper)
     return hasInnerCapital && token.contains { $0 >= UInt8(ascii: "a") && $0 <= UInt8(ascii: "z") }
   }
-}
-
-extension UInt8 {
-  fileprivate var isUpperLetter: Bool { self >= UInt8(ascii: "A") && self <= UInt8(ascii: "Z") }
 }

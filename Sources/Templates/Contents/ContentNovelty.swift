@@ -23,14 +23,14 @@ package struct ContentNovelty: Equatable, Sendable {
     package let rows: [ShapeID]
     /// The shape of the message.
     package let shape: ShapeID
-    /// Whether an error field has a message that the baseline lacks.
+    /// Whether an error field has a new message, such as `dial tcp <*>: i/o timeout`.
     package var hasNewError: Bool {
       fields.contains { $0.now.contains { $0.contains(" ") } }
     }
   }
 
   /// A field with more forms in the baseline varies by itself.
-  package static let maxForms = 4
+  static let maxForms = 4
 
   /// In order of their messages.
   package let all: [Change]

@@ -13,7 +13,7 @@ struct ContentRow {
   let name: String
   let form: [UInt8]
 
-  /// Reads a row; nil when it is none.
+  /// Parses a row; nil unless it has three parts.
   init?(_ row: [UInt8]) {
     let parts = row.split(separator: Self.divider, omittingEmptySubsequences: false)
     guard parts.count == 3, !parts[1].isEmpty, !parts[2].isEmpty else { return nil }

@@ -30,16 +30,16 @@ struct FieldForm {
       writeBrackets(list[0..<ShapeWriter.maxMessageBytes])
       return true
     }
-    guard Self.isOfAnError(field.name), value.firstIndex(of: UInt8(ascii: " ")) != nil else {
+    guard Self.isErrorField(field.name), value.firstIndex(of: UInt8(ascii: " ")) != nil else {
       return false
     }
     writer.write(value)
-    writeSentence(writer.bytes)
+    writeMessage(writer.bytes)
     return true
   }
 
-  /// Copies a shape without bracketed or quoted text.
-  private mutating func writeSentence(_ shape: [UInt8]) {
+  /// Copies a shape without bracketed or quoted text: `cannot join map[<*>] now`.
+  private mutating func writeMessage(_ shape: [UInt8]) {
     /// The byte that closes the omitted text.
     var closing: UInt8?
     for byte in shape where bytes.count < Self.maxBytes {
@@ -60,7 +60,7 @@ struct FieldForm {
   }
 
   /// Whether a field is named `error`, `err`, `last_error`, `exception` or the like.
-  private static func isOfAnError(_ name: ByteText) -> Bool {
+  private static func isErrorField(_ name: ByteText) -> Bool {
     ["err", "Err", "xception", "reason", "cause"].contains { name.contains($0) }
   }
 

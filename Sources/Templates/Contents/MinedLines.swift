@@ -7,7 +7,7 @@ package import LogStream
 /// `TemplateMiner`; of a record the first 24 fields count.
 package struct MinedLines: Sendable {
   /// The location of a record; the line is 1-based.
-  package struct Place {
+  package struct Location {
     package var source: String
     package var line: Int
     package var time: Timestamp?
@@ -31,19 +31,13 @@ package struct MinedLines: Sendable {
 
   package init() {}
 
-  /// Counts a record.
-  ///
-  /// - Parameters:
-  ///   - record: The record, lent for this call.
-  ///   - severity: How loud it is by itself.
-  ///   - place: Where it stands.
-  ///   - numbers: The signatures that match it.
+  /// Counts a record, with the severity of its own level and the signatures that match it.
   package mutating func add(
-    _ record: Record, severity: Severity, at place: Place, signatures numbers: [Int] = []
+    _ record: Record, severity: Severity, at location: Location, signatures numbers: [Int] = []
   ) {
     let id = messages.add(
-      record.message, text: record.text, severity: severity, source: place.source,
-      line: place.line, time: place.time)
+      record.message, text: record.text, severity: severity, source: location.source,
+      line: location.line, time: location.time)
     if !numbers.isEmpty { signatures[id, default: []].formUnion(numbers) }
     guard !record.fields.isEmpty else { return }
     var row = messages.miner.lastShape
@@ -56,8 +50,8 @@ package struct MinedLines: Sendable {
       row.append(ContentRow.divider)
       row.append(contentsOf: form.bytes)
       contents.add(
-        shape: row, text: record.text, severity: severity, source: place.source,
-        line: place.line, time: place.time)
+        shape: row, text: record.text, severity: severity, source: location.source,
+        line: location.line, time: location.time)
     }
   }
 

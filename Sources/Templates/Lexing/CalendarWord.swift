@@ -1,11 +1,11 @@
 import LogStream
 
-/// English names of days and months, which belong to a date where a number follows.
+/// English names of days and months, which are part of a date: `Sat Jun 18 02:23:10 2005`.
 enum CalendarWord {
   /// Whether the word at a range is such a name, in full or its first three letters, with a capital.
   ///
   /// Cost: constant.
-  static func isOne(_ text: ByteText, _ word: Range<Int>) -> Bool {
+  static func matches(_ text: ByteText, _ word: Range<Int>) -> Bool {
     let start = word.lowerBound
     guard word.count >= 3, text[start] < UInt8(ascii: "a") else { return false }
     let letters =

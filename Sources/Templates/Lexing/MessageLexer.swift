@@ -8,7 +8,7 @@ struct MessageToken {
     case mark
     /// A number, an id, an address, a path: what differs between lines of one template.
     case variable
-    /// Two or more dots that lead from a name to its value.
+    /// Two or more dots that lead from a name to its value: `size....12`.
     case leader
   }
 
@@ -42,7 +42,7 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
   private let text: ByteText
   private let table = TokenBytes.table
   private var isSpaced = true
-  private var goesOn = true
+  private var isReading = true
 
   private init(_ text: ByteText) {
     self.text = text
@@ -54,11 +54,11 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
   /// The byte at an offset, or 0 behind the end.
   private func byte(_ offset: Int) -> UInt8 { text.byte(offset) }
 
-  /// Gives the tokens of `text` to a receiver until it has enough.
+  /// Sends the tokens of `text` to a receiver until it returns false.
   static func read(_ text: ByteText, into receiver: inout Receiver) {
     var lexer = MessageLexer(text)
     var at = 0
-    while at < text.count, lexer.goesOn {
+    while at < text.count, lexer.isReading {
       let classes = lexer.byteClasses(at)
       if classes.contains(.blank) {
         lexer.isSpaced = true
@@ -74,11 +74,11 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
   }
 
   @inline(__always)
-  private mutating func give(
+  private mutating func send(
     _ kind: MessageToken.Kind, _ range: Range<Int>, _ receiver: inout Receiver
   ) {
-    guard goesOn else { return }
-    goesOn = receiver.take(MessageToken(kind: kind, range: range, isSpaced: isSpaced), of: text)
+    guard isReading else { return }
+    isReading = receiver.take(MessageToken(kind: kind, range: range, isSpaced: isSpaced), of: text)
     isSpaced = false
   }
 
@@ -87,10 +87,10 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     if text[at] == UInt8(ascii: "<"), byte(at + 1) == UInt8(ascii: "*"),
       byte(at + 2) == UInt8(ascii: ">")
     {
-      give(.variable, at..<at + 3, &receiver)
+      send(.variable, at..<at + 3, &receiver)
       return at + 3
     }
-    give(.mark, at..<at + 1, &receiver)
+    send(.mark, at..<at + 1, &receiver)
     return at + 1
   }
 
@@ -124,14 +124,14 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
   private mutating func emit(_ chunk: Chunk, _ receiver: inout Receiver) {
     if chunk.classes.isSubset(of: [.letter, .upper, .beyondHex]) {
       let isId = VariableWord.isLongHex(chunk.range.count, chunk.classes)
-      give(isId ? .variable : .word, chunk.range, &receiver)
+      send(isId ? .variable : .word, chunk.range, &receiver)
       return
     }
     var start = chunk.range.lowerBound
     if chunk.repeated.contains(.dot), !chunk.isAddress {
-      while let leader = leader(in: start..<chunk.range.upperBound), goesOn {
+      while let leader = leader(in: start..<chunk.range.upperBound), isReading {
         emitBody(start..<leader.lowerBound, of: chunk, &receiver)
-        give(.leader, leader, &receiver)
+        send(.leader, leader, &receiver)
         start = leader.upperBound
       }
     }
@@ -153,8 +153,8 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
   private mutating func emitBody(_ range: Range<Int>, of chunk: Chunk, _ receiver: inout Receiver) {
     var start = range.lowerBound
     var end = range.upperBound
-    while start < end, Self.opens(text[start]) { start += 1 }
-    while end > start, Self.closes(text[end - 1]) { end -= 1 }
+    while start < end, Self.isLeadingMark(text[start]) { start += 1 }
+    while end > start, Self.isTrailingMark(text[end - 1]) { end -= 1 }
     let body = start..<end
     let classes = body == chunk.range ? chunk.classes : TokenBytes(text, body)
     let head = range.lowerBound..<start
@@ -162,12 +162,12 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     if isVariable, head.count == 1, Self.isSign(text[head.lowerBound]) {
       start = head.lowerBound
     } else if !head.isEmpty {
-      give(.mark, head, &receiver)
+      send(.mark, head, &receiver)
     }
     if start < end {
       emitParts(start..<end, classes, isVariable: isVariable, &receiver)
     }
-    for at in end..<range.upperBound { give(.mark, at..<at + 1, &receiver) }
+    for at in end..<range.upperBound { send(.mark, at..<at + 1, &receiver) }
   }
 
   /// Emits a body whole, or split at colons.
@@ -175,11 +175,11 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     _ range: Range<Int>, _ classes: TokenBytes, isVariable: Bool, _ receiver: inout Receiver
   ) {
     guard classes.contains(.colon), !VariableWord.isOneDespiteColons(text, range, classes) else {
-      give(isVariable ? .variable : .word, range, &receiver)
+      send(isVariable ? .variable : .word, range, &receiver)
       return
     }
     var start = range.lowerBound
-    while start <= range.upperBound, goesOn {
+    while start <= range.upperBound, isReading {
       var end = start
       var classes: TokenBytes = []
       while end < range.upperBound, byteClasses(end) != .colon {
@@ -189,15 +189,15 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
       let part = start..<end
       if !part.isEmpty {
         let isVariable = VariableWord.isVariable(text, part, classes)
-        give(isVariable ? .variable : .word, part, &receiver)
+        send(isVariable ? .variable : .word, part, &receiver)
       }
       guard end < range.upperBound else { return }
-      give(.mark, end..<end + 1, &receiver)
+      send(.mark, end..<end + 1, &receiver)
       start = end + 1
     }
   }
 
-  private static func opens(_ byte: UInt8) -> Bool {
+  private static func isLeadingMark(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "*"), UInt8(ascii: "~"), UInt8(ascii: "&"): true
     default: isSign(byte)
@@ -208,7 +208,7 @@ struct MessageLexer<Receiver: MessageTokenReceiver> {
     byte == UInt8(ascii: "-") || byte == UInt8(ascii: "+") || byte == UInt8(ascii: "#")
   }
 
-  private static func closes(_ byte: UInt8) -> Bool {
+  private static func isTrailingMark(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "."), UInt8(ascii: ":"), UInt8(ascii: "!"), UInt8(ascii: "?"),
       UInt8(ascii: "*"), UInt8(ascii: "-"), UInt8(ascii: "#"):

@@ -1,6 +1,6 @@
 import LogStream
 
-/// What a byte can be in a message, as bits so that a whole word is judged by one union.
+/// The classes of a byte in a message, as bits so that one union classifies a whole word.
 struct TokenBytes: OptionSet {
   let rawValue: UInt16
 

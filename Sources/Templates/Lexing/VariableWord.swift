@@ -1,13 +1,13 @@
 import LogStream
 
-/// Tells by its bytes alone whether a word differs between lines of one template.
+/// Decides by its bytes alone whether a word differs between lines of one template.
 ///
 /// Variable are: whatever holds a digit (numbers, ids, times, addresses, durations with their unit),
 /// paths, URLs, qualified names of three parts or more, names with a host after `@`, and eight or more
 /// hexadecimal digits. Cost: linear in the word.
 enum VariableWord {
   /// The minimum length at which a word of only hexadecimal letters counts as an id.
-  static let minHexDigits = 8
+  private static let minHexDigits = 8
 
   /// Whether the word at a range varies, given the union of its classes.
   static func isVariable(_ text: ByteText, _ word: Range<Int>, _ classes: TokenBytes) -> Bool {
@@ -17,7 +17,7 @@ enum VariableWord {
       || classes.contains(.at) && hasHost(text, word)
   }
 
-  /// Whether a word of some length has no other bytes than hexadecimal digits, and many.
+  /// Whether a word of some length is a run of hexadecimal digits: `deadbeef`, not `feed`.
   static func isLongHex(_ length: Int, _ classes: TokenBytes) -> Bool {
     length >= minHexDigits && classes.isSubset(of: [.digit, .letter, .upper])
   }
@@ -29,7 +29,7 @@ enum VariableWord {
     classes.contains(.slash) && text[word].contains("://") || isHexGroups(text, word)
   }
 
-  /// Three or more groups of one to four hexadecimal digits with a decimal digit among them.
+  /// Three or more groups of up to four hexadecimal digits, with a decimal one: `FF:F2:9F:16:EA`.
   private static func isHexGroups(_ text: ByteText, _ word: Range<Int>) -> Bool {
     var groups = 1
     var length = 0
@@ -49,6 +49,7 @@ enum VariableWord {
     return groups >= 3 && length > 0 && hasDigit
   }
 
+  /// A leading slash, or two anywhere: `/var/lib/weaviate`, not `a/b`.
   private static func isPath(_ text: ByteText, _ word: Range<Int>) -> Bool {
     func isSlash(_ offset: Int) -> Bool { text[offset] == UInt8(ascii: "/") }
     func isBackslash(_ offset: Int) -> Bool { text[offset] == UInt8(ascii: "\\") }
@@ -73,7 +74,7 @@ enum VariableWord {
     return false
   }
 
-  /// A name, `@` and a host.
+  /// A name, `@` and a host: `admin@example`.
   private static func hasHost(_ text: ByteText, _ word: Range<Int>) -> Bool {
     word.count > 2
       && text[(word.lowerBound + 1)..<(word.upperBound - 1)].firstIndex(of: UInt8(ascii: "@"))

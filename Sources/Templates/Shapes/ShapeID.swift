@@ -2,11 +2,7 @@
 ///
 /// The hash is unkeyed: crafted texts can collide, and are then counted together.
 package struct ShapeID: Hashable, Comparable, Sendable {
-  package let hash: UInt64
-
-  init(hash: UInt64) {
-    self.hash = hash
-  }
+  private let hash: UInt64
 
   /// The id of a shape's text; linear, eight bytes at a time.
   init(of text: [UInt8]) {

@@ -6,7 +6,7 @@ import LogStream
 /// a variable belongs to it; blanks are one blank. At most `maxBytes` of text and `maxTokens` tokens;
 /// what comes after is one variable.
 struct ShapeWriter {
-  /// The most bytes of a shape, a last `<*>` aside.
+  /// The maximum of bytes in a shape, without a trailing `<*>`.
   static let maxBytes = 640
   /// The maximum of tokens in a shape, without a trailing `<*>`.
   static let maxTokens = 160
@@ -70,9 +70,7 @@ private struct ShapeBuffer: MessageTokenReceiver {
   }
 
   private mutating func writeWord(_ token: MessageToken, of text: ByteText) {
-    if !token.isSpaced {
-      date = nil
-    } else if CalendarWord.isOne(text, token.range) {
+    if token.isSpaced, CalendarWord.matches(text, token.range) {
       if date == nil { date = (count, ending) }
     } else {
       date = nil
@@ -103,7 +101,7 @@ private struct ShapeBuffer: MessageTokenReceiver {
     switch ending {
     case .variable: return
     case .variableAndMark(let mark, let end, let markIsSpaced):
-      if Self.joins(mark, isGlued: !markIsSpaced && !isSpaced) {
+      if Self.joins(mark, isAdjacent: !markIsSpaced && !isSpaced) {
         count = end
         ending = .variable
         return
@@ -117,10 +115,11 @@ private struct ShapeBuffer: MessageTokenReceiver {
     ending = .variable
   }
 
-  private static func joins(_ mark: UInt8, isGlued: Bool) -> Bool {
+  /// Whether a mark joins two variables into one: `nodes 1, 2, 3 left`, `from 10 - 20`.
+  private static func joins(_ mark: UInt8, isAdjacent: Bool) -> Bool {
     switch mark {
     case UInt8(ascii: ","), UInt8(ascii: ":"), UInt8(ascii: "-"): true
-    case UInt8(ascii: "."), UInt8(ascii: "|"): isGlued
+    case UInt8(ascii: "."), UInt8(ascii: "|"): isAdjacent
     default: false
     }
   }

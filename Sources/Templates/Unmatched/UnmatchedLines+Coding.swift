@@ -12,7 +12,8 @@ extension UnmatchedLines: Codable {
     var count: Int
     var first: Timestamp?
     var last: Timestamp?
-    var sample: [UInt8]
+    /// Always empty; earlier releases require the key.
+    var sample: [UInt8] = []
     var note: Note?
   }
 
@@ -23,7 +24,7 @@ extension UnmatchedLines: Codable {
     let rows = miner.sketch.shapes.map { shape in
       Row(
         text: shape.text, count: shape.count, first: shape.first, last: shape.last,
-        sample: shape.sample, note: notes[shape.id])
+        note: notes[shape.id])
     }
     try container.encode(rows, forKey: .shapes)
   }
@@ -32,8 +33,8 @@ extension UnmatchedLines: Codable {
     let container = try decoder.container(keyedBy: CodingKeys.self)
     let rows = try container.decode([Row].self, forKey: .shapes)
     let messages = try container.decode(Int.self, forKey: .messages)
-    guard rows.count <= ShapeSketch.maxPlaces, messages >= 0,
-      rows.allSatisfy({ $0.count > 0 && $0.text.count <= 4096 && $0.sample.count <= 4096 })
+    guard rows.count <= ShapeSketch.maxSlots, messages >= 0,
+      rows.allSatisfy({ $0.count > 0 && $0.text.count <= 4096 })
     else {
       throw DecodingError.dataCorruptedError(
         forKey: .shapes, in: container, debugDescription: "more or longer shapes than are written")
@@ -42,8 +43,7 @@ extension UnmatchedLines: Codable {
     var notes: [ShapeID: Note] = [:]
     sketch.lower(to: try container.decode(Int.self, forKey: .level))
     for row in rows {
-      let shape = MessageShape(
-        text: row.text, count: row.count, first: row.first, last: row.last, sample: row.sample)
+      let shape = MessageShape(text: row.text, count: row.count, first: row.first, last: row.last)
       sketch.add(shape)
       notes[shape.id] = row.note
     }

@@ -2,9 +2,10 @@ package import Findings
 package import LogStream
 import Redaction
 
-/// Error records that no signature matches, mined into templates in bounded memory.
+/// Records mined into templates, each with its highest severity and earliest record.
 ///
-/// The result of merging does not depend on the order of the records or on how they were split.
+/// Memory is bounded. The result of merging does not depend on the order of the records or on how
+/// they were split.
 package struct UnmatchedLines: Sendable {
   /// One template of such records.
   package struct Group: Equatable, Sendable {
@@ -16,21 +17,23 @@ package struct UnmatchedLines: Sendable {
     package var sample: Evidence
   }
 
+  /// The highest severity and the earliest record of one shape.
   struct Note: Codable, Sendable {
     var severity: Severity
     var sample: Evidence
+
+    func merged(with other: Note) -> Note {
+      Note(severity: max(severity, other.severity), sample: min(sample, other.sample))
+    }
   }
 
-  package private(set) var miner: TemplateMiner
+  package private(set) var miner = TemplateMiner()
   private(set) var notes: [ShapeID: Note] = [:]
 
   /// The number of notes above which those of dropped shapes are pruned.
-  private static let maxNotes = 2 * ShapeSketch.maxPlaces
+  private static let maxNotes = 2 * ShapeSketch.maxSlots
 
-  /// Creates an empty value; with `keepsMessages` the miner keeps samples.
-  package init(keepsMessages: Bool = true) {
-    miner = TemplateMiner(keepsSamples: keepsMessages)
-  }
+  package init(keepsMessages _: Bool = false) {}
 
   /// Whether nothing was counted.
   package var isEmpty: Bool { miner.messages == 0 }
@@ -99,18 +102,8 @@ package struct UnmatchedLines: Sendable {
 
   package mutating func merge(_ other: UnmatchedLines) {
     miner.merge(other.miner)
-    for (id, note) in other.notes { merge(note, of: id) }
+    notes.merge(other.notes) { $0.merged(with: $1) }
     prune()
-  }
-
-  private mutating func merge(_ note: Note, of id: ShapeID) {
-    guard var known = notes[id] else {
-      notes[id] = note
-      return
-    }
-    known.severity = max(known.severity, note.severity)
-    known.sample = min(known.sample, note.sample)
-    notes[id] = known
   }
 
   /// Adds an offset to all line numbers.

@@ -11,8 +11,10 @@ extension ShapeClustering {
     let members: [Int]
   }
 
-  /// Turns positions with enough distinct words into variables, largest group first, once per
-  /// pattern.
+  /// Turns positions with enough distinct words into variables, largest group first.
+  ///
+  /// `lost peer localhost again today` joins `lost peer <*> again today`, while `machine paused now`
+  /// and `machine resumed now` stay apart. Each pattern changes at most once.
   mutating func uniteSinglePositions() {
     var used = Set<Int>()
     for gap in gaps() {
@@ -23,7 +25,7 @@ extension ShapeClustering {
         used.insert(member)
       }
     }
-    tidy()
+    normalize()
   }
 
   /// Gaps that two or more patterns share, the most shared first.
@@ -68,7 +70,7 @@ extension ShapeClustering {
     if words > 1, values.contains(where: { $0.contains(.variable) }) { return true }
     let isFirst = index <= firstWord(of: tokens)
     var minValues = isFirst ? Self.minFirstWords : Self.minWords
-    if isAnnounced(index, in: tokens) { minValues = Self.minAnnouncedWords }
+    if followsCue(index, in: tokens) { minValues = Self.minWordsAfterCue }
     if !isFirst, values.allSatisfy({ $0.contains(.identifier) }) {
       minValues = max(2, minValues / 2)
     }
