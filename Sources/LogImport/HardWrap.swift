@@ -13,7 +13,7 @@ struct HardWrap: Sendable, Equatable {
   /// Detects wrapping; nil for unwrapped lines.
   init?(of lines: [ByteText]) {
     let longest = lines.map(\.characters).max() ?? 0
-    guard (40...400).contains(longest), lines.contains(where: { LogStart.isOne($0) }) else {
+    guard (40...400).contains(longest), lines.contains(where: { LogStart.matches($0) }) else {
       return nil
     }
     let isFull = lines.count { $0.characters == longest } >= 3
@@ -27,11 +27,13 @@ struct HardWrap: Sendable, Equatable {
   }
 
   /// Nil unless wrapping at this width explains most lines that start no record.
+  ///
+  /// At 80, `"orders"` is the rest of `… FATAL:  password authentication failed for user`.
   private init?(_ width: Int, of lines: [ByteText]) {
     var (broken, others, atEdge) = (0, 0, 0)
-    var goesOnSmall = false
+    var hasLowercaseRest = false
     var ends: Set<[UInt8]> = []
-    for (before, line) in zip(lines, lines.dropFirst()) where !LogStart.isOne(line) {
+    for (before, line) in zip(lines, lines.dropFirst()) where !LogStart.matches(line) {
       let length = before.characters
       guard UnwrappedLines.isBroken(after: length, line, width) else {
         others += 1
@@ -39,11 +41,12 @@ struct HardWrap: Sendable, Equatable {
       }
       broken += 1
       if length == width { atEdge += 1 }
-      if ends.count < 3 { ends.insert(line.withBytes { Array($0) }) }
-      goesOnSmall = goesOnSmall || !line.byte(0).isUpper && TraceRules.opening(line) == .none
+      if ends.count < 3 { ends.insert(line.array) }
+      hasLowercaseRest =
+        hasLowercaseRest || !line.byte(0).isUpper && TraceRules.opening(line) == .none
     }
     // A few lines may be as long as that by chance, and so may one that is printed again and again.
-    guard broken > others, goesOnSmall, ends.count >= 3 || width == Self.usualWidth else {
+    guard broken > others, hasLowercaseRest, ends.count >= 3 || width == Self.usualWidth else {
       return nil
     }
     self.width = width

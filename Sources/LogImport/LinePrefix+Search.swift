@@ -9,28 +9,28 @@ extension LinePrefix {
     if lines.count(where: { LinePrefix.time.end(in: $0) != nil }) * 10 >= lines.count * 8 {
       return .time
     }
-    let begun = lines.count { LogStart.isOne($0) }
-    guard begun * 5 <= lines.count else { return nil }
+    let recordStarts = lines.count { LogStart.matches($0) }
+    guard recordStarts * 5 <= lines.count else { return nil }
     if isNumbered(lines) { return .number }
-    for prefix in [LinePrefix.number, .file] where share(prefix, lines, begun) >= 8 {
+    for prefix in [LinePrefix.number, .file] where share(prefix, lines, recordStarts) >= 8 {
       return prefix
     }
-    if let same = same(lines), share(same, lines, begun) >= 6 { return same }
-    if share(.pod, lines, begun) >= 8 { return .pod }
-    return share(.name, lines, begun) >= 8 ? .name : nil
+    if let same = same(lines), share(same, lines, recordStarts) >= 6 { return same }
+    if share(.pod, lines, recordStarts) >= 8 { return .pod }
+    return share(.name, lines, recordStarts) >= 8 ? .name : nil
   }
 
   /// The tenths of the lines that have the prefix; 0 if removing it reveals no record.
-  private static func share(_ prefix: LinePrefix, _ lines: [ByteText], _ begun: Int) -> Int {
+  private static func share(_ prefix: LinePrefix, _ lines: [ByteText], _ recordStarts: Int) -> Int {
     var (having, found) = (0, 0)
     for line in lines {
       guard let end = prefix.end(in: line) else { continue }
-      // `redis.ConnectionError: …` is the program's own text.
+      // `redis.exceptions.ConnectionError: Error 111 …` is the program's own text.
       if line[0..<end].contains("Error:") || line[0..<end].contains("Exception:") { continue }
       having += 1
-      if LogStart.isOne(line, at: end) { found += 1 }
+      if LogStart.matches(line, at: end) { found += 1 }
     }
-    return found > begun ? having * 10 / lines.count : 0
+    return found > recordStarts ? having * 10 / lines.count : 0
   }
 
   /// Whether the lines begin with ascending line numbers.
@@ -44,12 +44,12 @@ extension LinePrefix {
     return true
   }
 
-  /// The most frequent literal prefix before the start of a record.
+  /// The most frequent literal prefix before the start of a record: `> `, `web: `, `[db] `.
   private static func same(_ lines: [ByteText]) -> LinePrefix? {
     var counts: [[UInt8]: Int] = [:]
-    for line in lines.prefix(100) where !LogStart.isOne(line) {
+    for line in lines.prefix(100) where !LogStart.matches(line) {
       guard let end = leadEnd(line) else { continue }
-      counts[line[0..<end].withBytes { Array($0) }, default: 0] += 1
+      counts[line[0..<end].array, default: 0] += 1
     }
     let commonest = counts.max { ($0.value, $1.key.count) < ($1.value, $0.key.count) }
     return commonest.map { .same($0.key) }
@@ -63,22 +63,17 @@ extension LinePrefix {
     if line.byte(0) == UInt8(ascii: "["), line.byte(1) == UInt8(ascii: "{") { return nil }
     var words = 0
     for at in 0..<min(maxLead, line.count) {
-      let isWord = isWordByte(line.byte(at))
-      if at > 0, !isWordByte(line.byte(at - 1)) || line.byte(at) == UInt8(ascii: "{") {
+      let isWord = isNameByte(line.byte(at))
+      if at > 0, !isNameByte(line.byte(at - 1)) || line.byte(at) == UInt8(ascii: "{") {
         // Behind a word, a level may be the program's own: `initdb: error: …`.
         let isSure =
           words == 0 || LogStart.beginsObject(line.dropping(at))
           || InstantParser.dateTime(line, at: at) != nil
-        if isSure, LogStart.isOne(line, at: at) { return at }
+        if isSure, LogStart.matches(line, at: at) { return at }
       }
-      if isWord, at == 0 || !isWordByte(line.byte(at - 1)) { words += 1 }
+      if isWord, at == 0 || !isNameByte(line.byte(at - 1)) { words += 1 }
       if words > 1 { return nil }
     }
     return nil
-  }
-
-  private static func isWordByte(_ byte: UInt8) -> Bool {
-    byte.isAlphanumeric || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_")
-      || byte == UInt8(ascii: ".")
   }
 }

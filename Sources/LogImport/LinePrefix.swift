@@ -20,24 +20,24 @@ enum LinePrefix: Sendable, Equatable {
     switch self {
     case .same(let bytes):
       bytes.withUnsafeBytes { line.holds(ByteText($0), at: 0) } ? bytes.count : nil
-    case .number: Self.numberEnd(line, from: 0)
+    case .number: Self.numberEnd(line)
     case .file: Self.fileEnd(line)?.text
     case .pod: Self.podNames(line)?.text
     case .name: Self.nameEnd(line)?.text
-    case .time: Self.timeEnd(line)?.text
+    case .time: Self.timeEnd(line)
     }
   }
 
-  /// Up to seven digits and a mark behind them.
-  private static func numberEnd(_ line: ByteText, from start: Int) -> Int? {
-    let first = line.skippingBlanks(from: start)
+  /// The end of up to seven digits and a mark behind them: `12:`.
+  private static func numberEnd(_ line: ByteText) -> Int? {
+    let first = line.skippingBlanks(from: 0)
     var at = first
     while line.byte(at).isDigit { at += 1 }
     guard at > first, at - first <= 7 else { return nil }
     switch line.byte(at) {
     case UInt8(ascii: "\t"), UInt8(ascii: ":"), UInt8(ascii: "-"): return at + 1
     case UInt8(ascii: " "), UInt8(ascii: "|"), UInt8(ascii: "."), UInt8(ascii: ")"):
-      while [0x20, 0x7C, 0x2E, 0x29].contains(line.byte(at)) { at += 1 }
+      while " |.)".utf8.contains(line.byte(at)) { at += 1 }
       return at
     default: return at == line.count ? at : nil
     }
@@ -45,17 +45,14 @@ enum LinePrefix: Sendable, Equatable {
 
   /// The line number in a `number` prefix.
   static func number(of line: ByteText) -> Int? {
-    guard numberEnd(line, from: 0) != nil else { return nil }
-    var value = 0
-    var at = line.skippingBlanks(from: 0)
-    while line.byte(at).isDigit {
-      value = value * 10 + Int(line.byte(at) - 48)
-      at += 1
+    guard numberEnd(line) != nil else { return nil }
+    let start = line.skippingBlanks(from: 0)
+    return line.dropping(start).withBytes { bytes in
+      bytes.prefix(while: \.isDigit).reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
     }
-    return value
   }
 
-  typealias Named = (name: Range<Int>, text: Int)
+  private typealias Named = (name: Range<Int>, text: Int)
 
   /// `logs/db.log:`, `logs/db.log:12:`, `logs/db.log-12-`.
   private static func fileEnd(_ line: ByteText) -> Named? {
@@ -108,21 +105,20 @@ enum LinePrefix: Sendable, Equatable {
     while isNameByte(line.byte(at)) { at += 1 }
     let end = at
     guard end > 0, end <= 80, line.byte(0).isLetter else { return nil }
-    while [0x20, 0x09, 0x7C, 0x3A, 0x3E].contains(line.byte(at)) { at += 1 }
+    while " \t|:>".utf8.contains(line.byte(at)) { at += 1 }
     return at > end ? (0..<end, at) : nil
   }
 
-  private static func timeEnd(_ line: ByteText) -> (time: ParsedInstant, text: Int)? {
-    let time =
-      InstantParser.dateTime(line, at: 0)
-      ?? InstantParser.clock(line, at: 0).map { ParsedInstant(nanoseconds: nil, end: $0.end) }
-    guard let time, time.end < line.count else { return nil }
-    let text = line.skippingBlanks(from: time.end)
+  /// `2026-11-23T00:21:28.668069456Z shop_db.1.x7q1@node1    | `, but no level before the bar.
+  private static func timeEnd(_ line: ByteText) -> Int? {
+    let end = InstantParser.dateTime(line, at: 0)?.end ?? InstantParser.clock(line, at: 0)?.end
+    guard let end, end < line.count else { return nil }
+    let text = line.skippingBlanks(from: end)
     let rest = line.dropping(text)
-    guard text > time.end, let prefix = ComposePrefix.parse(rest, blanks: 2),
+    guard text > end, let prefix = ComposePrefix.parse(rest, blanks: 2),
       LevelWord.level(rest[prefix.name]) == nil
     else { return nil }
-    return (time, text)
+    return text
   }
 
   /// The name in a prefix that has one.
@@ -135,7 +131,7 @@ enum LinePrefix: Sendable, Equatable {
     }
   }
 
-  private static func isNameByte(_ byte: UInt8) -> Bool {
+  static func isNameByte(_ byte: UInt8) -> Bool {
     byte.isAlphanumeric || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_")
       || byte == UInt8(ascii: ".")
   }

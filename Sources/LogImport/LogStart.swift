@@ -3,7 +3,9 @@ import LogStream
 /// Detects the start of a log record at an offset in a line.
 enum LogStart {
   /// Whether a date and time, a level, a JSON object or compose's prefix starts there.
-  static func isOne(_ line: ByteText, at start: Int = 0) -> Bool {
+  ///
+  /// `2026-11-23 00:21:20.100 UTC [1] LOG:` is a start; `retrying now` is not.
+  static func matches(_ line: ByteText, at start: Int = 0) -> Bool {
     let text = line.dropping(start)
     let first = text.byte(0)
     if first == UInt8(ascii: "{") { return beginsObject(text) }

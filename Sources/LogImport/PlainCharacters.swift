@@ -7,13 +7,14 @@ struct PlainCharacters: LineRewriter, Sendable, Equatable {
   var hasTypography = false
   /// Whether it has codes such as `[36m` without their escape byte.
   var hasBareColours = false
+
   /// Nil for a text of plain characters.
   init?(of text: ByteText) {
     var at = 0
     // In JSON the escape byte is spelled out, and its reader knows it.
     let isJSON = text.hasPrefix("{")
     while !hasTypography, let mark = text.firstIndex(of: 0xE2, from: at) {
-      // Single quotes alone are how GNU's programs quote.
+      // Single quotes alone are how GNU's programs quote: `cp: cannot stat ‘x’`.
       hasTypography = Self.plain(text, at: mark).map { $0.byte != UInt8(ascii: "'") } ?? false
       at = mark + 1
     }

@@ -16,6 +16,10 @@ extension LineRewriter {
 final class RewrittenLines {
   let bytes = ByteStore(capacity: 1 << 16)
   private(set) var numbers = LineNumbers()
+  /// How many of the bytes were read.
+  private var position = 0
+
+  var isDrained: Bool { position == bytes.count }
 
   /// Ends the line whose bytes were appended last; it came from a 1-based line of the file.
   func endLine(from number: Int) {
@@ -28,6 +32,20 @@ final class RewrittenLines {
     bytes.append(line)
     endLine(from: number)
   }
+
+  /// Copies the next bytes, and returns their number.
+  func read(into buffer: UnsafeMutableRawBufferPointer) -> Int {
+    let text = bytes.text.dropping(position)[0..<buffer.count]
+    text.withBytes { buffer.copyMemory(from: $0) }
+    position += text.count
+    return text.count
+  }
+
+  /// Drops the bytes; the line numbers stay.
+  func removeAll() {
+    bytes.removeAll()
+    position = 0
+  }
 }
 
 /// A source that passes each line through a rewriter.
@@ -36,8 +54,6 @@ final class RewrittenSource: ByteSource, RewrittenText {
   private var rewriter: any LineRewriter
   private var framer = LineFramer(lineLimit: 2 * LineFramer.lineLimit)
   private let output = RewrittenLines()
-  /// How much of the output was read.
-  private var position = 0
   private var isAtEnd = false
   private var taken = 0
   /// The error of the base source; thrown after the preceding lines are read.
@@ -51,18 +67,13 @@ final class RewrittenSource: ByteSource, RewrittenText {
   }
 
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-    while position == output.bytes.count {
+    while output.isDrained {
       if let failure { throw failure }
       guard !isAtEnd else { return 0 }
-      output.bytes.removeAll()
-      position = 0
+      output.removeAll()
       rewriteNext()
     }
-    let text = output.bytes.text.dropping(position)
-    let length = min(buffer.count, text.count)
-    text[0..<length].withBytes { buffer.copyMemory(from: $0) }
-    position += length
-    return length
+    return output.read(into: buffer)
   }
 
   var rewritten: (any RewrittenText)? { self }
@@ -90,9 +101,7 @@ final class RewrittenSource: ByteSource, RewrittenText {
     isAtEnd = length == 0
     taken += length
     while let line = framer.next(atEnd: isAtEnd) {
-      let isReturned = line.text.byte(line.text.count - 1) == UInt8(ascii: "\r")
-      rewriter.take(
-        isReturned ? line.text[0..<(line.text.count - 1)] : line.text, line.number, to: output)
+      rewriter.take(line.text.withoutReturn, line.number, to: output)
     }
     if isAtEnd { rewriter.finish(to: output) }
   }

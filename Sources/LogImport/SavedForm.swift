@@ -121,7 +121,7 @@ package struct SavedForm: Sendable, Equatable {
       if !undone.contains(.fences), lines.contains(where: { FencedLines.isFence($0) }) {
         return .fences
       }
-      if ExportSource.isOne(text) { return .export }
+      if ExportSource.isExport(text) { return .export }
       if format.hasComposePrefix {
         return format.prefixBlanks > 1 ? HardWrap(of: lines).map { .wrapping($0) } : nil
       }
@@ -136,15 +136,14 @@ package struct SavedForm: Sendable, Equatable {
   /// The first whole lines that are not blank.
   private static func lines(_ text: ByteText) -> [ByteText] {
     var lines: [ByteText] = []
-    var at = text.hasPrefix("\u{FEFF}") ? 3 : 0
+    var at = text.byteOrderMarkLength
     while at < text.count, lines.count < maxLines {
       let newline = text.firstIndex(of: UInt8(ascii: "\n"), from: at)
       // A line that the window truncates is dropped.
       if newline == nil, text.count >= FormatSniffer.window, !lines.isEmpty { break }
       let end = newline ?? text.count
-      let line =
-        text.byte(end - 1) == UInt8(ascii: "\r") ? text[at..<max(at, end - 1)] : text[at..<end]
-      if line.skippingBlanks(from: 0) < line.count { lines.append(line) }
+      let line = text[at..<end].withoutReturn
+      if !line.isBlank { lines.append(line) }
       at = end + 1
     }
     return lines

@@ -3,11 +3,13 @@ import LogStream
 import Matching
 import YAML
 
-/// Puts the messages of `Patterns/tables/translations.yaml` into English, in which all rules are written.
+/// Translates the messages of `Patterns/tables/translations.yaml` into English, for the rules.
+///
+/// `open /data/x: Keine Berechtigung` becomes `open /data/x: Permission denied`.
 struct TranslatedLines: LineRewriter {
   func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
     var end = 0
-    for (range, english) in Translations.suiting(line).matches(in: line) {
+    for (range, english) in Translations.table(line).matches(in: line) {
       output.bytes.append(line[end..<range.lowerBound])
       english.withUnsafeBytes { output.bytes.append(ByteText($0)) }
       end = range.upperBound
@@ -17,7 +19,7 @@ struct TranslatedLines: LineRewriter {
 
   /// Whether one of the messages stands in a text.
   static func isNeeded(for text: ByteText) -> Bool {
-    !Translations.suiting(text).matches(in: text).isEmpty
+    !Translations.table(text).matches(in: text).isEmpty
   }
 }
 
@@ -30,7 +32,8 @@ private struct Translations: Sendable {
   private static let withinJSON = Translations(quote: "\\\"")
   private static let maxMessageLength = 1024
 
-  static func suiting(_ text: ByteText) -> Translations {
+  /// The table for a text: quotes are escaped where a JSON object begins near its start.
+  static func table(_ text: ByteText) -> Translations {
     text.firstIndex(of: "{\"").map { $0 < 300 } ?? false ? withinJSON : plain
   }
 
@@ -44,7 +47,7 @@ private struct Translations: Sendable {
       guard let english = templates(row["en"]).first else { continue }
       pairs += row.entries.dropFirst().flatMap { templates($0.value) }.map { ($0, english) }
     }
-    // Of two messages that begin alike, the longer one says more.
+    // Of two messages that begin alike, the longer one is tried first.
     pairs.sort { $0.foreign.literals[0].count > $1.foreign.literals[0].count }
     scanner = LiteralScanner(pairs.map { $0.foreign.literals[0] })
   }

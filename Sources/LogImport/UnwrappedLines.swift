@@ -2,11 +2,7 @@ import LogStream
 
 /// Joins lines that a terminal or a mail program broke at its width.
 struct UnwrappedLines: LineRewriter {
-  /// The maximum line length in characters.
-  let width: Int
-  /// Whether lines were broken at the very edge, as terminals do, and not between words.
-  let isAtEdge: Bool
-
+  private let wrap: HardWrap
   private let held = ByteStore()
   /// The original number of the buffered line, and the length of its last part.
   private var number = 0
@@ -15,10 +11,7 @@ struct UnwrappedLines: LineRewriter {
   /// The maximum size of a joined line in bytes.
   private static let maxLineBytes = 1 << 18
 
-  init(_ wrapping: HardWrap) {
-    width = wrapping.width
-    isAtEdge = wrapping.isAtEdge
-  }
+  init(_ wrap: HardWrap) { self.wrap = wrap }
 
   mutating func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
     if !held.isEmpty, isContinuation(line) {
@@ -40,24 +33,25 @@ struct UnwrappedLines: LineRewriter {
 
   private func isContinuation(_ line: ByteText) -> Bool {
     guard held.count < Self.maxLineBytes, !line.isEmpty,
-      Self.isBroken(after: lastLength, line, width)
+      Self.isBroken(after: lastLength, line, wrap.width)
     else { return false }
     // Within an object a time may begin a line.
-    return isInsideObject ? !LogStart.beginsObject(line) : !LogStart.isOne(line)
+    return isInsideObject ? !LogStart.beginsObject(line) : !LogStart.matches(line)
   }
 
   /// Whether the break was inside a word: at the edge, or in a word longer than a line.
   private func isWithinWord(_ line: ByteText) -> Bool {
-    guard lastLength == width else { return false }
+    guard lastLength == wrap.width else { return false }
     let last = held.text.byte(held.count - 1)
-    if last.isAlphanumeric, [0x22, 0x27, 0x28, 0x5B].contains(line.byte(0)), !isInsideObject {
+    // A quote or a bracket begins a word: `for user` and `"orders"`.
+    if last.isAlphanumeric, "\"'([".utf8.contains(line.byte(0)), !isInsideObject {
       return false
     }
     let before = held.count - 1 - (held.text.lastIndex(of: UInt8(ascii: " ")) ?? 0)
-    let behind = line.firstIndex(of: UInt8(ascii: " ")) ?? line.count
-    return isAtEdge || before + behind > width
+    return wrap.isAtEdge || before + line.firstWordEnd > wrap.width
   }
 
+  /// Whether the buffered line has an unfinished JSON object near its start.
   private var isInsideObject: Bool {
     let text = held.text
     guard let open = text.firstIndex(of: "{\""), open < 80 else { return false }
@@ -71,14 +65,7 @@ struct UnwrappedLines: LineRewriter {
     guard line.byte(0) != UInt8(ascii: " "), line.byte(0) != UInt8(ascii: "\t") else {
       return length == width
     }
-    let word = line[0..<(line.firstIndex(of: UInt8(ascii: " ")) ?? line.count)]
+    let word = line[0..<line.firstWordEnd]
     return length <= width && length + 1 + word.characters > width
-  }
-}
-
-extension ByteText {
-  /// How many characters a terminal shows, as far as each is one code point.
-  var characters: Int {
-    withBytes { bytes in bytes.reduce(0) { $0 + ($1 & 0xC0 == 0x80 ? 0 : 1) } }
   }
 }

@@ -6,7 +6,6 @@ import LogStream
 final class ExportSource: ByteSource, RewrittenText {
   private let base: any ByteSource
   private var output: RewrittenLines?
-  private var position = 0
   /// The error that ended the export early; thrown after its entries are read.
   private var failure: LogStreamError?
   private var taken = 0
@@ -18,12 +17,8 @@ final class ExportSource: ByteSource, RewrittenText {
 
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
     if output == nil { output = try rewrite() }
-    guard let output else { return 0 }
-    let text = output.bytes.text.dropping(position)
-    let length = min(buffer.count, text.count)
+    let length = output?.read(into: buffer) ?? 0
     if length == 0, let failure = failure.take() { throw failure }
-    text[0..<length].withBytes { buffer.copyMemory(from: $0) }
-    position += length
     return length
   }
 
@@ -54,20 +49,20 @@ final class ExportSource: ByteSource, RewrittenText {
   }
 
   /// Whether a text, or the first part of one, is an export.
-  static func isOne(_ head: ByteText) -> Bool {
-    let start = head.afterSpace(from: head.hasPrefix("\u{FEFF}") ? 3 : 0)
+  static func isExport(_ head: ByteText) -> Bool {
+    let start = head.afterSpace(from: head.byteOrderMarkLength)
     if head.byte(start) == UInt8(ascii: "{"), isRecord(head, at: start) { return false }
     guard let found = entries(head, maxEntries: 3), !found.entries.isEmpty else { return false }
-    // A list without timestamps or log-like lines may be any data.
+    // A list without timestamps or log-like lines may be any data: `[{"name":"a","size":1}]`.
     return found.entries.contains { entry in
       entry.time != nil && !entry.text.isEmpty
-        || entry.text.withUnsafeBytes { LogStart.isOne(ByteText($0)) }
+        || entry.text.withUnsafeBytes { LogStart.matches(ByteText($0)) }
     }
   }
 
   /// Whether the first line is a program's own JSON record, so that the text is a plain log.
   private static func isRecord(_ head: ByteText, at start: Int) -> Bool {
-    let line = head[start..<(head.firstIndex(of: UInt8(ascii: "\n"), from: start) ?? head.count)]
+    let line = head[start..<head.lineEnd(from: start)]
     var fields: [FieldRange] = []
     guard JSONObjectScanner.scan(line, into: &fields) else {
       // Pretty-printed JSON has its brace alone; a one-line response may exceed the head.
@@ -80,12 +75,12 @@ final class ExportSource: ByteSource, RewrittenText {
   private typealias Found = (entries: [ExportedEntry], isCut: Bool)
 
   private static func entries(_ text: ByteText, maxEntries: Int = .max) -> Found? {
-    let start = text.hasPrefix("\u{FEFF}") ? 3 : 0
+    let start = text.byteOrderMarkLength
     let open = text.afterSpace(from: start)
     let first = text.byte(open)
     let second = text.byte(text.afterSpace(from: open + 1))
     if first == UInt8(ascii: "{")
-      || first == UInt8(ascii: "[") && (second == 0x7B || second == 0x5B)
+      || first == UInt8(ascii: "[") && "{[".utf8.contains(second)
     {
       let export = JSONExport(text.dropping(start), maxEntries: maxEntries)
       return (export.entries, export.isCut)
@@ -112,7 +107,7 @@ final class ExportSource: ByteSource, RewrittenText {
       let text = ByteText(bytes)
       var at = 0
       repeat {
-        let end = text.firstIndex(of: UInt8(ascii: "\n"), from: at) ?? text.count
+        let end = text.lineEnd(from: at)
         if let container = entry.container { ComposePrefix.write(container, to: output.bytes) }
         if !entry.isTimed, let time = entry.time, EngineStamp.parse(text, at: at) == nil {
           EngineStamp.write(time, to: output.bytes)

@@ -35,12 +35,8 @@ struct ExportedFields {
       let value = field.value(in: object)
       if field.kind == .nested, value.byte(0) == UInt8(ascii: "{") {
         add(value, below: name + ".", depth: depth + 1)
-      } else if field.valueIsEscaped {
-        let store = ByteStore(capacity: value.count + 16)
-        Unescaping.append(value, to: store)
-        add(name, store.text.string)
       } else {
-        add(name, value.string)
+        add(name, field.valueIsEscaped ? JSONText.unescaped(value) : value.string)
       }
     }
   }
@@ -89,7 +85,7 @@ struct ExportedFields {
 
   var container: String? {
     if let name = first(Self.containerNames) { return name }
-    // Amazon ECS names its streams `prefix/container/task`.
+    // Amazon ECS names its streams `prefix/container/task`: `ecs/db/0123`.
     guard let stream = first(["logstreamname", "@logstream"]) else { return nil }
     let parts = stream.split(separator: "/")
     return parts.count == 3 ? String(parts[1]) : parts.count == 1 ? stream : nil

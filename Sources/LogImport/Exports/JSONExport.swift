@@ -12,7 +12,7 @@ struct JSONExport {
   private var counted = (offset: 0, line: 1)
   private var labels = ExportedFields()
 
-  /// The keys under which log servers list their entries.
+  /// The keys under which log servers list their entries: `{"hits":{"hits":[…]}}`.
   private static let lists: Set<String> = [
     "events", "data", "result", "results", "hits", "entries", "logs", "items", "values", "records",
     "streams",
@@ -20,7 +20,7 @@ struct JSONExport {
   private static let maxDepth = 6
 
   /// Parses entries up to a limit.
-  init(_ text: ByteText, maxEntries: Int = .max) {
+  init(_ text: ByteText, maxEntries: Int) {
     self.text = text
     self.maxEntries = maxEntries
     var at = 0
@@ -39,7 +39,7 @@ struct JSONExport {
     var open = text.firstIndex(of: UInt8(ascii: "["), from: start)
     while let at = open, at - start < 4096 {
       if let first = JSONText.value(text, from: at + 1),
-        [0x7B, 0x5B].contains(text.byte(first.lowerBound))
+        "{[".utf8.contains(text.byte(first.lowerBound))
       {
         takeElements(of: at, depth: 1)
         return
@@ -89,6 +89,8 @@ struct JSONExport {
   }
 
   /// Takes a row that is an array: Loki's time and line, or fields of CloudWatch's queries.
+  ///
+  /// They begin `["1795393288668000000",` and `[{"field":"@timestamp",`.
   private mutating func takeRow(_ row: Range<Int>) -> Bool {
     var parts: [Range<Int>] = []
     var at = row.lowerBound + 1
@@ -115,9 +117,7 @@ struct JSONExport {
   }
 
   private static func string(_ quoted: ByteText) -> String {
-    let store = ByteStore(capacity: quoted.count + 16)
-    Unescaping.append(quoted[1..<(quoted.count - 1)], to: store)
-    return store.text.string
+    JSONText.unescaped(quoted[1..<(quoted.count - 1)])
   }
 
   private mutating func add(_ object: ByteText, _ fields: [FieldRange], at start: Int) {
@@ -136,7 +136,7 @@ struct JSONExport {
         ExportedEntry(
           time: found.time, container: found.container, text: payload, line: number(at: start)))
     } else {
-      _ = add(found, at: start)
+      add(found, at: start)
     }
   }
 

@@ -23,13 +23,11 @@ enum JSONText {
     }
   }
 
-  /// The elements of an array that begins at an offset; the last whole one, where it is cut off.
-  static func elements(_ text: ByteText, of start: Int, _ body: (Range<Int>) -> Void) {
-    var at = start + 1
-    while let element = value(text, from: at) {
-      body(element)
-      at = element.upperBound
-    }
+  /// The content of a string without its escapes.
+  static func unescaped(_ content: ByteText) -> String {
+    let store = ByteStore(capacity: content.count + 16)
+    Unescaping.append(content, to: store)
+    return store.text.string
   }
 
   /// Appends a value on one line: without the blanks and line ends between its parts.
@@ -50,13 +48,11 @@ enum JSONText {
       }
     }
   }
-}
 
-extension JSONText {
   /// A value on one line.
   static func line(of value: ByteText) -> [UInt8] {
     let store = ByteStore(capacity: value.count)
     append(value, to: store)
-    return store.text.withBytes { Array($0) }
+    return store.text.array
   }
 }

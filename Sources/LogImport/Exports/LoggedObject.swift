@@ -13,7 +13,7 @@ struct LoggedObject {
   /// The time of a program's own record.
   private(set) var time: Int64?
 
-  /// Names that only log servers write.
+  /// Names that only log servers write: `{"insertId":"a","textPayload":…}`.
   private static let marks: Set<String> = [
     "line", "textPayload", "jsonPayload", "attributes", "@message", "_source", "_raw", "eventId",
     "ingestionTime", "logStreamName", "LogMessage", "LogEntry", "Content",
@@ -76,7 +76,7 @@ struct LoggedObject {
 
   /// Whether the content of a JSON string is a whole log line.
   private static func isLine(_ text: ByteText) -> Bool {
-    text.hasPrefix("{\\\"") || LogStart.isOne(text)
+    text.hasPrefix("{\\\"") || LogStart.matches(text)
   }
 
   /// The object with string fields prepended, except those whose role it already has.
@@ -95,6 +95,6 @@ struct LoggedObject {
       for byte in "\",".utf8 { store.append(byte) }
     }
     JSONText.append(object.dropping(1), to: store)
-    return store.text.withBytes { Array($0) }
+    return store.text.array
   }
 }

@@ -10,15 +10,14 @@ struct TableExport {
   private var line = 1
   private let separator: UInt8
 
-  /// Nil unless the header has a column for the log line and one for the time.
-  init?(_ text: ByteText, maxEntries: Int = .max) {
+  /// Nil unless the header has columns for the log line and the time: `Date,Host,Service,Content`.
+  init?(_ text: ByteText, maxEntries: Int) {
     self.text = text
-    let start = text.hasPrefix("\u{FEFF}") ? 3 : 0
-    let end = text.firstIndex(of: UInt8(ascii: "\n")) ?? text.count
+    let (start, end) = (text.byteOrderMarkLength, text.lineEnd(from: 0))
     let header = text[start..<end]
-    let marks = [UInt8(ascii: ","), UInt8(ascii: ";"), UInt8(ascii: "\t")]
-    guard let separator = marks.max(by: { header.count(of: $0) < header.count(of: $1) }),
-      header.count(of: separator) > 0, end < text.count, end < 4096
+    func count(_ mark: UInt8) -> Int { header.withBytes { $0.count { $0 == mark } } }
+    guard let separator = ",;\t".utf8.max(by: { count($0) < count($1) }), count(separator) > 0,
+      end < text.count, end < 4096
     else { return nil }
     self.separator = separator
     at = start
@@ -31,10 +30,10 @@ struct TableExport {
       let cells = row()
       var fields = ExportedFields()
       for (name, cell) in zip(names, cells) { fields.add(name, cell) }
-      guard let words = fields.text else { continue }
+      guard let message = fields.text else { continue }
       entries.append(
         ExportedEntry(
-          time: fields.time, container: fields.container, text: Array(words.utf8), line: first))
+          time: fields.time, container: fields.container, text: Array(message.utf8), line: first))
     }
   }
 
@@ -55,11 +54,8 @@ struct TableExport {
   private mutating func cell() -> String {
     guard text.byte(at) == UInt8(ascii: "\"") else {
       let start = at
-      while at < text.count, text.byte(at) != separator, text.byte(at) != UInt8(ascii: "\n") {
-        at += 1
-      }
-      let end = text.byte(at - 1) == UInt8(ascii: "\r") && at > start ? at - 1 : at
-      return text[start..<end].string
+      skipToCellEnd()
+      return text[start..<at].withoutReturn.string
     }
     var bytes: [UInt8] = []
     at += 1
@@ -72,15 +68,13 @@ struct TableExport {
       at += 1
     }
     // Skips what follows the closing quote, usually a carriage return.
+    skipToCellEnd()
+    return String(decoding: bytes, as: UTF8.self)
+  }
+
+  private mutating func skipToCellEnd() {
     while at < text.count, text.byte(at) != separator, text.byte(at) != UInt8(ascii: "\n") {
       at += 1
     }
-    return String(decoding: bytes, as: UTF8.self)
-  }
-}
-
-extension ByteText {
-  fileprivate func count(of byte: UInt8) -> Int {
-    withBytes { bytes in bytes.reduce(0) { $0 + ($1 == byte ? 1 : 0) } }
   }
 }

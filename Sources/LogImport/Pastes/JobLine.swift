@@ -40,8 +40,8 @@ enum JobLine {
     }
   }
 
-  /// Whether a line shows that a text is the log of a job.
-  static func isRunners(_ line: ByteText) -> Bool {
+  /// Whether a line shows that a text is the log of a job: `##[group]Run docker compose up`.
+  static func isRunnerMarker(_ line: ByteText) -> Bool {
     let text = line.dropping(stampEnd(line) ?? 0)
     return text.hasPrefix("##[group]") || text.hasPrefix("##[section]")
       || text.hasPrefix("##[error]") || text.hasPrefix("Current runner version: ")

@@ -56,7 +56,7 @@ struct MarkdownFence: Equatable, Sendable {
 }
 
 extension ByteText {
-  /// Whether the line is a heading or an HTML element as issue templates have them.
+  /// Whether the line is a heading or an HTML element of an issue template: `### Describe the bug`.
   var isMarkdownHeading: Bool {
     var level = 0
     while byte(level) == UInt8(ascii: "#") { level += 1 }

@@ -29,7 +29,7 @@ package struct Paste {
       let all = ByteText(raw)
       var (start, number) = (0, 1)
       while start < all.count {
-        let end = all.firstIndex(of: UInt8(ascii: "\n"), from: start) ?? all.count
+        let end = all.lineEnd(from: start)
         let line = splitter.take(all[start..<end])
         if splitter.sectionNumber != sectionNumber { endSection() }
         sectionNumber = splitter.sectionNumber
@@ -58,6 +58,7 @@ package struct Paste {
     case .message, .build:
       if role == .message { messages.append(line, from: number) }
       messagesWithBuilds.append(line, from: number)
+      // `failed to solve: exit code: 127`
       hasFailedBuild =
         hasFailedBuild || line.contains("failed to solve") || line.contains("failed to build")
         || line.contains("returned a non-zero code")

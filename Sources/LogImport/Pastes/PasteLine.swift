@@ -5,7 +5,7 @@ enum PasteLine {
   /// The line without colours and non-breaking spaces, and without the `^C` and carriage returns
   /// that a terminal leaves.
   static func cleaned(_ line: ByteText, in store: ByteStore) -> ByteText {
-    var text = line.dropping(line.hasPrefix("\u{FEFF}") ? 3 : 0)
+    var text = line.dropping(line.byteOrderMarkLength)
     if text.contains("\u{A0}") {
       store.removeAll()
       Array(text.string.replacing("\u{A0}", with: " ").utf8).withUnsafeBytes {
@@ -17,7 +17,7 @@ enum PasteLine {
       TerminalCodes.append(text, without: store)
       text = store.text
     }
-    while text.byte(text.count - 1) == UInt8(ascii: "\r") { text = text[0..<(text.count - 1)] }
+    while text.hasSuffix("\r") { text = text.withoutReturn }
     return withoutEcho(text)
   }
 
@@ -34,12 +34,10 @@ enum PasteLine {
     withoutEcho(line.dropping(line.hasPrefix("> ") ? 2 : line.hasPrefix(">") ? 1 : 0))
   }
 
-  static func isBlank(_ line: ByteText) -> Bool { line.skippingBlanks(from: 0) >= line.count }
-
   /// Whether a program surely wrote the line: it has a time or a level, or opens a stack trace.
   static func isLog(_ line: ByteText) -> Bool {
     let text = line.dropping(line.skippingBlanks(from: 0))
-    return LogStart.isOne(text) || TraceRules.opening(text) != .none
+    return LogStart.matches(text) || TraceRules.opening(text) != .none
   }
 
   /// Compose's prefix, also behind the time that Docker Desktop puts in front.
@@ -63,7 +61,7 @@ enum PasteLine {
     while name.byte(end - 1).isDigit { end -= 1 }
     let isNumbered =
       (1...3).contains(name.count - end)
-      && [UInt8(ascii: "-"), UInt8(ascii: "_")].contains(name.byte(end - 1))
+      && "-_".utf8.contains(name.byte(end - 1))
     return name.byte(0).isLetter && (isNumbered || name.contains("@"))
   }
 
@@ -74,13 +72,13 @@ enum PasteLine {
     return line.hasPrefix(" exited with code ", at: end)
   }
 
-  /// Whether it is the header of `docker ps` or `docker compose ps`.
+  /// Whether it is the header of `docker ps` or `compose ps`: `CONTAINER ID   IMAGE   STATUS`.
   static func isListingHeader(_ line: ByteText) -> Bool {
     (line.hasPrefix("CONTAINER ID ") || line.hasPrefix("NAME  ") || line.hasPrefix("NAMES  "))
       && line.contains("STATUS")
   }
 
-  /// Whether it can be a row below that header.
+  /// Whether it can be a row below that header: `59d9921da0c0   web     Up 39 seconds`.
   static func isListingRow(_ line: ByteText) -> Bool {
     guard line.byte(0).isAlphanumeric, let gap = line.firstIndex(of: "  "),
       ComposePrefix.parse(line, blanks: 1) == nil, InstantParser.dateTime(line, at: 0) == nil

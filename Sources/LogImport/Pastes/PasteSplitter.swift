@@ -99,12 +99,12 @@ struct PasteSplitter {
         return (.text, line)
       }
       // The output of a command outside of a fence ends with its paragraph.
-      if PasteLine.isBlank(line) { section.content = .prose }
+      if line.isBlank { section.content = .prose }
       return takeOfTerminal(line)
     }
     if let last = fence.textBeforeEnd(text) {
       (self.fence, isFenceClosing) = (nil, true)
-      guard !PasteLine.isBlank(last) else { return (.skipped, line) }
+      guard !last.isBlank else { return (.skipped, line) }
       text = last
     }
     // A compose file or a Dockerfile in a fence without a language.
@@ -136,6 +136,7 @@ struct PasteSplitter {
     if let script = pending.take() { run(script[...]) }
   }
 
+  /// Takes a line such as `Nov 23 00:21:19 box docker[812]: web-1  | Traceback …`.
   private mutating func takeOfJournal(_ line: ByteText) -> Line {
     guard let tag = SyslogHeader.tag(line) else {
       return (line.hasPrefix("-- ") ? .skipped : .log, line)
@@ -219,9 +220,10 @@ struct PasteSplitter {
 
   private mutating func classify(_ line: ByteText) -> Line {
     if section.isVerbatim, section.content == .log {
-      // The engine could not give the log.
-      let isRefusal = line.hasPrefix("Error response from daemon") || line.hasPrefix("Error: No s")
-      return (isSectionEmpty && isRefusal ? .text : .log, line)
+      // The engine could not give the log: `Error: No such container: x`.
+      let isEngineError =
+        line.hasPrefix("Error response from daemon") || line.hasPrefix("Error: No s")
+      return (isSectionEmpty && isEngineError ? .text : .log, line)
     }
     if let prefix = PasteLine.prefix(line, isExpected: section.expectsPrefixes) {
       return (.prefixed, padded(line, prefix))
@@ -249,8 +251,7 @@ struct PasteSplitter {
 
   /// Whether a line is the rest of the previous one, which a terminal broke.
   private func isWrapped(_ line: ByteText) -> Bool {
-    let word = line.firstIndex(of: UInt8(ascii: " ")) ?? line.count
-    return style.kind != .job && !line.isEmpty && previousLength + word >= Self.minWrapWidth
+    style.kind != .job && !line.isEmpty && previousLength + line.firstWordEnd >= Self.minWrapWidth
   }
 
   private mutating func plainRole(_ line: ByteText) -> Role {
@@ -259,7 +260,7 @@ struct PasteSplitter {
     case .document: return .document
     case .step: return .text
     case .prose:
-      let isLog = previous == .log && !PasteLine.isBlank(line) || PasteLine.isLog(line)
+      let isLog = previous == .log && !line.isBlank || PasteLine.isLog(line)
       // After the pull of `docker run` or the progress of `compose run` comes program output.
       return isLog || section.expectsStatus && style.kind == .compose ? .log : .text
     case .code, .messages:

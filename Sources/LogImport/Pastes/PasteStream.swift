@@ -22,7 +22,7 @@ package struct PasteStream {
 
   /// Takes the next bytes, and returns the whole lines among them that belong to logs.
   package mutating func pass(_ bytes: ByteText) -> [UInt8] {
-    guard !isOpaque else { return bytes.withBytes { Array($0) } }
+    guard !isOpaque else { return bytes.array }
     framer.compact()
     framer.buffer.append(bytes)
     return drain(atEnd: false)
@@ -33,7 +33,7 @@ package struct PasteStream {
 
   private mutating func drain(atEnd: Bool) -> [UInt8] {
     guard var splitter = splitter ?? start(atEnd: atEnd) else {
-      return isOpaque ? framer.unread.withBytes { Array($0) } : []
+      return isOpaque ? framer.unread.array : []
     }
     output.removeAll()
     while let line = framer.next(atEnd: atEnd) {
@@ -47,7 +47,7 @@ package struct PasteStream {
       output.append(UInt8(ascii: "\n"))
     }
     self.splitter = splitter
-    return output.text.withBytes { Array($0) }
+    return output.text.array
   }
 
   /// Keeps a line that compose itself wrote.
@@ -62,7 +62,7 @@ package struct PasteStream {
   private mutating func start(atEnd: Bool) -> PasteSplitter? {
     let head = framer.unread
     guard atEnd || head.count >= FormatSniffer.window || head.contains("\n") else { return nil }
-    if let style = PasteStyle(head: head.withBytes { Array($0) }) { return PasteSplitter(style) }
+    if let style = PasteStyle(head: head.array) { return PasteSplitter(style) }
     let format = FormatSniffer.sniff(head[0..<FormatSniffer.window])
     isOpaque = format.binary != nil || format.wrapper != nil || format.refusal != nil
     return isOpaque ? nil : PasteSplitter(PasteStyle(.plain))

@@ -67,9 +67,9 @@ package struct PasteStyle: Equatable, Sendable {
     var ranges: [Range<Int>] = []
     var start = 0
     while start < text.count {
-      let end = text.firstIndex(of: UInt8(ascii: "\n"), from: start) ?? text.count
+      let end = text.lineEnd(from: start)
       let line = PasteLine.cleaned(text[start..<end], in: scratch)
-      if !PasteLine.isBlank(line) {
+      if !line.isBlank {
         ranges.append(store.count..<(store.count + line.count))
         store.append(line)
       }
@@ -81,8 +81,8 @@ package struct PasteStyle: Equatable, Sendable {
   private static func kind(_ lines: [ByteText], isMarkdownFile: Bool) -> Kind? {
     guard !lines.isEmpty else { return nil }
     if isMarkdown(lines, isMarkdownFile: isMarkdownFile) { return .markdown }
-    if lines.contains(where: { $0[0..<300].contains("##[") && JobLine.isRunners($0) })
-      || lines.prefix(5).contains(where: JobLine.isRunners)
+    if lines.contains(where: { $0[0..<300].contains("##[") && JobLine.isRunnerMarker($0) })
+      || lines.prefix(5).contains(where: JobLine.isRunnerMarker)
     {
       return .job
     }
@@ -90,6 +90,7 @@ package struct PasteStyle: Equatable, Sendable {
     return isCompose(lines) ? .compose : nil
   }
 
+  /// Whether there is a fence behind prose, or a heading in a `.md` file: `### Describe the bug`.
   private static func isMarkdown(_ lines: [ByteText], isMarkdownFile: Bool) -> Bool {
     guard let fence = lines.firstIndex(where: { MarkdownFence($0) != nil }) else {
       return isMarkdownFile && lines.contains(where: \.isMarkdownHeading)
@@ -100,6 +101,7 @@ package struct PasteStyle: Equatable, Sendable {
       && lines[(fence + 1)...].contains { MarkdownFence(lines[fence])?.textBeforeEnd($0) != nil }
   }
 
+  /// Whether there is a prompt such as `me@box:~/shop$`, or a `docker ps` table beside other text.
   private static func isSession(_ lines: [ByteText]) -> Bool {
     if lines[0].hasPrefix("docker"), ShellCommand(lines[0].string(limit: 2000)[...]).isOfEngine {
       return true
@@ -120,6 +122,7 @@ package struct PasteStyle: Equatable, Sendable {
     }
   }
 
+  /// Whether prefixed lines are mixed with others, such as ` Container shop-web-1  Created`.
   private static func isCompose(_ lines: [ByteText]) -> Bool {
     guard let start = lines.firstIndex(where: { PasteLine.prefix($0, isExpected: true) != nil })
     else { return StatusLine(lines[0], isExpected: false) == .progress }

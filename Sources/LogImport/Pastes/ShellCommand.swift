@@ -1,6 +1,8 @@
 import LogStream
 
 /// A command line of a paste, parsed only to know what its output is.
+///
+/// `sudo docker logs --tail 50 -f shop-web-1 2>&1 | less` prints the log of `shop-web-1`.
 struct ShellCommand {
   private(set) var output = PasteSection(content: .log)
   /// Whether it runs a known command of docker, podman, nerdctl or kubectl.
@@ -30,7 +32,7 @@ struct ShellCommand {
     "version", "volume",
   ]
   /// Options that take the next word as their value; `-f` and `-p` do only before the subcommand.
-  private static let valued: Set<Substring> = [
+  private static let valueOptions: Set<Substring> = [
     "--container", "--context", "--entrypoint", "--env", "--env-file", "--file", "--host",
     "--index", "--namespace", "--profile", "--project-directory", "--project-name", "--selector",
     "--since", "--tail", "--until", "--user", "--workdir", "-H", "-c", "-e", "-l", "-n", "-u", "-v",
@@ -72,6 +74,7 @@ struct ShellCommand {
     path.split(separator: "/").last ?? path
   }
 
+  /// The output of a known tool: `cat logs/shop-web-1.log` prints a log, `cat notes` does not.
   private static func toolOutput(_ words: Words) -> PasteSection? {
     guard let program = words.first.map(fileName) else { return nil }
     if tools.contains(program) { return PasteSection(content: .document) }
@@ -122,7 +125,7 @@ struct ShellCommand {
   private static func withoutOptions(_ words: Words, also: Set<Substring> = []) -> Words {
     var rest = words
     while let word = rest.first, word.hasPrefix("-") {
-      rest = rest.dropFirst(valued.contains(word) || also.contains(word) ? 2 : 1)
+      rest = rest.dropFirst(valueOptions.contains(word) || also.contains(word) ? 2 : 1)
     }
     return rest
   }

@@ -47,12 +47,13 @@ enum StatusLine {
     // Spinners and check marks precede the text.
     let text = line.string.drop { $0 == " " || !$0.isASCII }
     let words = text.split(separator: " ", maxSplits: 4)
-    guard let status = Self.sure(text, words) ?? (isExpected ? Self.likely(text, words) : nil)
+    guard let status = Self.certain(text, words) ?? (isExpected ? Self.likely(text, words) : nil)
     else { return nil }
     self = status
   }
 
-  private static func sure(_ text: Substring, _ words: [Substring]) -> StatusLine? {
+  /// Forms that only compose and the engine print: ` Container shop-web-1  Started`.
+  private static func certain(_ text: Substring, _ words: [Substring]) -> StatusLine? {
     guard words.count >= 2 else { return nil }
     if words.count >= 3, objects.contains(words[0]) {
       if words[2] == "Error" { return .message }
@@ -71,20 +72,22 @@ enum StatusLine {
     {
       return .message
     }
+    // `WARN[0000] The "SMTP_PASSWORD" variable is not set. Defaulting to a blank string.`
     if ["WARN", "time=", "w ", "v "].contains(where: text.hasPrefix) {
       if harmlessWarnings.contains(where: text.contains) { return .progress }
       if text.contains("variable is not set. Defaulting to") { return .message }
     }
-    return isOfFirstVersion(words) && words[1].contains("_") && words[1].last?.isNumber == true
+    return isOfComposeV1(words) && words[1].contains("_") && words[1].last?.isNumber == true
       ? .progress : nil
   }
 
   /// `Creating shop_db_1 ... done` of docker-compose 1.
-  private static func isOfFirstVersion(_ words: [Substring]) -> Bool {
+  private static func isOfComposeV1(_ words: [Substring]) -> Bool {
     (3...4).contains(words.count) && words[2] == "..."
       && (states.contains(words[0]) || words[0] == "Recreating")
   }
 
+  /// Forms that a program may print, too: `Step 1/4 : FROM python:3.11-slim`, `0a1b2c3d4e5f Pull complete`.
   private static func likely(_ text: Substring, _ words: [Substring]) -> StatusLine? {
     guard let first = words.first else { return nil }
     if first == "canceled" { return .progress }
@@ -102,7 +105,7 @@ enum StatusLine {
       ["Pulling", "Pulled", "Built", "Skipped", "Interrupted"].contains(words[1])
       || words.count >= 3 && words[2] == "layers"
       || first == "Pulling" && text.hasSuffix("...") || first == "Building" && words.count == 2
-    if isPull || isOfFirstVersion(words) || rest == "is up-to-date" { return .progress }
+    if isPull || isOfComposeV1(words) || rest == "is up-to-date" { return .progress }
     return words[1] == "Error" && first.first?.isLowercase == true || first.hasPrefix("WARN[")
       ? .message : nil
   }
