@@ -19,8 +19,8 @@ import Testing
         ["logs/n1.log:1", "n2:2", "n3:3", "n4:4", "+2"]
       ),
     ] as [([(String, Int?)], [String])])
-  func placesAreShort(samples: [(String, Int?)], words: [String]) {
+  func locationsAreShort(samples: [(String, Int?)], expected: [String]) {
     let evidence = samples.map { Evidence(source: $0.0, line: $0.1) }
-    #expect(EvidenceLocations.words(evidence) == words)
+    #expect(EvidenceLocations.abbreviated(evidence) == expected)
   }
 }

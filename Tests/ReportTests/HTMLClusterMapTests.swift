@@ -42,7 +42,7 @@ import Testing
       (node("a", leader: nil), "Whom a follows is not known."),
       (node("a", leader: nil, isReachable: false), "a did not answer."),
     ])
-  func whatIsNotKnownIsSaid(node: ClusterMap.Node, sentence: String) {
+  func whatIsNotKnownIsStated(node: ClusterMap.Node, sentence: String) {
     let html = Self.html([node])
     #expect(html.contains(sentence))
     #expect(!html.contains("class=\"arrow\""))
@@ -53,7 +53,7 @@ import Testing
       (["b"], ["b"], true, ">yes"), (["a"], ["a", "b"], true, ">missing"),
       (["a"], ["a"], true, ">no"), (["a"], ["a", "b"], false, ">not known"),
     ] as [([String], [String], Bool, String)])
-  func aCellSaysWhetherTheShardIsThere(
+  func aCellShowsWhetherTheShardIsThere(
     nodes: [String], assigned: [String], isReachable: Bool, cell: String
   ) {
     let shard = ClusterMap.Shard(

@@ -11,13 +11,13 @@ import FoundationXML
 #endif
 
 @Suite struct HTMLRendererTests {
-  @Test func textIsAsAPersonReadIt() throws {
+  @Test func textMatchesTheGoldenFile() throws {
     try expectGolden(
       HTMLRenderer().render(.splitCluster), at: "Tests/ReportTests/Goldens/split-cluster.html")
   }
 
   @Test(arguments: MarkdownRendererTests.reports.indices)
-  func pageIsWellFormedAndAsksForNothing(index: Int) {
+  func pageIsWellFormedAndMakesNoRequest(index: Int) {
     let html = HTMLRenderer().render(MarkdownRendererTests.reports[index])
     let reader = PageReader()
     let parser = XMLParser(data: Data(html.utf8))
@@ -26,7 +26,7 @@ import FoundationXML
     #expect(reader.foreign == [])
     #expect(reader.count["main"] == 1)
     #expect(reader.count["h1"] == 1)
-    #expect(reader.links.isSubset(of: reader.anchors), "every link has its place")
+    #expect(reader.links.isSubset(of: reader.anchors), "every link has its anchor")
     #expect(html.utf8.count < 2_000_000)
     #expect(reader.count["script"] == 1)
   }
@@ -75,6 +75,15 @@ import FoundationXML
       return 0.2126 * parts[0] + 0.7152 * parts[1] + 0.0722 * parts[2]
     }
     return ((levels.max() ?? 0) + 0.05) / ((levels.min() ?? 0) + 0.05)
+  }
+}
+
+extension HTMLPalette {
+  /// Pairs of a text colour and its background.
+  var pairs: [(text: String, background: String)] {
+    let texts = [text, muted, link, bad, caution, good, note]
+    return texts.flatMap { [($0, background), ($0, card)] }
+      + [(added, addedBackground), (removed, removedBackground)]
   }
 }
 

@@ -9,7 +9,7 @@ import Testing
 
 @Suite struct JSONRendererTests {
   @Test(arguments: TerminalRendererTests.reports.indices)
-  func textIsAsAPersonReadIt(index: Int) throws {
+  func textMatchesTheGoldenFile(index: Int) throws {
     let (name, report) = TerminalRendererTests.reports[index]
     let text = JSONRenderer().render(report)
     try expectGolden(text, at: "Tests/ReportTests/Goldens/\(name).json")

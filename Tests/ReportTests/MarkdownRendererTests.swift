@@ -22,7 +22,7 @@ import TestSupport
   static let reports = TerminalRendererTests.reports.map(\.report) + [large, .twoIncidents]
 
   @Test(arguments: TerminalRendererTests.reports.indices)
-  func textIsAsAPersonReadIt(index: Int) throws {
+  func textMatchesTheGoldenFile(index: Int) throws {
     let (name, report) = TerminalRendererTests.reports[index]
     let text = MarkdownRenderer().render(report)
     try expectGolden(text, at: "Tests/ReportTests/Goldens/\(name).md")

@@ -13,7 +13,7 @@ import FoundationXML
 /// SARIF, JUnit and annotations: what pipelines read.
 @Suite struct PipelineFormatTests {
   @Test(arguments: TerminalRendererTests.reports.indices)
-  func textIsAsAPersonReadIt(index: Int) throws {
+  func textMatchesTheGoldenFile(index: Int) throws {
     let (name, report) = TerminalRendererTests.reports[index]
     let goldens = "Tests/ReportTests/Goldens/"
     try expectGolden(SARIFRenderer().render(report), at: "\(goldens)\(name).sarif")

@@ -3,7 +3,7 @@ import Findings
 import ReportModel
 
 extension TriageReport {
-  /// Three nodes that each lead a cluster of their own, as a person described it.
+  /// Three nodes that each lead a cluster of their own.
   static let splitCluster = TriageReport(
     toolVersion: "1.0.0", patternsDigest: "sha256:1f2e3d4c",
     assessment: Assessment(
@@ -139,10 +139,10 @@ extension TriageReport {
             text: text,
             table: Effect.Table(columns: [name, "b"], rows: [[text, "宽字符的名字很长很长"], ["short"]]))
         ],
-        timeline: (0..<3).map { place in
+        timeline: (0..<3).map { index in
           TimelineEntry(
             first: Timestamp(nanoseconds: 0), last: Timestamp(nanoseconds: .max),
-            finding: place == 0 ? "app/hostile" : name, title: text, subject: .service(name),
+            finding: index == 0 ? "app/hostile" : name, title: text, subject: .service(name),
             severity: .error, count: .max, role: .other)
         }, onset: Onset(firstError: name, role: .other, text: text)),
       findings: [

@@ -8,7 +8,7 @@ import TestSupport
 extension TriageReport {
   /// Two incidents: a wrong password that blocks a proxy, and a worker with an unknown error.
   static let twoIncidents: TriageReport = {
-    let refusal = Evidence(
+    let loginFailure = Evidence(
       source: "logs/api.log", line: 23,
       text: "2026-11-23 00:21:28,667 ERROR shop.storage.pool.ConnectionBroken: connection to "
         + "server at \"db\" (172.28.0.2), port 5432, attempt 5 of 5, pool primary, failed: FATAL: "
@@ -45,7 +45,7 @@ extension TriageReport {
       findings: [
         Finding(
           id: "postgres/auth-failed", kind: .log, severity: .error, title: "A password is wrong",
-          subject: .service("api"), count: 37, samples: [refusal]),
+          subject: .service("api"), count: 37, samples: [loginFailure]),
         Finding(
           id: "compose/credentials-differ", kind: .compose, severity: .error,
           title: "DB_PASSWORD differs from line 9", subject: .service("api"),
@@ -58,7 +58,7 @@ extension TriageReport {
         Unexplained(template: "E4012 ledger is behind", count: 1, severity: .error, sample: unknown)
       ], isRedacted: true)
     report.decisive = [
-      DecisiveLine(service: "api", evidence: refusal),
+      DecisiveLine(service: "api", evidence: loginFailure),
       DecisiveLine(service: "worker", evidence: unknown),
     ]
     return report
@@ -84,7 +84,7 @@ extension TriageReport {
     (Confidence.confirmed, "FAULTY  api: the password"),
     (.likely, "FAULTY  api: probably the password"), (.possible, "FAULTY  api keeps crashing"),
   ])
-  func theFirstLineSaysHowSureItIs(confidence: Confidence, start: String) {
+  func theFirstLineShowsTheConfidence(confidence: Confidence, start: String) {
     #expect(Self.text { $0.assessment.causes[0].confidence = confidence }.hasPrefix(start))
   }
 
@@ -158,13 +158,13 @@ extension TriageReport {
     #expect(lines[1] == "note: db.log is damaged")
   }
 
-  @Test func whatOnlyTheSummarySaysStandsBesideTheVerdict() {
+  @Test func theRestOfTheSummaryStandsBesideTheVerdict() {
     let text = Self.text { $0.assessment.summary += " The API of db refused access." }
     #expect(text.split(separator: "\n")[1] == "note: The API of db refused access.")
     #expect(!Self.text().contains("note: "))
   }
 
-  @Test func aWellStackTakesAtMostThreeLines() {
+  @Test func aHealthyStackTakesAtMostThreeLines() {
     var report = TriageReport.healthy
     report.assessment.services = (1...5).map {
       ServiceStatus(name: "s\($0)", state: .healthy, reason: "runs", notes: ["cannot resolve x"])
@@ -212,15 +212,15 @@ extension TriageReport {
   }
 
   @Test(arguments: [("cause-proven", false), ("crash-loop", true)])
-  func aStateThatOnlyTheCauseGivesIsNotRepeated(rule: String, isTold: Bool) {
+  func aStateThatOnlyTheCauseGivesIsNotRepeated(rule: String, isShown: Bool) {
     let text = Self.text { $0.assessment.services[0].rule = rule }
-    #expect(text.contains("api keeps crashing") == isTold)
+    #expect(text.contains("api keeps crashing") == isShown)
   }
 
   @Test(arguments: [("api", true), ("proxy", false)])
-  func theServiceToChangeDoesNotFailBecauseOfAnother(service: String, isTold: Bool) {
+  func theServiceToChangeDoesNotFailBecauseOfAnother(service: String, isShown: Bool) {
     let text = Self.text { $0.assessment.causes[0].service = service }
-    #expect(text.contains("proxy fails because of api") == isTold)
+    #expect(text.contains("proxy fails because of api") == isShown)
   }
 
   @Test(arguments: [

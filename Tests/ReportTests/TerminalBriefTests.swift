@@ -25,7 +25,7 @@ import Testing
   }
 
   @Test(arguments: widths)
-  func aDangerIsAlwaysSaid(width: Int) {
+  func aDangerIsAlwaysShown(width: Int) {
     let text = TerminalRenderer(columns: width, detail: .brief).render(.splitCluster)
     #expect(text.contains("(danger: read the full report)"))
     var harmless = TriageReport.splitCluster

@@ -10,7 +10,7 @@ import TestSupport
   ]
 
   @Test(arguments: reports.indices, TerminalRenderer.Detail.allCases)
-  func textIsAsAPersonReadIt(index: Int, detail: TerminalRenderer.Detail) throws {
+  func textMatchesTheGoldenFile(index: Int, detail: TerminalRenderer.Detail) throws {
     let (name, report) = Self.reports[index]
     let text = TerminalRenderer(columns: 80, detail: detail).render(report)
     try expectGolden(text, at: "Tests/ReportTests/Goldens/\(name).\(detail.rawValue).txt")

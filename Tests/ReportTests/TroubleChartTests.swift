@@ -8,10 +8,10 @@ import Testing
 
   /// Errors of `db` in the first minute, and warnings of `web` in the fourth.
   private static let troubles = [
-    course("web", .warning, 200..<210), course("db", .error, 0..<30),
+    series("web", .warning, 200..<210), series("db", .error, 0..<30),
   ]
 
-  private static func course(
+  private static func series(
     _ service: String, _ severity: Severity, _ seconds: Range<Int64>
   ) -> TriageReport.Troubles {
     var histogram = TroubleHistogram()
@@ -36,8 +36,8 @@ import Testing
     #expect(chart.lanes.map(\.counts) == ["30 errors", "10 warnings"])
   }
 
-  @Test func whatHappenedAtOnceIsNoCourse() {
-    #expect(TroubleChart([Self.course("db", .error, 0..<1)], columns: 60) == nil)
+  @Test func aSingleBarIsNoChart() {
+    #expect(TroubleChart([Self.series("db", .error, 0..<1)], columns: 60) == nil)
     #expect(TroubleChart([], columns: 60) == nil)
   }
 
@@ -58,7 +58,7 @@ import Testing
     #expect(lines.contains { $0.contains("10 warnings") && $0.contains("\u{1b}[1;33m") })
   }
 
-  @Test func aPageSaysInWordsWhatItDraws() {
+  @Test func aPageDescribesWhatItDraws() {
     let html = HTMLRenderer().render(Self.report)
     #expect(html.contains("aria-label=\"db: 30 errors, most of them from "))
     #expect(html.contains("<rect class=\"warning\""))

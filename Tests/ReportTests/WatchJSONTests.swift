@@ -28,7 +28,7 @@ import Testing
     #expect(text.hasPrefix("one\ntwo") && !text.contains("Kx93"))
   }
 
-  @Test func aDiagnosisTellsVerdictAndCauses() throws {
+  @Test func aDiagnosisHasVerdictAndCauses() throws {
     var redactor: Redactor?
     let cause = CauseScore(
       id: "x/y", confidence: .likely, probability: 0.9, title: "It is so", explanation: "")

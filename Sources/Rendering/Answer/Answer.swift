@@ -47,12 +47,12 @@ struct Answer {
   /// The summary's sentences that no fault block repeats, such as that an API refused access.
   private static func restOfSummary(_ report: TriageReport) -> String? {
     let assessment = report.assessment
-    let said =
+    let repeated =
       assessment.causes.map(\.title) + report.notes
       + assessment.services.map { "\($0.name) \($0.reason)" }
     // The first sentence is what the headline says.
     let later = Prose.sentences(assessment.summary).dropFirst().joined(separator: " ")
-    let rest = said.filter { !$0.isEmpty }.reduce(later) { $0.replacing($1, with: "") }
+    let rest = repeated.filter { !$0.isEmpty }.reduce(later) { $0.replacing($1, with: "") }
     // What is left of "Not confirmed: TITLE." is no sentence.
     let sentences = Prose.sentences(rest).filter { $0.split(separator: " ").count > 4 }
     return sentences.isEmpty ? nil : sentences.joined(separator: " ")

@@ -32,8 +32,8 @@ enum DecidingWords {
   ///   - line: A log line; of a JSON record the message and fields are taken.
   ///   - keywords: Words of the titles of the cause and the finding.
   ///   - objects: The names, paths and addresses that the fault is about.
-  ///   - width: The most cells, the `…` at either end included.
-  /// - Returns: Inert text with single blanks.
+  ///   - width: The maximum of cells, the `…` at either end included.
+  /// - Returns: Sanitized text with single blanks.
   static func of(_ line: String, keywords: [String], objects: [String] = [], width: Int) -> String {
     let all = SanitizedText.line(LogExcerpt.of(line)).split(separator: " ")
     let message = all.drop(while: isTime)
@@ -45,7 +45,7 @@ enum DecidingWords {
       + objects.map { Hit(word: $0.lowercased(), weight: 3) }).filter { $0.word.count > 1 }
     let clauses = Self.clauses(words.map(shortened), keywords, maxWidth: width / 2)
     var kept = bestRange(of: clauses, width: width - 1)
-    // Text after the last clause with a hit is detail: `DETAIL: Connection matched line 99`.
+    // Text after the last clause with a hit is detail: `DETAIL:  Connection matched file …`.
     if let last = kept.last(where: { !clauses[$0].hits.isEmpty }) {
       let isLabelNext = clauses[(last + 1)...].first?.words.first.map(isLabel) ?? false
       kept = kept.lowerBound..<min(kept.upperBound, last + (isLabelNext ? 1 : 2))
@@ -107,7 +107,7 @@ enum DecidingWords {
     return reasons.map { Hit(word: $0, weight: 3) } + keywords.filter { word.contains($0.word) }
   }
 
-  /// Whether a word is a date, a time of day or a time zone, also in brackets or as a field.
+  /// Whether a word is a date, a time of day or a time zone, as in `2026-01-01 10:00:00.000 UTC`.
   private static func isTime(_ word: Substring) -> Bool {
     if word == "UTC" { return true }
     let word = word.trimmingPrefix("time=").trimmingPrefix("ts=")

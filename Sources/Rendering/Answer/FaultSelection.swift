@@ -14,7 +14,7 @@ struct FaultSelection {
 
   init(_ report: TriageReport) {
     self.report = report
-    groups = Dictionary(report.groups.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    groups = report.groups.byID
     statuses = Dictionary(report.assessment.services.map { ($0.name, $0) }) { first, _ in first }
     decisive = Dictionary(grouping: report.decisive, by: \.service)
     errors = Dictionary(
@@ -25,19 +25,19 @@ struct FaultSelection {
   var faults: [Fault] {
     guard assessment.verdict == .faulty || assessment.verdict == .unknown && assessment.isFaultSeen
     else { return [] }
-    var waiting = assessment.causes.filter { $0.confidence > .possible }
+    var remaining = assessment.causes.filter { $0.confidence > .possible }
     var faults: [Fault] = []
     var explained: Set<String> = []
     for incident in assessment.incidents {
-      let own = waiting.filter { Self.explains($0, incident) }
-      waiting.removeAll(where: own.contains)
+      let own = remaining.filter { Self.explains($0, incident) }
+      remaining.removeAll(where: own.contains)
       let found = own.map { fault(of: $0, in: incident) }
       faults += found
       explained.formUnion(found.flatMap(\.services))
       // The nodes of a cluster are several roots with one cause.
       if own.isEmpty, !explained.contains(incident.root) { faults.append(fault(of: incident)) }
     }
-    faults += waiting.map { fault(of: $0, in: nil) }
+    faults += remaining.map { fault(of: $0, in: nil) }
     if faults.isEmpty { faults = [faultOfSummary] }
     if faults[0].cause != nil, let (message, remark) = misleadingMessage {
       faults[0].quotes.removeAll { $0.evidence.text.contains(message) }
@@ -53,6 +53,7 @@ struct FaultSelection {
       ?? cause.subjects.contains { $0.name == incident.root }
   }
 
+  /// Whether a check is worth showing: it is readable, and its result could change the answer.
   private static func decides(_ check: NextCheck, _ fault: Fault) -> Bool {
     guard ShellText.isPlain(check.command) else { return false }
     guard let cause = fault.cause else { return true }
@@ -62,16 +63,16 @@ struct FaultSelection {
       && check.separates.contains(cause.id)
   }
 
-  /// Two causes may rest on the same lines and concern the same service.
+  /// Drops the quotes, excerpts and facts that an earlier fault already shows.
   private static func withoutRepeats(_ faults: [Fault]) -> [Fault] {
     var seen: Set<String> = []
     return faults.map { fault in
       var fault = fault
       fault.quotes = fault.quotes.filter { seen.insert(Prose.letters($0.evidence.text)).inserted }
       // The reason of a service that cannot start ends with the engine's message.
-      let said = Prose.letters(fault.headline + fault.facts.joined())
+      let shown = Prose.letters(fault.headline + fault.facts.joined())
       fault.quotes.removeAll {
-        $0.evidence.line == nil && said.contains(Prose.letters($0.evidence.text).suffix(60))
+        $0.evidence.line == nil && shown.contains(Prose.letters($0.evidence.text).suffix(60))
       }
       fault.excerpts = fault.excerpts.filter {
         seen.insert("\($0.file) \($0.lines.map { "\($0.number) \($0.note)" })").inserted
@@ -97,18 +98,19 @@ struct FaultSelection {
     fault.excerpts = FileExcerpt.of(remedy, supporting)
     // A marked line or the engine's own message needs no explanation.
     let isPlain = !fault.excerpts.isEmpty || fault.quotes.contains { $0.evidence.line == nil }
-    let answered = supporting.first { $0.kind == .api }?.title
-    let reason = answered ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
+    let apiTitle = supporting.first { $0.kind == .api }?.title
+    let reason = apiTitle ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
     let states =
       incident.map { incident in
         let facts = IncidentFacts(incident, name: name, statuses: statuses)
         return [
-          facts.state(isQuoted: !fault.quotes.isEmpty, isAnswered: answered != nil), facts.spread,
+          facts.state(isQuoted: !fault.quotes.isEmpty, hasAPIFinding: apiTitle != nil),
+          facts.spread,
         ]
         .compactMap { $0 }
       } ?? state(of: name, in: supporting, besides: fault.quotes)
-    let said = ([cause.title] + states).joined(separator: " ")
-    fault.facts = (Prose.repeats(reason, said) ? [] : [reason]) + states
+    let shown = ([cause.title] + states).joined(separator: " ")
+    fault.facts = (Prose.repeats(reason, shown) ? [] : [reason]) + states
     return fault
   }
 
@@ -181,6 +183,8 @@ struct FaultSelection {
   }
 
   /// A ruled-out log message that is often mistaken for the cause, with its explanation.
+  ///
+  /// The explanation begins with the message in quotes: `"async replication disabled on shard" …`.
   private var misleadingMessage: (message: String, remark: String)? {
     for entry in assessment.ruledOut where entry.because.hasPrefix("\"") {
       let message = String(entry.because.dropFirst().prefix { $0 != "\"" })

@@ -31,16 +31,17 @@ struct FileExcerpt: Equatable {
         edits.enumerated().map { index, edit in
           let change = change(of: edit)
           // A note such as `api listens on 5000` already has the new value.
-          let isSaid = !edit.new.isEmpty && edit.note.hasSuffix(" " + edit.new)
+          let isInNote = !edit.new.isEmpty && edit.note.hasSuffix(" " + edit.new)
           let note =
             index > 0 || edit.note.isEmpty
-            ? change : isSaid ? edit.note : "\(edit.note); \(change)"
+            ? change : isInNote ? edit.note : "\(edit.note); \(change)"
           return (edit.file, Line(number: edit.line, text: edit.text, marked: edit.old, note: note))
         })
     }
     // A correct setting is shown only if there is no API finding.
-    let isAnswered = findings.contains { $0.kind == .api }
-    for group in findings where group.kind == .compose && (group.severity != .info || !isAnswered) {
+    let hasAPIFinding = findings.contains { $0.kind == .api }
+    for group in findings
+    where group.kind == .compose && (group.severity != .info || !hasAPIFinding) {
       let samples = (group.findings.first?.samples ?? []).prefix(maxLines)
       let lines = samples.enumerated().compactMap { index, sample -> (String, Line)? in
         guard let number = sample.line, !sample.text.isEmpty else { return nil }
@@ -102,9 +103,11 @@ struct FileExcerpt: Equatable {
     (lines.first { $0.marked != nil } ?? lines.first).map { "\(file):\($0.number)" } ?? file
   }
 
+  /// The width of the longest line number.
+  var digits: Int { lines.map { String($0.number).count }.max() ?? 1 }
+
   /// Returns the numbered lines and their marks, none wider than `width` cells.
   func rows(width: Int) -> [(gutter: String, text: String, isMark: Bool)] {
-    let digits = lines.map { String($0.number).count }.max() ?? 1
     let room = max(16, width - digits - 3)
     let indent = lines.map { $0.text.prefix { $0 == " " }.count }.min() ?? 0
     let empty = blanks(digits) + " |"

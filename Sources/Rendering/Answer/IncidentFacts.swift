@@ -24,11 +24,11 @@ struct IncidentFacts {
   ///
   /// - Parameters:
   ///   - isQuoted: Whether a line is quoted above.
-  ///   - isAnswered: Whether an API finding is shown above.
+  ///   - hasAPIFinding: Whether an API finding is shown above.
   /// - Returns: One sentence.
-  func state(isQuoted: Bool, isAnswered: Bool) -> String? {
+  func state(isQuoted: Bool, hasAPIFinding: Bool) -> String? {
     guard let status = statuses[subject], status.rule != "cause-proven",
-      status.faultTitle == nil || !isAnswered && !isQuoted
+      status.faultTitle == nil || !hasAPIFinding && !isQuoted
     else { return nil }
     // The reason of a failed start is the engine's message, which the quote has.
     let isQuote = status.rule == "start-failed" && isQuoted

@@ -9,13 +9,13 @@ enum Prose {
     "Replicas", "Separate", "Memory", "Disk", "Async", "Requests", "Permission", "Another",
   ]
 
-  /// Returns a title as the continuation of a sentence.
+  /// Returns a title as the continuation of a sentence: `the password for PostgreSQL is wrong`.
   static func continuing(_ title: String) -> String {
     guard commonWords.contains(title.prefix { $0 != " " }) else { return title }
     return title.prefix(1).lowercased() + title.dropFirst()
   }
 
-  /// Replaces a title's `It` with a name, or prepends the names that it lacks.
+  /// Replaces the `It` of a title such as `It has a memory limit`, or prepends the missing names.
   static func naming(_ names: [String], in title: String) -> String {
     let missing = names.filter { !title.contains($0) }
     guard !missing.isEmpty else { return title }

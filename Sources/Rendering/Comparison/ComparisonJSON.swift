@@ -5,13 +5,11 @@ import ReportModel
 
 /// Writes a comparison as one JSON object; keys keep their order, and more may be added.
 package struct ComparisonJSON: Sendable {
-  package static let schema = "logtriage.comparison/1"
-
   package init() {}
 
   package func render(_ comparison: ReportComparison) -> String {
     JSONOutput.members([
-      "schema": .string(Self.schema),
+      "schema": "logtriage.comparison/1",
       "outcome": .string(comparison.outcome.rawValue),
       "summary": .string(comparison.outcome.sentence),
       "before": run(comparison.before), "after": run(comparison.after),
@@ -38,11 +36,11 @@ package struct ComparisonJSON: Sendable {
     .members([
       "id": .string(cause.id), "title": .string(cause.title),
       "change": change(cause.before != nil, cause.after != nil),
-      "before": standing(cause.before), "after": standing(cause.after),
+      "before": rating(cause.before), "after": rating(cause.after),
     ])
   }
 
-  private func standing(_ cause: CauseScore?) -> JSONOutput {
+  private func rating(_ cause: CauseScore?) -> JSONOutput {
     guard let cause else { return .null }
     return .members([
       "confidence": .string(cause.confidence.rawValue), "probability": .number(cause.probability),
@@ -54,12 +52,12 @@ package struct ComparisonJSON: Sendable {
       "id": .string(change.id), "title": .string(change.title),
       "severity": .string(change.severity.rawValue),
       "change": self.change(change.before != nil, change.after != nil),
-      "before": seen(change.before), "after": seen(change.after),
+      "before": finding(change.before), "after": finding(change.after),
       "reservation": .optional(change.reservation),
     ])
   }
 
-  private func seen(_ group: FindingGroup?) -> JSONOutput {
+  private func finding(_ group: FindingGroup?) -> JSONOutput {
     guard let group else { return .null }
     return .members([
       "severity": .string(group.severity.rawValue), "count": .integer(group.count),

@@ -18,8 +18,7 @@ struct ComparisonLines {
   var verdicts: [(name: String, run: ComparedRun, text: String)] {
     [("BEFORE", comparison.before), ("AFTER", comparison.after)].map { name, run in
       let assessment = run.report.assessment
-      let text = assessment.summary.isEmpty ? assessment.verdict.meaning : assessment.summary
-      return (name, run, "\(assessment.verdict.rawValue): \(text)")
+      return (name, run, "\(assessment.verdict.rawValue): \(assessment.sentence)")
     }
   }
 
@@ -27,14 +26,14 @@ struct ComparisonLines {
     comparison.causes.map { cause in
       switch (cause.before, cause.after) {
       case (let old?, nil):
-        Line(sign: "-", text: "\(old.title) (was \(Self.standing(old)))", id: cause.id)
+        Line(sign: "-", text: "\(old.title) (was \(Self.rating(old)))", id: cause.id)
       case (nil, let new?):
-        Line(sign: "+", text: "\(new.title) (\(Self.standing(new)))", id: cause.id)
+        Line(sign: "+", text: "\(new.title) (\(Self.rating(new)))", id: cause.id)
       case (let old?, let new?):
         old.confidence == new.confidence
-          ? Line(sign: "=", text: "\(new.title) (\(Self.standing(new)))", id: cause.id)
+          ? Line(sign: "=", text: "\(new.title) (\(Self.rating(new)))", id: cause.id)
           : Line(
-            sign: "~", text: "\(new.title) (\(Self.standing(old)) -> \(Self.standing(new)))",
+            sign: "~", text: "\(new.title) (\(Self.rating(old)) -> \(Self.rating(new)))",
             id: cause.id)
       case (nil, nil): Line(sign: "=", text: cause.title, id: cause.id)
       }
@@ -45,10 +44,9 @@ struct ComparisonLines {
     comparison.observations.map { change in
       switch (change.before, change.after) {
       case (let old?, nil):
-        let doubt = change.reservation.map { " (\($0))" } ?? ""
         return Line(
           sign: "-", text: "\(old.severity.rawValue): \(old.title)\(Phrase.bracket(old))",
-          note: doubt.isEmpty ? nil : "perhaps not gone\(doubt)", id: change.id)
+          note: change.reservation.map { "perhaps not gone (\($0))" }, id: change.id)
       case (nil, let new?):
         return Line(
           sign: "+", text: "\(new.severity.rawValue): \(new.title)\(Phrase.bracket(new))",
@@ -65,7 +63,7 @@ struct ComparisonLines {
   var settings: [Line] {
     comparison.settings.map { setting in
       let sign = setting.before == nil ? "+" : setting.after == nil ? "-" : "~"
-      let values = [setting.before, setting.after].compactMap { $0 }.map { Self.shown($0) }
+      let values = [setting.before, setting.after].compactMap { $0 }.map(Self.shown)
       let origin = setting.isRunning ? "as the container runs" : setting.origin
       return Line(
         sign: sign,
@@ -74,7 +72,7 @@ struct ComparisonLines {
     }
   }
 
-  private static func standing(_ cause: CauseScore) -> String {
+  private static func rating(_ cause: CauseScore) -> String {
     "\(cause.confidence.rawValue), \(Phrase.percent(cause.probability))"
   }
 

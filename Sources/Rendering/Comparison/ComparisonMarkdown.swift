@@ -35,7 +35,7 @@ package struct ComparisonMarkdown: Sendable {
     return text
   }
 
-  /// A list item must not begin with what Markdown takes for a list.
+  /// The word for a sign, since Markdown would read `+` and `-` as a nested list.
   private static func word(_ sign: String) -> String {
     switch sign {
     case "+": "**new**"

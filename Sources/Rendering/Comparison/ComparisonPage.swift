@@ -1,16 +1,13 @@
 /// Writes a comparison for a terminal, the outcome first.
 package struct ComparisonPage: Sendable {
-  package var columns: Int
-  package var usesColor: Bool
-  package var detail: TerminalRenderer.Detail
+  private let columns: Int
+  private let usesColor: Bool
+  private let detail: TerminalRenderer.Detail
 
   /// The limit per section without `--verbose`.
   private static let maxLines = 12
 
-  /// - Parameters:
-  ///   - columns: The width in cells; less than 40 is taken as 40.
-  ///   - usesColor: Whether escape sequences may be written.
-  ///   - detail: The level of detail.
+  /// Creates a page of a width in cells; less than 40 is taken as 40.
   package init(columns: Int, usesColor: Bool, detail: TerminalRenderer.Detail = .normal) {
     self.columns = columns
     self.usesColor = usesColor

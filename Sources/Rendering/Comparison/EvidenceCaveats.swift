@@ -7,8 +7,8 @@ struct EvidenceCaveats {
   /// Whether the second bundle lacks evidence that the first had.
   let isLess: Bool
 
-  /// A log this much shorter than the other may end before a fault shows.
-  private static let muchShorter = 0.5
+  /// A log this much shorter than the other may end before a fault shows: 3 minutes after 10.
+  private static let minLengthRatio = 0.5
 
   init(before: ComparedRun, after: ComparedRun) {
     let lostKinds = before.kinds.subtracting(after.kinds).sorted().map(Self.name)
@@ -20,7 +20,7 @@ struct EvidenceCaveats {
     if !lostLogs.isEmpty, !after.logs.isEmpty {
       texts.append("AFTER has no log of \(Phrase.list(lostLogs)).")
     }
-    let isShort = after.seconds < before.seconds * Self.muchShorter && !after.logs.isEmpty
+    let isShort = after.seconds < before.seconds * Self.minLengthRatio && !after.logs.isEmpty
     if isShort {
       texts.append(
         "The logs of AFTER cover \(Self.span(after.seconds)), those of BEFORE "

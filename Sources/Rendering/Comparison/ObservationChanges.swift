@@ -3,25 +3,18 @@ import Findings
 
 /// The observations that differ between two bundles.
 struct ObservationChanges {
-  private let before: ComparedRun
-  private let after: ComparedRun
+  let before: ComparedRun
+  let after: ComparedRun
 
   /// A rate that changes by less than this factor is taken for the same.
   private static let factor = 2.0
-  /// Counts below this change by chance.
+  /// Counts below this change by chance, such as from 1 to 4.
   private static let minCount = 5
-
-  init(before: ComparedRun, after: ComparedRun) {
-    self.before = before
-    self.after = after
-  }
 
   /// The changes by descending severity; those that are neutral on both sides are left out.
   var all: [ReportComparison.Observation] {
-    let old = before.report.groups
-    let new = after.report.groups
-    let oldByID = Dictionary(old.map { ($0.id, $0) }) { first, _ in first }
-    let newByID = Dictionary(new.map { ($0.id, $0) }) { first, _ in first }
+    let (old, new) = (before.report.groups, after.report.groups)
+    let (oldByID, newByID) = (old.byID, new.byID)
     let ids = old.map(\.id) + new.map(\.id).filter { oldByID[$0] == nil }
     return ids.compactMap { change(oldByID[$0], newByID[$0], $0) }
       .enumerated().sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
@@ -51,13 +44,13 @@ struct ObservationChanges {
 
   /// Why a finding's absence from the second bundle does not prove that it is gone.
   private func reservation(_ old: FindingGroup) -> String? {
-    let kind: String
-    switch old.kind {
-    case .log: kind = "logs"
-    case .api: kind = "api"
-    case .compose: kind = "compose"
-    case .container: kind = "inspect"
-    }
+    let kind =
+      switch old.kind {
+      case .log: "logs"
+      case .api: "api"
+      case .compose: "compose"
+      case .container: "inspect"
+      }
     if before.kinds.contains(kind), !after.kinds.contains(kind) { return "AFTER cannot show it" }
     guard old.kind == .log else { return nil }
     let names = Set(old.subjects.map(\.name))

@@ -1,14 +1,14 @@
-package import Diagnosis
-package import Findings
-package import ReportModel
+import Diagnosis
+import Findings
+import ReportModel
 
 /// The differences between two analysed bundles, which show whether a fix helped.
 ///
-/// A finding counts as gone only if the second bundle could have shown it; ``caveats`` lists the
+/// A finding counts as gone only if the second bundle could have shown it; `caveats` lists the
 /// gaps.
 package struct ReportComparison: Sendable {
   /// The overall result.
-  package enum Outcome: String, CaseIterable, Sendable {
+  enum Outcome: String, CaseIterable, Sendable {
     /// Broken before, not broken after.
     case fixed
     /// Broken before; after, nothing is seen, but the evidence is less than before.
@@ -28,58 +28,58 @@ package struct ReportComparison: Sendable {
   }
 
   /// A cause in at least one of the two.
-  package struct Cause: Sendable {
-    package var id: String
-    package var title: String
-    package var before: CauseScore?
-    package var after: CauseScore?
+  struct Cause: Sendable {
+    var id: String
+    var title: String
+    var before: CauseScore?
+    var after: CauseScore?
   }
 
   /// An observation that is not the same in both.
-  package struct Observation: Sendable {
-    package var id: String
-    package var title: String
-    package var before: FindingGroup?
-    package var after: FindingGroup?
+  struct Observation: Sendable {
+    var id: String
+    var title: String
+    var before: FindingGroup?
+    var after: FindingGroup?
     /// Why its absence from the second bundle is not conclusive; nil if it is.
-    package var reservation: String?
+    var reservation: String?
 
-    package var severity: Severity {
+    var severity: Severity {
       max(before?.severity ?? .neutral, after?.severity ?? .neutral)
     }
   }
 
   /// A setting that is not the same in both; nil where it is not set.
-  package struct Setting: Sendable {
-    package var service: String
-    package var path: String
-    package var before: String?
-    package var after: String?
-    package var origin: String
+  struct Setting: Sendable {
+    var service: String
+    var path: String
+    var before: String?
+    var after: String?
+    var origin: String
     /// Whether containers run with it; otherwise a compose file states it.
-    package var isRunning: Bool
+    var isRunning: Bool
   }
 
-  package let before: ComparedRun
-  package let after: ComparedRun
-  package let outcome: Outcome
-  package let causes: [Cause]
+  let before: ComparedRun
+  let after: ComparedRun
+  let outcome: Outcome
+  let causes: [Cause]
   /// New, gone and changed observations, by descending severity.
-  package let observations: [Observation]
-  package let settings: [Setting]
+  let observations: [Observation]
+  let settings: [Setting]
   /// The gaps in evidence that limit the comparison.
-  package let caveats: [String]
+  let caveats: [String]
 
   package init(before: ComparedRun, after: ComparedRun) {
     self.before = before
     self.after = after
     causes = Self.causes(before.report.assessment.causes, after.report.assessment.causes)
-    caveats = EvidenceCaveats(before: before, after: after).texts
+    let gaps = EvidenceCaveats(before: before, after: after)
+    caveats = gaps.texts
     observations = ObservationChanges(before: before, after: after).all
     settings = SettingChanges.between(before, after)
-    let lost = EvidenceCaveats(before: before, after: after).isLess
     outcome = Self.outcome(
-      before.report.assessment, after.report.assessment, causes, lostEvidence: lost)
+      before.report.assessment, after.report.assessment, causes, lostEvidence: gaps.isLess)
   }
 
   private static func causes(_ old: [CauseScore], _ new: [CauseScore]) -> [Cause] {

@@ -55,9 +55,7 @@ struct HTMLClusterMap {
   var html: String {
     guard !map.nodes.isEmpty else { return "" }
     let text = sentences.joined(separator: " ")
-    let more =
-      map.nodes.count > Self.maxNodes
-      ? "<p class=\"muted\">and \(map.nodes.count - Self.maxNodes) more nodes</p>" : ""
+    let more = HTMLText.more(map.nodes.count - Self.maxNodes, "nodes")
     return drawing(text) + "<p>\(HTMLText.escaped(text))</p>\n" + more + table
   }
 
@@ -143,18 +141,17 @@ struct HTMLClusterMap {
       }
       return "<tr>\((first + cells).joined())</tr>\n"
     }
-    let left = map.shards.count - Self.maxShards
-    let more = left > 0 ? "<p class=\"muted\">and \(left) more shards</p>" : ""
+    let more = HTMLText.more(map.shards.count - Self.maxShards, "shards")
     return "<div class=\"scroll\"><table><caption>Which shard is on which node</caption>"
       + "<thead><tr>\(head)</tr></thead><tbody>\(rows.joined())</tbody></table></div>\(more)\n"
   }
 
   private func cell(_ shard: ClusterMap.Shard, _ name: String) -> String {
-    let isThere = shard.nodes.contains(name)
-    let isMeant = shard.assigned.contains(name)
-    let isSilent = nodes.contains { $0.name == name && !$0.isReachable }
-    if isThere { return "<td class=\"there\">yes</td>" }
-    if isSilent { return "<td class=\"muted\">not known</td>" }
-    return isMeant ? "<td class=\"word bad\">missing</td>" : "<td class=\"muted\">no</td>"
+    if shard.nodes.contains(name) { return "<td class=\"there\">yes</td>" }
+    if nodes.contains(where: { $0.name == name && !$0.isReachable }) {
+      return "<td class=\"muted\">not known</td>"
+    }
+    return shard.assigned.contains(name)
+      ? "<td class=\"word bad\">missing</td>" : "<td class=\"muted\">no</td>"
   }
 }

@@ -5,17 +5,17 @@ import ReportModel
 extension HTMLPage {
   var novelty: String {
     guard let novelty = report.novelty else { return "" }
-    let words = NoveltyText(novelty)
+    let phrases = NoveltyText(novelty)
     let rows = novelty.new.prefix(Self.maxRows).map { line in
       [
         line.severity.rawValue, Phrase.number(line.count),
-        "<code>\(HTMLText.escaped(words.text(line, width: 400)))</code>",
+        HTMLText.code(phrases.text(line, width: 400)),
         HTMLText.escaped(line.services.joined(separator: ", ")),
-        "<code>\(HTMLText.escaped(line.sample.location))</code>",
+        HTMLText.code(line.sample.location),
       ]
     }
-    let others = words.others(maxCount: 20).map { "<li>\(HTMLText.escaped($0))</li>" }.joined()
-    return "<p>\(HTMLText.escaped(words.summary))</p>"
+    let others = phrases.others(maxCount: 20).map { "<li>\(HTMLText.escaped($0))</li>" }.joined()
+    return "<p>\(HTMLText.escaped(phrases.summary))</p>"
       + (rows.isEmpty ? "" : table(["severity", "times", "message", "services", "where"], rows))
       + (others.isEmpty ? "" : "<ul>\(others)</ul>")
   }
@@ -29,8 +29,8 @@ extension HTMLPage {
         [
           item.severity.rawValue, Phrase.number(item.count),
           item.sample.around == nil
-            ? "<code>\(HTMLText.escaped(item.example))</code>" : quote(item.sample, item.example),
-          "<code>\(HTMLText.escaped(item.sample.location))</code>",
+            ? HTMLText.code(item.example) : quote(item.sample, item.example),
+          HTMLText.code(item.sample.location),
         ]
       })
   }
@@ -44,16 +44,10 @@ extension HTMLPage {
       <span id="found" role="status"></span></div>
 
       """
-    var written = 0
     for group in groups.prefix(Self.maxFindings) {
-      let text = finding(group, isFull: html.utf8.count < HTMLRenderer.maxFindingsBytes)
-      html += text
-      written += 1
+      html += finding(group, isFull: html.utf8.count < Self.maxFindingsBytes)
     }
-    if groups.count > written {
-      html += "<p class=\"muted\">and \(groups.count - written) more</p>"
-    }
-    return html
+    return html + HTMLText.more(groups.count - Self.maxFindings)
   }
 
   private func finding(_ group: FindingGroup, isFull: Bool) -> String {
@@ -74,23 +68,19 @@ extension HTMLPage {
 
   private func body(_ group: FindingGroup) -> String {
     var html = group.proves.isEmpty ? "" : "<p>\(HTMLText.prose(group.proves))</p>\n"
-    var facts = "<code>\(HTMLText.escaped(group.id))</code> (\(group.kind.rawValue))"
+    var facts = "\(HTMLText.code(group.id)) (\(group.kind.rawValue))"
     if let period = Phrase.period(group.first, group.last) { facts += ", \(period)" }
     html += "<p class=\"muted\">\(facts)</p>\n"
     let values = group.values.sorted { $0.key < $1.key }.filter { !$0.value.isEmpty }.prefix(24)
-    if !values.isEmpty {
-      html += list(
-        values.map { name, list in
-          "\(HTMLText.escaped(name)): <code>\(HTMLText.escaped(list.prefix(16).joined(separator: ", ")))</code>"
-        })
-    }
+    html += list(
+      values.map { name, list in
+        HTMLText.escaped(name) + ": " + HTMLText.code(list.prefix(16).joined(separator: ", "))
+      })
     let anchor = anchors[group.id] ?? ""
     for (index, sample) in group.samples.prefix(Self.maxSamples).enumerated() {
       html += "<div class=\"sample\" id=\"\(anchor)-\(index)\">"
-      html += "<p><code>\(HTMLText.escaped(sample.location))</code></p>"
-      if !sample.text.isEmpty {
-        html += quote(sample, sample.text)
-      }
+      html += "<p>\(HTMLText.code(sample.location))</p>"
+      if !sample.text.isEmpty { html += quote(sample, sample.text) }
       html += "</div>\n"
     }
     return html
@@ -133,7 +123,7 @@ extension HTMLPage {
       .map { "\(Phrase.number($0.bytes)) bytes at \(Phrase.number($0.offset)): \($0.why)" }
     let note = ([input.note].compactMap { $0 } + damage).joined(separator: "; ")
     return [
-      "<code>\(HTMLText.escaped(input.path))</code>", HTMLText.escaped(input.format),
+      HTMLText.code(input.path), HTMLText.escaped(input.format),
       Phrase.number(input.bytes), Phrase.number(input.lines), input.used ? "yes" : "no",
       HTMLText.escaped(note),
     ]

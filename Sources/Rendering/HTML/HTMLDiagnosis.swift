@@ -15,15 +15,15 @@ extension HTMLPage {
       case .possible: "note"
       }
     let supporting = groups(cause.supporting)
-    let standing = [
+    let details = [
       Phrase.agreement(of: supporting),
       Phrase.names(cause.subjects, maxCount: 12), Phrase.period(cause.first, cause.last) ?? "",
     ].filter { !$0.isEmpty }.joined(separator: "; ")
     var html = "<article class=\"card \(cssClass)\">\n"
     html += "<h3><span class=\"word \(cssClass)\">\(cause.confidence.rawValue.uppercased())</span> "
     html += "\(HTMLText.prose(cause.title))</h3>\n\(paragraphs(cause.explanation))"
-    html += "<p class=\"muted\">\(HTMLText.escaped(standing)) "
-    html += "<code>\(HTMLText.escaped(cause.id))</code></p>\n"
+    html += "<p class=\"muted\">\(HTMLText.escaped(details)) "
+    html += "\(HTMLText.code(cause.id))</p>\n"
     html += list(supporting.map { observation($0) } + reservations(cause))
     return html + "</article>"
   }
@@ -31,11 +31,10 @@ extension HTMLPage {
   private func reservations(_ cause: CauseScore) -> [String] {
     var items = groups(cause.opposing).map { "<strong>Against it:</strong> " + observation($0) }
     items += cause.absentSigns.map {
-      "<strong>Expected but not found:</strong> "
-        + "<code>\(HTMLText.escaped($0))</code>"
+      "<strong>Expected but not found:</strong> \(HTMLText.code($0))"
     }
     items += cause.rivals.map {
-      "Or <code>\(HTMLText.escaped($0.id))</code>; its check: "
+      "Or \(HTMLText.code($0.id)); its check: "
         + HTMLText.prose($0.separatedBy)
     }
     items += cause.missing.map { "To be sure, add: " + HTMLText.prose($0) }
@@ -132,22 +131,22 @@ extension HTMLPage {
 
   var ruledOut: String {
     list(
-      assessment.ruledOut.prefix(200).map { cause in
-        let seen = groups(cause.evidence).prefix(1).map { " (\(link($0)) \(locations($0)))" }
-          .joined()
-        return
-          "<strong>\(HTMLText.prose(cause.title)):</strong> \(HTMLText.prose(cause.because))\(seen)"
+      assessment.ruledOut.prefix(200).map {
+        "<strong>\(HTMLText.prose($0.title)):</strong> \(HTMLText.prose($0.because))"
+          + citation($0.evidence)
       })
   }
 
   var risks: String {
     list(
-      assessment.risks.prefix(200).map { risk in
-        let seen = groups(risk.evidence).prefix(1).map { " (\(link($0)) \(locations($0)))" }
-          .joined()
-        return
-          "\(HTMLText.prose(risk.explanation)) <code>\(HTMLText.escaped(risk.id))</code>\(seen)"
+      assessment.risks.prefix(200).map {
+        "\(HTMLText.prose($0.explanation)) \(HTMLText.code($0.id))\(citation($0.evidence))"
       })
+  }
+
+  /// A link to the first of some findings, with its locations in brackets.
+  private func citation(_ ids: [String]) -> String {
+    groups(ids).first.map { " (\(link($0)) \(locations($0)))" } ?? ""
   }
 
   var recovered: String {
@@ -155,7 +154,7 @@ extension HTMLPage {
       assessment.recovered.prefix(200).map { episode in
         let when = Phrase.period(episode.first, episode.last).map { "\($0): " } ?? ""
         return "\(HTMLText.escaped(when))\(HTMLText.prose(episode.explanation)) "
-          + "<code>\(HTMLText.escaped(episode.id))</code>"
+          + HTMLText.code(episode.id)
           + list(groups(episode.evidence).prefix(6).map { observation($0) })
       })
   }

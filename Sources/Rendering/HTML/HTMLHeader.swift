@@ -26,7 +26,7 @@ extension HTMLPage {
 
   private func evidence(of fault: Fault) -> String {
     func locationLine(_ location: String) -> String {
-      "<p class=\"place\"><code>\(HTMLText.escaped(location))</code></p>"
+      "<p class=\"place\">\(HTMLText.code(location))</p>"
     }
     var html = fault.quotes.map {
       locationLine($0.evidence.location) + quote($0.evidence, $0.text(width: 240)) + "\n"

@@ -15,13 +15,6 @@ struct HTMLPalette {
     link: "#8ab4f8", bad: "#ff9a91", caution: "#f5c26b", good: "#85d398", note: "#c3adf5",
     added: "#b9e6c4", addedBackground: "#12331c", removed: "#ffcbc6", removedBackground: "#45181a")
 
-  /// Pairs of a text colour and its background.
-  var pairs: [(text: String, background: String)] {
-    let texts = [text, muted, link, bad, caution, good, note]
-    return texts.flatMap { [($0, background), ($0, card)] }
-      + [(added, addedBackground), (removed, removedBackground)]
-  }
-
   /// The palette as CSS custom properties.
   var properties: String {
     """

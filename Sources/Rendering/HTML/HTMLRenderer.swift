@@ -7,15 +7,12 @@ package import ReportModel
 /// The file stays below 2 MB: long lists are truncated, with a count of the rest. A content
 /// security policy forbids all requests.
 package struct HTMLRenderer: Sendable {
-  /// The bytes after which no further finding is written in full.
-  static let maxFindingsBytes = 1_200_000
-
   package init() {}
 
   /// Returns the whole page.
   package func render(_ report: TriageReport) -> String {
     let page = HTMLPage(report: report)
-    let word = report.assessment.verdict.rawValue.uppercased()
+    let word = page.answer.verdictWord
     return """
       <!DOCTYPE html>
       <html lang="en" xmlns="http://www.w3.org/1999/xhtml">
@@ -45,7 +42,7 @@ package struct HTMLRenderer: Sendable {
 }
 
 /// The parts of one page.
-struct HTMLPage {
+struct HTMLPage: ReportLayout {
   /// One section, linked from the navigation.
   struct Section {
     var anchor: String
@@ -67,11 +64,14 @@ struct HTMLPage {
 
   let report: TriageReport
   let answer: Answer
+  /// The cited findings first, then by descending severity.
   let groups: [FindingGroup]
   let byID: [String: FindingGroup]
   /// The anchors of the listed findings, by id.
   let anchors: [String: String]
   static let maxFindings = 600
+  /// The bytes after which no further finding is written in full.
+  static let maxFindingsBytes = 1_200_000
   static let maxRows = 400
   /// The maximum number of samples shown per finding.
   static let maxSamples = 9
@@ -80,14 +80,11 @@ struct HTMLPage {
     self.report = report
     answer = Answer(report)
     let cited = report.citedFindings
-    groups = report.groups.enumerated().sorted { left, right in
-      let one = (cited.contains(left.element.id) ? 0 : 1, -left.element.severity.order, left.offset)
-      let two = (
-        cited.contains(right.element.id) ? 0 : 1, -right.element.severity.order, right.offset
-      )
-      return one < two
+    let sorted = report.groups.enumerated().sorted {
+      ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset)
     }.map(\.element)
-    byID = Dictionary(groups.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    groups = sorted.filter { cited.contains($0.id) } + sorted.filter { !cited.contains($0.id) }
+    byID = groups.byID
     var anchors: [String: String] = [:]
     var taken: Set<String> = []
     for (index, group) in groups.prefix(Self.maxFindings).enumerated() {
@@ -97,8 +94,6 @@ struct HTMLPage {
     }
     self.anchors = anchors
   }
-
-  var assessment: Assessment { report.assessment }
 
   var sections: [Section] {
     let cluster = report.cluster.map { HTMLClusterMap($0).html } ?? ""
@@ -144,18 +139,14 @@ struct HTMLPage {
 
   /// The evidence locations of a finding, linked to its samples.
   func locations(_ group: FindingGroup) -> String {
-    EvidenceLocations.words(group.samples).enumerated().map { index, word in
-      let code = "<code>\(HTMLText.escaped(word))</code>"
+    EvidenceLocations.abbreviated(group.samples).enumerated().map { index, location in
+      let code = HTMLText.code(location)
       guard let anchor = anchors[group.id],
-        let sampleIndex = EvidenceLocations.sample(ofWord: index, group.samples),
+        let sampleIndex = EvidenceLocations.sample(at: index, group.samples),
         sampleIndex < Self.maxSamples
       else { return code }
       return "<a href=\"#\(anchor)-\(sampleIndex)\">\(code)</a>"
     }.joined(separator: " ")
-  }
-
-  func groups(_ ids: [String]) -> [FindingGroup] {
-    ids.compactMap { byID[$0] }
   }
 
   /// A table with a header row; rows beyond `maxRows` are only counted.
@@ -163,18 +154,10 @@ struct HTMLPage {
     guard !columns.isEmpty else { return "" }
     let head = columns.map { "<th scope=\"col\">\($0)</th>" }.joined()
     let body = rows.prefix(Self.maxRows).map { row in
-      let padded = (row + Array(repeating: "", count: max(0, columns.count - row.count)))
-      return "<tr>" + padded.prefix(columns.count).map { "<td>\($0)</td>" }.joined() + "</tr>"
+      "<tr>" + row.padded(to: columns.count).map { "<td>\($0)</td>" }.joined() + "</tr>"
     }
-    let more =
-      rows.count > Self.maxRows
-      ? "<p class=\"muted\">and \(rows.count - Self.maxRows) more</p>" : ""
+    let more = HTMLText.more(rows.count - Self.maxRows)
     return "<div class=\"scroll\"><table><thead><tr>\(head)</tr></thead><tbody>"
       + body.joined(separator: "\n") + "</tbody></table></div>\(more)"
   }
-}
-
-extension Severity {
-  /// The rank from 0 (neutral) to 3 (error).
-  var order: Int { Severity.allCases.count { $0 < self } }
 }

@@ -33,7 +33,7 @@ struct HTMLServiceMap {
     self.corners = corners
   }
 
-  /// Puts each service to the right of all that depend on it; an edge that closes a cycle is skipped.
+  /// The column of each service, right of all that depend on it; edges that close a cycle are skipped.
   private static func columns(of services: [ServiceStatus]) -> [String: Int] {
     var columns: [String: Int] = [:]
     var visiting: Set<String> = []

@@ -5,12 +5,20 @@ import ReportModel
 enum HTMLText {
   /// Escapes markup, and shows control and format characters as escape sequences.
   static func escaped(_ text: String) -> String {
-    marked(SanitizedText.line(text))
+    withEntities(SanitizedText.line(text))
+  }
+
+  /// Escaped text as a `<code>` element.
+  static func code(_ text: String) -> String { "<code>\(escaped(text))</code>" }
+
+  /// A paragraph that counts what a list leaves out; empty unless the count is positive.
+  static func more(_ count: Int, _ noun: String? = nil) -> String {
+    count > 0 ? "<p class=\"muted\">and \(count) more\(noun.map { " " + $0 } ?? "")</p>" : ""
   }
 
   /// The lines of a block for `<pre>`, escaped.
   static func block(_ text: String) -> [String] {
-    SanitizedText.block(text).map(marked)
+    SanitizedText.block(text).map(withEntities)
   }
 
   /// Prose whose spans between backticks are code.
@@ -20,11 +28,11 @@ enum HTMLText {
     while let open = rest.firstIndex(of: "`"),
       let close = rest[rest.index(after: open)...].firstIndex(of: "`")
     {
-      result += marked(String(rest[..<open]))
-      result += "<code>" + marked(String(rest[rest.index(after: open)..<close])) + "</code>"
+      result += withEntities(String(rest[..<open]))
+      result += "<code>" + withEntities(String(rest[rest.index(after: open)..<close])) + "</code>"
       rest = rest[rest.index(after: close)...]
     }
-    return result + marked(String(rest))
+    return result + withEntities(String(rest))
   }
 
   /// A name for an anchor: letters, digits and dashes.
@@ -33,7 +41,7 @@ enum HTMLText {
     return String(decoding: letters, as: UTF8.self)
   }
 
-  private static func marked(_ text: String) -> String {
+  private static func withEntities(_ text: String) -> String {
     var result = ""
     result.reserveCapacity(text.utf8.count)
     for character in text.unicodeScalars {

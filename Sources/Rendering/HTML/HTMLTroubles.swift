@@ -16,12 +16,11 @@ extension HTMLPage {
         + "<span class=\"muted\">\(HTMLText.escaped(lane.counts))</span>\(drawing(lane, chart))</div>\n"
     }
     let ends = [chart.first, chart.last].map { "<i>\(Phrase.clock($0))</i>" }.joined()
-    let left = chart.lanes.count - lanes.count
     return
       "<p>\(HTMLText.escaped(chart.scale)): <strong class=\"word bad\">red for errors</strong>, "
       + "<strong class=\"word caution\">amber for warnings only</strong>.</p>\n"
       + "\(rows.joined())<div class=\"lane\"><div>\(ends)</div></div>\n"
-      + (left > 0 ? "<p class=\"muted\">and \(left) more services</p>" : "")
+      + HTMLText.more(chart.lanes.count - lanes.count, "services")
   }
 
   private func drawing(_ lane: TroubleChart.Lane, _ chart: TroubleChart) -> String {

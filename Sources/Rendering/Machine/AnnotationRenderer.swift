@@ -13,10 +13,8 @@ package struct AnnotationRenderer: Sendable {
     let results = ProblemLocations(report)
     return results.all.prefix(Self.maxAnnotations).map { problem in
       let command = problem.level == "note" ? "notice" : problem.level
-      let locations = results.locations(of: problem)
-      let location = locations.first { $0.isCompose }?.evidence
       var properties: [String] = []
-      if let location {
+      if let location = results.locations(of: problem).first(where: \.isCompose)?.evidence {
         properties.append("file=\(Self.property(location.source))")
         if let line = location.line { properties.append("line=\(line)") }
       }

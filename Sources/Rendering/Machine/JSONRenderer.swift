@@ -12,20 +12,13 @@ package struct JSONRenderer: Sendable {
     String(decoding: PackageResources.report_schema_json, as: UTF8.self)
   }
 
-  /// The name and version of the schema that the output follows.
-  package static let schema = "logtriage.report/1"
-
   package init() {}
 
   /// Returns the object as indented text, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    value(report).indented
-  }
-
-  func value(_ report: TriageReport) -> JSONOutput {
     let assessment = report.assessment
-    return .members([
-      "schema": .string(Self.schema),
+    let object: JSONOutput = .members([
+      "schema": "logtriage.report/1",
       "tool": .object(tool(report)),
       "verdict": .string(assessment.verdict.rawValue),
       "summary": .string(assessment.summary),
@@ -59,6 +52,7 @@ package struct JSONRenderer: Sendable {
         "notes": .strings(report.notes),
       ]),
     ])
+    return object.indented
   }
 
   private func tool(_ report: TriageReport) -> [(key: String, value: JSONOutput)] {
@@ -73,7 +67,7 @@ extension JSONRenderer {
   private func service(_ service: ServiceStatus) -> JSONOutput {
     .members([
       "name": .string(service.name), "state": .string(service.state.rawValue),
-      "reason": .string(service.reason), "since": time(service.since),
+      "reason": .string(service.reason), "since": .time(service.since),
       "rule": .string(service.rule), "dependsOn": .strings(service.dependsOn),
       "notes": .strings(service.notes),
     ])
@@ -82,7 +76,7 @@ extension JSONRenderer {
   private func incident(_ incident: Incident) -> JSONOutput {
     .members([
       "root": .string(incident.root), "affected": .strings(incident.affected),
-      "since": time(incident.since),
+      "since": .time(incident.since),
     ])
   }
 
@@ -98,9 +92,9 @@ extension JSONRenderer {
       "service": .optional(cause.service),
       "incident": .optional(cause.incident),
       "guess": .bool(isGuess),
-      "subjects": .array(cause.subjects.map(subject)),
-      "first": time(cause.first),
-      "last": time(cause.last),
+      "subjects": .array(cause.subjects.map(JSONOutput.subject)),
+      "first": .time(cause.first),
+      "last": .time(cause.last),
       "for": .strings(cause.supporting),
       "against": .strings(cause.opposing),
       "missing": .strings(cause.missing),
@@ -118,23 +112,16 @@ extension JSONRenderer {
   }
 
   private func decisive(_ line: DecisiveLine) -> JSONOutput {
-    let members: [(key: String, value: JSONOutput)] = [
-      ("service", .string(line.service)), ("source", .string(line.evidence.source)),
-      ("line", line.evidence.line.map(JSONOutput.integer) ?? .null),
-      ("time", time(line.evidence.time)), ("text", .string(line.evidence.text)),
-      ("class", .optional(line.failureClass?.rawValue)), ("objects", .strings(line.objects)),
-      (
-        "also",
-        .array(
-          line.also.map { other in
-            .members([
-              "source": .string(other.source),
-              "line": other.line.map(JSONOutput.integer) ?? .null, "text": .string(other.text),
-            ])
-          })
-      ),
-    ]
-    return .object(members + around(line.evidence))
+    let also = line.also.map {
+      JSONOutput.members([
+        "source": .string($0.source), "line": .optional(integer: $0.line), "text": .string($0.text),
+      ])
+    }
+    return .object(
+      [("service", .string(line.service))] + quote(line.evidence) + [
+        ("class", .optional(line.failureClass?.rawValue)), ("objects", .strings(line.objects)),
+        ("also", .array(also)),
+      ] + around(line.evidence))
   }
 
   private func ruledOut(_ cause: RuledOutCause) -> JSONOutput {
@@ -153,7 +140,7 @@ extension JSONRenderer {
 
   private func recovered(_ episode: RecoveredEpisode) -> JSONOutput {
     .members([
-      "id": .string(episode.id), "first": time(episode.first), "last": time(episode.last),
+      "id": .string(episode.id), "first": .time(episode.first), "last": .time(episode.last),
       "explanation": .string(episode.explanation), "evidence": .strings(episode.evidence),
     ])
   }
@@ -205,8 +192,8 @@ extension JSONRenderer {
 
   private func step(_ entry: TimelineEntry) -> JSONOutput {
     .members([
-      "first": time(entry.first), "last": time(entry.last), "finding": .string(entry.finding),
-      "title": .string(entry.title), "subject": entry.subject.map(subject) ?? .null,
+      "first": .time(entry.first), "last": .time(entry.last), "finding": .string(entry.finding),
+      "title": .string(entry.title), "subject": .subject(entry.subject),
       "severity": .string(entry.severity.rawValue), "count": .integer(entry.count),
       "role": .string(entry.role.rawValue),
     ])
@@ -219,7 +206,7 @@ extension JSONRenderer {
       "bars": .array(
         histogram.bars.map { bar in
           .members([
-            "start": time(histogram.start(of: bar)), "warnings": .integer(bar.warnings),
+            "start": .time(histogram.start(of: bar)), "warnings": .integer(bar.warnings),
             "errors": .integer(bar.errors),
           ])
         }),
@@ -228,7 +215,7 @@ extension JSONRenderer {
 
   private func selection(_ selection: TriageReport.Selection) -> JSONOutput {
     .members([
-      "since": time(selection.since), "until": time(selection.until),
+      "since": .time(selection.since), "until": .time(selection.until),
       "services": .strings(selection.services), "words": .strings(selection.words),
       "records": .integer(selection.records), "otherRecords": .integer(selection.otherRecords),
       "otherServices": .strings(selection.otherServices),
@@ -254,17 +241,17 @@ extension JSONRenderer {
       "title": .string(group.title),
       "proves": .string(group.proves),
       "count": .integer(group.count),
-      "first": time(group.first),
-      "last": time(group.last),
-      "subjects": .array(group.subjects.map(subject)),
+      "first": .time(group.first),
+      "last": .time(group.last),
+      "subjects": .array(group.subjects.map(JSONOutput.subject)),
       "values": .object(
         group.values.sorted { $0.key < $1.key }.map { ($0.key, .strings($0.value)) }),
       "samples": .array(group.samples.map(sample)),
       "perSubject": .array(
         group.findings.map {
           .members([
-            "subject": $0.subject.map(subject) ?? .null, "count": .integer($0.count),
-            "first": time($0.first), "last": time($0.last),
+            "subject": .subject($0.subject), "count": .integer($0.count),
+            "first": .time($0.first), "last": .time($0.last),
           ])
         }),
     ])
@@ -343,12 +330,14 @@ extension JSONRenderer {
   }
 
   private func sample(_ evidence: Evidence) -> JSONOutput {
-    let members: [(key: String, value: JSONOutput)] = [
-      ("source", .string(evidence.source)),
-      ("line", evidence.line.map(JSONOutput.integer) ?? .null),
-      ("time", time(evidence.time)), ("text", .string(evidence.text)),
+    .object(quote(evidence) + around(evidence))
+  }
+
+  private func quote(_ evidence: Evidence) -> [(key: String, value: JSONOutput)] {
+    [
+      ("source", .string(evidence.source)), ("line", .optional(integer: evidence.line)),
+      ("time", .time(evidence.time)), ("text", .string(evidence.text)),
     ]
-    return .object(members + around(evidence))
   }
 
   /// The context lines of a quote, if requested.
@@ -360,10 +349,14 @@ extension JSONRenderer {
     }
     return [("before", lines(around.before)), ("after", lines(around.after))]
   }
+}
 
-  private func subject(_ subject: Subject) -> JSONOutput {
-    .members(["kind": .string(subject.kind.rawValue), "name": .string(subject.name)])
+extension JSONOutput {
+  static func optional(integer: Int?) -> JSONOutput { integer.map(JSONOutput.integer) ?? .null }
+
+  static func time(_ time: Timestamp?) -> JSONOutput { .optional(time?.description) }
+
+  static func subject(_ subject: Subject?) -> JSONOutput {
+    subject.map { .members(["kind": .string($0.kind.rawValue), "name": .string($0.name)]) } ?? .null
   }
-
-  private func time(_ time: Timestamp?) -> JSONOutput { .optional(time?.description) }
 }

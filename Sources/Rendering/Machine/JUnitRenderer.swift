@@ -18,17 +18,14 @@ package struct JUnitRenderer: Sendable {
       let locations = results.locations(of: problem).prefix(6).map(\.evidence.location)
       let text = HTMLText.block(([problem.text] + locations).joined(separator: "\n"))
         .joined(separator: "\n")
+      let message = "message=\"\(HTMLText.escaped(problem.title))\""
       if problem.level == "note" {
         skipped += 1
-        cases.append(
-          testCase(problem.id, "<skipped message=\"\(HTMLText.escaped(problem.title))\"/>"))
+        cases.append(testCase(problem.id, "<skipped \(message)/>"))
       } else {
         failures += 1
         cases.append(
-          testCase(
-            problem.id,
-            "<failure message=\"\(HTMLText.escaped(problem.title))\" type=\"\(problem.level)\">"
-              + "\(text)</failure>"))
+          testCase(problem.id, "<failure \(message) type=\"\(problem.level)\">\(text)</failure>"))
       }
     }
     cases += report.assessment.ruledOut.map { testCase($0.id, "") }

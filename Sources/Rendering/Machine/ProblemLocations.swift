@@ -12,7 +12,7 @@ struct ProblemLocations {
     all = report.problems
     var seen: Set<String> = []
     rules = all.filter { seen.insert($0.id).inserted }
-    byID = Dictionary(report.groups.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    byID = report.groups.byID
   }
 
   /// Where a problem was seen, the strongest evidence first.

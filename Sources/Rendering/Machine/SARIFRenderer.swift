@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import JSON
@@ -61,6 +62,8 @@ package struct SARIFRenderer: Sendable {
       evidence != primary && seen.insert("\(evidence.location)\n\(evidence.text)").inserted
     }.prefix(Self.maxLocations)
     let index = results.rules.firstIndex { $0.id == problem.id } ?? 0
+    let identity = [problem.id, primary?.source ?? ""] + problem.subjects.map(\.name)
+    let fingerprint = FNV.hash(identity.joined(separator: "\u{0}").utf8)
     return .members([
       "ruleId": .string(problem.id),
       "ruleIndex": .integer(index),
@@ -68,39 +71,26 @@ package struct SARIFRenderer: Sendable {
       "message": message(problem.text),
       "locations": .array(primary.map { [location($0, problem.subjects)] } ?? []),
       "relatedLocations": .array(related.map { location($0, []) }),
-      "partialFingerprints": .members([
-        "logtriage/v1": .string(
-          Fingerprint.of([problem.id, primary?.source ?? ""] + problem.subjects.map(\.name)))
-      ]),
+      "partialFingerprints": .members(["logtriage/v1": .string(String(fingerprint, radix: 16))]),
       "properties": .members(problem.properties),
     ])
   }
 
   private func location(_ evidence: Evidence, _ subjects: [Subject]) -> JSONOutput {
-    var members: [(key: String, value: JSONOutput)] = []
-    var physical: [(key: String, value: JSONOutput)] = [
-      (
-        "artifactLocation",
-        .members(["uri": .string(Self.uri(evidence.source)), "uriBaseId": .string("SRCROOT")])
-      )
-    ]
+    let file = JSONOutput.members([
+      "uri": .string(Self.uri(evidence.source)), "uriBaseId": "SRCROOT",
+    ])
+    var physical: [(key: String, value: JSONOutput)] = [("artifactLocation", file)]
     if let line = evidence.line, line > 0 {
       physical.append(("region", .members(["startLine": .integer(line)])))
     }
-    members.append(("physicalLocation", .object(physical)))
-    if !subjects.isEmpty {
-      members.append(
-        (
-          "logicalLocations",
-          .array(
-            subjects.map {
-              .members([
-                "name": .string($0.name),
-                "fullyQualifiedName": .string("\($0.kind.rawValue)/\($0.name)"),
-              ])
-            })
-        ))
+    var members: [(key: String, value: JSONOutput)] = [("physicalLocation", .object(physical))]
+    let logical = subjects.map {
+      JSONOutput.members([
+        "name": .string($0.name), "fullyQualifiedName": .string("\($0.kind.rawValue)/\($0.name)"),
+      ])
     }
+    if !logical.isEmpty { members.append(("logicalLocations", .array(logical))) }
     if !evidence.text.isEmpty { members.append(("message", message(evidence.text))) }
     return .object(members)
   }

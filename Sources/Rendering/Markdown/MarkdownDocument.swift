@@ -2,24 +2,20 @@ import Diagnosis
 import ReportModel
 
 /// The Markdown sections of one report, in reading order.
-struct MarkdownDocument {
+struct MarkdownDocument: ReportLayout {
   let report: TriageReport
   let answer: Answer
   let budget: Int
-  let folds: Bool
   let groups: [FindingGroup]
-  private let byID: [String: FindingGroup]
+  let byID: [String: FindingGroup]
 
-  init(report: TriageReport, budget: Int, folds: Bool) {
+  init(report: TriageReport, budget: Int) {
     self.report = report
     answer = Answer(report)
     self.budget = budget
-    self.folds = folds
     groups = report.groups
-    byID = Dictionary(groups.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    byID = groups.byID
   }
-
-  var assessment: Assessment { report.assessment }
 
   var sections: [MarkdownSection] {
     let answer: [MarkdownSection] = opening + [effects, services] + dangers + [steps] + diffs
@@ -30,14 +26,6 @@ struct MarkdownDocument {
     return answer + [nextCheck, risks] + causes + details
   }
 
-  func groups(_ ids: [String]) -> [FindingGroup] {
-    ids.compactMap { byID[$0] }
-  }
-
-  func title(of id: String) -> String {
-    assessment.causes.first { $0.id == id }?.title ?? byID[id]?.title ?? id
-  }
-
   private var causes: [MarkdownSection] {
     assessment.causes.map { cause in
       let isInHeadline = answer.faults.count == 1 && answer.faults[0].cause == cause
@@ -45,11 +33,11 @@ struct MarkdownDocument {
         isInHeadline
         ? "Explanation" : "\(cause.confidence.word): \(Wrapping.cut(cause.title, width: 200))"
       return MarkdownSection(
-        .explanation, folded(heading, paragraphs(cause.explanation) + standing(cause)), "")
+        .explanation, folded(heading, paragraphs(cause.explanation) + details(cause)), "")
     }
   }
 
-  private func standing(_ cause: CauseScore) -> String {
+  private func details(_ cause: CauseScore) -> String {
     let parts = [
       MarkdownText.code(cause.id), cause.confidence.rawValue,
       Phrase.agreement(of: groups(cause.supporting)),
@@ -96,7 +84,7 @@ struct MarkdownDocument {
         text += check(verify, indent: number.count)
       }
     }
-    let isLong = folds && FixOutline(remedy).steps.isEmpty
+    let isLong = FixOutline(remedy).steps.isEmpty
     return "### Fix: \(MarkdownText.prose(remedy.title))\n\n"
       + (isLong ? folded(Phrase.count(remedy.steps.count, "step"), text) : text)
   }
@@ -146,11 +134,17 @@ struct MarkdownDocument {
     TerminalPage.paragraphs(text).map { MarkdownText.prose($0) + "\n\n" }.joined()
   }
 
-  /// A section that is folded into `<details>` if `folds` is set.
+  /// A section that is folded into `<details>`; empty without a body.
   func folded(_ heading: String, _ body: String) -> String {
     guard !body.isEmpty else { return "" }
-    return folds
-      ? "<details>\n<summary>\(MarkdownText.html(heading))</summary>\n\n\(body)\n</details>\n"
-      : "### \(MarkdownText.prose(heading))\n\n\(body)"
+    return "<details>\n<summary>\(MarkdownText.html(heading))</summary>\n\n\(body)\n</details>\n"
+  }
+
+  /// A folded list in three forms: with `maxCount` entries, with `minCount`, and left out.
+  func foldedList(
+    _ part: MarkdownSection.Part, _ heading: String, maxCount: Int, minCount: Int,
+    body: (_ maxCount: Int) -> String
+  ) -> MarkdownSection {
+    MarkdownSection(part, folded(heading, body(maxCount)), folded(heading, body(minCount)), "")
   }
 }

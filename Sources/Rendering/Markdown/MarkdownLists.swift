@@ -3,7 +3,8 @@ import Findings
 import ReportModel
 
 extension MarkdownDocument {
-  private static let maxEntries = 60  // entries of one list; the JSON report has them all
+  /// The maximum of entries in one list; the JSON report has them all.
+  private static let maxEntries = 60
 
   var effects: MarkdownSection {
     guard !assessment.effects.isEmpty else { return MarkdownSection(.effects, "") }
@@ -21,10 +22,8 @@ extension MarkdownDocument {
     let count = table.columns.count
     guard count > 0 else { return "" }
     func row(_ cells: [String]) -> String {
-      let padded = (cells + Array(repeating: "", count: max(0, count - cells.count))).prefix(count)
-      return "| "
-        + padded.map { MarkdownText.cell(MarkdownText.prose($0)) }.joined(separator: " | ")
-        + " |\n"
+      let texts = cells.padded(to: count).map { MarkdownText.cell(MarkdownText.prose($0)) }
+      return "| " + texts.joined(separator: " | ") + " |\n"
     }
     var text = row(table.columns) + "|" + String(repeating: " --- |", count: count) + "\n"
     for cells in table.rows.prefix(Self.maxEntries) { text += row(cells) }
@@ -39,10 +38,10 @@ extension MarkdownDocument {
       separator: "\n")
     let short = assessment.causes.prefix(3).map { evidence($0, maxCount: 6, quotes: false) }
       .joined()
-    let least = assessment.causes.prefix(1).map { evidence($0, maxCount: 3, quotes: false) }
+    let shortest = assessment.causes.prefix(1).map { evidence($0, maxCount: 3, quotes: false) }
       .joined()
     func titled(_ text: String) -> String { folded("Evidence", text) }
-    return MarkdownSection(.evidence, titled(full), titled(short), titled(least), "")
+    return MarkdownSection(.evidence, titled(full), titled(short), titled(shortest), "")
   }
 
   private func evidence(_ cause: CauseScore, maxCount: Int, quotes: Bool) -> String {
@@ -64,9 +63,7 @@ extension MarkdownDocument {
     for group in groups(cause.opposing) { text += observation(group, mark: "**Against:** ") }
     let absent = cause.absentSigns.map { MarkdownText.code($0) }
     if !absent.isEmpty {
-      text +=
-        "- **Expected but not found:** "
-        + absent.joined(separator: ", ") + "\n"
+      text += "- **Expected but not found:** \(absent.joined(separator: ", "))\n"
     }
     for rival in cause.rivals {
       text +=
@@ -77,7 +74,7 @@ extension MarkdownDocument {
       text += "- To be sure, add: \(MarkdownText.prose(missing))\n"
     }
     if !cause.leadsTo.isEmpty {
-      let titles = cause.leadsTo.map { MarkdownText.prose(title(of: $0)) }
+      let titles = cause.leadsTo.map { MarkdownText.prose(title(of: $0) ?? $0) }
       text += "- It leads to: \(titles.joined(separator: "; "))\n"
     }
     return text
@@ -93,8 +90,8 @@ extension MarkdownDocument {
 
   /// `- title (node1, node2) in `logs/a.log:3``.
   private func observation(_ group: FindingGroup, mark: String = "") -> String {
-    let locations = EvidenceLocations.words(group.samples).map(MarkdownText.code).joined(
-      separator: " ")
+    let locations = EvidenceLocations.abbreviated(group.samples).map(MarkdownText.code)
+      .joined(separator: " ")
     let title = MarkdownText.prose(Wrapping.cut(group.title, width: 300))
     let bracket = Phrase.bracket(group)
     let about =
@@ -102,18 +99,17 @@ extension MarkdownDocument {
     return "- \(mark)\(title)\(about)" + (locations.isEmpty ? "\n" : ": \(locations)\n")
   }
 
+  /// Up to two locations of the first of some findings, each behind a blank.
+  private func citation(_ ids: [String]) -> String {
+    firstLocations(ids).prefix(2).map { " " + MarkdownText.code($0) }.joined()
+  }
+
   var ruledOut: MarkdownSection {
     let list = assessment.ruledOut
     guard !list.isEmpty else { return MarkdownSection(.ruledOut, "") }
     let full = list.prefix(Self.maxEntries).map { cause in
-      let locations = groups(cause.evidence).prefix(1).flatMap {
-        EvidenceLocations.words($0.samples)
-      }
-      let seen =
-        locations.isEmpty
-        ? "" : " " + locations.prefix(2).map(MarkdownText.code).joined(separator: " ")
-      return
-        "- **\(MarkdownText.prose(cause.title))**: \(MarkdownText.prose(cause.because))\(seen)\n"
+      "- **\(MarkdownText.prose(cause.title))**: \(MarkdownText.prose(cause.because))"
+        + citation(cause.evidence) + "\n"
     }.joined()
     let titles = list.prefix(12).map { MarkdownText.prose($0.title) }.joined(separator: "; ")
     return MarkdownSection(
@@ -123,13 +119,7 @@ extension MarkdownDocument {
   var risks: MarkdownSection {
     guard !assessment.risks.isEmpty else { return MarkdownSection(.risks, "") }
     let full = assessment.risks.prefix(Self.maxEntries).map { risk in
-      let locations = groups(risk.evidence).prefix(1).flatMap {
-        EvidenceLocations.words($0.samples)
-      }
-      let seen =
-        locations.isEmpty
-        ? "" : " " + locations.prefix(2).map(MarkdownText.code).joined(separator: " ")
-      return "- \(MarkdownText.prose(risk.explanation))\(seen)\n"
+      "- \(MarkdownText.prose(risk.explanation))\(citation(risk.evidence))\n"
     }.joined()
     let ids = assessment.risks.prefix(12).map { MarkdownText.code($0.id) }.joined(separator: ", ")
     return MarkdownSection(.risks, "### Risks\n\n\(full)", "Risks: \(ids)\n", "")
@@ -153,46 +143,39 @@ extension MarkdownDocument {
     let others = groups.filter { !cited.contains($0.id) && $0.severity >= .warning }
       .sorted { $0.severity > $1.severity }
     guard !others.isEmpty else { return MarkdownSection(.alsoSeen, "") }
-    let body = { (maxCount: Int) in
+    let heading = "Other findings: \(others.count)"
+    return foldedList(.alsoSeen, heading, maxCount: Self.maxEntries, minCount: 5) { maxCount in
       others.prefix(maxCount).map { observation($0) + around($0.samples.first) }.joined()
     }
-    let heading = "Other findings: \(others.count)"
-    return MarkdownSection(
-      .alsoSeen, folded(heading, body(Self.maxEntries)), folded(heading, body(5)), "")
   }
 
   var novelty: MarkdownSection {
     guard let novelty = report.novelty else { return MarkdownSection(.unexplained, "") }
-    let words = NoveltyText(novelty)
-    let body = { (maxCount: Int) in
+    let phrases = NoveltyText(novelty)
+    let heading = "New since the baseline: " + phrases.summary
+    return foldedList(.unexplained, heading, maxCount: Self.maxEntries, minCount: 5) { maxCount in
       novelty.new.prefix(maxCount).map { line in
-        "- " + MarkdownText.prose(words.head(line))
-          + MarkdownText.code(words.text(line, width: 240)) + " in "
+        "- " + MarkdownText.prose(phrases.head(line))
+          + MarkdownText.code(phrases.text(line, width: 240)) + " in "
           + MarkdownText.code(line.sample.location) + "\n"
       }.joined()
-        + words.others(maxCount: maxCount).map {
+        + phrases.others(maxCount: maxCount).map {
           "- " + MarkdownText.code(Wrapping.cut($0, width: 240)) + "\n"
-        }
-        .joined()
+        }.joined()
     }
-    let heading = "New since the baseline: " + words.summary
-    return MarkdownSection(
-      .unexplained, folded(heading, body(Self.maxEntries)), folded(heading, body(5)), "")
   }
 
   var unexplained: MarkdownSection {
     let items = report.stillUnexplained
     guard !items.isEmpty else { return MarkdownSection(.unexplained, "") }
-    let body = { (maxCount: Int) in
+    let heading = "Not explained: \(Phrase.count(items.count, "message"))"
+    return foldedList(.unexplained, heading, maxCount: Self.maxEntries, minCount: 5) { maxCount in
       items.prefix(maxCount).map { item in
         "- \(item.severity.rawValue), \(Phrase.number(item.count))x: "
           + MarkdownText.code(Wrapping.cut(item.example, width: 240)) + " in "
           + MarkdownText.code(item.sample.location) + "\n"
       }.joined()
     }
-    let heading = "Not explained: \(Phrase.count(items.count, "message"))"
-    return MarkdownSection(
-      .unexplained, folded(heading, body(Self.maxEntries)), folded(heading, body(5)), "")
   }
 
   var lookedAt: MarkdownSection {

@@ -6,25 +6,19 @@ package import ReportModel
 /// cause, the danger and the diff always stay. Input text is escaped, so it cannot link, mention or
 /// format.
 package struct MarkdownRenderer: Sendable {
-  /// The most bytes of UTF-8 that the text may have.
-  package var budget: Int
-  /// Whether long lists fold into `<details>`, which GitHub and GitLab understand and Jira does not.
-  package var folds: Bool
+  /// The maximum size of the text, in bytes of UTF-8.
+  private let budget: Int
 
   /// Below GitHub's 65,536 characters with room for what people write around it.
   package static let defaultBudget = 58_000
   /// The minimum size for a verdict, a cause and a small diff.
-  static let minBudget = 2_000
+  private static let minBudget = 2_000
 
-  package init(budget: Int = defaultBudget, folds: Bool = true) {
-    self.budget = budget
-    self.folds = folds
-  }
+  package init(budget: Int = defaultBudget) { self.budget = max(Self.minBudget, budget) }
 
   /// Returns the document, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    let budget = max(Self.minBudget, budget)
-    let document = MarkdownDocument(report: report, budget: budget, folds: folds)
+    let document = MarkdownDocument(report: report, budget: budget)
     return MarkdownBudget(bytes: budget).fit(document.sections)
   }
 }

@@ -89,7 +89,7 @@ enum MarkdownText {
       + String(decoding: bytes[(bytes.count - tail)...], as: UTF8.self)
   }
 
-  /// Whether a tracker would make a link or a mention of the word.
+  /// Whether a tracker would make a link or a mention of the word: `@bob`, `#12`, `7cebee0421`.
   private static func isActive(_ bytes: [UInt8]) -> Bool {
     guard bytes.count > 1 else { return false }
     for index in bytes.indices {

@@ -10,7 +10,8 @@ extension MarkdownDocument {
     guard assessment.verdict != .healthy, all.steps.count > 1 else {
       return MarkdownSection(.timeline, "")
     }
-    func body(_ maxCount: Int) -> String {
+    return foldedList(.timeline, "Timeline (UTC)", maxCount: Self.maxSteps, minCount: 6) {
+      maxCount in
       let shown = all.shown(maxCount)
       let lines = shown.map { step in
         "- \(Phrase.clock(step.first)) "
@@ -20,8 +21,5 @@ extension MarkdownDocument {
       let left = all.steps.count - shown.count
       return lines.joined() + (left > 0 ? "- _… \(left) more_\n" : "")
     }
-    return MarkdownSection(
-      .timeline, folded("Timeline (UTC)", body(Self.maxSteps)),
-      folded("Timeline (UTC)", body(6)), "")
   }
 }

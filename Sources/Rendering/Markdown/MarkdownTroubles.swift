@@ -10,7 +10,8 @@ extension MarkdownDocument {
     guard assessment.verdict != .healthy,
       let chart = TroubleChart(report.troubles, columns: 60), chart.highest > 1
     else { return MarkdownSection(.timeline, "") }
-    func body(_ maxCount: Int) -> String {
+    return foldedList(.timeline, "Errors over time", maxCount: Self.maxLanes, minCount: 4) {
+      maxCount in
       let lanes = chart.lanes.prefix(maxCount)
       let width = min(24, lanes.map { DisplayWidth.of($0.service) }.max() ?? 0)
       let lines = lanes.map { lane in
@@ -24,8 +25,5 @@ extension MarkdownDocument {
         + MarkdownText.fence(lines.joined(separator: "\n"), language: "text")
         + (left > 0 ? "\n_… \(left) more services_\n" : "")
     }
-    return MarkdownSection(
-      .timeline, folded("Errors over time", body(Self.maxLanes)),
-      folded("Errors over time", body(4)), "")
   }
 }

@@ -52,8 +52,7 @@ struct TerminalAnswer {
     }
     for excerpt in fault.excerpts {
       page.location(excerpt.location, link: links[excerpt.file])
-      let digits = excerpt.lines.map { String($0.number).count }.max() ?? 1
-      let indent = max(2, 4 - digits)
+      let indent = max(2, 4 - excerpt.digits)
       for row in excerpt.rows(width: page.columns - indent) {
         page.line(
           [(row.gutter + " ", .faint), (row.text, row.isMark ? .bad : .plain)], indent: indent)

@@ -10,9 +10,7 @@ struct TerminalPage {
   /// The line count after the last tag that is on its own line.
   private var loneTagEnd = 0
 
-  /// - Parameters:
-  ///   - columns: The width in cells; less than 40 is taken as 40.
-  ///   - usesColor: Whether escape sequences may be written.
+  /// Creates a page of a width in cells; less than 40 is taken as 40.
   init(columns: Int, usesColor: Bool) {
     self.columns = max(40, columns)
     self.usesColor = usesColor
@@ -124,7 +122,7 @@ struct TerminalPage {
 
   private mutating func flushRight(_ locations: [String], indent: Int) {
     var line = ""
-    func placed(_ line: String) -> [String] {
+    func rightAligned(_ line: String) -> [String] {
       Wrapping.lines(line, width: columns - indent).map {
         blanks(max(0, columns - DisplayWidth.of($0))) + paint($0, .faint)
       }
@@ -134,14 +132,14 @@ struct TerminalPage {
       if line.isEmpty || DisplayWidth.of(joined) <= columns - indent {
         line = joined
       } else {
-        lines += placed(line)
+        lines += rightAligned(line)
         line = location
       }
     }
     if DisplayWidth.of(line) <= columns - indent, !line.isEmpty {
       lines.append(blanks(columns - DisplayWidth.of(line)) + paint(line, .faint))
     } else if !line.isEmpty {
-      lines += placed(line)
+      lines += rightAligned(line)
     }
   }
 
@@ -168,4 +166,11 @@ struct TerminalPage {
 /// A string of `count` spaces.
 func blanks(_ count: Int) -> String {
   String(repeating: " ", count: max(0, count))
+}
+
+extension [String] {
+  /// The cells of a row, cut or filled with empty ones to a number of columns.
+  func padded(to columns: Int) -> [String] {
+    prefix(columns) + Array(repeating: "", count: Swift.max(0, columns - count))
+  }
 }

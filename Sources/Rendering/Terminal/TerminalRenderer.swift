@@ -27,10 +27,7 @@ package struct TerminalRenderer: Sendable {
   /// The URL of each input that the terminal can open, by its path in the report.
   package var links: [String: String] = [:]
 
-  /// - Parameters:
-  ///   - columns: The width in cells; less than 40 is taken as 40.
-  ///   - usesColor: Whether escape sequences may be written.
-  ///   - detail: The level of detail.
+  /// Creates a renderer for a width in cells; less than 40 is taken as 40.
   package init(columns: Int = 80, usesColor: Bool = false, detail: Detail = .normal) {
     self.columns = columns
     self.usesColor = usesColor
@@ -58,16 +55,17 @@ package struct TerminalRenderer: Sendable {
 extension TerminalPage {
   /// Writes the differences from the baseline.
   mutating func novelty(_ novelty: TriageReport.Novelty, maxNew: Int, maxOthers: Int) {
-    let words = NoveltyText(novelty)
+    let phrases = NoveltyText(novelty)
     blank()
     line("NEW SINCE THE BASELINE", .strong)
-    prose(words.summary)
+    prose(phrases.summary)
     for line in novelty.new.prefix(maxNew) {
       entry(
-        words.head(line) + words.text(line, width: columns * 2 - 40), at: [line.sample.location],
+        phrases.head(line) + phrases.text(line, width: columns * 2 - 40),
+        at: [line.sample.location],
         bullet: "- ")
     }
-    for text in words.others(maxCount: maxOthers) {
+    for text in phrases.others(maxCount: maxOthers) {
       entry(Wrapping.cut(text, width: columns * 2 - 10), at: [], bullet: "- ")
     }
     blank()

@@ -19,7 +19,7 @@ package struct TerminalTable {
     guard count > 0, let widths = columnWidths() else { return stacked() }
     return (
       layout(table.columns, widths),
-      table.rows.flatMap { layout(padded($0, to: count), widths) }
+      table.rows.flatMap { layout($0.padded(to: count), widths) }
     )
   }
 
@@ -28,22 +28,23 @@ package struct TerminalTable {
     let count = table.columns.count
     var widths = table.columns.map { DisplayWidth.of(SanitizedText.line($0)) }
     for row in table.rows {
-      for (index, cell) in padded(row, to: count).enumerated() {
+      for (index, cell) in row.padded(to: count).enumerated() {
         widths[index] = max(widths[index], DisplayWidth.of(SanitizedText.line(cell)))
       }
     }
     let room = width - Self.gap * (count - 1)
     guard room >= count * 6 else { return nil }
     let words = (0..<count).map { index in
-      ([table.columns] + table.rows).flatMap { padded($0, to: count)[index].split(separator: " ") }
+      ([table.columns] + table.rows).flatMap { $0.padded(to: count)[index].split(separator: " ") }
         .map { DisplayWidth.of(SanitizedText.line(String($0))) }.max() ?? 1
     }
     widths = widths.map { min($0, room) }
     for _ in 0..<max(0, widths.reduce(0, +) - room) {
       // Lists wrap before a name is broken.
       let wrapping = widths.indices.filter { widths[$0] > words[$0] }
-      let giving = wrapping.isEmpty || words.reduce(0, +) > room ? Array(widths.indices) : wrapping
-      if let widest = giving.max(by: { widths[$0] < widths[$1] }) { widths[widest] -= 1 }
+      let shrinkable =
+        wrapping.isEmpty || words.reduce(0, +) > room ? Array(widths.indices) : wrapping
+      if let widest = shrinkable.max(by: { widths[$0] < widths[$1] }) { widths[widest] -= 1 }
     }
     return widths.map { max(1, $0) }
   }
@@ -71,9 +72,5 @@ package struct TerminalTable {
       zip(table.columns, row).flatMap { Wrapping.lines("\($0): \($1)", width: width) }
     }
     return ([], rows)
-  }
-
-  private func padded(_ row: [String], to count: Int) -> [String] {
-    Array((row + Array(repeating: "", count: max(0, count - row.count))).prefix(count))
   }
 }

@@ -10,7 +10,7 @@ extension VerboseReport {
       page.labelled(
         cause.confidence.rawValue.uppercased(), style(cause.confidence), cause.title,
         textStyle: .strong)
-      page.entry(standing(cause, supporting), at: [])
+      page.entry(details(cause, supporting), at: [])
       page.prose(cause.explanation)
       page.blank()
       for group in supporting { observation(group, on: &page) }
@@ -20,7 +20,7 @@ extension VerboseReport {
   }
 
   /// `98 %; log and API agree; node1, node2; 2026-11-23 01:00:32 UTC; [id]`.
-  private func standing(_ cause: CauseScore, _ supporting: [FindingGroup]) -> String {
+  private func details(_ cause: CauseScore, _ supporting: [FindingGroup]) -> String {
     let parts = [
       Phrase.percent(cause.probability), Phrase.agreement(of: supporting),
       Phrase.names(cause.subjects), Phrase.period(cause.first, cause.last) ?? "",
@@ -47,7 +47,7 @@ extension VerboseReport {
     for group in groups(cause.opposing) {
       page.entry(
         "Against it: " + group.title + Phrase.bracket(group),
-        at: EvidenceLocations.words(group.samples), bullet: "- ")
+        at: EvidenceLocations.abbreviated(group.samples), bullet: "- ")
     }
     let absent = cause.absentSigns.map { "[\($0)]" }
     if !absent.isEmpty {
@@ -58,7 +58,8 @@ extension VerboseReport {
     }
     for missing in cause.missing { page.prose("- To be sure, add: \(missing)", hang: 4) }
     if !cause.leadsTo.isEmpty {
-      page.prose("- It leads to: " + cause.leadsTo.map(title).joined(separator: "; "), hang: 4)
+      let titles = cause.leadsTo.map { title(of: $0) ?? "[\($0)]" }
+      page.prose("- It leads to: " + titles.joined(separator: "; "), hang: 4)
     }
   }
 
@@ -74,9 +75,7 @@ extension VerboseReport {
     page.line("RULED OUT", .strong)
     var shown: [String] = []
     for cause in assessment.ruledOut {
-      let locations = groups(cause.evidence).prefix(1).flatMap {
-        EvidenceLocations.words($0.samples)
-      }
+      let locations = firstLocations(cause.evidence)
       // A location is not repeated for consecutive entries.
       page.entry(
         "\(cause.title): \(cause.because)",

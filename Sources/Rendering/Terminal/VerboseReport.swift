@@ -3,18 +3,16 @@ import Findings
 import ReportModel
 
 /// The report of `--verbose`; its extensions write one section each.
-struct VerboseReport {
+struct VerboseReport: ReportLayout {
   let report: TriageReport
   let groups: [FindingGroup]
-  private let byID: [String: FindingGroup]
+  let byID: [String: FindingGroup]
 
   init(_ report: TriageReport) {
     self.report = report
     groups = report.groups
-    byID = Dictionary(groups.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    byID = groups.byID
   }
-
-  var assessment: Assessment { report.assessment }
 
   func write(on page: inout TerminalPage) {
     verdict(on: &page)
@@ -33,16 +31,6 @@ struct VerboseReport {
     if let novelty = report.novelty { page.novelty(novelty, maxNew: .max, maxOthers: .max) }
     unexplained(on: &page)
     lookedAt(on: &page)
-  }
-
-  /// The observations with these ids, in that order; ids without a finding are left out.
-  func groups(_ ids: [String]) -> [FindingGroup] {
-    ids.compactMap { byID[$0] }
-  }
-
-  /// The title of a finding or cause, or its id in brackets where none is known.
-  func title(of id: String) -> String {
-    assessment.causes.first { $0.id == id }?.title ?? byID[id]?.title ?? "[\(id)]"
   }
 
   private func verdict(on page: inout TerminalPage) {

@@ -7,9 +7,7 @@ extension VerboseReport {
     guard !assessment.risks.isEmpty else { return }
     page.line("RISKS", .caution)
     for risk in assessment.risks {
-      let locations = groups(risk.evidence).prefix(1).flatMap {
-        EvidenceLocations.words($0.samples)
-      }
+      let locations = firstLocations(risk.evidence)
       page.entry(risk.explanation, at: Array(locations.prefix(2)), bullet: "- ")
       page.prose("[\(risk.id)]", indent: 4, style: .faint)
     }

@@ -34,11 +34,38 @@ extension TriageReport {
     return !check.separates.isEmpty && check.separates.allSatisfy(confirmed.contains) ? nil : check
   }
 
-  /// `redacted: 2 api-key, 1 password`; says so when secrets were not looked for.
+  /// `redacted: 2 api-key, 1 password`; a warning if the report is not redacted.
   var redactionPhrase: String {
     guard isRedacted else { return "NOT redacted: this report may hold secrets" }
     let kinds = redacted.sorted { $0.key < $1.key }.filter { $0.value > 0 }
       .map { "\($0.value) \($0.key)" }
     return kinds.isEmpty ? "secrets are hidden" : "redacted: " + kinds.joined(separator: ", ")
   }
+}
+
+/// A layout of the whole report, which looks up the findings that the assessment cites.
+protocol ReportLayout {
+  var report: TriageReport { get }
+  var byID: [String: FindingGroup] { get }
+}
+
+extension ReportLayout {
+  var assessment: Assessment { report.assessment }
+
+  /// The findings with these ids, in that order; ids without a finding are left out.
+  func groups(_ ids: [String]) -> [FindingGroup] { ids.compactMap { byID[$0] } }
+
+  /// The abbreviated locations of the first of these findings.
+  func firstLocations(_ ids: [String]) -> [String] {
+    EvidenceLocations.abbreviated(groups(ids).first?.samples ?? [])
+  }
+
+  /// The title of a cause or a finding.
+  func title(of id: String) -> String? {
+    assessment.causes.first { $0.id == id }?.title ?? byID[id]?.title
+  }
+}
+
+extension [FindingGroup] {
+  var byID: [String: FindingGroup] { Dictionary(map { ($0.id, $0) }) { first, _ in first } }
 }

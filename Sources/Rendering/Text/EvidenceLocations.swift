@@ -2,25 +2,22 @@ import Findings
 
 /// Abbreviates evidence locations: `logs/node1.log:58`, `node2:57`, `compose.yaml:11, 28`.
 enum EvidenceLocations {
-  /// Returns the locations for one line, the first one in full.
-  ///
-  /// - Parameters:
-  ///   - samples: The evidence, the best first.
-  ///   - maxCount: The maximum number of sources to name; the others are counted.
-  /// - Returns: The words, for two blanks between them; none without evidence.
-  static func words(_ samples: [Evidence], maxCount: Int = 4) -> [String] {
-    var sources: [String] = []
+  /// The maximum number of sources to name; the others are counted.
+  private static let maxSources = 4
+
+  /// Returns the locations of some samples for one line, the first one in full.
+  static func abbreviated(_ samples: [Evidence]) -> [String] {
+    let sources = sources(of: samples)
     var lines: [String: [Int]] = [:]
     for sample in samples {
-      if !sources.contains(sample.source) { sources.append(sample.source) }
       if let line = sample.line, lines[sample.source]?.contains(line) != true {
         lines[sample.source, default: []].append(line)
       }
     }
     guard let first = sources.first else { return [] }
     if sources.count == 1 { return [location(first, lines[first] ?? [])] }
-    let shown = Array(sources.prefix(maxCount))
-    let rest = sources.count > maxCount ? ["+\(sources.count - maxCount)"] : []
+    let shown = Array(sources.prefix(maxSources))
+    let rest = sources.count > maxSources ? ["+\(sources.count - maxSources)"] : []
     let common = affixes(shown)
     if lines.isEmpty, let common {
       let names = shown.map { middle($0, common) } + rest
@@ -34,12 +31,15 @@ enum EvidenceLocations {
     } + rest
   }
 
-  /// The index of the sample for an entry of ``words(_:maxCount:)``; nil for the `+N` entry.
-  static func sample(ofWord index: Int, _ samples: [Evidence]) -> Int? {
-    var sources: [String] = []
-    for sample in samples where !sources.contains(sample.source) { sources.append(sample.source) }
-    guard index < min(sources.count, 4) else { return nil }
-    return samples.firstIndex { $0.source == sources[index] }
+  /// The index of the sample for an entry of ``abbreviated(_:)``; nil for the `+N` entry.
+  static func sample(at index: Int, _ samples: [Evidence]) -> Int? {
+    let source = sources(of: samples).prefix(maxSources).dropFirst(index).first
+    return samples.firstIndex { $0.source == source }
+  }
+
+  private static func sources(of samples: [Evidence]) -> [String] {
+    var seen: Set<String> = []
+    return samples.map(\.source).filter { seen.insert($0).inserted }
   }
 
   private static func location(_ name: String, _ lines: [Int]) -> String {
@@ -51,7 +51,7 @@ enum EvidenceLocations {
     String(source.dropFirst(common.head).dropLast(common.tail))
   }
 
-  /// How many characters all sources share before and after the part that tells them apart.
+  /// How many characters all sources share before and after the part in which they differ.
   ///
   /// The part reaches to a name's boundary on both sides: `node2`, not `2`.
   private static func affixes(_ sources: [String]) -> (head: Int, tail: Int)? {

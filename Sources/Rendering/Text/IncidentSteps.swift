@@ -27,8 +27,8 @@ struct IncidentSteps {
     for entry in timeline {
       let key = "\(entry.finding) \(entry.role)"
       if let index = indexByKey[key] {
-        let (sum, isTooMuch) = steps[index].count.addingReportingOverflow(entry.count)
-        steps[index].count = isTooMuch ? .max : sum
+        let (sum, overflow) = steps[index].count.addingReportingOverflow(entry.count)
+        steps[index].count = overflow ? .max : sum
         if let subject = entry.subject, !steps[index].subjects.contains(subject) {
           steps[index].subjects.append(subject)
         }

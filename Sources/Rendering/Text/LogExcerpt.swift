@@ -5,11 +5,11 @@ import ReportModel
 /// Formats a JSON log record for display; other lines are unchanged.
 ///
 /// It gives the level and the message, then the other fields as `name=value`, except routine ones
-/// such as `time` and `pid`.
+/// such as `time` and `pid`: `{"level":"info","msg":"ready","time":"x"}` becomes `info: ready`.
 enum LogExcerpt {
   private static let messages: Set<String> = ["msg", "message"]
   private static let levels: Set<String> = ["level", "lvl", "severity"]
-  private static let repeated: Set<String> = [
+  private static let routine: Set<String> = [
     "time", "ts", "timestamp", "@timestamp", "action", "t", "pid", "hostname", "v", "logger",
   ]
 
@@ -22,7 +22,7 @@ enum LogExcerpt {
     let level = fields.first { levels.contains($0.name) }.map { $0.value + ": " } ?? ""
     let others = fields.filter {
       $0.name != message.name && !messages.contains($0.name) && !levels.contains($0.name)
-        && !repeated.contains($0.name)
+        && !routine.contains($0.name)
         && !$0.name.hasPrefix("build_") && !$0.value.isEmpty && $0.value != "{}"
     }
     return level + message.value + others.map { " \($0.name)=\($0.value)" }.joined()

@@ -46,7 +46,7 @@ struct LookedAt {
 }
 
 extension Coverage.State {
-  /// `present`, `absent` or `not-observable`, as the JSON report says it.
+  /// `present`, `absent` or `not-observable`, as in the JSON report.
   var name: String {
     switch self {
     case .present: "present"

@@ -1,15 +1,19 @@
 /// Heuristics that distinguish shell commands from prose.
 enum ShellText {
-  /// Whether a text is to be copied into a shell.
+  /// Whether a text is a command to copy into a shell.
+  ///
+  /// `docker compose config --quiet` is one; `PORTS names a port of this machine …` is not.
   static func isCommand(_ text: String) -> Bool {
     let first = String(text.prefix { $0 != " " && $0 != "\n" })
-    if let word = words[first] { return text.contains(word) }
+    if let word = keywords[first] { return text.contains(word) }
     if names.contains(first) { return text.contains { "/-=\"'$|".contains($0) } }
     if programs.contains(first) { return true }
     return text.contains("\n") || text.contains(" | ") || text.contains("$(")
   }
 
-  /// Whether a command can be read at a glance: no loop, condition, function, `sed` or `awk`.
+  /// Whether a command has no loop, condition, function, `sed` or `awk`.
+  ///
+  /// `cp -a data backup` is plain; `for f in *; do cp $f b; done` is not.
   static func isPlain(_ command: String) -> Bool {
     let parts = command.split { $0.isWhitespace || $0 == ";" }
     return command.count <= 200 && !command.contains("$(") && !command.contains("()")
@@ -19,7 +23,7 @@ enum ShellText {
   private static let scripting: Set<Substring> = ["do", "done", "then", "esac", "sed", "awk"]
 
   /// Shell keywords that also begin sentences, each with the keyword that a command needs too.
-  private static let words = ["for": "do ", "while": "do ", "if": "then", "until": "do "]
+  private static let keywords = ["for": "do ", "while": "do ", "if": "then", "until": "do "]
 
   /// Programs whose names are words of everyday language: a sentence has no options or paths.
   private static let names: Set<String> = [

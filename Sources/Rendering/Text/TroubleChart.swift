@@ -65,8 +65,8 @@ struct TroubleChart {
   }
 
   private static func time(_ index: Int64, _ seconds: Int64) -> Timestamp {
-    let (nanoseconds, isTooMuch) = index.multipliedReportingOverflow(by: seconds * 1_000_000_000)
-    return Timestamp(nanoseconds: isTooMuch ? (index < 0 ? .min : .max) : nanoseconds)
+    let (nanoseconds, overflow) = index.multipliedReportingOverflow(by: seconds * 1_000_000_000)
+    return Timestamp(nanoseconds: overflow ? (index < 0 ? .min : .max) : nanoseconds)
   }
 
   /// `2026-11-23 01:00:00 to 01:12:00 UTC, a bar is 15 seconds`.

@@ -5,7 +5,7 @@ package enum Wrapping {
   /// Returns the lines of a paragraph; a word that is wider than a line is broken inside.
   ///
   /// - Parameters:
-  ///   - text: Any text; it is made inert first, and line breaks count as blanks.
+  ///   - text: Any text; it is sanitized first, and line breaks count as blanks.
   ///   - width: The cells of a line, at least 1.
   ///   - first: The cells of the first line, if a label precedes it.
   /// - Returns: At least one line, none wider than `width` unless one character is.

@@ -6,20 +6,18 @@ import JSON
 package enum WatchJSON {
   package static func line(_ finding: WatchFinding) -> String {
     JSONOutput.members([
-      "type": "finding", "time": time(finding.first ?? finding.last), "id": .string(finding.id),
+      "type": "finding", "time": .time(finding.first ?? finding.last), "id": .string(finding.id),
       "kind": .string(finding.kind.rawValue), "severity": .string(finding.severity.rawValue),
       "title": .string(finding.title),
-      "subject": finding.subject.map {
-        .members(["kind": .string($0.kind.rawValue), "name": .string($0.name)])
-      } ?? .null,
-      "count": .integer(finding.count), "last": time(finding.last), "text": .string(finding.text),
+      "subject": .subject(finding.subject),
+      "count": .integer(finding.count), "last": .time(finding.last), "text": .string(finding.text),
       "source": .string(finding.source),
     ]).line
   }
 
   package static func line(_ diagnosis: WatchDiagnosis) -> String {
     JSONOutput.members([
-      "type": "diagnosis", "time": time(diagnosis.time), "since": time(diagnosis.since),
+      "type": "diagnosis", "time": .time(diagnosis.time), "since": .time(diagnosis.since),
       "verdict": .string(diagnosis.verdict.rawValue), "isTakenDown": .bool(diagnosis.isTakenDown),
       "summary": .string(diagnosis.summary),
       "causes": .array(
@@ -35,10 +33,10 @@ package enum WatchJSON {
 
   package static func line(_ change: WatchChange) -> String {
     JSONOutput.members([
-      "type": "state", "time": time(change.time), "service": .string(change.service),
+      "type": "state", "time": .time(change.time), "service": .string(change.service),
       "container": .string(change.container), "state": .string(change.change),
-      "exitCode": change.exitCode.map(JSONOutput.integer) ?? .null,
-      "restarts": change.restarts.map(JSONOutput.integer) ?? .null,
+      "exitCode": .optional(integer: change.exitCode),
+      "restarts": .optional(integer: change.restarts),
     ]).line
   }
 
@@ -46,6 +44,4 @@ package enum WatchJSON {
   package static func line(note: String) -> String {
     JSONOutput.members(["type": "note", "text": .string(note)]).line
   }
-
-  private static func time(_ time: Timestamp?) -> JSONOutput { .optional(time?.description) }
 }

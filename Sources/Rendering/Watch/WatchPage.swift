@@ -39,7 +39,8 @@ package struct WatchPage: Sendable {
   package func diagnosis(_ diagnosis: WatchDiagnosis) -> String {
     var page = TerminalPage(columns: columns, usesColor: usesColor)
     page.labelled(
-      "==> \(diagnosis.word)", diagnosis.style, diagnosis.summary, hang: 6, textStyle: .strong)
+      "==> \(diagnosis.word)", diagnosis.verdict.style, diagnosis.summary, hang: 6,
+      textStyle: .strong)
     for cause in diagnosis.causes { page.prose(cause.line, indent: 6, hang: 8) }
     for complaint in diagnosis.complaints.prefix(5) { page.prose(complaint, indent: 6, hang: 8) }
     if diagnosis.complaints.count > 5 {

@@ -16,14 +16,14 @@ package struct WatchScreen: Sendable {
   /// Whether the list of keys covers the screen.
   private var showsHelp = false
   /// The index of the selected finding of that service, the newest first.
-  package private(set) var finding = 0
+  private var finding = 0
   /// The scroll offset in lines, from the list's start or from the selected finding.
   private var scroll = 0
   /// Rows that the list had in the last frame.
   private var page = 10
 
   /// A scroll offset beyond any list.
-  private static let far = 1 << 20
+  private static let maxScroll = 1 << 20
 
   package init(usesColor: Bool) { self.usesColor = usesColor }
 
@@ -48,8 +48,8 @@ package struct WatchScreen: Sendable {
       picked = names[min(names.count - 1, max(0, index + (picked == nil ? 0 : step)))]
     case .pageUp: scroll -= page
     case .pageDown: scroll += page
-    case .home: scroll = -Self.far
-    case .end: scroll = Self.far
+    case .home: scroll = -Self.maxScroll
+    case .end: scroll = Self.maxScroll
     case .open:
       guard !names.isEmpty else { return nil }
       picked = names[index]
@@ -64,7 +64,7 @@ package struct WatchScreen: Sendable {
   }
 
   /// The findings about a service, the newest first.
-  package func findings(of service: String?, _ snapshot: WatchSnapshot) -> [WatchFinding] {
+  private func findings(of service: String?, _ snapshot: WatchSnapshot) -> [WatchFinding] {
     snapshot.findings.filter { $0.subject?.name == service }
   }
 
@@ -153,7 +153,7 @@ package struct WatchScreen: Sendable {
     let indent = 2
     let first = columns - DisplayWidth.of(label) - 2
     let wrapped = Wrapping.lines(now.summary, width: columns - indent, first: first)
-    var lines = [paint(label, now.style) + "  " + paint(wrapped.first ?? "", .strong)]
+    var lines = [paint(label, now.verdict.style) + "  " + paint(wrapped.first ?? "", .strong)]
     lines += wrapped.dropFirst().map { blanks(indent) + paint($0, .strong) }
     func add(_ text: String, _ style: TerminalStyle = .plain) {
       let more = Wrapping.lines(text, width: columns - indent - 2, first: columns - indent)
@@ -217,13 +217,13 @@ package struct WatchScreen: Sendable {
   }
 
   /// The index of a finding's line, which may have the engine's timestamp in front.
-  static func lineIndex(of finding: WatchFinding, in lines: [String]) -> Int? {
+  private static func lineIndex(of finding: WatchFinding, in lines: [String]) -> Int? {
     guard finding.kind == .log, !finding.text.isEmpty else { return nil }
     let start = finding.text.split(separator: "\n").first.map { String($0.prefix(120)) } ?? ""
     return lines.lastIndex { $0.contains(start) }
   }
 
-  func paint(_ text: String, _ style: TerminalStyle) -> String {
+  private func paint(_ text: String, _ style: TerminalStyle) -> String {
     style.paint(text, usesColor: usesColor)
   }
 }

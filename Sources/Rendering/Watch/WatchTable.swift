@@ -9,7 +9,7 @@ struct WatchTable {
   /// Bars from one eighth to a whole cell.
   private static let bars = Array("▁▂▃▄▅▆▇█")
   /// Minutes that the bar of errors shows.
-  static let minutes = 10
+  private static let minutes = 10
 
   /// The header and the rows that fit, centred on the selected service.
   func lines(picked: String?, maxRows: Int) -> [String] {

@@ -82,14 +82,6 @@ package struct WatchDiagnosis: Equatable, Sendable {
 
   /// The verdict in one word.
   package var word: String { isTakenDown ? "STOPPED" : verdict.rawValue.uppercased() }
-
-  var style: TerminalStyle {
-    switch verdict {
-    case .faulty: .bad
-    case .healthy: .good
-    case .recovered, .unknown: .caution
-    }
-  }
 }
 
 /// A diagnosis that held before the present one.
