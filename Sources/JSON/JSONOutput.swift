@@ -4,7 +4,7 @@ package enum JSONOutput: Sendable {
   case bool(Bool)
   case integer(Int)
   case number(Double)
-  /// A number that is formatted already.
+  /// JSON text that is written unchanged, such as a formatted number.
   case numeral(String)
   case string(String)
   case array([JSONOutput])

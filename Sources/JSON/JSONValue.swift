@@ -74,7 +74,8 @@ package enum JSONValue: Equatable, Sendable {
   }
 
   /// The value as JSON text on one line, with sorted keys.
-  package var bytes: [UInt8] { Array(output.line.utf8) }
+  package var line: String { output.line }
+  package var bytes: [UInt8] { Array(line.utf8) }
 
   private var output: JSONOutput {
     switch self {

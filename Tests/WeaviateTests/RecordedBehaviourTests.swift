@@ -39,7 +39,7 @@ struct RecordedBehaviourTests {
         words[1].hasPrefix("/v1/objects"), let via = exchange["via"]?.string?.last,
         let node = Int(String(via)), !Self.lags(exchanges, place)
       else { continue }
-      let body = exchange["body"].flatMap { $0 == .null ? nil : Self.text(exchanges, place, data) }
+      let body = exchange["body"].flatMap { $0 == .null ? nil : $0.line }
       let reply = transport.send([
         HTTPRequest(method, cluster.servers[node - 1].base + words[1], body: body)
       ])
@@ -57,14 +57,5 @@ struct RecordedBehaviourTests {
         place >= back && exchanges[place - back]["status"]?.integer == 200
           && exchanges[place - back]["request"]?.string?.hasPrefix("POST") == true
       }
-  }
-
-  private static func text(_ exchanges: [JSONValue], _ place: Int, _ data: Data) -> String? {
-    let whole = (try? JSONSerialization.jsonObject(with: data)) as? [String: Any]
-    let list = whole?["exchanges"] as? [[String: Any]]
-    guard let body = list?[place]["body"],
-      let text = try? JSONSerialization.data(withJSONObject: body)
-    else { return nil }
-    return String(decoding: text, as: UTF8.self)
   }
 }

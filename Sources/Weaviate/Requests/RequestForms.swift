@@ -1,3 +1,15 @@
+import JSON
+
+extension HTTPRequest {
+  /// A GraphQL filter that every object passes; with it a node counts only its own replicas.
+  package static let matchAllFilter: String = #"where:{path:["id"],operator:Like,valueText:"*"}"#
+
+  /// The body of a request to `/v1/graphql`.
+  package static func graphQLBody(_ query: String) -> String {
+    JSONOutput.members(["query": .string(query)]).line
+  }
+}
+
 extension SavedResponse.APIRequest {
   /// The path and query of the request.
   package var path: String {
@@ -29,24 +41,23 @@ extension SavedResponse.APIRequest {
     }
   }
 
+  /// The GraphQL query; nil for a request to the REST API.
+  private var graphQL: String? {
+    switch self {
+    case .count(let collection): "{ Aggregate { \(collection) { meta { count } } } }"
+    case .ownCount(let collection):
+      "{ Aggregate { \(collection)(\(HTTPRequest.matchAllFilter)) { meta { count } } } }"
+    case .firstObject(let collection): "{ Get { \(collection)(limit:1) { _additional { id } } } }"
+    default: nil
+    }
+  }
+
   /// The HTTP request; the collection's name must be plain.
   func httpRequest(at base: String, bearer: String?, timeout: Double) -> HTTPRequest {
-    var request = HTTPRequest(.get, base + path, bearer: bearer, timeout: timeout)
-    request.maxResponseBytes = maxResponseBytes
-    if self == .schemaLocal { request.headers = ["consistency: false"] }
-    switch self {
-    case .count(let collection):
-      request.method = .post
-      request.body = #"{"query":"{ Aggregate { \#(collection) { meta { count } } } }"}"#
-    case .ownCount(let collection):
-      let filter = #"where:{path:[\"id\"],operator:Like,valueText:\"*\"}"#
-      request.method = .post
-      request.body = #"{"query":"{ Aggregate { \#(collection)(\#(filter)) { meta { count } } } }"}"#
-    case .firstObject(let collection):
-      request.method = .post
-      request.body = #"{"query":"{ Get { \#(collection)(limit:1) { _additional { id } } } }"}"#
-    default: break
-    }
-    return request
+    let body = graphQL.map(HTTPRequest.graphQLBody)
+    return HTTPRequest(
+      body == nil ? .get : .post, base + path,
+      headers: self == .schemaLocal ? ["consistency: false"] : [], bearer: bearer, body: body,
+      timeout: timeout, maxResponseBytes: maxResponseBytes)
   }
 }

@@ -14,6 +14,9 @@ struct CopyPartition: Equatable, Sendable {
   /// The query parameter for the tenant; empty without one.
   var tenantQuery: String { tenant.map { "&tenant=\($0)" } ?? "" }
 
+  /// The GraphQL argument for the tenant, with a comma after it; empty without one.
+  var tenantArgument: String { tenant.map { "tenant:\"\($0)\"," } ?? "" }
+
   /// The name for messages.
   var displayName: String { tenant.map { "\(collection), tenant \($0)" } ?? collection }
 

@@ -13,9 +13,9 @@ enum OwnCount {
 
   /// The body of the request to `/v1/graphql`.
   static func query(_ partition: CopyPartition) -> String {
-    let tenant = partition.tenant.map { #"tenant:\"\#($0)\","# } ?? ""
-    let filter = #"where:{path:[\"id\"],operator:Like,valueText:\"*\"}"#
-    return #"{"query":"{Aggregate{\#(partition.collection)(\#(tenant)\#(filter)){meta{count}}}}"}"#
+    let arguments = partition.tenantArgument + HTTPRequest.matchAllFilter
+    return HTTPRequest.graphQLBody(
+      "{Aggregate{\(partition.collection)(\(arguments)){meta{count}}}}")
   }
 
   static func read(_ response: HTTPResponse, _ partition: CopyPartition) -> Int? {

@@ -1,3 +1,4 @@
+import JSON
 import Weaviate
 
 extension ProbeRecord {
@@ -9,16 +10,15 @@ extension ProbeRecord {
   /// Writes it; the class stands in the body, because `/v1/objects/{class}` takes no POST (405).
   ///
   /// No vector is sent: the first one would settle the dimensions of an empty collection.
-  func write(
-    through base: String, _ settings: ProbeSettings
-  ) -> HTTPRequest {
-    let properties = property.map { "\"\($0)\":\"\(Self.marker)\"" } ?? ""
-    let tenantField = tenant.map { ",\"tenant\":\"\($0)\"" } ?? ""
+  func write(through base: String, _ settings: ProbeSettings) -> HTTPRequest {
+    var members: [(key: String, value: JSONOutput)] = [
+      ("class", .string(collection)), ("id", .string(id)),
+      ("properties", .object(property.map { [($0, .string(Self.marker))] } ?? [])),
+    ]
+    if let tenant { members.append(("tenant", .string(tenant))) }
     return HTTPRequest(
       .post, "\(base)/v1/objects?consistency_level=\(settings.level.rawValue)",
-      bearer: settings.bearer,
-      body:
-        "{\"class\":\"\(collection)\",\"id\":\"\(id)\",\"properties\":{\(properties)}\(tenantField)}",
+      bearer: settings.bearer, body: JSONOutput.object(members).line,
       timeout: settings.timeout, maxResponseBytes: Self.maxResponseBytes)
   }
 

@@ -66,10 +66,9 @@ extension ClusterRepair {
   private func ids(of partition: CopyPartition, after: String, on node: RepairNode) throws
     -> [String]?
   {
-    let tenant = partition.tenant.map { #"tenant:\"\#($0)\","# } ?? ""
-    let page = #"\#(tenant)consistencyLevel:ALL,limit:1000,after:\"\#(after)\""#
-    let query = #"{"query":"{Get{\#(partition.collection)(\#(page)){_additional{id}}}}"}"#
-    let response = try require(node, "/v1/graphql", .post, body: query)
+    let page = #"\#(partition.tenantArgument)consistencyLevel:ALL,limit:1000,after:"\#(after)""#
+    let body = HTTPRequest.graphQLBody("{Get{\(partition.collection)(\(page)){_additional{id}}}}")
+    let response = try require(node, "/v1/graphql", .post, body: body)
     guard let rows = response["data"]?["Get"]?[partition.collection], rows.isArray else {
       let why = response["errors"]?.elements.first?["message"]?.string ?? "no list came"
       throw RepairStop.failed("\(node.service) cannot read \(partition.displayName): \(why)")
@@ -112,9 +111,8 @@ extension ClusterRepair {
     }
     let shards = try readOnlyShards()
     if !shards.isEmpty { try confirm("set \(shards.count) shards to READY") }
-    for shard in shards {
-      try require(readyNode(), "/v1/schema/\(shard)", .put, body: #"{"status":"READY"}"#)
-    }
+    let body = JSONOutput.members(["status": "READY"]).line
+    for shard in shards { try require(readyNode(), "/v1/schema/\(shard)", .put, body: body) }
     try waitUntilWritable()
   }
 

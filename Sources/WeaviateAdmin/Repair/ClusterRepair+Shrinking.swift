@@ -40,12 +40,11 @@ extension ClusterRepair {
       return shards.elements.compactMap { shard -> String? in
         let replicas = shard["replicas"]?.elements ?? []
         guard !replicas.contains(.string(name)) else { return nil }
-        let body = JSONValue.object([
+        return JSONValue.object([
           "collection": .string(collection.name), "shard": shard["shard"] ?? .null,
           "sourceNode": replicas.first ?? .null, "targetNode": .string(name),
           "type": .string("COPY"),
-        ])
-        return String(decoding: body.bytes, as: UTF8.self)
+        ]).line
       }
     }
   }

@@ -79,13 +79,14 @@ struct OldData {
     for folder in Set(folders).sorted() where NodeQuery.isPlain(folder) {
       if let settings = known.values.first(where: { $0.name.lowercased() == folder }) {
         guard try pending.contains(folder) || lacksReplicas(settings) else { continue }
+        let creation = settings.creation(without: [])
         // The cluster gets the collection with its real factor, not with that of the copy.
         if try !repair.collections(on: target).contains(where: { $0.name == settings.name }) {
-          try repair.require(target, "/v1/schema", .post, body: settings.creation(without: []))
+          try repair.require(target, "/v1/schema", .post, body: creation.line)
         }
         let shards = try inside(Self.keepCopy, folder).count
         try repair.require(node, "/v1/schema/\(settings.name)", .delete)
-        try rebuild(settings.name, shards: shards, settings: settings.creation(without: []))
+        try rebuild(settings.name, shards: shards, settings: creation)
       } else if orphans || pending.contains(folder) {
         guard let name = try inside(Self.findName, folder).first, NodeQuery.isPlain(name) else {
           throw RepairStop.failed(
@@ -93,7 +94,8 @@ struct OldData {
               + "\(node.service); rename it to \(folder).lost to go on without it")
         }
         let shards = try inside(Self.keepOriginal, folder).count
-        try rebuild(name, shards: shards, settings: #"{"class":"\#(name)","vectorizer":"none"}"#)
+        let creation = JSONValue.object(["class": .string(name), "vectorizer": .string("none")])
+        try rebuild(name, shards: shards, settings: creation)
       }
     }
   }
@@ -104,13 +106,12 @@ struct OldData {
     return response.status != 200 && response.message.contains("resolve node name")
   }
 
-  private func rebuild(_ name: String, shards: Int, settings: String) throws {
+  private func rebuild(_ name: String, shards: Int, settings: JSONValue) throws {
     repair.host.log("rebuilding \(name) in \(node.service) from \(shards) shard folders")
-    var members = JSONValue(settings.utf8)?.members ?? [:]
+    var members = settings.members
     members["replicationConfig"] = .object(["factor": .number(1)])
     members["shardingConfig"] = .object(["desiredCount": .number(Double(shards))])
-    let body = String(decoding: JSONValue.object(members).bytes, as: UTF8.self)
-    try repair.require(node, "/v1/schema", .post, body: body)
+    try repair.require(node, "/v1/schema", .post, body: JSONValue.object(members).line)
     // The first read creates the shard folders.
     try repair.require(node, "/v1/objects?class=\(name)&limit=1")
     close()

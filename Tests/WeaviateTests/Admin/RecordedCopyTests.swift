@@ -73,8 +73,7 @@ struct RecordedCopyTests {
     for exchange in exchanges {
       let words = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)
       let method = try #require(HTTPRequest.Method(rawValue: words[0]))
-      let body =
-        method == .get ? nil : String(decoding: exchange["body"]?.bytes ?? [], as: UTF8.self)
+      let body = method == .get ? nil : exchange["body"]?.line ?? ""
       let request = HTTPRequest(method, node.base + words[1], body: body)
       let reply = try #require(WebTransport(environment: [:]).send([request]).first)
       #expect((reply.status == 200) == (exchange["status"]?.integer == 200), "\(words)")
@@ -97,9 +96,7 @@ struct RecordedCopyTests {
       let words = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)
       let method = try #require(HTTPRequest.Method(rawValue: words[0]))
       let node = exchange["to"]?.string == "source" ? source : target
-      let body = exchange["body"].flatMap {
-        $0 == .null ? nil : String(decoding: $0.bytes, as: UTF8.self)
-      }
+      let body = exchange["body"].flatMap { $0 == .null ? nil : $0.line }
       let reply = try #require(
         transport.send([HTTPRequest(method, node.base + words[1], body: body)]).first)
       let recorded = JSONValue(Array((exchange["answer"]?.string ?? "").utf8))

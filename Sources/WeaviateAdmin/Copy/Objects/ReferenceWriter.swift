@@ -66,11 +66,9 @@ struct ReferenceWriter {
     }
     guard isAdded else { return nil }
     let start = Beacon(collection: partition.collection, id: object.id).text + "/" + property
-    let body = JSONValue.array(
-      list.map { .object(["from": .string(start), "to": .string($0.text)]) })
-    let response = try target.send(
-      .post, "/v1/batch/references?consistency_level=ALL",
-      String(decoding: body.bytes, as: UTF8.self))
+    let body = JSONOutput.array(
+      list.map { .members(["from": .string(start), "to": .string($0.text)]) })
+    let response = try target.send(.post, "/v1/batch/references?consistency_level=ALL", body.line)
     let failures = BatchResult(response.body, count: list.count)?.failures ?? [response.message]
     return failures.compactMap { $0 }.first
   }

@@ -3,14 +3,12 @@ import JSON
 extension StoredObject {
   /// The body of a batch that writes the objects with their ids.
   static func batch(_ objects: [StoredObject], in partition: CopyPartition) -> String {
-    let list = objects.map { $0.text(in: partition) }.joined(separator: ",")
-    return "{\"objects\":[\(list)]}"
+    JSONOutput.members(["objects": .array(objects.map { $0.output(in: partition) })]).line
   }
 
   /// The JSON text of a list of references.
   static func list(_ beacons: [Beacon]) -> String {
-    let list = JSONValue.array(beacons.map { .object(["beacon": .string($0.text)]) })
-    return String(decoding: list.bytes, as: UTF8.self)
+    JSONOutput.array(beacons.map { .members(["beacon": .string($0.text)]) }).line
   }
 
   /// The object without its references, which may point to objects that come later.
@@ -20,21 +18,21 @@ extension StoredObject {
     return object
   }
 
-  private func text(in partition: CopyPartition) -> String {
-    var members = ["class": "\"\(partition.collection)\"", "id": "\"\(id)\""]
-    members["tenant"] = partition.tenant.map { "\"\($0)\"" }
-    members["properties"] = Self.object(
+  private func output(in partition: CopyPartition) -> JSONOutput {
+    var members: [String: JSONOutput] = ["class": .string(partition.collection), "id": .string(id)]
+    members["tenant"] = partition.tenant.map(JSONOutput.string)
+    members["properties"] = Self.verbatimObject(
       values.mapValues(Self.clampingIntegers).merging(references.mapValues(Self.list)) { $1 })
     var named = vectors.mapValues { String(decoding: $0, as: UTF8.self) }
-    members["vector"] = named.removeValue(forKey: Self.unnamedVector)
-    if !named.isEmpty { members["vectors"] = Self.object(named) }
-    return Self.object(members)
+    members["vector"] = named.removeValue(forKey: Self.unnamedVector).map(JSONOutput.numeral)
+    if !named.isEmpty { members["vectors"] = Self.verbatimObject(named) }
+    return .object(members.sorted { $0.key < $1.key })
   }
 
-  /// The names are written as they were read, with their escapes.
-  private static func object(_ members: [String: String]) -> String {
+  /// Joins members as they were read; the writer would escape the escapes in their names again.
+  private static func verbatimObject(_ members: [String: String]) -> JSONOutput {
     let list = members.sorted { $0.key < $1.key }.map { "\"\($0.key)\":\($0.value)" }
-    return "{\(list.joined(separator: ","))}"
+    return .numeral("{\(list.joined(separator: ","))}")
   }
 
   /// 2^63 as a server lists it: it rounds the largest integers, and then refuses its own number.

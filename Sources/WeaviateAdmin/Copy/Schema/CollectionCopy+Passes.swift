@@ -1,3 +1,4 @@
+import JSON
 import Weaviate
 
 extension CollectionCopy {
@@ -89,9 +90,8 @@ extension CollectionCopy {
     let wanted = Set(sources.flatMap { $0.aliases.collections.filter { $0.value == name }.keys })
     var failures: [String: String] = [:]
     for alias in wanted where target.aliases.collections[alias] == nil && NodeQuery.isPlain(alias) {
-      failures[alias] = try target.server.sendWithRetries(
-        .post, "/v1/aliases", #"{"alias":"\#(alias)","class":"\#(name)"}"#
-      ).message
+      let body = JSONOutput.members(["alias": .string(alias), "class": .string(name)]).line
+      failures[alias] = try target.server.sendWithRetries(.post, "/v1/aliases", body).message
     }
     guard !wanted.isEmpty else { return }
     let current = try AliasList(on: target.server).collections

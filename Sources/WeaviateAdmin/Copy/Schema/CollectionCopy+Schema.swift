@@ -81,7 +81,7 @@ extension CollectionCopy {
     }
     for property in settings.properties(missingIn: created) {
       try change(
-        .post, "/v1/schema/\(name)/properties", String(decoding: property.bytes, as: UTF8.self),
+        .post, "/v1/schema/\(name)/properties", property,
         failure: "its property \(property["name"]?.string ?? "") cannot be made: ")
     }
     if settings.schema.hasTenants { try target.addTenants(tenants, to: name) }
@@ -95,9 +95,9 @@ extension CollectionCopy {
   }
 
   private func change(
-    _ method: HTTPRequest.Method, _ path: String, _ body: String, failure: String
+    _ method: HTTPRequest.Method, _ path: String, _ body: JSONValue, failure: String
   ) throws(CopyStop) {
-    let response = try target.server.sendWithRetries(method, path, body)
+    let response = try target.server.sendWithRetries(method, path, body.line)
     // An earlier try may have arrived although its response was lost.
     guard response.status != 200, !response.message.contains("already exists") else { return }
     throw CopyStop(message: failure + response.message, isPartial: true)

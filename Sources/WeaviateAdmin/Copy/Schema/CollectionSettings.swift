@@ -111,7 +111,7 @@ struct CollectionSettings {
   // MARK: Requests
 
   /// The body that creates the collection without references and without some named vectors.
-  func creation(without deferred: [String]) -> String {
+  func creation(without deferred: [String]) -> JSONValue {
     var members = members
     // A server that has tenants states sharding and refuses it.
     if schema.hasTenants { members["shardingConfig"] = nil }
@@ -129,14 +129,14 @@ struct CollectionSettings {
         property["moduleConfig"] = modules.isEmpty ? nil : .object(modules)
         return .object(property)
       })
-    return String(decoding: JSONValue.object(members).bytes, as: UTF8.self)
+    return .object(members)
   }
 
   /// The body that updates this collection with a named vector of another one.
-  func update(adding vector: String, of other: CollectionSettings) -> String {
+  func update(adding vector: String, of other: CollectionSettings) -> JSONValue {
     var (members, named) = (members, namedVectors)
     named[vector] = other.namedVectors[vector]
     members["vectorConfig"] = .object(named)
-    return String(decoding: JSONValue.object(members).bytes, as: UTF8.self)
+    return .object(members)
   }
 }

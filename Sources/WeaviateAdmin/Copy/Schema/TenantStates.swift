@@ -84,11 +84,11 @@ struct TenantStates {
     var rest = wanted.sorted { $0.key < $1.key }[...]
     while !rest.isEmpty {
       let list = rest.prefix(Self.maxAtOnce).map { name, state in
-        #"{"name":"\#(name)","activityStatus":"\#(state.rawValue)"}"#
+        JSONOutput.members(["name": .string(name), "activityStatus": .string(state.rawValue)])
       }
       // Setting a state is idempotent, and an existing tenant is skipped.
       let response = try server.sendWithRetries(
-        method, "/v1/schema/\(collection)/tenants", "[\(list.joined(separator: ","))]")
+        method, "/v1/schema/\(collection)/tenants", JSONOutput.array(list).line)
       guard response.status == 200 else {
         throw CopyStop(
           message: "\(server.base) does not change the tenants: \(response.message)",
