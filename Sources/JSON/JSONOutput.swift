@@ -1,4 +1,4 @@
-/// A JSON value whose objects keep their order, and the text that stands for it.
+/// A JSON value for writing; its objects keep the order of their members.
 package enum JSONOutput: Sendable {
   case null
   case bool(Bool)

@@ -1,51 +1,44 @@
 /// Reads a JSON text in one pass over its bytes.
 ///
-/// Takes and refuses what Foundation's decoder does: answers of large clusters have tens of
-/// megabytes, for which that one needs many seconds.
+/// It accepts the same texts as Foundation's decoder, which needs many seconds for the responses of
+/// a large cluster.
 struct JSONReader {
-  /// What stands there is no JSON.
-  private struct Refusal: Error {}
+  private struct SyntaxError: Error {}
 
-  /// Deeper nesting is refused, before the stack is full.
+  /// The maximum nesting, which bounds the recursion.
   private static let maxDepth = 512
 
   private let bytes: UnsafeBufferPointer<UInt8>
   private var position = 0
-  /// Members and elements of what is open, the innermost last; so each is stored once, in its size.
+  /// A stack of the items of all open containers, so that each container is allocated once.
   private var members: [(String, JSONValue)] = []
   private var elements: [JSONValue] = []
-  /// Members that nobody asks for: what they hold is checked, and nothing of it is made.
+  /// The names of members that are validated and dropped.
   private let leftOut: Set<String>
-  /// Whether values are made of what is read now.
+  /// Whether values are built, or only validated.
   private var isKept: Bool
 
-  private init(_ bytes: UnsafeBufferPointer<UInt8>, leavingOut names: Set<String>, isKept: Bool) {
-    self.bytes = bytes
-    leftOut = names
-    self.isKept = isKept
-  }
-
-  /// The value that a whole text is; nil for anything that is no JSON.
+  /// Parses a whole text; nil if it is invalid.
   ///
-  /// Where it is not kept, any value stands for it.
+  /// Without `isKept` the result is a placeholder.
   static func value(
     of bytes: UnsafeBufferPointer<UInt8>, leavingOut names: Set<String> = [], isKept: Bool = true
   ) -> JSONValue? {
-    var reader = JSONReader(bytes, leavingOut: names, isKept: isKept)
+    var reader = JSONReader(bytes: bytes, leftOut: names, isKept: isKept)
     guard let value = try? reader.value(depth: 0) else { return nil }
     reader.skipBlanks()
     return reader.position == bytes.count ? value : nil
   }
 
-  private mutating func value(depth: Int) throws(Refusal) -> JSONValue {
+  private mutating func value(depth: Int) throws(SyntaxError) -> JSONValue {
     skipBlanks()
     switch next {
     case UInt8(ascii: "{"): return try object(depth + 1)
     case UInt8(ascii: "["): return try array(depth + 1)
     case UInt8(ascii: "\""): return .string(try string())
-    case UInt8(ascii: "t"): return try word("true", .bool(true))
-    case UInt8(ascii: "f"): return try word("false", .bool(false))
-    case UInt8(ascii: "n"): return try word("null", .null)
+    case UInt8(ascii: "t"): return try literal("true", .bool(true))
+    case UInt8(ascii: "f"): return try literal("false", .bool(false))
+    case UInt8(ascii: "n"): return try literal("null", .null)
     default: return .number(try number())
     }
   }
@@ -59,41 +52,42 @@ struct JSONReader {
     while next == 0x20 || next == 0x0A || next == 0x0D || next == 0x09 { position += 1 }
   }
 
-  /// Whether a byte follows behind blanks: a comma before the closing bracket is taken, too.
+  /// Skips blanks, and returns whether this byte is next.
   private mutating func isNext(_ byte: UInt8) -> Bool {
     skipBlanks()
     return next == byte
   }
 
-  /// Goes over a byte if it is the next one behind blanks.
-  private mutating func take(_ byte: UInt8) -> Bool {
+  /// Skips blanks, and consumes this byte if it is next.
+  private mutating func consume(_ byte: UInt8) -> Bool {
     guard isNext(byte) else { return false }
     position += 1
     return true
   }
 
-  private mutating func word(_ word: StaticString, _ value: JSONValue) throws(Refusal) -> JSONValue
+  private mutating func literal(_ literal: StaticString, _ value: JSONValue) throws(SyntaxError)
+    -> JSONValue
   {
-    let end = position + word.utf8CodeUnitCount
+    let end = position + literal.utf8CodeUnitCount
     guard end <= bytes.count,
-      word.withUTF8Buffer({ bytes[position..<end].elementsEqual($0) })
-    else { throw Refusal() }
+      literal.withUTF8Buffer({ bytes[position..<end].elementsEqual($0) })
+    else { throw SyntaxError() }
     position = end
     return value
   }
 
   // MARK: Objects and arrays
 
-  private mutating func object(_ depth: Int) throws(Refusal) -> JSONValue {
-    guard depth <= Self.maxDepth else { throw Refusal() }
+  private mutating func object(_ depth: Int) throws(SyntaxError) -> JSONValue {
+    guard depth <= Self.maxDepth else { throw SyntaxError() }
     position += 1
     let first = members.count
-    if !take(UInt8(ascii: "}")) {
+    if !consume(UInt8(ascii: "}")) {
       repeat {
         skipBlanks()
-        guard next == UInt8(ascii: "\"") else { throw Refusal() }
+        guard next == UInt8(ascii: "\"") else { throw SyntaxError() }
         let name = try string()
-        guard take(UInt8(ascii: ":")) else { throw Refusal() }
+        guard consume(UInt8(ascii: ":")) else { throw SyntaxError() }
         if isKept, !leftOut.contains(name) {
           let value = try value(depth: depth)
           members.append((name, value))
@@ -103,8 +97,8 @@ struct JSONReader {
           _ = try value(depth: depth)
           isKept = wasKept
         }
-      } while take(UInt8(ascii: ",")) && !isNext(UInt8(ascii: "}"))
-      guard take(UInt8(ascii: "}")) else { throw Refusal() }
+      } while consume(UInt8(ascii: ",")) && !isNext(UInt8(ascii: "}"))
+      guard consume(UInt8(ascii: "}")) else { throw SyntaxError() }
     }
     guard isKept else { return .null }
     let object = Dictionary(members[first...]) { earlier, _ in earlier }
@@ -112,16 +106,16 @@ struct JSONReader {
     return .object(object)
   }
 
-  private mutating func array(_ depth: Int) throws(Refusal) -> JSONValue {
-    guard depth <= Self.maxDepth else { throw Refusal() }
+  private mutating func array(_ depth: Int) throws(SyntaxError) -> JSONValue {
+    guard depth <= Self.maxDepth else { throw SyntaxError() }
     position += 1
     let first = elements.count
-    if !take(UInt8(ascii: "]")) {
+    if !consume(UInt8(ascii: "]")) {
       repeat {
         let value = try value(depth: depth)
         if isKept { elements.append(value) }
-      } while take(UInt8(ascii: ",")) && !isNext(UInt8(ascii: "]"))
-      guard take(UInt8(ascii: "]")) else { throw Refusal() }
+      } while consume(UInt8(ascii: ",")) && !isNext(UInt8(ascii: "]"))
+      guard consume(UInt8(ascii: "]")) else { throw SyntaxError() }
     }
     guard isKept else { return .null }
     let array = Array(elements[first...])
@@ -131,28 +125,30 @@ struct JSONReader {
 
   // MARK: Numbers
 
-  private mutating func number() throws(Refusal) -> Double {
+  private mutating func number() throws(SyntaxError) -> Double {
     let start = position
     if next == UInt8(ascii: "-") { position += 1 }
-    let whole = position
+    let digitsStart = position
     let digits = skipDigits()
-    guard digits > 0, digits == 1 || bytes[whole] != UInt8(ascii: "0") else { throw Refusal() }
+    guard digits > 0, digits == 1 || bytes[digitsStart] != UInt8(ascii: "0") else {
+      throw SyntaxError()
+    }
     if next != UInt8(ascii: "."), next | 0x20 != UInt8(ascii: "e"), digits <= 15 {
-      let size = bytes[whole..<position].reduce(0) { $0 * 10 + Int($1 & 0x0F) }
-      return whole > start ? -Double(size) : Double(size)
+      let magnitude = bytes[digitsStart..<position].reduce(0) { $0 * 10 + Int($1 & 0x0F) }
+      return digitsStart > start ? -Double(magnitude) : Double(magnitude)
     }
     if next == UInt8(ascii: ".") {
       position += 1
-      guard skipDigits() > 0 else { throw Refusal() }
+      guard skipDigits() > 0 else { throw SyntaxError() }
     }
     if next | 0x20 == UInt8(ascii: "e") {
       position += 1
       if next == UInt8(ascii: "+") || next == UInt8(ascii: "-") { position += 1 }
-      guard skipDigits() > 0 else { throw Refusal() }
+      guard skipDigits() > 0 else { throw SyntaxError() }
     }
     guard let number = Double(String(decoding: bytes[start..<position], as: UTF8.self)),
       number.isFinite
-    else { throw Refusal() }
+    else { throw SyntaxError() }
     return number
   }
 
@@ -164,7 +160,7 @@ struct JSONReader {
 
   // MARK: Strings
 
-  private mutating func string() throws(Refusal) -> String {
+  private mutating func string() throws(SyntaxError) -> String {
     position += 1
     let start = position
     while position < bytes.count, bytes[position] != UInt8(ascii: "\""), bytes[position] >= 0x20,
@@ -177,11 +173,11 @@ struct JSONReader {
     return try Self.text(text)
   }
 
-  /// A string with escapes, of which the part before the first one was read.
-  private mutating func escaped(from start: Int) throws(Refusal) -> String {
+  /// Reads the rest of a string from its first escape.
+  private mutating func escaped(from start: Int) throws(SyntaxError) -> String {
     var text = Array(bytes[start..<position])
     while next != UInt8(ascii: "\"") {
-      guard next >= 0x20 else { throw Refusal() }
+      guard next >= 0x20 else { throw SyntaxError() }
       let byte = bytes[position]
       position += 1
       if byte == UInt8(ascii: "\\") {
@@ -194,46 +190,46 @@ struct JSONReader {
     return try Self.text(text)
   }
 
-  private static func text(_ bytes: some Collection<UInt8>) throws(Refusal) -> String {
+  private static func text(_ bytes: some Collection<UInt8>) throws(SyntaxError) -> String {
     // Most texts are ASCII, and need no validation.
     if bytes.allSatisfy({ $0 < 0x80 }) { return String(decoding: bytes, as: UTF8.self) }
-    guard let text = String(validating: bytes, as: UTF8.self) else { throw Refusal() }
+    guard let text = String(validating: bytes, as: UTF8.self) else { throw SyntaxError() }
     return text
   }
 
-  private mutating func escape() throws(Refusal) -> [UInt8] {
-    let mark = next
+  private mutating func escape() throws(SyntaxError) -> [UInt8] {
+    let letter = next
     position += 1
-    switch mark {
-    case UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: "/"): return [mark]
+    switch letter {
+    case UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: "/"): return [letter]
     case UInt8(ascii: "b"): return [0x08]
     case UInt8(ascii: "f"): return [0x0C]
     case UInt8(ascii: "n"): return [0x0A]
     case UInt8(ascii: "r"): return [0x0D]
     case UInt8(ascii: "t"): return [0x09]
     case UInt8(ascii: "u"): break
-    default: throw Refusal()
+    default: throw SyntaxError()
     }
     var code = try hexadecimal()
     if (0xD800..<0xDC00).contains(code), next == UInt8(ascii: "\\") {
       position += 1
-      guard next == UInt8(ascii: "u") else { throw Refusal() }
+      guard next == UInt8(ascii: "u") else { throw SyntaxError() }
       position += 1
       let low = try hexadecimal()
-      guard (0xDC00..<0xE000).contains(low) else { throw Refusal() }
+      guard (0xDC00..<0xE000).contains(low) else { throw SyntaxError() }
       code = 0x10000 + (code - 0xD800) << 10 + (low - 0xDC00)
     }
-    guard let scalar = Unicode.Scalar(code) else { throw Refusal() }
+    guard let scalar = Unicode.Scalar(code) else { throw SyntaxError() }
     return Array(UTF8.encode(scalar) ?? UTF8.encodedReplacementCharacter)
   }
 
-  private mutating func hexadecimal() throws(Refusal) -> UInt32 {
+  private mutating func hexadecimal() throws(SyntaxError) -> UInt32 {
     var code: UInt32 = 0
     for _ in 0..<4 {
       switch next {
       case 0x30...0x39: code = code << 4 + UInt32(next - 0x30)
       case 0x41...0x46, 0x61...0x66: code = code << 4 + UInt32(next | 0x20 - 0x57)
-      default: throw Refusal()
+      default: throw SyntaxError()
       }
       position += 1
     }

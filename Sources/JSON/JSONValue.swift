@@ -1,6 +1,4 @@
-/// A JSON text as a tree, for answers whose shape depends on who gives them.
-///
-/// How its members are asked for is each module's own matter.
+/// A parsed JSON value.
 package enum JSONValue: Equatable, Sendable {
   case null
   case bool(Bool)
@@ -9,21 +7,20 @@ package enum JSONValue: Equatable, Sendable {
   case array([JSONValue])
   case object([String: JSONValue])
 
-  /// The most bytes of one answer that are read.
+  /// The maximum length of a text, in bytes.
   package static let maxTextLength = 64 << 20
 
-  /// Reads a JSON text, with a byte order mark or without; nil for anything that is none, or is
-  /// longer than `maxTextLength`.
+  /// Parses a text; nil if it is invalid or longer than `maxTextLength`.
   ///
-  /// Members of some names can be left out, wherever they stand: most of a large answer is of no use,
-  /// and takes most of the time and memory.
+  /// Members whose name is in `names` are validated and dropped at any depth, which saves time and
+  /// memory.
   package init?(_ bytes: some Collection<UInt8>, leavingOut names: Set<String> = []) {
     let value = Self.read(bytes) { JSONReader.value(of: $0, leavingOut: names) }
     guard let value else { return nil }
     self = value
   }
 
-  /// Whether a text is JSON that can be read; much faster than reading it.
+  /// Whether a text is valid JSON; much faster than parsing it.
   package static func canRead(_ bytes: some Collection<UInt8>) -> Bool {
     read(bytes) { JSONReader.value(of: $0, isKept: false) } != nil
   }
@@ -35,15 +32,15 @@ package enum JSONValue: Equatable, Sendable {
     let text = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? bytes.dropFirst(3) : bytes[...]
     let value =
       text.withContiguousStorageIfAvailable(body) ?? Array(text).withUnsafeBufferPointer(body)
-    return value ?? mended(text, body)
+    return value ?? repairingUTF8(text, body)
   }
 
-  /// A text with bytes that are no UTF-8, which become U+FFFD: one odd name loses nothing else.
-  private static func mended(
+  /// Parses again with U+FFFD for invalid UTF-8, so that one bad name does not lose the text.
+  private static func repairingUTF8(
     _ text: some Collection<UInt8>, _ body: (UnsafeBufferPointer<UInt8>) -> JSONValue?
   ) -> JSONValue? {
-    let whole = Array(String(decoding: text, as: UTF8.self).utf8)
-    return whole.elementsEqual(text) ? nil : whole.withUnsafeBufferPointer(body)
+    let repaired = Array(String(decoding: text, as: UTF8.self).utf8)
+    return repaired.elementsEqual(text) ? nil : repaired.withUnsafeBufferPointer(body)
   }
 
   /// The elements of an array; empty for anything else.
@@ -64,7 +61,7 @@ package enum JSONValue: Equatable, Sendable {
     if case .bool(let value) = self { value } else { nil }
   }
 
-  /// A whole number, also where the server writes numbers as text (statistics do).
+  /// The rounded number, or an integer in a string, as in `"appliedIndex": "7"`.
   package var integer: Int? {
     switch self {
     case .number(let value): Int(exactly: value.rounded())
