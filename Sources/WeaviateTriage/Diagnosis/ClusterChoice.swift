@@ -1,4 +1,3 @@
-package import ComposeChecks
 package import ComposeFile
 import Findings
 package import Weaviate

@@ -1,5 +1,5 @@
 import Analysis
-package import ComposeChecks
+import ComposeChecks
 package import Docker
 package import Findings
 package import Weaviate
