@@ -52,19 +52,22 @@ package struct ClusterView: Sendable {
   }
 
   /// The views that have a list of nodes.
-  package var listing: [NodeView] { views.filter { $0.nodes != nil } }
+  var listing: [NodeView] { views.filter { $0.nodes != nil } }
+
+  /// The names in any node's list of nodes.
+  package var listedNames: Set<String> { Set(views.flatMap { $0.memberNames ?? [] }) }
+
+  /// The number of services that are expected or were queried.
+  var serviceCount: Int { max(expected.count, views.count) }
 
   /// The minimum number of nodes: those that are expected, were queried, or are listed by a peer.
-  package var nodeCount: Int {
-    let seen = Set(listing.flatMap { ($0.nodes ?? []).map(\.name) }).union(members.keys)
-    return max(expected.count, views.count, seen.count)
-  }
+  var nodeCount: Int { max(serviceCount, listedNames.union(members.keys).count) }
 
   /// The names of the expected nodes, as far as known, sorted and distinct.
   package var expectedNames: [String] { Set(expected.compactMap(\.node)).sorted() }
 
   /// Members grouped by the leader that they follow; members without a leader are left out.
-  package var followers: [String: [String]] {
+  var followers: [String: [String]] {
     Dictionary(grouping: members.values.filter { !$0.leader.isEmpty }, by: \.leader)
       .mapValues { $0.map(\.name).sorted() }
   }
@@ -79,14 +82,14 @@ package struct ClusterView: Sendable {
     expected.first { $0.node == node }?.service ?? views.first { $0.node == node }?.service
   }
 
-  /// The responses of the node with this name.
-  package func view(of node: String) -> NodeView? {
-    views.first { $0.node == node }
+  /// The responses of a service.
+  package func view(ofService service: String) -> NodeView? {
+    views.first { $0.service == service }
   }
 
   /// Where the statistics of a member were read.
-  package func statisticsSource(of node: String) -> String {
-    let own = view(of: node).flatMap { $0.statistics == nil ? nil : $0 }
+  func statisticsSource(of node: String) -> String {
+    let own = views.first { $0.node == node }.flatMap { $0.statistics == nil ? nil : $0 }
     let any = views.first { view in (view.statistics ?? []).contains { $0.name == node } }
     return (own ?? any)?.source(.statistics) ?? "api"
   }

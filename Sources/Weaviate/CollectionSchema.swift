@@ -14,20 +14,20 @@ package struct CollectionSchema: Equatable, Sendable {
   /// Its properties of type `text`, in the order of the schema.
   package var textProperties: [String]
   /// The names of its vectors, sorted; empty if it has one vector without a name.
-  package var vectorNames: [String]
+  var vectorNames: [String]
   /// The modules that it is configured to call, sorted by name.
-  package var modules: [Module]
+  var modules: [Module]
+
+  /// The names of its vectorizers and configured modules.
+  var usedModules: [String] { vectorizers + modules.map(\.name) }
 
   /// A module with the settings that decide where its requests go.
-  package struct Module: Equatable, Sendable {
-    package var name: String
-    /// `baseURL`, `apiEndpoint` or the like; nil for the module's default.
-    package var endpoint: (key: String, url: String)? {
-      endpointKey.flatMap { key in url.map { (key, $0) } }
-    }
-    package var model: String?
-    private var endpointKey: String?
-    private var url: String?
+  struct Module: Equatable, Sendable {
+    var name: String
+    var model: String?
+    /// The setting that holds `url`, such as `baseURL`; nil for the module's default endpoint.
+    var endpointKey: String?
+    var url: String?
 
     init(_ name: String, _ settings: JSONValue) {
       self.name = name
@@ -46,11 +46,10 @@ package struct CollectionSchema: Equatable, Sendable {
     isAsync = value["replicationConfig"]?["asyncEnabled"]?.bool ?? false
     hasTenants = value["multiTenancyConfig"]?["enabled"]?.bool ?? false
     desiredShards = value["shardingConfig"]?["desiredCount"]?.integer
-    let named = (value["vectorConfig"]?.members ?? [:]).values
-      .flatMap { ($0["vectorizer"]?.members ?? [:]).keys }
+    let vectors = value["vectorConfig"]?.members ?? [:]
+    let named = vectors.values.flatMap { ($0["vectorizer"]?.members ?? [:]).keys }
     vectorizers = Set(named + [value["vectorizer"]?.string ?? "none"])
       .filter { $0 != "none" && !$0.isEmpty }.sorted()
-    let vectors = value["vectorConfig"]?.members ?? [:]
     vectorNames = vectors.keys.sorted()
     let configured = [value["moduleConfig"]] + vectorNames.map { vectors[$0]?["vectorizer"] }
     modules = configured.flatMap { ($0?.members ?? [:]).map { Module($0.key, $0.value) } }

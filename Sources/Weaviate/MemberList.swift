@@ -1,4 +1,6 @@
-/// The members of RAFT_JOIN as a log line prints them: JSON, or Go's `map[a:1 b:2]` without frame.
+/// The members of RAFT_JOIN as a log line prints them.
+///
+/// The text is JSON, as in `{"node1":8300,"node2":8300,"node3":8300}`, or the inside of a Go map.
 struct MemberList {
   /// Port by node name.
   let ports: [String: String]
@@ -16,7 +18,7 @@ struct MemberList {
     self.ports = ports
   }
 
-  /// The names in stored configurations: `{Suffrage:Voter ID:node1 Address:10.0.0.2:8300} …`.
+  /// The names in stored configurations: `[[{Suffrage:Voter ID:node1 Address:172.23.0.2:8300}]]`.
   static func stored(in lists: [String]) -> [String] {
     let words = lists.flatMap { $0.split { " {}[]".contains($0) } }
     return Set(words.filter { $0.hasPrefix("ID:") }.map { String($0.dropFirst(3)) }).sorted()

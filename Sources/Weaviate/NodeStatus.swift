@@ -2,7 +2,7 @@ package import JSON
 
 /// One node as `/v1/nodes` describes it.
 ///
-/// The list is made from the live gossip members, so a dead node is missing rather than red
+/// The list is made from the live gossip members, so a dead node is missing, not unhealthy
 /// (`weaviate/weaviate adapters/repos/db/nodes.go @v1.32.0`).
 package struct NodeStatus: Equatable, Sendable {
   /// One shard that this node holds.
@@ -11,15 +11,13 @@ package struct NodeStatus: Equatable, Sendable {
     package var collection: String
     package var indexingStatus: String
     /// nil before 1.24.2; false means that counts are meaningless zeros.
-    package var isLoaded: Bool?
-    /// The configured replication factor; nil before 1.31.
-    package var factor: Int?
+    var isLoaded: Bool?
     /// The replicas that the shard was assigned to; nil before 1.31.
-    package var assignedReplicas: Int?
+    var assignedReplicas: Int?
     /// Objects in files: what was written in the last minutes may be missing.
-    package var writtenObjects: Int
-    /// The nodes that this replica compares itself with; Nil if the version does not report it.
-    package var asyncTargets: [String]?
+    var writtenObjects: Int
+    /// The nodes that this replica compares itself with; nil if the version does not report it.
+    var asyncTargets: [String]?
   }
 
   package var name: String
@@ -48,7 +46,7 @@ extension NodeStatus.Shard {
     self.init(
       name: name, collection: collection,
       indexingStatus: value["vectorIndexingStatus"]?.string ?? "",
-      isLoaded: value["loaded"]?.bool, factor: value["replicationFactor"]?.integer,
+      isLoaded: value["loaded"]?.bool,
       assignedReplicas: value["numberOfReplicas"]?.integer,
       writtenObjects: value["objectCount"]?.integer ?? 0,
       asyncTargets: value["asyncReplicationStatus"].flatMap { list in

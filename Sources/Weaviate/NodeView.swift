@@ -4,12 +4,12 @@ import Findings
 /// The parsed responses of one node.
 package struct NodeView: Sendable {
   /// A request that failed.
-  package struct Failure: Equatable, Sendable {
-    package var source: String
+  struct Failure: Sendable {
+    var source: String
     /// The HTTP status; 0 without a connection.
-    package var status: Int
+    var status: Int
     /// The server's error message, truncated.
-    package var message: String
+    var message: String
   }
 
   package var service: String
@@ -19,15 +19,15 @@ package struct NodeView: Sendable {
   /// The status of the readiness request; nil when it was not queried.
   package var ready: Int?
   package var nodes: [NodeStatus]?
-  package var statistics: [RaftStatistics]?
+  var statistics: [RaftStatistics]?
   /// The schema that this node itself holds.
   package var localSchema: [CollectionSchema]?
   /// The schema with the default consistency, which is the leader's.
   package var schema: [CollectionSchema]?
   /// Shard name → status, per collection.
-  package var shardStatuses: [String: [String: String]] = [:]
+  var shardStatuses: [String: [String: String]] = [:]
   /// Shard name → assigned nodes, per collection.
-  package var assigned: [String: [String: [String]]] = [:]
+  var assigned: [String: [String: [String]]] = [:]
   /// Objects per collection as counted through this node.
   package var counts: [String: Int] = [:]
   /// Objects per collection that this node holds itself, where it was queried with a filter.
@@ -37,19 +37,26 @@ package struct NodeView: Sendable {
   /// State of each tenant (`HOT`, `COLD`, `FROZEN`, …), per collection.
   package var tenantStates: [String: [String: String]] = [:]
   /// Moves and copies of replicas that have not ended; nil where the node was not queried.
-  package var operations: [ReplicaOperation]?
+  var operations: [ReplicaOperation]?
   /// The names of the loaded modules; nil if unknown.
-  package var modules: Set<String>?
+  var modules: Set<String>?
   /// Modules whose meta call failed, with the error.
-  package var moduleFailures: [String: String] = [:]
-  package var failures: [SavedResponse.APIRequest: Failure] = [:]
+  var moduleFailures: [String: String] = [:]
+  var failures: [SavedResponse.APIRequest: Failure] = [:]
   /// The path of each response.
-  package var sources: [SavedResponse.APIRequest: String] = [:]
+  var sources: [SavedResponse.APIRequest: String] = [:]
 
-  package init(service: String, node: String? = nil) {
-    self.service = service
-    self.node = node
-  }
+  /// The node's name, or else its service.
+  package var displayName: String { node ?? service }
+
+  /// The names in its list of nodes; nil without a list.
+  var memberNames: Set<String>? { nodes.map { Set($0.map(\.name)) } }
+
+  /// The names of the collections in its own schema; nil without that schema.
+  var localCollections: Set<String>? { localSchema.map { Set($0.map(\.name)) } }
+
+  /// Whether a count without a filter is local; from 1.37 on it covers all replicas.
+  var countsLocally: Bool { VersionRange("<1.37")?.admits(version) ?? true }
 
   /// Whether any request got an HTTP response.
   package var isReachable: Bool {
@@ -59,7 +66,7 @@ package struct NodeView: Sendable {
 
   /// Whether the API refused because of missing or wrong credentials.
   ///
-  /// A 403 on the schema is no such refusal: 1.25 to 1.38 return it when there is no leader
+  /// A 403 with `leader not found` does not count: 1.25 to 1.38 return it for the schema
   /// (`weaviate/weaviate adapters/handlers/rest/handlers_schema.go @v1.32.0`).
   package var isUnauthorized: Bool {
     failures.values.contains {
@@ -73,19 +80,17 @@ package struct NodeView: Sendable {
   }
 
   /// The path of a response, for evidence.
-  package func source(_ request: SavedResponse.APIRequest) -> String {
+  func source(_ request: SavedResponse.APIRequest) -> String {
     sources[request] ?? failures[request]?.source ?? "api/\(service)"
   }
 }
 
 extension NodeView {
   /// The largest parts of a schema; no check uses them, so they are not parsed.
-  private static let unread: Set<String> = [
-    "invertedIndexConfig", "vectorIndexConfig",
-  ]
+  private static let unread: Set<String> = ["invertedIndexConfig", "vectorIndexConfig"]
 
   /// Adds one response.
-  package mutating func add(_ response: SavedResponse) {
+  mutating func add(_ response: SavedResponse) {
     sources[response.request] = response.source
     if response.request == .ready {
       ready = response.status
@@ -101,21 +106,21 @@ extension NodeView {
       operations = []
       return
     }
-    guard (200..<300).contains(response.status),
-      let value = JSONValue(response.body, leavingOut: Self.unread)
-    else {
+    let isSuccess = (200..<300).contains(response.status)
+    guard isSuccess, let value = JSONValue(response.body, leavingOut: Self.unread) else {
       let body = String(decoding: response.body.prefix(2000), as: UTF8.self)
       let reason =
-        (200..<300).contains(response.status)
+        isSuccess
         ? "the answer is no JSON: \(body.prefix(80))" : Self.message(response.body) ?? body
       failures[response.request] = Failure(
         source: response.source, status: response.status, message: String(reason.prefix(300)))
       return
     }
-    take(value, for: response)
+    add(value, for: response)
   }
 
-  private mutating func take(_ value: JSONValue, for response: SavedResponse) {
+  private mutating func add(_ value: JSONValue, for response: SavedResponse) {
+    let listed = value["nodes"]?.elements.compactMap(NodeStatus.init)
     switch response.request {
     case .ready, .live:
       break
@@ -126,15 +131,11 @@ extension NodeView {
         if let error = module["error"]?.string { moduleFailures[name] = error }
       }
     case .nodes:
-      if let list = value["nodes"]?.elements {
-        nodes = Self.united(nodes ?? [], list.compactMap(NodeStatus.init))
-      }
+      if let listed { nodes = Self.union(nodes ?? [], listed) }
     case .nodesVerbose:
-      if let list = value["nodes"]?.elements {
-        nodes = Self.united(list.compactMap(NodeStatus.init), nodes ?? [])
-      }
+      if let listed { nodes = Self.union(listed, nodes ?? []) }
     case .nodesOf(let collection):
-      addShards(value["nodes"]?.elements.compactMap(NodeStatus.init) ?? [], of: collection)
+      addShards(listed ?? [], of: collection)
     case .statistics:
       statistics = value["statistics"]?.elements.compactMap(RaftStatistics.init)
     case .schema:
@@ -167,7 +168,15 @@ extension NodeView {
         addGraphQLError(value, for: response)
       }
     case .count(let collection), .ownCount(let collection):
-      takeCount(value, of: collection, for: response)
+      let row = value["data"]?["Aggregate"]?[collection]?.elements.first
+      guard let count = row?["meta"]?["count"]?.integer else {
+        return addGraphQLError(value, for: response)
+      }
+      if case .ownCount = response.request {
+        ownCounts[collection] = count
+      } else {
+        counts[collection] = count
+      }
     }
   }
 
@@ -175,7 +184,7 @@ extension NodeView {
   ///
   /// Two responses are made at different times, so a member that keeps restarting may be in only
   /// one.
-  private static func united(_ list: [NodeStatus], _ other: [NodeStatus]) -> [NodeStatus] {
+  private static func union(_ list: [NodeStatus], _ other: [NodeStatus]) -> [NodeStatus] {
     list + other.filter { member in !list.contains { $0.name == member.name } }
   }
 
@@ -192,27 +201,6 @@ extension NodeView {
       known[index].shards = listed + (node.shards ?? [])
     }
     nodes = known
-  }
-
-  /// Whether a count without a filter is local; from 1.37 on it covers all replicas.
-  package var countsItself: Bool {
-    guard let version = version.flatMap(SoftwareVersion.init) else { return true }
-    return VersionRange("<1.37")?.contains(version) ?? true
-  }
-
-  private mutating func takeCount(
-    _ value: JSONValue, of collection: String, for response: SavedResponse
-  ) {
-    let row = value["data"]?["Aggregate"]?[collection]?.elements.first
-    if let count = row?["meta"]?["count"]?.integer {
-      if case .ownCount = response.request {
-        ownCounts[collection] = count
-      } else {
-        counts[collection] = count
-      }
-    } else {
-      addGraphQLError(value, for: response)
-    }
   }
 
   private mutating func addGraphQLError(_ value: JSONValue, for response: SavedResponse) {

@@ -1,4 +1,4 @@
-/// Each collection with its shards and the nodes that hold them, put together from all responses.
+/// Each collection with its shards and the nodes that hold them, combined from all responses.
 package struct Placement: Sendable {
   package struct Shard: Sendable {
     package var name: String
@@ -7,7 +7,7 @@ package struct Placement: Sendable {
     /// The nodes that it was assigned to (1.31 and later); empty where unknown.
     package var assigned: [String]
     /// Whether a node that should hold it could not be queried.
-    package var mayBeElsewhere: Bool
+    var mayBeElsewhere: Bool
   }
 
   package struct Collection: Sendable {
@@ -21,9 +21,9 @@ package struct Placement: Sendable {
     /// Objects by node: the local count if there is one, else the count through that node.
     package var counts: [String: Int]
     /// Whether the counts are those of each node's own replicas, so that they can be compared.
-    package var areCountsOwn: Bool
+    var areCountsOwn: Bool
     /// Where its shards were listed.
-    package var source: String
+    var source: String
 
     /// The nodes that hold at least one of its shards, sorted.
     package var shardsOn: [String] { Set(shards.flatMap(\.nodes)).sorted() }
@@ -36,9 +36,9 @@ package struct Placement: Sendable {
     var schemaOn: [String: Set<String>] = [:]
     var counts: [String: [String: Int]] = [:]
     var ownCounts: [String: [String: Int]] = [:]
-    let countsItself = cluster.views.allSatisfy(\.countsItself)
+    let countsLocally = cluster.views.allSatisfy(\.countsLocally)
     for view in cluster.views {
-      let name = view.node ?? view.service
+      let name = view.displayName
       for collection in view.localSchema ?? view.schema ?? [] {
         schemas[collection.name] = schemas[collection.name] ?? collection
         if view.localSchema != nil { schemaOn[collection.name, default: []].insert(name) }
@@ -63,7 +63,7 @@ package struct Placement: Sendable {
             name: shard, nodes: nodes.sorted(), assigned: assigned,
             mayBeElsewhere: !unobserved.subtracting(nodes).isEmpty)
         }, counts: ownCounts[schema.name] ?? counts[schema.name] ?? [:],
-        areCountsOwn: ownCounts[schema.name] != nil || countsItself, source: held.source)
+        areCountsOwn: ownCounts[schema.name] != nil || countsLocally, source: held.source)
     }
   }
 

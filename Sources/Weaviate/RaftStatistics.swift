@@ -2,32 +2,28 @@ package import JSON
 
 /// One member as `/v1/cluster/statistics` describes it (1.25 and later).
 ///
-/// The server leaves out false booleans and writes every number of `raft` as text
+/// The server writes every number of `raft` as a string
 /// (`weaviate/weaviate entities/models/statistics.go @v1.39.0`).
 package struct RaftStatistics: Equatable, Sendable {
   /// One server of the RAFT configuration.
-  package struct Server: Equatable, Sendable {
-    package var id: String
-    package var address: String
-    package var isVoter: Bool
+  struct Server: Equatable, Sendable {
+    var id: String
+    var address: String
+    var isVoter: Bool
   }
 
   package var name: String
   package var status: String
   /// The id of the leader that this member follows; empty without one.
   package var leader: String
-  package var leaderAddress: String
+  var leaderAddress: String
   /// `Leader`, `Follower`, `Candidate`, `Shutdown`; nil when the member could not be queried.
   package var state: String?
-  package var isReady: Bool
-  package var term: Int?
-  package var appliedIndex: Int?
-  /// The index that this process found on disk when it started.
-  package var initialAppliedIndex: Int
+  var appliedIndex: Int?
   /// The last configuration that this member knows; empty before it was bootstrapped.
-  package var configuration: [Server]
+  var configuration: [Server]
   /// Voters that have announced themselves for a bootstrap.
-  package var candidates: [String]
+  var candidates: [String]
 
   /// Reads one element of `statistics[]`; nil without a name.
   package init?(_ value: JSONValue) {
@@ -38,10 +34,7 @@ package struct RaftStatistics: Equatable, Sendable {
     leader = value["leaderId"]?.string ?? ""
     leaderAddress = value["leaderAddress"]?.string ?? ""
     state = raft?["state"]?.string
-    isReady = value["ready"]?.bool ?? false
-    term = raft?["term"]?.integer
     appliedIndex = raft?["appliedIndex"]?.integer
-    initialAppliedIndex = value["initialLastAppliedIndex"]?.integer ?? 0
     configuration = (raft?["latestConfiguration"]?.elements ?? []).compactMap { server in
       server["id"]?.string.map { id in
         Server(

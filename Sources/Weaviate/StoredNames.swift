@@ -1,6 +1,6 @@
 import Findings
 
-/// The names in a node's stored RAFT configuration against the names that the nodes have today.
+/// Compares the names in a node's stored RAFT configuration with the nodes' current names.
 enum StoredNames {
   static func findings(_ cluster: ClusterView, _ member: RaftStatistics) -> [Finding] {
     guard !member.members.isEmpty, !cluster.expected.isEmpty else { return [] }
@@ -8,7 +8,7 @@ enum StoredNames {
       ? withoutService(cluster, member) : ofOthers(cluster, member)
   }
 
-  /// The node is none of the members on its own disk: it was renamed.
+  /// Detects a renamed node, which is not among the members on its own disk.
   private static func ofOthers(_ cluster: ClusterView, _ member: RaftStatistics) -> [Finding] {
     let known = Set(cluster.expectedNames + Array(cluster.members.keys))
     let foreign = member.members.filter { !known.contains($0) }
@@ -16,7 +16,7 @@ enum StoredNames {
     let renamed = cluster.expected.filter { node in
       node.node.map { !member.members.contains($0) } ?? true
     }
-    // With several old names only the data tells which one belongs to which volume.
+    // With several old names only the data shows which one belongs to which volume.
     let isCertain = foreign.count == 1 && renamed.count <= 1
     let service = cluster.service(of: member.name)
     let fixes = service.map { [SettingChange.environment($0, "CLUSTER_HOSTNAME", foreign[0])] }
@@ -33,7 +33,7 @@ enum StoredNames {
     ]
   }
 
-  /// Voters that no service of the stack is: their services were taken out of the compose file.
+  /// Detects voters whose services were removed from the compose file.
   private static func withoutService(
     _ cluster: ClusterView, _ member: RaftStatistics
   ) -> [Finding] {

@@ -2,7 +2,7 @@ import Findings
 import Weaviate
 import Testing
 
-/// One fault per case, made of the smallest answers that show it, and what is nearly it.
+/// One fault per case, made of the smallest responses that show it, and what is nearly it.
 struct ClusterChecksTests {
   @Test func `A healthy cluster gives nothing that matters`() {
     let findings = ClusterFindings.all(of: FakeCluster().view)
@@ -10,7 +10,7 @@ struct ClusterChecksTests {
     #expect(findings.contains { $0.id == "weaviate/api/whole" })
   }
 
-  @Test func `Nothing asked finds nothing`() {
+  @Test func `Nothing queried finds nothing`() {
     #expect(ClusterFindings.all(of: ClusterView(expected: [], responses: [])).isEmpty)
   }
 
@@ -18,9 +18,9 @@ struct ClusterChecksTests {
 
   @Test func `Leaders that differ are separate clusters`() {
     let split = FakeCluster { nodes in
-      for place in nodes.indices {
-        nodes[place].leader = nodes[place].name
-        nodes[place].members = [nodes[place].name]
+      for index in nodes.indices {
+        nodes[index].leader = nodes[index].name
+        nodes[index].members = [nodes[index].name]
       }
     }
     #expect(split.ids.isSuperset(of: ["several-leaders", "only-voter"]))
@@ -44,9 +44,9 @@ struct ClusterChecksTests {
 
   @Test func `A configuration without a leader means that the leader was lost`() {
     let lost = FakeCluster { nodes in
-      for place in nodes.indices {
-        nodes[place].leader = ""
-        nodes[place].state = "Candidate"
+      for index in nodes.indices {
+        nodes[index].leader = ""
+        nodes[index].state = "Candidate"
       }
     }
     #expect(lost.ids.isSuperset(of: ["no-leader", "leader-lost"]))
@@ -55,18 +55,18 @@ struct ClusterChecksTests {
 
   @Test func `Candidates without a configuration wait for a first start`() {
     let waiting = FakeCluster { nodes in
-      for place in nodes.indices {
-        nodes[place].leader = ""
-        nodes[place].members = []
-        nodes[place].candidates = ["node1"]
+      for index in nodes.indices {
+        nodes[index].leader = ""
+        nodes[index].members = []
+        nodes[index].candidates = ["node1"]
       }
     }
     #expect(waiting.ids.contains("bootstrap-waiting"))
     #expect(waiting.ids.isDisjoint(with: ["leader-lost", "bootstrap-without-candidates"]))
     let unannounced = FakeCluster { nodes in
-      for place in nodes.indices {
-        nodes[place].leader = ""
-        nodes[place].members = []
+      for index in nodes.indices {
+        nodes[index].leader = ""
+        nodes[index].members = []
       }
     }
     #expect(unannounced.ids.contains("bootstrap-without-candidates"))
@@ -88,7 +88,7 @@ struct ClusterChecksTests {
     ] as [(Set<String>, String)])
   func `Members without a vote are counted`(nonVoters: Set<String>, id: String) {
     let cluster = FakeCluster { nodes in
-      for place in nodes.indices { nodes[place].nonVoters = nonVoters }
+      for index in nodes.indices { nodes[index].nonVoters = nonVoters }
     }
     #expect(cluster.ids.contains(id))
     #expect(!FakeCluster().ids.contains(id))
@@ -96,7 +96,7 @@ struct ClusterChecksTests {
 
   // MARK: Membership
 
-  @Test func `Views of gossip that differ are told, whatever RAFT says`() {
+  @Test func `Views of gossip that differ are reported, whatever RAFT says`() {
     let cluster = FakeCluster { nodes in nodes[2].sees = ["node3"] }
     #expect(cluster.ids.isSuperset(of: ["gossip-differs", "alone-in-gossip", "one-leader"]))
     #expect(!cluster.ids.contains("whole"))
@@ -104,7 +104,7 @@ struct ClusterChecksTests {
 
   @Test func `A node that nobody lists is missing`() {
     var cluster = FakeCluster(2)
-    cluster.silent = [ExpectedNode(service: "weaviate-3", node: "node3", isRunning: false)]
+    cluster.unqueried = [ExpectedNode(service: "weaviate-3", node: "node3", isRunning: false)]
     #expect(cluster.ids.contains("node-missing"))
     #expect(!cluster.ids.contains("whole"))
     #expect(!FakeCluster(2).ids.contains("node-missing"))
@@ -133,9 +133,9 @@ struct ClusterChecksTests {
 
   @Test func `Collections of separate clusters differ by themselves`() {
     let split = FakeCluster { nodes in
-      for place in nodes.indices {
-        nodes[place].leader = nodes[place].name
-        nodes[place].schema = ["Only\(place)": 1]
+      for index in nodes.indices {
+        nodes[index].leader = nodes[index].name
+        nodes[index].schema = ["Only\(index)": 1]
       }
     }
     #expect(split.ids.contains("schema-differs"))
@@ -153,11 +153,11 @@ struct ClusterChecksTests {
 
   @Test func `An empty schema is strange only where nodes are not ready`() {
     let emptied = FakeCluster { nodes in
-      for place in nodes.indices { nodes[place].schema = [:] }
+      for index in nodes.indices { nodes[index].schema = [:] }
       nodes[0].ready = 503
     }
     #expect(emptied.ids.contains("schema-empty-while-led"))
-    let fresh = FakeCluster { nodes in for place in nodes.indices { nodes[place].schema = [:] } }
+    let fresh = FakeCluster { nodes in for index in nodes.indices { nodes[index].schema = [:] } }
     #expect(!fresh.ids.contains("schema-empty-while-led"))
   }
 }

@@ -35,9 +35,9 @@ struct ClusterSurveyTests {
     #expect(empty.state == .unknown)
   }
 
-  @Test func `A node that was not asked stays in the table`() {
+  @Test func `A node that was not queried stays in the table`() {
     var cluster = FakeCluster(2)
-    cluster.silent = [ExpectedNode(service: "weaviate-3", node: "node3")]
+    cluster.unqueried = [ExpectedNode(service: "weaviate-3", node: "node3")]
     let survey = ClusterSurvey(cluster.view)
     #expect(survey.nodes.map(\.service) == ["weaviate-1", "weaviate-2", "weaviate-3"])
     #expect(survey.nodes[2].isReachable == nil)
@@ -60,7 +60,7 @@ struct ClusterSurveyTests {
   @Test func `A collection that is everywhere and counts alike agrees`() throws {
     let row = try row(
       FakeCluster { nodes in
-        for place in nodes.indices { nodes[place].counts = ["Article": 5] }
+        for index in nodes.indices { nodes[index].counts = ["Article": 5] }
       })
     #expect(row.agreement == .yes)
     #expect(row.distribution == ["node1": 3, "node2": 3, "node3": 3])
@@ -74,7 +74,7 @@ struct ClusterSurveyTests {
   @Test func `Counts that differ name what would even them out`() throws {
     let row = try row(
       FakeCluster { nodes in
-        for place in nodes.indices { nodes[place].counts = ["Article": place] }
+        for index in nodes.indices { nodes[index].counts = ["Article": index] }
       })
     #expect(row.agreement == .no)
     #expect(row.issues == ["the nodes count differently, and no async replication evens it out"])
@@ -91,11 +91,11 @@ struct ClusterSurveyTests {
     (["node1", "node2", "node3"], "1 of 3 replicas, although 3 are assigned"),
     (["node1"], "1 of 3 replicas, and only 1 assigned: the factor was never applied"),
   ])
-  func `Replicas that were assigned are told from a factor that never was`(
+  func `Replicas that were assigned are distinguished from a factor that never was`(
     assigned: [String], issue: String
   ) throws {
     var cluster = FakeCluster { nodes in
-      for place in nodes.indices.dropFirst() { nodes[place].shards = [:] }
+      for index in nodes.indices.dropFirst() { nodes[index].shards = [:] }
     }
     let replicas = assigned.map { "\"\($0)\"" }.joined(separator: ",")
     let shards = ["a", "b", "c"].map { #"{"shard":"\#($0)","replicas":[\#(replicas)]}"# }
@@ -143,7 +143,7 @@ struct ClusterSurveyTests {
       (["node1-a", "node1-b"], [nil, nil]),
       (["weaviate-node12", "weaviate-node2"], [nil, "node2"]),
     ] as [([String], [String?])])
-  func `Answers are given names only where names say so`(services: [String], names: [String?]) {
+  func `Responses are given names only where names say so`(services: [String], names: [String?]) {
     let body =
       #"{"nodes":[{"name":"node1","status":"HEALTHY"},{"name":"node2","status":"HEALTHY"}]}"#
     let responses = services.map {
@@ -167,7 +167,7 @@ struct ClusterSurveyTests {
     #expect(NodeNaming.named(expected, responses: lists).map(\.node) == names)
   }
 
-  /// A node that keeps restarting is in one of two answers that come a moment apart.
+  /// A node that keeps restarting is in one of two responses that come a moment apart.
   @Test(arguments: [[0, 1], [1, 0]])
   func `A member that only one of two lists has is still seen`(order: [Int]) {
     let lists: [(SavedResponse.APIRequest, String)] = [
@@ -176,9 +176,9 @@ struct ClusterSurveyTests {
         #"{"nodes":[{"name":"a","status":"HEALTHY"},{"name":"b","status":"UNHEALTHY"}]}"#
       ), (.nodesVerbose, #"{"nodes":[{"name":"a","status":"HEALTHY","shards":[]}]}"#),
     ]
-    let responses = order.map { place in
+    let responses = order.map { index in
       SavedResponse(
-        service: "s", request: lists[place].0, status: 200, body: Array(lists[place].1.utf8),
+        service: "s", request: lists[index].0, status: 200, body: Array(lists[index].1.utf8),
         source: "x")
     }
     let view = ClusterView(expected: [], responses: responses).views.first

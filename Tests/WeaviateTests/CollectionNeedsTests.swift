@@ -5,9 +5,9 @@ import Testing
 /// What the schema adds to errors.
 @Suite struct CollectionNeedsTests {
   private static func view(_ request: SavedResponse.APIRequest, _ body: String) -> ClusterView {
-    let answer = SavedResponse(
+    let response = SavedResponse(
       service: "w", request: request, status: 200, body: Array(body.utf8), source: "api")
-    return ClusterView(expected: [], responses: [answer])
+    return ClusterView(expected: [], responses: [response])
   }
 
   private static func ids(url: String, error: String) -> Set<String> {

@@ -2,7 +2,7 @@ import Findings
 import Weaviate
 import Foundation
 
-/// One node as a test describes it; `answers(in:)` makes what its API would say.
+/// One node as a test describes it; `FakeCluster` builds its responses.
 struct FakeNode {
   var service: String
   var name: String
@@ -30,25 +30,18 @@ struct FakeNode {
     service = "weaviate-\(number)"
     name = "node\(number)"
   }
-
-  /// A node with a change.
-  func with(_ change: (inout FakeNode) -> Void) -> FakeNode {
-    var copy = self
-    change(&copy)
-    return copy
-  }
 }
 
 /// Several fake nodes, the first of which leads unless they say otherwise.
 struct FakeCluster {
   var nodes: [FakeNode]
-  /// Answers that replace what a node would say, by service and question.
+  /// Responses that replace what a node would say, by service and request.
   var overrides: [(service: String, request: SavedResponse.APIRequest, status: Int, body: String)] =
     []
-  /// Answers beside what the nodes say.
+  /// Responses beside what the nodes say.
   var extra: [(service: String, request: SavedResponse.APIRequest, body: String)] = []
-  /// Services that are expected and have no answers.
-  var silent: [ExpectedNode] = []
+  /// Services that are expected and have no responses.
+  var unqueried: [ExpectedNode] = []
 
   init(_ count: Int = 3, _ change: (inout [FakeNode]) -> Void = { _ in }) {
     nodes = (1...count).map(FakeNode.init)
@@ -58,7 +51,7 @@ struct FakeCluster {
   var view: ClusterView {
     ClusterView(
       expected: nodes.map { ExpectedNode(service: $0.service, node: $0.name, isRunning: true) }
-        + silent, responses: responses)
+        + unqueried, responses: responses)
   }
 
   /// The ids of what the checks find, without `weaviate/api/`.
@@ -119,10 +112,10 @@ struct FakeCluster {
         ]
       }
     }
-    let isAnswering = node.gossip == "HEALTHY" || node.gossip == "UNHEALTHY"
+    let isResponding = node.gossip == "HEALTHY" || node.gossip == "UNHEALTHY"
     return [
       "name": node.name, "status": node.gossip, "version": node.version,
-      "shards": isAnswering ? list : NSNull() as Any,
+      "shards": isResponding ? list : NSNull() as Any,
     ]
   }
 

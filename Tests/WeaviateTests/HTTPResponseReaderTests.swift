@@ -1,22 +1,23 @@
 @testable import Weaviate
+import TestSupport
 import Testing
 
-/// Answers as they come over the wire: whole, in pieces, damaged, hostile.
-@Suite struct HTTPAnswerReaderTests {
+/// Responses as they come over the wire: whole, in pieces, damaged, hostile.
+@Suite struct HTTPResponseReaderTests {
   /// What is made of bytes that arrive in pieces of a size, and then the end.
   private static func read(
-    _ text: String, piece: Int = .max, longest: Int = 1000
+    _ text: String, piece: Int = .max, maxBodyBytes: Int = 1000
   ) -> (status: Int, body: String, problem: String?) {
-    var reader = HTTPResponseReader(maxBodyBytes: longest)
+    var reader = HTTPResponseReader(maxBodyBytes: maxBodyBytes)
     var rest = Array(text.utf8)[...]
-    var progress = HTTPResponseReader.Progress.more
-    while progress == .more, !rest.isEmpty {
-      progress = reader.take(rest.prefix(piece))
+    var progress = HTTPResponseReader.Progress.incomplete
+    while progress == .incomplete, !rest.isEmpty {
+      progress = reader.append(rest.prefix(piece))
       rest = rest.dropFirst(min(piece, rest.count))
     }
-    if progress == .more { progress = reader.end() }
+    if progress == .incomplete { progress = reader.end() }
     let body = String(decoding: reader.body, as: UTF8.self)
-    if case .failed(let why) = progress { return (reader.status, body, why) }
+    if case .failed(let reason) = progress { return (reader.status, body, reason) }
     return (reader.status, body, nil)
   }
 
@@ -37,11 +38,11 @@ import Testing
 
   @Test(arguments: whole, [1, 2, 3, 7, .max])
   func isTheSameInPiecesOfAnySize(
-    answer: (text: String, status: Int, body: String), piece: Int
+    response: (text: String, status: Int, body: String), piece: Int
   ) {
-    let result = Self.read(answer.text, piece: piece)
+    let result = Self.read(response.text, piece: piece)
     #expect(result.problem == nil)
-    #expect(result.status == answer.status && result.body == answer.body)
+    #expect(result.status == response.status && result.body == response.body)
   }
 
   @Test(
@@ -62,7 +63,7 @@ import Testing
       ("HTTP/1.1 200 OK\r\nContent-Length: 1001\r\n\r\n", "too long"),
       ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nfffffff\r\n", "too long"),
     ])
-  func whatIsNoWholeAnswerIsNamed(text: String, problem: String) {
+  func anIncompleteResponseIsNamed(text: String, problem: String) {
     #expect(Self.read(text).problem?.contains(problem) == true)
   }
 
@@ -78,32 +79,24 @@ import Testing
     #expect(Self.read(text, piece: 100).problem == "the answer is too long")
   }
 
-  /// Mutations of good answers: every one ends as an answer or a problem, in bounded memory.
-  @Test func mutatedAnswersEndSomehow() {
-    var generator = SeededGenerator(state: 41)
+  /// Mutations of good responses: every one ends as a response or a problem, in bounded memory.
+  @Test func mutatedResponsesTerminate() {
+    var generator = SeededGenerator(seed: 41)
     for _ in 0..<20_000 {
       var bytes = Array(
         Self.whole[Int.random(in: 0..<Self.whole.count, using: &generator)].text.utf8)
       for _ in 0..<Int.random(in: 1...4, using: &generator) where !bytes.isEmpty {
-        let place = Int.random(in: 0..<bytes.count, using: &generator)
+        let index = Int.random(in: 0..<bytes.count, using: &generator)
         switch Int.random(in: 0..<3, using: &generator) {
-        case 0: bytes[place] = UInt8.random(in: 0...255, using: &generator)
-        case 1: bytes.remove(at: place)
-        default: bytes.insert(UInt8.random(in: 0...255, using: &generator), at: place)
+        case 0: bytes[index] = UInt8.random(in: 0...255, using: &generator)
+        case 1: bytes.remove(at: index)
+        default: bytes.insert(UInt8.random(in: 0...255, using: &generator), at: index)
         }
       }
       let piece = Int.random(in: 1...20, using: &generator)
       let result = Self.read(String(decoding: bytes, as: UTF8.self), piece: piece)
       #expect(result.body.utf8.count <= 3000)
       #expect(result.problem != nil || (100...599).contains(result.status))
-    }
-  }
-
-  private struct SeededGenerator: RandomNumberGenerator {
-    var state: UInt64
-    mutating func next() -> UInt64 {
-      state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-      return state ^ (state >> 29)
     }
   }
 }

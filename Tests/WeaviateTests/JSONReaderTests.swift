@@ -48,12 +48,12 @@ import Testing
   @Test func `Damaged texts are judged as Foundation does`() throws {
     let text = Array(
       #"{"a":[1.5e2,-3,true,null,"x\u00e9\n"],"b":{"c":"d","e":[]},"f":"\ud83d\ude00"}"#.utf8)
-    var chance = SeededGenerator(seed: 28)
+    var random = SeededGenerator(seed: 28)
     for _ in 0..<2000 {
       var damaged = text
-      for _ in 0..<Int.random(in: 1...3, using: &chance) {
-        damaged[Int.random(in: damaged.indices, using: &chance)] =
-          Array(#"{}[]",:\ue0-.1 "#.utf8).randomElement(using: &chance) ?? 0
+      for _ in 0..<Int.random(in: 1...3, using: &random) {
+        damaged[Int.random(in: damaged.indices, using: &random)] =
+          Array(#"{}[]",:\ue0-.1 "#.utf8).randomElement(using: &random) ?? 0
       }
       #expect(
         JSONValue(damaged) == Self.expected(damaged), "\(String(decoding: damaged, as: UTF8.self))")

@@ -4,7 +4,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Asking live nodes that answer as recorded, and some that answer as servers should not.
+/// Querying live nodes that answer as recorded, and some that answer as servers should not.
 struct NodeQueryTests {
   private typealias Override =
     @Sendable (String, ReplayServer.Request) -> ReplayServer.Answer?
@@ -13,7 +13,7 @@ struct NodeQueryTests {
   private let names = ["node1", "node2", "node3"]
 
   /// Asks the three nodes of a sample through HTTP.
-  private func ask(
+  private func query(
     _ sample: String = "healthy-cluster", key: String? = nil, timeout: Double = 10,
     hasOwnKeys: Bool = false,
     _ override: Override? = nil
@@ -34,45 +34,45 @@ struct NodeQueryTests {
     return (ClusterView(expected: expected, responses: outcome.responses), outcome, cluster)
   }
 
-  private func why(_ view: ClusterView, _ what: String) -> String? {
+  private func reason(_ view: ClusterView, _ what: String) -> String? {
     ClusterSurvey(view).coverage.compactMap { item -> String? in
-      guard item.what == what, case .notObservable(let why) = item.state else { return nil }
-      return why
+      guard item.what == what, case .notObservable(let reason) = item.state else { return nil }
+      return reason
     }.first
   }
 
   @Test(arguments: [
     "healthy-cluster", "naive-repair-lost-schema", "same-compose-file-newer-version",
   ])
-  func `Asked over HTTP, nodes say what their saved answers say`(sample: String) throws {
-    let asked = try ask(sample).view
+  func `Queried over HTTP, nodes say what their saved responses say`(sample: String) throws {
+    let result = try query(sample).view
     let folder = Repository.samples.appending(path: "\(sample)/api")
     let paths = try FileManager.default.subpathsOfDirectory(atPath: folder.path())
     let files = try paths.filter { $0.contains(".") }.map { path in
       (path: path, bytes: Array(try Data(contentsOf: folder.appending(path: path))))
     }
     let saved = ClusterView(expected: [], responses: SavedResponse.read(files).responses)
-    #expect(asked.members == saved.members)
-    #expect(asked.views.map(\.nodes) == saved.views.map(\.nodes))
-    #expect(asked.views.map(\.localSchema) == saved.views.map(\.localSchema))
-    #expect(asked.views.map(\.version) == saved.views.map(\.version))
+    #expect(result.members == saved.members)
+    #expect(result.views.map(\.nodes) == saved.views.map(\.nodes))
+    #expect(result.views.map(\.localSchema) == saved.views.map(\.localSchema))
+    #expect(result.views.map(\.version) == saved.views.map(\.version))
   }
 
-  @Test func `A dead node is asked once and delays nobody`() throws {
-    let asked = try ask { node, _ in node == "node2" ? .init(0, ending: .reset) : nil }
-    #expect(asked.view.views.map(\.isReachable) == [true, false, true])
-    let toDead = asked.outcome.responses.filter { $0.service == "node2" }
+  @Test func `A dead node is queried once and delays nobody`() throws {
+    let result = try query { node, _ in node == "node2" ? .init(0, ending: .reset) : nil }
+    #expect(result.view.views.map(\.isReachable) == [true, false, true])
+    let toDead = result.outcome.responses.filter { $0.service == "node2" }
     #expect(toDead.map(\.request) == [.ready])
   }
 
-  @Test func `A node that hangs in one question still answers the others`() throws {
+  @Test func `A node that hangs in one request still answers the others`() throws {
     let started = ContinuousClock.now
-    let asked = try ask(timeout: 3) { node, request in
+    let result = try query(timeout: 3) { node, request in
       node == "node2" && request.path == "/v1/cluster/statistics" ? .init(200, delay: 40) : nil
     }
     #expect(ContinuousClock.now - started < .seconds(30))
-    #expect(asked.view.views.map { $0.nodes != nil } == [true, true, true])
-    #expect(why(asked.view, "api/node2/cluster-statistics") == "no answer in time")
+    #expect(result.view.views.map { $0.nodes != nil } == [true, true, true])
+    #expect(reason(result.view, "api/node2/cluster-statistics") == "no answer in time")
   }
 
   @Test(arguments: [
@@ -83,29 +83,29 @@ struct NodeQueryTests {
     (503, "<!DOCTYPE html><title>x</title>", "web page"), (302, "", "redirects"),
     (200, "<html><body>Login</body></html>", "web page"), (200, #"{"nodes":["#, "no JSON"),
   ])
-  func `An answer that says nothing is said to say nothing`(
+  func `A response that says nothing is said to say nothing`(
     status: Int, body: String, expected: String
   ) throws {
-    let asked = try ask { node, request in
+    let result = try query { node, request in
       node == "node2" && request.path == "/v1/nodes" ? .init(status, text: body) : nil
     }
-    let reason = try #require(why(asked.view, "api/node2/nodes"))
-    #expect(reason.contains(expected))
-    #expect(asked.view.views[1].nodes == nil)
-    #expect(asked.view.views[0].nodes?.count == 3)
+    let text = try #require(reason(result.view, "api/node2/nodes"))
+    #expect(text.contains(expected))
+    #expect(result.view.views[1].nodes == nil)
+    #expect(result.view.views[0].nodes?.count == 3)
   }
 
-  @Test func `Half an answer is none`() throws {
-    let asked = try ask { node, request in
+  @Test func `Half a response is none`() throws {
+    let result = try query { node, request in
       node == "node2" && request.path == "/v1/nodes"
         ? .init(200, Array(#"{"nodes":[{"name":"node1"}]}"#.utf8), ending: .half) : nil
     }
-    #expect(why(asked.view, "api/node2/nodes")?.hasPrefix("half an answer") == true)
+    #expect(reason(result.view, "api/node2/nodes")?.hasPrefix("half an answer") == true)
   }
 
   @Test(arguments: [(30, ["Article"]), (0, [])] as [(Int, [String])])
   func `One id is read after a count above 0`(count: Int, unreadable: [String]) throws {
-    let result = try ask { _, request in
+    let result = try query { _, request in
       if request.path == "/v1/meta" { return .init(200, text: #"{"version":"1.39.0"}"#) }
       if request.path == "/v1/schema" {
         return .init(200, text: #"{"classes":[{"class":"Article"}]}"#)
@@ -121,55 +121,55 @@ struct NodeQueryTests {
 
   // MARK: Keys
 
-  @Test func `The key is sent, and not to the readiness question`() throws {
-    let asked = try ask(key: "k3y")
-    for request in asked.cluster.requests {
+  @Test func `The key is sent, and not to the readiness request`() throws {
+    let result = try query(key: "k3y")
+    for request in result.cluster.requests {
       let isOpen = request.path.hasPrefix("/v1/.well-known/")
       #expect(request.headers["authorization"] == (isOpen ? nil : "Bearer k3y"))
     }
   }
 
-  @Test func `A server without keys is asked again without one`() throws {
+  @Test func `A server without keys is queried again without one`() throws {
     let message =
       "no authentication scheme is configured (API Key or OIDC), but an 'Authorization' header was provided"
-    let asked = try ask(key: "k3y") { _, request in
+    let result = try query(key: "k3y") { _, request in
       request.headers["authorization"] == nil
         ? nil : .init(401, text: #"{"code":401,"message":"\#(message)"}"#)
     }
-    #expect(asked.view.views.map { $0.nodes?.count } == [3, 3, 3])
-    #expect(asked.outcome.keyless.count == 3)
+    #expect(result.view.views.map { $0.nodes?.count } == [3, 3, 3])
+    #expect(result.outcome.keyless.count == 3)
   }
 
   @Test func `A wrong key is not tried without`() throws {
-    let asked = try ask(key: "k3y") { _, request in
+    let result = try query(key: "k3y") { _, request in
       request.path.hasPrefix("/v1/.well-known/")
         ? nil : .init(401, text: #"{"code":401,"message":"unauthorized: invalid api key"}"#)
     }
-    #expect(asked.outcome.keyless.isEmpty)
-    #expect(asked.view.views.map(\.isUnauthorized) == [true, true, true])
-    #expect(why(asked.view, "api/node1/meta")?.contains("WEAVIATE_API_KEY") == true)
+    #expect(result.outcome.keyless.isEmpty)
+    #expect(result.view.views.map(\.isUnauthorized) == [true, true, true])
+    #expect(reason(result.view, "api/node1/meta")?.contains("WEAVIATE_API_KEY") == true)
   }
 
   @Test(arguments: [nil, "stale"])
-  func `A node that refuses is asked with its own key`(key: String?) throws {
-    let asked = try ask(key: key, hasOwnKeys: true) { node, request in
+  func `A node that refuses is queried with its own key`(key: String?) throws {
+    let result = try query(key: key, hasOwnKeys: true) { node, request in
       request.path.hasPrefix("/v1/.well-known/")
         || request.headers["authorization"] == "Bearer of-\(node)" ? nil : .init(401, text: "{}")
     }
-    #expect(asked.view.views.map(\.isUnauthorized) == [false, false, false])
-    #expect(asked.view.views.map { $0.nodes?.count } == [3, 3, 3])
+    #expect(result.view.views.map(\.isUnauthorized) == [false, false, false])
+    #expect(result.view.views.map { $0.nodes?.count } == [3, 3, 3])
   }
 
   @Test(arguments: [nil, "k3y"])
   func `A node that does not refuse never gets its own key`(key: String?) throws {
-    let sent = try ask(key: key, hasOwnKeys: true).cluster.requests
+    let sent = try query(key: key, hasOwnKeys: true).cluster.requests
     #expect(!sent.contains { $0.headers["authorization"]?.contains("of-") == true })
   }
 
-  // MARK: What is asked
+  // MARK: What is queried
 
-  @Test func `Nothing that changes anything is asked`() throws {
-    let requests = try ask().cluster.requests
+  @Test func `Nothing that changes anything is sent`() throws {
+    let requests = try query().cluster.requests
     #expect(requests.allSatisfy { $0.method == "GET" || $0.path == "/v1/graphql" })
     #expect(
       requests.filter { $0.path == "/v1/graphql" }.allSatisfy { $0.body.contains("Aggregate") })
@@ -177,7 +177,7 @@ struct NodeQueryTests {
 
   @Test func `A collection's name that is no name is not put into a path`() throws {
     let schema = #"{"classes":[{"class":"A/../../x"},{"class":"B } { C"},{"class":"Fine"}]}"#
-    let requests = try ask { _, request in
+    let requests = try query { _, request in
       request.path == "/v1/schema" ? .init(200, text: schema) : nil
     }.cluster.requests
     #expect(requests.contains { $0.path == "/v1/schema/Fine/shards" })
@@ -185,11 +185,11 @@ struct NodeQueryTests {
   }
 
   @Test(arguments: [("1.30.17", false), ("1.30.18", true), ("1.32.3", false), ("1.32.4", true)])
-  func `Lazy shards of tenants are not loaded by asking`(version: String, isListed: Bool) throws {
+  func `Lazy shards of tenants are not loaded by a query`(version: String, isListed: Bool) throws {
     let schema =
       #"{"classes":[{"class":"T","multiTenancyConfig":{"enabled":true}},{"class":"P"}]}"#
     let shards = #"[{"name":"s","class":"P"}]"#
-    let asked = try ask { _, request in
+    let result = try query { _, request in
       switch request.path {
       case "/v1/schema": .init(200, text: schema)
       case "/v1/meta": .init(200, text: #"{"hostname":"h","version":"\#(version)"}"#)
@@ -198,10 +198,10 @@ struct NodeQueryTests {
       default: nil
       }
     }
-    let listings = asked.cluster.requests.filter { $0.query["output"] == "verbose" }.map(\.path)
+    let listings = result.cluster.requests.filter { $0.query["output"] == "verbose" }.map(\.path)
     #expect(Set(listings) == [isListed ? "/v1/nodes" : "/v1/nodes/P"])
-    #expect(asked.outcome.notes.contains { $0.contains("would load") } != isListed)
-    let placed = Placement(asked.view).collections.first { $0.name == "P" }
+    #expect(result.outcome.notes.contains { $0.contains("would load") } != isListed)
+    let placed = Placement(result.view).collections.first { $0.name == "P" }
     #expect(isListed || placed?.shards.map(\.nodes) == [["node1"]])
   }
 }

@@ -2,18 +2,18 @@ import Findings
 import Weaviate
 import Testing
 
-/// What counts say when each node told what it holds itself, and when it could not.
+/// What counts say when each node reported what it holds itself, and when it could not.
 @Suite struct ObjectTotalsTests {
   private static func cluster(_ version: String, plain: [Int], own: [Int] = []) -> FakeCluster {
     var cluster = FakeCluster { nodes in
-      for place in nodes.indices {
-        nodes[place].version = version
-        nodes[place].counts = ["Article": plain[place]]
+      for index in nodes.indices {
+        nodes[index].version = version
+        nodes[index].counts = ["Article": plain[index]]
       }
     }
-    for (place, count) in own.enumerated() {
+    for (index, count) in own.enumerated() {
       let body = #"{"data":{"Aggregate":{"Article":[{"meta":{"count":\#(count)}}]}}}"#
-      cluster.extra.append(("weaviate-\(place + 1)", .ownCount("Article"), body))
+      cluster.extra.append(("weaviate-\(index + 1)", .ownCount("Article"), body))
     }
     return cluster
   }
@@ -24,7 +24,7 @@ import Testing
     #expect(!ids.contains("replicas-alike"))
   }
 
-  @Test func equalPlainCountsProveNothingWhereAllReplicasAreAsked() {
+  @Test func equalPlainCountsProveNothingWhereAllReplicasAreQueried() {
     #expect(
       Self.cluster("1.39.0", plain: [60, 60, 60]).ids.isDisjoint(with: [
         "counts-equal", "replicas-alike",
@@ -68,9 +68,9 @@ import Testing
 
   private static func renamed(_ names: [String]) -> [SettingChange] {
     let cluster = FakeCluster { nodes in
-      for place in nodes.indices {
-        nodes[place].name = names[place]
-        nodes[place].members = ["node1", "node2", "node3"]
+      for index in nodes.indices {
+        nodes[index].name = names[index]
+        nodes[index].members = ["node1", "node2", "node3"]
       }
     }
     return ClusterFindings.all(of: cluster.view)

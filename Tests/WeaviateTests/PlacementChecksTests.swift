@@ -9,7 +9,7 @@ struct PlacementChecksTests {
   /// Only the first node has shards.
   private static func oneSided(_ change: (inout [FakeNode]) -> Void = { _ in }) -> FakeCluster {
     FakeCluster { nodes in
-      for place in nodes.indices.dropFirst() { nodes[place].shards = [:] }
+      for index in nodes.indices.dropFirst() { nodes[index].shards = [:] }
       change(&nodes)
     }
   }
@@ -25,19 +25,19 @@ struct PlacementChecksTests {
 
   @Test func `Factor one on one node is as it should be`() {
     let single = Self.oneSided { nodes in
-      for place in nodes.indices { nodes[place].schema = ["Article": 1] }
+      for index in nodes.indices { nodes[index].schema = ["Article": 1] }
     }
     #expect(!single.ids.contains(Self.short))
   }
 
   @Test func `Tenants are placed one by one`() {
     let tenants = Self.oneSided { nodes in
-      for place in nodes.indices { nodes[place].tenantsOf = ["Article"] }
+      for index in nodes.indices { nodes[index].tenantsOf = ["Article"] }
     }
     #expect(!tenants.ids.contains(Self.short))
   }
 
-  @Test func `A node that could not be asked may hold what nobody saw`() {
+  @Test func `A node that could not be queried may hold what nobody saw`() {
     let away = Self.oneSided { nodes in
       nodes[1].gossip = "UNAVAILABLE"
       nodes[2].gossip = "TIMEOUT"
@@ -47,7 +47,7 @@ struct PlacementChecksTests {
 
   @Test func `An empty collection keeps its shards`() {
     let empty = FakeCluster { nodes in
-      for place in nodes.indices { nodes[place].counts = ["Article": 0] }
+      for index in nodes.indices { nodes[index].counts = ["Article": 0] }
     }
     #expect(empty.ids.isDisjoint(with: [Self.short, "replica-empty", "counts-differ"]))
     #expect(empty.ids.contains("counts-equal"))
@@ -55,7 +55,7 @@ struct PlacementChecksTests {
 
   @Test func `Lazy shards are listed, so they are no fewer`() {
     let lazy = FakeCluster { nodes in
-      for place in nodes.indices { nodes[place].isLoaded = false }
+      for index in nodes.indices { nodes[index].isLoaded = false }
     }
     #expect(!lazy.ids.contains(Self.short))
     let found = ClusterFindings.all(of: lazy.view).filter {
@@ -80,7 +80,7 @@ struct PlacementChecksTests {
       "cannot get shards status for a non-existing index for Article", "collection-unknown-here"
     ),
   ])
-  func `A failing question about shards names its reason`(message: String, id: String) {
+  func `A failing request about shards names its reason`(message: String, id: String) {
     var cluster = FakeCluster()
     cluster.overrides = [
       ("weaviate-1", .shards("Article"), 404, #"{"error":[{"message":"\#(message)"}]}"#)
@@ -94,7 +94,7 @@ struct PlacementChecksTests {
 
   @Test func `Replicas with different counts missed writes`() {
     let drifted = FakeCluster { nodes in
-      for (place, count) in [60, 60, 20].enumerated() { nodes[place].counts = ["Article": count] }
+      for (index, count) in [60, 60, 20].enumerated() { nodes[index].counts = ["Article": count] }
     }
     #expect(drifted.ids.contains("counts-differ"))
     #expect(drifted.ids.isDisjoint(with: ["counts-equal", "replica-empty"]))
@@ -102,18 +102,18 @@ struct PlacementChecksTests {
 
   @Test func `A replica without objects beside full ones is empty`() {
     let replaced = FakeCluster { nodes in
-      for (place, count) in [2, 0, 2].enumerated() { nodes[place].counts = ["Article": count] }
+      for (index, count) in [2, 0, 2].enumerated() { nodes[index].counts = ["Article": count] }
     }
     #expect(replaced.ids.isSuperset(of: ["replica-empty", "counts-differ"]))
   }
 
   @Test func `Factor one counted differently means that nodes do not reach each other`() {
     let torn = FakeCluster { nodes in
-      for (place, count) in [10, 3, 10].enumerated() {
-        nodes[place].counts = ["Article": count]
-        nodes[place].schema = ["Article": 1]
-        nodes[place].shards = [
-          "Article": ["a", "b", "c"].enumerated().filter { $0.0 == place }.map(\.1)
+      for (index, count) in [10, 3, 10].enumerated() {
+        nodes[index].counts = ["Article": count]
+        nodes[index].schema = ["Article": 1]
+        nodes[index].shards = [
+          "Article": ["a", "b", "c"].enumerated().filter { $0.0 == index }.map(\.1)
         ]
       }
     }
@@ -121,7 +121,7 @@ struct PlacementChecksTests {
     #expect(!torn.ids.contains("counts-differ"))
   }
 
-  @Test func `A count that fails is told with the server's words`() throws {
+  @Test func `A count that fails is reported with the server's message`() throws {
     var cluster = FakeCluster()
     cluster.overrides = [
       ("weaviate-2", .count("Article"), 200, #"{"errors":[{"message":"remote shard: EOF"}]}"#)

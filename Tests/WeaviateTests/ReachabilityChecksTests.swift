@@ -2,7 +2,7 @@ import Findings
 import Weaviate
 import Testing
 
-/// Which nodes answer, and what an answer other than 200 means.
+/// Which nodes answer, and what a response other than 200 means.
 struct ReachabilityChecksTests {
   private func cluster(
     _ request: SavedResponse.APIRequest, _ status: Int, _ body: String
@@ -13,12 +13,12 @@ struct ReachabilityChecksTests {
   }
 
   @Test(arguments: [(503, "not-ready"), (500, "not-ready")])
-  func `A node that is not ready is told`(status: Int, id: String) {
+  func `A node that is not ready is reported`(status: Int, id: String) {
     #expect(cluster(.ready, status, "").ids.contains(id))
     #expect(!FakeCluster().ids.contains(id))
   }
 
-  @Test func `A node is unreachable only when no question at all is answered`() {
+  @Test func `A node is unreachable only when no request at all is answered`() {
     var dead = FakeCluster(2)
     dead.nodes[1].sees = []
     dead.overrides = [
@@ -50,7 +50,7 @@ struct ReachabilityChecksTests {
     #expect(!cluster(.nodesVerbose, 401, "{}").ids.contains("nodes-failed"))
   }
 
-  @Test func `Versions that differ are told once for all`() {
+  @Test func `Versions that differ are reported once for all`() {
     #expect(FakeCluster { $0[1].version = "1.33.0" }.ids.contains("versions-differ"))
     #expect(!FakeCluster().ids.contains("versions-differ"))
   }
@@ -64,7 +64,7 @@ struct ReachabilityChecksTests {
 
   @Test func `Silence is never wholeness`() {
     var cluster = FakeCluster(2)
-    cluster.silent = [ExpectedNode(service: "weaviate-3", node: nil)]
+    cluster.unqueried = [ExpectedNode(service: "weaviate-3", node: nil)]
     #expect(!cluster.ids.contains("whole"))
     #expect(FakeCluster(2).ids.contains("whole"))
   }

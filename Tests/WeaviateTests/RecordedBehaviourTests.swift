@@ -32,30 +32,31 @@ struct RecordedBehaviourTests {
       names: ["node1", "node2", "node3"], state: Self.state(file), pace: 0)
     let transport = WebTransport(environment: ProcessInfo.processInfo.environment)
     var tested = 0
-    for (place, exchange) in exchanges.enumerated() {
-      let words = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)
+    for (index, exchange) in exchanges.enumerated() {
+      let fields = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)
       // HEAD has no use here, and a replica that lags a moment is tested by itself.
-      guard words.count == 2, let method = HTTPRequest.Method(rawValue: words[0]),
-        words[1].hasPrefix("/v1/objects"), let via = exchange["via"]?.string?.last,
-        let node = Int(String(via)), !Self.lags(exchanges, place)
+      guard fields.count == 2, let method = HTTPRequest.Method(rawValue: fields[0]),
+        fields[1].hasPrefix("/v1/objects"), let via = exchange["via"]?.string?.last,
+        let node = Int(String(via)), !Self.lags(exchanges, index)
       else { continue }
       let body = exchange["body"].flatMap { $0 == .null ? nil : $0.line }
-      let reply = transport.send([
-        HTTPRequest(method, cluster.servers[node - 1].base + words[1], body: body)
+      let response = transport.send([
+        HTTPRequest(method, cluster.servers[node - 1].base + fields[1], body: body)
       ])
       #expect(
-        reply.first?.status == exchange["status"]?.integer, "\(place): \(words[0]) \(words[1])")
+        response.first?.status == exchange["status"]?.integer, "\(index): \(fields[0]) \(fields[1])"
+      )
       tested += 1
     }
     #expect(tested > 10)
   }
 
   /// Whether a replica had not yet got what another one showed.
-  private static func lags(_ exchanges: [JSONValue], _ place: Int) -> Bool {
-    exchanges[place]["status"]?.integer == 404 && place > 1
+  private static func lags(_ exchanges: [JSONValue], _ index: Int) -> Bool {
+    exchanges[index]["status"]?.integer == 404 && index > 1
       && (1...3).contains { back in
-        place >= back && exchanges[place - back]["status"]?.integer == 200
-          && exchanges[place - back]["request"]?.string?.hasPrefix("POST") == true
+        index >= back && exchanges[index - back]["status"]?.integer == 200
+          && exchanges[index - back]["request"]?.string?.hasPrefix("POST") == true
       }
   }
 }

@@ -2,13 +2,13 @@ import Findings
 @testable import Weaviate
 import Testing
 
-/// Nodes that ask to be let into a cluster that they are in.
+/// Nodes that keep trying to join a cluster that they are in.
 @Suite struct RejoinTests {
   private static func time(_ second: Int) -> Timestamp {
     Timestamp(nanoseconds: Int64(second) * 1_000_000_000)
   }
 
-  /// What is found when these services ask until the given second of a log of 100 seconds.
+  /// What is found when these services try to join until the given second of a log of 100 seconds.
   private static func ids(_ services: [String], until last: Int, leader: Int? = 5) -> [String] {
     var findings: [Finding] = []
     for service in services {
@@ -27,7 +27,7 @@ import Testing
       .filter { $0.hasPrefix("weaviate/rejoin/") }
   }
 
-  @Test func askingOnWithALeaderIsAFault() {
+  @Test func stillJoiningWithALeaderIsAFault() {
     #expect(Self.ids(["a", "b"], until: 99) == ["weaviate/rejoin/several-without-end"])
   }
 

@@ -2,8 +2,8 @@ import Weaviate
 import Foundation
 import Testing
 
-/// Saved answers in the shapes that people hand over.
-struct SavedAnswerTests {
+/// Saved responses in the shapes that people hand over.
+struct SavedResponseTests {
   private static let nodes =
     #"{"nodes":[{"name":"node1","status":"HEALTHY","shards":[]},{"name":"node2","status":"HEALTHY","shards":null}]}"#
   private static let plainNodes = #"{"nodes":[{"name":"node1","status":"HEALTHY","shards":null}]}"#
@@ -62,7 +62,7 @@ struct SavedAnswerTests {
     #"{"node1":{"/v1/nodes?output=verbose":{"status":200,"body":\#(nodes)},"/v1/schema?consistency=false":\#(schema)},"node2":{"/v1/.well-known/ready":{"status":503}}}"#,
     #"[{"node":"node1","url":"http://h:1/v1/nodes?output=verbose","status":200,"body":\#(nodes)},{"node":"node1","path":"/v1/schema","consistency":false,"body":\#(schema)},{"node":"node2","path":"/v1/.well-known/ready","status":503}]"#,
   ])
-  func `One text with all answers is taken apart`(text: String) {
+  func `One text with all responses is taken apart`(text: String) {
     #expect(
       read([("all.json", text)])
         == ["node1 nodes-verbose 200", "node1 schema-local 200", "node2 ready 503"])
@@ -73,13 +73,13 @@ struct SavedAnswerTests {
     #"{"nodes":{"a":1}}"#, #"{"dependencies":{"nodes":"1.0"}}"#, #"[{"name":"a","status":"up"}]"#,
     #"{"classes":["A"]}"#, "{", #"[{"url":"http://h/v2/x","body":{}}]"#, "HTTP/1.1 200\r\n",
   ])
-  func `Other JSON is no answer`(text: String) {
+  func `Other JSON is no response`(text: String) {
     let (responses, unknown) = SavedResponse.read([(path: "some.json", bytes: Array(text.utf8))])
     #expect(responses.isEmpty)
     #expect(unknown == ["some.json"])
   }
 
-  @Test func `The local view is told apart from the leader's`() throws {
+  @Test func `The local view is distinguished from the leader's`() throws {
     let responses = SavedResponse.read([
       (path: "api/one/schema.json", bytes: Array(Self.schema.utf8)),
       (path: "api/one/schema-local.json", bytes: Array(#"{"classes":[]}"#.utf8)),
@@ -99,8 +99,8 @@ struct SavedAnswerTests {
       for _ in 0..<4 {
         bytes[Int.random(in: bytes.indices, using: &generator)] = .random(in: 0...255)
       }
-      for answer in SavedResponse.read([(path: "all.json", bytes: bytes)]).responses {
-        #expect(answer.service.utf8.count <= original.count)
+      for response in SavedResponse.read([(path: "all.json", bytes: bytes)]).responses {
+        #expect(response.service.utf8.count <= original.count)
       }
     }
   }

@@ -3,7 +3,7 @@ import Findings
 import Weaviate
 
 /// The arguments that `cluster` and `probe` share: node addresses and the API key.
-package struct ClusterArguments {
+struct ClusterArguments {
   var endpoints: [NodeEndpoint] = []
   var saved: [String]
   var composeFiles: [String]
@@ -22,9 +22,7 @@ package struct ClusterArguments {
       summary: "a node's address: http://HOST:PORT or NAME=http://HOST:PORT"),
     OptionSyntax(
       "--compose", .file, isRepeatable: true, summary: "the compose file of the cluster"),
-    OptionSyntax(
-      "--key-file", .file,
-      summary: "read the API key or OIDC token from FILE (default: use $WEAVIATE_API_KEY)"),
+    ClusterKeyOptions.keyFile,
     OptionSyntax("--ca-file", .file, summary: "CA certificates to trust for HTTPS"),
     OptionSyntax("--timeout", .seconds(0.1...120), summary: "time limit for each response"),
     OptionSyntax(
@@ -68,14 +66,9 @@ package struct ClusterArguments {
     }
   }
 
-  /// The key from the named file or the environment; nil for none.
-  func key(_ environment: [String: String], readFile: (String) throws -> [UInt8]) throws -> String?
-  {
-    var text = environment["WEAVIATE_API_KEY"] ?? environment["WEAVIATE_TOKEN"] ?? ""
-    if let keyFile {
-      text = String(decoding: try readFile(keyFile).prefix(64 << 10), as: UTF8.self)
-    }
-    let key = text.filter { !$0.isWhitespace }
-    return key.isEmpty ? nil : key
+  /// A transport that trusts `--ca-file`.
+  func transport(_ commandContext: CommandContext, perHost: Int = 4) -> WebTransport {
+    WebTransport(
+      environment: commandContext.environment, authorityFile: authorityFile, perHost: perHost)
   }
 }

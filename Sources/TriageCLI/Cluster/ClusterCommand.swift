@@ -4,8 +4,8 @@ import Weaviate
 import WeaviateTriage
 
 /// `logtriage cluster`: compares the API responses of the nodes of a Weaviate cluster.
-package enum ClusterCommand: Command {
-  package static let syntax = CommandSyntax(
+enum ClusterCommand: Command {
+  static let syntax = CommandSyntax(
     "cluster", summary: "query the nodes of a Weaviate cluster and compare them",
     options: [
       OptionSyntax(
@@ -36,10 +36,9 @@ package enum ClusterCommand: Command {
     ],
     refused: ClusterArguments.refused)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    let terminal = commandContext.terminal
     let arguments: ClusterArguments
     do {
       arguments = try ClusterArguments(words, timeout: 15)
@@ -49,53 +48,24 @@ package enum ClusterCommand: Command {
     if !arguments.saved.isEmpty, !arguments.endpoints.isEmpty {
       return refusal("--saved and --node cannot be used together")
     }
-    let source: ClusterSource
-    if arguments.saved.isEmpty {
-      do {
-        guard let live = try live(arguments, terminal, commandContext.readFile) else {
-          return refusal("no nodes to query; use --node, --compose or --saved DIR")
-        }
-        source = live
-      } catch {
-        return ("", "error: \(arguments.keyFile ?? ""): cannot be read\n", 3)
-      }
-    } else {
-      source = ClusterSource(saved: arguments.saved + arguments.composeFiles)
+    guard arguments.saved.isEmpty else {
+      let source = ClusterSource(saved: arguments.saved + arguments.composeFiles)
+      return outcome(source, arguments, commandContext.terminal)
     }
-    return outcome(source, arguments, terminal)
-  }
-
-  private static let usualFiles = [
-    "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml",
-  ]
-
-  /// The compose files that were named; without them and without nodes, the one in this folder.
-  static func composeFiles(
-    _ arguments: ClusterArguments, _ readFile: (String) throws -> [UInt8]
-  ) -> [String] {
-    guard arguments.composeFiles.isEmpty, arguments.endpoints.isEmpty else {
-      return arguments.composeFiles
+    guard var source = ClusterSource(live: arguments, commandContext) else {
+      return refusal("no nodes to query; use --node, --compose or --saved DIR")
     }
-    return usualFiles.first { (try? readFile($0)) != nil }.map { [$0] } ?? []
-  }
-
-  private static func live(
-    _ arguments: ClusterArguments, _ terminal: Terminal, _ readFile: (String) throws -> [UInt8]
-  ) throws -> ClusterSource? {
-    let files = composeFiles(arguments, readFile)
-    guard !files.isEmpty || !arguments.endpoints.isEmpty else { return nil }
-    let key = try arguments.key(terminal.environment, readFile: readFile)
-    var source = ClusterSource(
-      compose: files, named: arguments.endpoints, environment: terminal.environment,
-      readFile: readFile)
-    let transport = WebTransport(
-      environment: terminal.environment, authorityFile: arguments.authorityFile)
-    let environment = terminal.environment
-    let usesContainerKeys = arguments.usesContainerKeys
-    source.query(transport, key: key, timeout: arguments.timeout) { refusing in
-      usesContainerKeys ? ClusterContainerKeys.keys(for: refusing, environment) : [:]
+    let key: String?
+    do {
+      key = try commandContext.apiKey(file: arguments.keyFile)
+    } catch {
+      return error.outcome
     }
-    return source
+    let (environment, usesContainerKeys) = (commandContext.environment, arguments.usesContainerKeys)
+    source.query(arguments.transport(commandContext), key: key, timeout: arguments.timeout) {
+      usesContainerKeys ? ClusterContainerKeys.keys(for: $0, environment) : [:]
+    }
+    return outcome(source, arguments, commandContext.terminal)
   }
 
   private static func outcome(
@@ -120,7 +90,7 @@ package enum ClusterCommand: Command {
   ) -> ExitStatus {
     let isRefused = survey.findings.contains { $0.id == "weaviate/api/unauthorized" }
     if !source.problems.isEmpty || source.responses.isEmpty || isRefused { return .incomplete }
-    let bad = survey.findings.contains { $0.severity >= threshold }
-    return bad ? .found : .nothingFound
+    let hasProblem = survey.findings.contains { $0.severity >= threshold }
+    return hasProblem ? .found : .nothingFound
   }
 }

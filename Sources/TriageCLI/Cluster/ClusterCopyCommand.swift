@@ -4,8 +4,8 @@ import WeaviateAdmin
 import WeaviateTriage
 
 /// `logtriage cluster copy`: copies what some nodes hold into a cluster, and compares both sides.
-package enum ClusterCopyCommand: Command {
-  package static let syntax = CommandSyntax(
+enum ClusterCopyCommand: Command {
+  static let syntax = CommandSyntax(
     "cluster", "copy", summary: "copy the data of one node into a Weaviate cluster",
     options: [
       OptionSyntax(
@@ -23,7 +23,7 @@ package enum ClusterCopyCommand: Command {
         "--source-key-file", .file,
         summary: "read the key of the sources from FILE (default: use $WEAVIATE_SOURCE_API_KEY, "
           + "else the target's key)"),
-    ] + ClusterArguments.options.filter { kept.contains($0.name) },
+    ] + ClusterArguments.options.filter { sharedOptions.contains($0.name) },
     discussion: [
       "Use this to recover data from a detached node, or to move collections. It creates "
         + "missing collections and tenants, copies objects with their IDs and vectors, then "
@@ -47,9 +47,9 @@ package enum ClusterCopyCommand: Command {
     ],
     refused: ClusterArguments.refused)
 
-  private static let kept = ["--key-file", "--ca-file", "--timeout", "--width"]
+  private static let sharedOptions = ["--key-file", "--ca-file", "--timeout", "--width"]
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let (sources, targets) = (words.all("--from"), words.all("--to"))
@@ -68,23 +68,19 @@ package enum ClusterCopyCommand: Command {
       return refusal("--from and --to must be http://HOST:PORT without a password")
     }
     guard Set(bases).count == bases.count else { return refusal("an address is given twice") }
-    let transport = WebTransport(
-      environment: terminal.environment, authorityFile: arguments.authorityFile, perHost: 16)
     var copy = ClusterCopy(
       from: Array(bases.prefix(sources.count)), to: Array(bases.suffix(targets.count)),
-      transport: transport, sleep: Poller.sleep(seconds:),
+      transport: arguments.transport(commandContext, perHost: 16), sleep: Poller.sleep(seconds:),
       isInterrupted: commandContext.isInterrupted)
     copy.collections = words.all("--collection")
     copy.responseTimeout = arguments.timeout
-    var keys = arguments
     do {
-      copy.bearer = try keys.key(terminal.environment, readFile: commandContext.readFile)
-      keys.keyFile = words["--source-key-file"]
-      let own = ["WEAVIATE_API_KEY": terminal.environment["WEAVIATE_SOURCE_API_KEY"] ?? ""]
-      let sourceKey = try keys.key(own, readFile: commandContext.readFile)
+      copy.bearer = try commandContext.apiKey(file: arguments.keyFile)
+      let sourceKey = try commandContext.apiKey(
+        file: words["--source-key-file"], variables: ["WEAVIATE_SOURCE_API_KEY"])
       for base in copy.from { copy.ownBearers[base] = sourceKey }
     } catch {
-      return ("", "error: \(keys.keyFile ?? ""): cannot be read\n", 3)
+      return error.outcome
     }
     let report = words.has("--yes") ? run(copy, terminal) : copy.plan()
     let page = CopyPage(report, copy, width: arguments.width ?? terminal.width)
@@ -94,16 +90,14 @@ package enum ClusterCopyCommand: Command {
   private static func run(_ copy: ClusterCopy, _ terminal: Terminal) -> CopyReport {
     // From here on a signal ends it between two pages, with tenants in the state that they had.
     Interruption.holdEverySignal()
-    let progress = CopyProgress(
-      columns: terminal.errorsAreTerminal ? terminal.width : nil,
-      show: CommandLineProgram.writeError)
+    let progress = CopyProgress(columns: terminal.errorsAreTerminal ? terminal.width : nil)
     defer { progress.finish() }
-    return copy.run(progress.take)
+    return copy.run(progress.update)
   }
 
   private static func status(_ report: CopyReport) -> ExitStatus {
     if report.stopped != nil { return .incomplete }
     if report.isPlan { return report.hasWork ? .found : .nothingFound }
-    return report.isWhole ? .nothingFound : .found
+    return report.isComplete ? .nothingFound : .found
   }
 }

@@ -1,7 +1,7 @@
 import Monitoring
 
 /// The options that choose the API key for Weaviate nodes.
-package struct ClusterKeyOptions {
+struct ClusterKeyOptions {
   /// The key from --key-file or the environment; it is tried first.
   var key: String?
   /// Whether a node that refuses a request gets the key from its own container.
@@ -9,25 +9,42 @@ package struct ClusterKeyOptions {
 
   static let noContainerKey: OptionSyntax = OptionSyntax(
     "--no-container-key", summary: "do not take the API key of a Weaviate node from its container")
-  static let syntax: [OptionSyntax] = [
-    OptionSyntax(
-      "--key-file", .file,
-      summary: "read the API key or OIDC token from FILE (default: use $WEAVIATE_API_KEY)"),
-    noContainerKey,
-  ]
+  static let keyFile: OptionSyntax = OptionSyntax(
+    "--key-file", .file,
+    summary: "read the API key or OIDC token from FILE (default: use $WEAVIATE_API_KEY)")
+  static let syntax: [OptionSyntax] = [keyFile, noContainerKey]
 
   init(_ words: CommandWords, _ commandContext: CommandContext) throws(UsageError) {
-    let environment = commandContext.terminal.environment
-    var text = environment["WEAVIATE_API_KEY"] ?? environment["WEAVIATE_TOKEN"] ?? ""
-    if let path = words["--key-file"] {
-      guard let bytes = try? commandContext.readFile(path) else {
-        throw UsageError("--key-file \(path) cannot be read")
-      }
+    do {
+      key = try commandContext.apiKey(file: words["--key-file"])
+    } catch {
+      throw UsageError("--key-file \(error.path) cannot be read")
+    }
+    usesContainerKeys = !words.has("--no-container-key")
+  }
+}
+
+/// A key file that cannot be read.
+struct KeyFileError: Error {
+  let path: String
+
+  var outcome: CommandLineProgram.Outcome {
+    ("", "error: \(path): cannot be read\n", ExitStatus.incomplete.rawValue)
+  }
+}
+
+extension CommandContext {
+  /// The key in a file, or else in the first of the variables that is set; nil if it is empty.
+  func apiKey(
+    file: String?, variables: [String] = ["WEAVIATE_API_KEY", "WEAVIATE_TOKEN"]
+  ) throws(KeyFileError) -> String? {
+    var text = variables.compactMap { environment[$0] }.first ?? ""
+    if let file {
+      guard let bytes = try? readFile(file) else { throw KeyFileError(path: file) }
       text = String(decoding: bytes.prefix(64 << 10), as: UTF8.self)
     }
     text.removeAll(where: \.isWhitespace)
-    key = text.isEmpty ? nil : text
-    usesContainerKeys = !words.has("--no-container-key")
+    return text.isEmpty ? nil : text
   }
 }
 

@@ -18,7 +18,8 @@ struct ClusterSource {
   /// The nodes that can be queried.
   var endpoints: [NodeEndpoint] = []
   var responses: [SavedResponse] = []
-  private(set) var takesKey = true
+  /// False if a node refuses every request that has a key.
+  private(set) var acceptsKey = true
   /// Missing or damaged input.
   var problems: [String] = []
   /// Informational messages that do not affect the result.
@@ -31,7 +32,7 @@ struct ClusterSource {
 
   // MARK: Saved responses
 
-  /// Reads what was saved, and compose files and `docker inspect` beside it.
+  /// Reads saved responses, and compose files and `docker inspect` beside them.
   init(saved paths: [String]) {
     let intake = EvidenceIntake(paths: paths)
     problems = intake.problems
@@ -59,15 +60,23 @@ struct ClusterSource {
 
   // MARK: Live nodes
 
+  private static let defaultFiles = [
+    "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml",
+  ]
+
   /// Finds the nodes of a compose file by their published ports, and adds those that were named.
-  init(
-    compose files: [String], named endpoints: [NodeEndpoint], environment: [String: String],
-    readFile: (String) throws -> [UInt8]
-  ) {
-    self.endpoints = endpoints
-    if !files.isEmpty { readCompose(files, environment, readFile) }
-    for endpoint in self.endpoints
-    where !expected.contains(where: { $0.service == endpoint.service }) {
+  ///
+  /// Without options it uses the compose file in the current folder; nil if there is none.
+  init?(live arguments: ClusterArguments, _ commandContext: CommandContext) {
+    endpoints = arguments.endpoints
+    var files = arguments.composeFiles
+    if files.isEmpty, endpoints.isEmpty {
+      guard let file = Self.defaultFiles.first(where: { (try? commandContext.readFile($0)) != nil })
+      else { return nil }
+      files = [file]
+    }
+    if !files.isEmpty { readCompose(files, commandContext.environment, commandContext.readFile) }
+    for endpoint in endpoints where !expected.contains(where: { $0.service == endpoint.service }) {
       expected.append(ExpectedNode(service: endpoint.service, node: nil))
     }
   }
@@ -117,7 +126,7 @@ struct ClusterSource {
     }
   }
 
-  /// Asks the nodes; afterwards `takesKey` is false where one of them refuses every key.
+  /// Queries the nodes.
   mutating func query(
     _ transport: any NodeTransport, key: String?, timeout: Double,
     ownKeys: @escaping @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
@@ -127,7 +136,7 @@ struct ClusterSource {
     nodeQuery.timeout = timeout
     let outcome = nodeQuery.run()
     responses = outcome.responses
-    takesKey = outcome.keyless.isEmpty
+    acceptsKey = outcome.keyless.isEmpty
     notices += outcome.notes
   }
 }

@@ -2,30 +2,25 @@ import ReportModel
 import WeaviateAdmin
 import Synchronization
 
-/// Shows the progress of a copy on standard error: updated in place on a terminal, else
-/// periodically.
+/// Shows the progress of a copy on standard error; on a terminal it rewrites one line.
 final class CopyProgress: Sendable {
   private struct State {
     var next = ContinuousClock.now
     var isShown = false
   }
 
+  /// The width of the terminal; nil if standard error is not one.
   private let columns: Int?
-  private let show: @Sendable (String) -> Void
   private let state = Mutex(State())
   /// Returns to the start of the line and erases it (ECMA-48 EL).
   private static let erase = "\r\u{1b}[2K"
 
-  /// - Parameters:
-  ///   - columns: The width of the terminal; nil where standard error is none.
-  ///   - show: Writes to standard error.
-  init(columns: Int?, show: @escaping @Sendable (String) -> Void) {
-    self.columns = columns
-    self.show = show
-  }
+  init(columns: Int?) { self.columns = columns }
 
-  /// Takes a piece of news, and shows it if the last one was long enough ago.
-  func take(_ event: ClusterCopy.Event) {
+  private func show(_ text: String) { CommandLineProgram.writeError(text) }
+
+  /// Shows a notice at once, and other events at a limited rate.
+  func update(_ event: ClusterCopy.Event) {
     let line = SanitizedText.line(Self.text(event))
     if case .notice = event { return show((columns == nil ? "" : Self.erase) + line + "\n") }
     let isDue = state.withLock { state in
@@ -39,14 +34,14 @@ final class CopyProgress: Sendable {
     show(columns.map { Self.erase + line.prefix(max(20, $0) - 1) } ?? line + "\n")
   }
 
-  /// Wipes the line, if there is one.
+  /// Erases the line, if there is one.
   func finish() {
     if columns != nil, state.withLock({ $0.isShown }) { show(Self.erase) }
   }
 
-  static func text(_ event: ClusterCopy.Event) -> String {
+  private static func text(_ event: ClusterCopy.Event) -> String {
     switch event {
-    case .waiting(let why): return why
+    case .waiting(let reason): return reason
     case .notice(let collection, let note): return "note on \(collection): \(note)"
     case .progress(let pass, let collection, let done, let all):
       let share = all >= done && all > 0 ? " of \(all) objects (\(done * 100 / all) %)" : " objects"

@@ -44,7 +44,7 @@ package enum ProbeCommand: Command {
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    var arguments: ClusterArguments
+    let arguments: ClusterArguments
     do {
       arguments = try ClusterArguments(words, timeout: 35)
     } catch {
@@ -62,44 +62,48 @@ package enum ProbeCommand: Command {
       )
     }
     var settings = settings(words, arguments)
-    let terminal = commandContext.terminal
-    let readFile = commandContext.readFile
     do {
-      settings.bearer = try arguments.key(terminal.environment, readFile: readFile)
+      settings.bearer = try commandContext.apiKey(file: arguments.keyFile)
     } catch {
-      return ("", "error: \(arguments.keyFile ?? ""): cannot be read\n", 3)
+      return error.outcome
     }
-    let files = ClusterCommand.composeFiles(arguments, readFile)
-    guard !files.isEmpty || !arguments.endpoints.isEmpty else {
+    guard var source = ClusterSource(live: arguments, commandContext) else {
       return refusal("no nodes to probe; use --node or --compose")
     }
     // From here on the record is deleted even if ctrl-C is pressed.
     Interruption.hold()
-    var source = ClusterSource(
-      compose: files, named: arguments.endpoints, environment: terminal.environment,
-      readFile: readFile)
-    let transport = WebTransport(
-      environment: terminal.environment, authorityFile: arguments.authorityFile)
+    let transport = arguments.transport(commandContext)
     source.query(transport, key: settings.bearer, timeout: min(15, arguments.timeout))
-    if !source.takesKey { settings.bearer = nil }
-    arguments.width = arguments.width ?? terminal.width
-    return probe(
-      collection, source, arguments, words["--via"], settings, transport,
-      commandContext.isInterrupted)
+    if !source.acceptsKey { settings.bearer = nil }
+    let notes = (source.problems + source.notices).map { "note: \($0)\n" }.joined()
+    var endpoints = source.endpoints
+    if let via = words["--via"] {
+      endpoints = endpoints.filter { $0.service == via || $0.node == via }
+      guard !endpoints.isEmpty else { return refusal("--via \(via): no such node") }
+    }
+    switch ProbePlan(collection, in: source.cluster, endpoints: endpoints, settings) {
+    case .refused(let reason):
+      let isUnreachable = source.responses.allSatisfy { $0.status == 0 }
+      let status = isUnreachable ? ExitStatus.incomplete : .found
+      return ("", notes + "not probed: \(SanitizedText.line(reason))\n", status.rawValue)
+    case .ready(let record, let through, let nodes, let factor):
+      let report = Probe(
+        record, through: through, nodes: nodes, factor: factor, settings: settings,
+        transport: transport, isInterrupted: commandContext.isInterrupted
+      ).run()
+      let page = ProbePage(report, width: arguments.width ?? commandContext.terminal.width)
+      let status = report.isGood ? ExitStatus.nothingFound : .found
+      return (page.text(arguments.format), notes, status.rawValue)
+    }
   }
 
   /// The collections of the first node that responds; empty if none does.
   private static func collections(
     _ arguments: ClusterArguments, _ commandContext: CommandContext
   ) -> [String] {
-    let environment = commandContext.environment
-    let source = ClusterSource(
-      compose: ClusterCommand.composeFiles(arguments, commandContext.readFile),
-      named: arguments.endpoints, environment: environment, readFile: commandContext.readFile)
-    let key = try? arguments.key(environment, readFile: commandContext.readFile)
-    let transport = WebTransport(
-      environment: environment, authorityFile: arguments.authorityFile)
-    let names = CollectionNames.fetch(source.endpoints, transport, bearer: key ?? nil)
+    let endpoints = ClusterSource(live: arguments, commandContext)?.endpoints ?? []
+    let key = try? commandContext.apiKey(file: arguments.keyFile)
+    let names = CollectionNames.fetch(endpoints, arguments.transport(commandContext), bearer: key)
     return names.prefix(20).map(SanitizedText.line) + (names.count > 20 ? ["…"] : [])
   }
 
@@ -116,31 +120,5 @@ package enum ProbeCommand: Command {
     }
     if let seconds = words["--wait"].flatMap(Double.init) { settings.wait = seconds }
     return settings
-  }
-
-  private static func probe(
-    _ collection: String, _ source: ClusterSource, _ arguments: ClusterArguments, _ via: String?,
-    _ settings: ProbeSettings, _ transport: any NodeTransport,
-    _ isInterrupted: @escaping @Sendable () -> Bool
-  ) -> CommandLineProgram.Outcome {
-    let notes = (source.problems + source.notices).map { "note: \($0)\n" }.joined()
-    var endpoints = source.endpoints
-    if let via {
-      endpoints = endpoints.filter { $0.service == via || $0.node == via }
-      guard !endpoints.isEmpty else { return refusal("--via \(via): no such node") }
-    }
-    switch ProbePlan(collection, in: source.cluster, endpoints: endpoints, settings) {
-    case .refused(let why):
-      let isUnreachable = source.responses.allSatisfy { $0.status == 0 }
-      let status = isUnreachable ? ExitStatus.incomplete : .found
-      return ("", notes + "not probed: \(SanitizedText.line(why))\n", status.rawValue)
-    case .ready(let record, let through, let nodes, let factor):
-      let probe = Probe(
-        record, through: through, nodes: nodes, factor: factor, settings: settings,
-        transport: transport, isInterrupted: isInterrupted)
-      let report = probe.run()
-      let text = ProbePage(report, width: arguments.width ?? 80).text(arguments.format)
-      return (text, notes, (report.isGood ? ExitStatus.nothingFound : .found).rawValue)
-    }
   }
 }

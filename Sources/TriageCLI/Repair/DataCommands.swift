@@ -76,8 +76,8 @@ enum ClusterRecoverCommand: RepairCommand {
     recovery.port = words["--port"].flatMap { Int($0) } ?? recovery.port
     let target = try repair.node(words.required("--to"))
     try repair.recover(repair.nodes(words.operands), into: target, recovery) { copy in
-      let progress = CopyProgress(columns: nil, show: CommandLineProgram.writeError)
-      let report = copy.run(progress.take)
+      let progress = CopyProgress(columns: nil)
+      let report = copy.run(progress.update)
       output = CopyPage(report, copy, width: 100, isRecovery: true).text
       return report
     }

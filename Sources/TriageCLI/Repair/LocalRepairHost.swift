@@ -38,9 +38,9 @@ struct LocalRepairHost: RepairHost {
       try file?.finish()
     } catch let error as DockerProgram.Failure {
       let command = call.arguments.prefix { $0 != "-ec" }.joined(separator: " ")
-      throw RepairStop.failed("`docker \(command)` failed: \(error.reason)")
+      throw RepairError.failed("`docker \(command)` failed: \(error.reason)")
     } catch let error as SystemError {
-      throw RepairStop.failed("\(call.output ?? "") cannot be written: \(error.reason)")
+      throw RepairError.failed("\(call.output ?? "") cannot be written: \(error.reason)")
     }
     return String(decoding: bytes, as: UTF8.self)
   }
@@ -53,7 +53,7 @@ struct LocalRepairHost: RepairHost {
 
   func write(_ text: String, to path: String) throws { try write(Array(text.utf8), to: path) }
 
-  /// A new file may hold secrets, so it is private; an existing one keeps its permissions.
+  /// Replaces a file and keeps its permissions; a new one is private, as it may hold secrets.
   private func write(_ bytes: [UInt8], to path: String) throws {
     let mode = (try? FileManager.default.attributesOfItem(atPath: path))?[.posixPermissions]
     do {
@@ -61,7 +61,7 @@ struct LocalRepairHost: RepairHost {
       try file.write(bytes)
       try file.finish()
     } catch {
-      throw RepairStop.failed("\(path) cannot be written: \(error.reason)")
+      throw RepairError.failed("\(path) cannot be written: \(error.reason)")
     }
     if let mode {
       try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: path)
@@ -70,7 +70,7 @@ struct LocalRepairHost: RepairHost {
 
   func rename(_ path: String, to newPath: String) throws {
     guard (try? FileManager.default.moveItem(atPath: path, toPath: newPath)) != nil else {
-      throw RepairStop.failed("\(path) cannot be renamed to \(newPath)")
+      throw RepairError.failed("\(path) cannot be renamed to \(newPath)")
     }
   }
 
@@ -89,7 +89,7 @@ struct LocalRepairHost: RepairHost {
         try? commandContext.readFile(files.folder + $0)
       }
     } catch {
-      throw RepairStop.failed("the compose file cannot be edited (\(error)); edit it by hand")
+      throw RepairError.failed("the compose file cannot be edited (\(error)); edit it by hand")
     }
     for file in patch.files {
       let path = files.folder + file.path

@@ -72,7 +72,7 @@ enum ClusterRestartCommand: RepairCommand {
     example: "--yes")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
-    try repair.restartInTurn()
+    try repair.rollingRestart()
   }
 }
 

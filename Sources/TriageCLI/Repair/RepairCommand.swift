@@ -6,7 +6,7 @@ import WeaviateTriage
 
 /// A `logtriage cluster` command that is one step of a repair.
 protocol RepairCommand: Command {
-  /// Does the step; what it returns goes to standard output.
+  /// Runs the step; `output` goes to standard output, also after a failure.
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws
 }
 
@@ -40,7 +40,7 @@ extension RepairCommand {
     do {
       let options = try RepairOptions.read(words, commandContext)
       guard EngineLocation(environment: commandContext.environment) == .local else {
-        throw RepairStop.failed("the engine is remote; run this command on its machine")
+        throw RepairError.failed("the engine is remote; run this command on its machine")
       }
       // From here on a signal ends the command between two calls, after its cleanup.
       Interruption.holdEverySignal()
@@ -53,9 +53,9 @@ extension RepairCommand {
       return (output, "", ExitStatus.nothingFound.rawValue)
     } catch let error as UsageError {
       return refusal("\(error)")
-    } catch RepairStop.notConfirmed(let plan) {
+    } catch RepairError.notConfirmed(let plan) {
       return ("nothing was changed: add --yes to \(plan)\n", "", ExitStatus.found.rawValue)
-    } catch RepairStop.failed(let reason) where !commandContext.isInterrupted() {
+    } catch RepairError.failed(let reason) where !commandContext.isInterrupted() {
       return (output, "error: \(reason)\n", ExitStatus.found.rawValue)
     } catch {
       let reason = commandContext.isInterrupted() ? "interrupted" : "\(error)"

@@ -8,22 +8,22 @@ enum ClusterIntactCheck {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     guard !cluster.views.isEmpty,
       cluster.views.allSatisfy({ $0.ready == 200 }),
-      cluster.expected.allSatisfy({ node in
-        node.isRunning != false && cluster.views.contains { $0.service == node.service }
+      cluster.expected.allSatisfy({
+        $0.isRunning != false && cluster.view(ofService: $0.service) != nil
       })
     else { return [] }
     let views = cluster.views
-    let names = views.compactMap { view in view.nodes.map { Set($0.map(\.name)) } }
+    let names = views.compactMap(\.memberNames)
     let isSeenByAll =
       names.count == views.count && Set(names).count == 1
-      && names.allSatisfy { $0.count == max(views.count, cluster.expected.count) }
+      && names.allSatisfy { $0.count == cluster.serviceCount }
       && views.allSatisfy { ($0.nodes ?? []).allSatisfy { $0.status == "HEALTHY" } }
-    // 1.24 has no RAFT: gossip and the equality of the schemas are all there is to see.
+    // 1.24 has no RAFT: only gossip and the schemas can be compared.
     let hasNoRaft =
       cluster.members.isEmpty && views.allSatisfy { $0.failures[.statistics]?.status == 404 }
     let isOneCluster = hasNoRaft || cluster.groups.count == 1
     let isComplete = hasNoRaft || cluster.members.count == views.count
-    let schemas = views.compactMap { view in view.localSchema.map { Set($0.map(\.name)) } }
+    let schemas = views.compactMap(\.localCollections)
     guard isSeenByAll, isOneCluster, isComplete, Set(schemas).count <= 1 else { return [] }
     return [
       ClusterFindings.finding(

@@ -1,7 +1,6 @@
 package import Findings
 
-/// What the schema says about logged request errors: the modules, endpoints, models and vectors
-/// that collections need.
+/// Finds the modules, endpoints, models and vectors in the schema that explain logged errors.
 ///
 /// None of these is a fault until a request fails, so each is reported only beside its error.
 package struct CollectionNeeds {
@@ -33,10 +32,11 @@ package struct CollectionNeeds {
     errors.contains { logged.contains("weaviate/request/\($0)") }
   }
 
+  /// The endpoints of modules; `http://localhost:8000` and `http://llm:8000/v1` are suspect.
   private var endpoints: [Finding] {
     collections.prefix(200).flatMap { collection in
       collection.modules.flatMap { module -> [Finding] in
-        guard let (key, url) = module.endpoint else { return [] }
+        guard let key = module.endpointKey, let url = module.url else { return [] }
         let authority = url.split(separator: "/").dropFirst().first ?? ""
         let host = String(authority.split(separator: "@").last?.prefix { $0 != ":" } ?? "")
         let values: [String: [String]] = [
@@ -61,8 +61,7 @@ package struct CollectionNeeds {
   private var unloaded: [Finding] {
     guard let loaded = view.modules else { return [] }
     return collections.flatMap { collection in
-      Set(collection.vectorizers + collection.modules.map(\.name)).subtracting(loaded).sorted().map
-      {
+      Set(collection.usedModules).subtracting(loaded).sorted().map {
         finding(
           "module-not-loaded", "\(collection.name) uses \($0), which the node has not loaded",
           ["module": [$0]])

@@ -1,12 +1,12 @@
 import Findings
 
-/// Whether replicas hold the same number of objects.
+/// Checks whether replicas hold the same number of objects.
 ///
 /// Counts are compared only if each is local (`Placement`) and every queried node holds every
 /// shard. `objectCount` of `/v1/nodes` is not used, because it lags by minutes.
 enum CountChecks {
   static func findings(_ cluster: ClusterView, _ placement: Placement) -> [Finding] {
-    let nodes = max(cluster.expected.count, cluster.views.count)
+    let nodes = cluster.serviceCount
     let collections = placement.collections
     return collections.filter { !$0.hasTenants && $0.counts.count > 1 }
       .flatMap { compared($0, nodes: nodes, cluster) }
@@ -73,9 +73,10 @@ enum CountChecks {
       .map { $0.source(.count(collection)) }
   }
 
-  /// Whether a failed count is a fault; it is not if GraphQL is off (422, 410), missing or
-  /// forbidden.
-  static func isFailure(_ failure: NodeView.Failure) -> Bool {
+  /// Whether a failed count is a fault, as with `this is most likely because no schema is present`.
+  ///
+  /// It is not if GraphQL is off (422, 410), missing or forbidden.
+  private static func isFailure(_ failure: NodeView.Failure) -> Bool {
     failure.status == 200 || failure.status >= 500
       || failure.message.contains("no schema is present")
   }

@@ -25,9 +25,7 @@ enum LeadershipChecks {
     }
   }
 
-  private static func leaders(
-    _ cluster: ClusterView, _ members: [RaftStatistics]
-  ) -> [Finding] {
+  private static func leaders(_ cluster: ClusterView, _ members: [RaftStatistics]) -> [Finding] {
     let groups = cluster.groups
     guard let first = groups.first else { return [] }
     if groups.count > 1 {
@@ -54,9 +52,7 @@ enum LeadershipChecks {
     ]
   }
 
-  private static func loneVoters(
-    _ cluster: ClusterView, _ members: [RaftStatistics]
-  ) -> [Finding] {
+  private static func loneVoters(_ cluster: ClusterView, _ members: [RaftStatistics]) -> [Finding] {
     let alone = members.filter { $0.state == "Leader" && $0.members == [$0.name] }
     guard !alone.isEmpty, members.count > 1 || cluster.expected.count > 1 else { return [] }
     return alone.map { member in
@@ -98,14 +94,14 @@ enum LeadershipChecks {
             )
           ], values: ["candidates": member.candidates]))
     } else {
-      let seen = Set(cluster.listing.flatMap { ($0.nodes ?? []).map(\.name) })
-      let away = member.voters.filter { !seen.contains($0) }
+      let seen = cluster.listedNames
+      let absent = member.voters.filter { !seen.contains($0) }
       result.append(
         ClusterFindings.finding(
           "leader-lost", .error, "The node has a RAFT configuration but no leader",
           proves: "A majority of its voters cannot be reached, or they are names that no node has.",
           about: subject, samples: samples(cluster, [member]),
-          values: ["voters": member.voters, "away": away]))
+          values: ["voters": member.voters, "away": absent]))
     }
     return result
   }
@@ -122,9 +118,7 @@ enum LeadershipChecks {
     ]
   }
 
-  private static func voters(
-    _ cluster: ClusterView, _ members: [RaftStatistics]
-  ) -> [Finding] {
+  private static func voters(_ cluster: ClusterView, _ members: [RaftStatistics]) -> [Finding] {
     guard cluster.groups.count == 1,
       let leader = members.first(where: { $0.state == "Leader" }), leader.members.count > 1
     else { return [] }

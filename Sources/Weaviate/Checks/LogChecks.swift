@@ -17,7 +17,7 @@ package enum LogChecks {
       + RejoinChecks.findings(nodeLogs)
   }
 
-  static func finding(
+  private static func finding(
     _ name: String, _ severity: Severity, _ title: String, proves: String = "",
     from sources: [Finding], about subject: Subject? = nil, values: [String: [String]] = [:],
     fixes: [SettingChange] = []
@@ -42,15 +42,15 @@ package enum LogChecks {
           proves: "Each made a cluster of its own at its first start, and this version asks only "
             + "the members of RAFT_JOIN to be let in elsewhere.", from: alone))
     }
-    let signs = ["replication/async-disabled", "replication/schema-never-arrives"]
-    let peerSigns = ["raft/peer-added", "raft/nonvoter-added", "raft/joined"]
+    let replicaSignatures = ["replication/async-disabled", "replication/schema-never-arrives"]
+    let peerSignatures = ["raft/peer-added", "raft/nonvoter-added", "raft/joined"]
     let replicated = alone.filter { node in
-      signs.contains { nodeLogs.finding($0, node.subject) != nil }
-        && !peerSigns.contains { nodeLogs.finding($0, node.subject) != nil }
+      replicaSignatures.contains { nodeLogs.finding($0, node.subject) != nil }
+        && !peerSignatures.contains { nodeLogs.finding($0, node.subject) != nil }
     }
     if !replicated.isEmpty, !nodeLogs.triesGossipMembers {
       let shards = replicated.flatMap { node in
-        signs.compactMap { nodeLogs.finding($0, node.subject) }
+        replicaSignatures.compactMap { nodeLogs.finding($0, node.subject) }
       }
       result.append(
         finding(
@@ -176,6 +176,7 @@ package enum LogChecks {
 
   // MARK: Gossip
 
+  /// Repeated failures to join, a log that ends while joining, and peers at `127.0.0.1`.
   private static func gossip(_ nodeLogs: NodeLogs) -> [Finding] {
     var result: [Finding] = []
     for failure in nodeLogs.all("gossip/join-failed")
@@ -199,11 +200,10 @@ package enum LogChecks {
             + "neither joined nor opened its REST port.", from: [configured],
           about: configured.subject))
     }
-    let loopback = [
+    let errors = [
       "gossip/push-pull-failed", "gossip/ping-failed", "gossip/send-failed", "raft/join-failed",
     ]
-    .flatMap(nodeLogs.all)
-    .filter { finding in
+    let loopback = errors.flatMap(nodeLogs.all).filter { finding in
       finding.values.values.joined().contains { $0.contains("127.0.0.1") }
     }
     if !loopback.isEmpty, nodeLogs.services.count > 1 {
@@ -218,13 +218,13 @@ package enum LogChecks {
 
   // MARK: Bootstrap and leadership
 
-  /// Lines that show that a RAFT cluster formed.
+  /// Signatures that show that a RAFT cluster formed.
   private static let formed = [
     "raft/leader-elected", "raft/leader-found", "raft/follows-leader", "raft/joined",
     "raft/node-ready",
   ]
 
-  /// Lines that show that a node was without a leader.
+  /// Signatures that show that a node was without a leader.
   private static let lost = [
     "raft/quorum-lost-stepping-down", "raft/election-timeout", "raft/pre-vote-failed",
     "raft/leader-not-found",
@@ -267,11 +267,9 @@ package enum LogChecks {
     let losses = lost.flatMap(nodeLogs.all)
     let found = formed.flatMap(nodeLogs.all)
     // One node that still has a leader at the end means that a majority is there.
-    guard !nodeLogs.services.contains(where: { nodeLogs.isLed($0, formed: formed, lost: lost) })
-    else {
-      return []
-    }
-    guard !losses.isEmpty, let last = losses.compactMap(\.last).max(), let end = nodeLogs.end,
+    guard !nodeLogs.services.contains(where: { nodeLogs.hasLeader($0, formed: formed, lost: lost) })
+    else { return [] }
+    guard let last = losses.compactMap(\.last).max(), let end = nodeLogs.end,
       let lastFound = found.compactMap(\.last).max(), last > lastFound,
       end.seconds(since: last) < 60
     else { return [] }

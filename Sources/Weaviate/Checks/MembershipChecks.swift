@@ -5,13 +5,11 @@ enum MembershipChecks {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     let lists = cluster.listing
     guard !lists.isEmpty else { return [] }
-    return differing(lists) + missing(cluster, lists) + unwell(cluster, lists)
+    return differing(lists) + missing(cluster, lists) + unhealthy(cluster, lists)
       + duplicates(cluster, lists)
   }
 
-  private static func names(_ view: NodeView) -> [String] {
-    Set((view.nodes ?? []).map(\.name)).sorted()
-  }
+  private static func names(_ view: NodeView) -> [String] { view.memberNames?.sorted() ?? [] }
 
   private static func samples(_ lists: [NodeView]) -> [(source: String, text: String)] {
     lists.map { ($0.source(.nodes), "\($0.service) sees \(names($0).joined(separator: ", "))") }
@@ -43,20 +41,17 @@ enum MembershipChecks {
             + "instead of turning red in it.", about: .service(node.service),
           samples: samples(others), values: ["node": [name]]))
     }
-    let alone = lists.filter { names($0).count == 1 }
-    if cluster.expected.count > 1 {
-      for view in alone {
-        result.append(
-          ClusterFindings.finding(
-            "alone-in-gossip", .error, "The node sees nobody but itself in gossip",
-            proves: "It joined no other node, or lost them all.", about: .service(view.service),
-            samples: samples([view]), values: ["node": names(view)]))
-      }
-    }
+    guard cluster.expected.count > 1 else { return result }
     return result
+      + lists.filter { names($0).count == 1 }.map { view in
+        ClusterFindings.finding(
+          "alone-in-gossip", .error, "The node sees nobody but itself in gossip",
+          proves: "It joined no other node, or lost them all.", about: .service(view.service),
+          samples: samples([view]), values: ["node": names(view)])
+      }
   }
 
-  private static func unwell(_ cluster: ClusterView, _ lists: [NodeView]) -> [Finding] {
+  private static func unhealthy(_ cluster: ClusterView, _ lists: [NodeView]) -> [Finding] {
     var result: [Finding] = []
     for view in lists {
       for node in view.nodes ?? [] where node.status != "HEALTHY" && !node.status.isEmpty {
@@ -80,7 +75,7 @@ enum MembershipChecks {
 
   /// Fewer member names than responding services, which means that two containers share a name.
   private static func duplicates(_ cluster: ClusterView, _ lists: [NodeView]) -> [Finding] {
-    let seen = Set(lists.flatMap(names))
+    let seen = cluster.listedNames
     guard lists.count > seen.count, lists.count > 1 else { return [] }
     return [
       ClusterFindings.finding(

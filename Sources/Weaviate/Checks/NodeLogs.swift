@@ -6,12 +6,11 @@ struct NodeLogs {
   let logs: [ServiceLog]
   private let set: FindingSet
 
-  init(_ set: FindingSet, _ logs: [ServiceLog], leavingOut others: Set<String> = []) {
+  init(_ findings: FindingSet, _ logs: [ServiceLog], leavingOut others: Set<String> = []) {
     let excluded = Set(others.map(Subject.service))
-    let set =
+    set =
       others.isEmpty
-      ? set : FindingSet(set.all.filter { !($0.subject.map(excluded.contains) ?? false) })
-    self.set = set
+      ? findings : FindingSet(findings.all.filter { !($0.subject.map(excluded.contains) ?? false) })
     let subjects = set.all.filter { $0.kind == .log && $0.id.hasPrefix("weaviate/") }
       .compactMap(\.subject)
     let services = Set(subjects)
@@ -41,9 +40,11 @@ struct NodeLogs {
     }
   }
 
-  /// Whether a service still leads or follows at the end: it found a leader, lost none since, was
-  /// not stopped, and its log goes on until the others' end.
-  func isLed(_ service: Subject, formed: [String], lost: [String]) -> Bool {
+  /// Whether a service has a leader at the end.
+  ///
+  /// Its last `raft/leader-found` or the like follows every loss and stop, and its log ends at most
+  /// 20 seconds before the others.
+  func hasLeader(_ service: Subject, formed: [String], lost: [String]) -> Bool {
     func last(_ names: [String]) -> Timestamp? {
       names.compactMap { finding($0, service)?.last }.max()
     }
@@ -53,8 +54,7 @@ struct NodeLogs {
     return end.seconds(since: own) < 20
   }
 
-  /// The elections of the nodes that never stepped down, and that still logged after the last of
-  /// them.
+  /// The elections of the nodes that never stepped down, and still logged after the last election.
   ///
   /// The log of a leader that was killed just ends.
   var lastingLeaders: [Finding] {
@@ -74,7 +74,7 @@ struct NodeLogs {
   /// The last time in any of the logs.
   var end: Timestamp? { logs.compactMap(\.last).max() }
 
-  /// Whether the same service opened its REST port after the last sight of a finding.
+  /// Whether the same service opened its REST port after the last line of a finding.
   func served(after finding: Finding) -> Bool {
     guard let serving = self.finding("startup/serving", finding.subject)?.last else { return false }
     guard let last = finding.last else { return true }

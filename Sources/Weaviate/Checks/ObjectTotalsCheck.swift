@@ -5,9 +5,7 @@ import Findings
 /// Agreement ends logged errors about damaged files and missed writes. An empty cluster may be new,
 /// so it means a loss only together with a replaced container.
 enum ObjectTotalsCheck {
-  static func findings(
-    _ cluster: ClusterView, _ collections: [Placement.Collection]
-  ) -> [Finding] {
+  static func findings(_ cluster: ClusterView, _ collections: [Placement.Collection]) -> [Finding] {
     emptyFiles(cluster) + ofCounts(cluster, collections)
   }
 
@@ -15,9 +13,7 @@ enum ObjectTotalsCheck {
   ///
   /// These numbers lag by minutes, so a loss needs further evidence.
   private static func emptyFiles(_ cluster: ClusterView) -> [Finding] {
-    let shards = cluster.views.map { view in
-      (view, (view.nodes ?? []).flatMap { $0.shards ?? [] })
-    }
+    let shards = cluster.views.map { ($0, ($0.nodes ?? []).flatMap { $0.shards ?? [] }) }
     guard let (view, own) = shards.first, !own.isEmpty,
       shards.allSatisfy({ $0.1.allSatisfy { $0.writtenObjects == 0 } })
     else { return [] }
@@ -33,7 +29,7 @@ enum ObjectTotalsCheck {
   private static func ofCounts(
     _ cluster: ClusterView, _ collections: [Placement.Collection]
   ) -> [Finding] {
-    let nodes = max(cluster.expected.count, cluster.views.count)
+    let nodes = cluster.serviceCount
     guard cluster.views.count == nodes,
       cluster.views.allSatisfy({ $0.localSchema != nil && $0.ready == 200 }),
       !collections.contains(where: \.hasTenants),

@@ -2,8 +2,8 @@ import Findings
 
 /// Compares the actual placement of each collection's shards with the expected one.
 ///
-/// A shard on fewer nodes than the factor is a finding only where the nodes that lack it were
-/// looked at: empty collections keep their shards, lazy shards are listed, tenants that are not
+/// A shard on fewer nodes than the factor is a finding only if the nodes that lack it were
+/// examined: empty collections keep their shards, lazy shards are listed, tenants that are not
 /// hot are not, and a node that could not be queried may hold unlisted shards
 /// (`weaviate/weaviate adapters/repos/db/nodes.go @v1.32.0`).
 enum PlacementChecks {
@@ -11,17 +11,17 @@ enum PlacementChecks {
     // A cluster that was shrunk to one node keeps its factors, and works.
     let isOneNode = cluster.views.count == 1 && !ClusterIntactCheck.findings(cluster).isEmpty
     return (isOneNode ? [] : underReplicated(placement)) + readOnly(cluster) + notLoaded(cluster)
-      + pending(cluster)
+      + failedRequests(cluster)
   }
 
   private static func underReplicated(_ placement: Placement) -> [Finding] {
     var result: [Finding] = []
     for collection in placement.collections where !collection.hasTenants {
-      let short = collection.shards.filter {
+      let incomplete = collection.shards.filter {
         $0.nodes.count < collection.factor && !$0.mayBeElsewhere
       }
-      guard collection.factor > 1, !short.isEmpty else { continue }
-      let holders = Set(short.flatMap(\.nodes)).sorted()
+      guard collection.factor > 1, !incomplete.isEmpty else { continue }
+      let holders = Set(incomplete.flatMap(\.nodes)).sorted()
       result.append(
         ClusterFindings.finding(
           "fewer-replicas-than-factor", .error,
@@ -32,10 +32,10 @@ enum PlacementChecks {
           samples: [
             (
               collection.source,
-              "\(collection.name): \(short.count) of \(collection.shards.count) shards only on "
+              "\(collection.name): \(incomplete.count) of \(collection.shards.count) shards only on "
                 + holders.joined(separator: ", ")
             )
-          ], values: ["nodes": holders, "shards": short.map(\.name)]))
+          ], values: ["nodes": holders, "shards": incomplete.map(\.name)]))
     }
     return result
   }
@@ -44,8 +44,8 @@ enum PlacementChecks {
     var result: [Finding] = []
     for view in cluster.views {
       for (collection, shards) in view.shardStatuses.sorted(by: { $0.key < $1.key }) {
-        let closed = shards.filter { $0.value == "READONLY" }.keys.sorted()
-        guard !closed.isEmpty else { continue }
+        let affected = shards.filter { $0.value == "READONLY" }.keys.sorted()
+        guard !affected.isEmpty else { continue }
         result.append(
           ClusterFindings.finding(
             "shards-read-only", .error, "Shards are read-only: writes to them are refused",
@@ -53,20 +53,18 @@ enum PlacementChecks {
             samples: [
               (
                 view.source(.shards(collection)),
-                "\(collection): \(closed.count) of \(shards.count) shards READONLY"
+                "\(collection): \(affected.count) of \(shards.count) shards READONLY"
               )
-            ], values: ["collection": [collection], "shards": closed]))
+            ], values: ["collection": [collection], "shards": affected]))
       }
     }
     guard result.isEmpty else { return result }
-    let looked = cluster.views.filter { view in
-      view.shardStatuses.values.contains { !$0.isEmpty }
-    }
-    guard !looked.isEmpty else { return [] }
+    let queried = cluster.views.filter { $0.shardStatuses.values.contains { !$0.isEmpty } }
+    guard !queried.isEmpty else { return [] }
     return [
       ClusterFindings.finding(
         "shards-writable", .info, "All shards that were asked about take writes",
-        samples: looked.map { view in
+        samples: queried.map { view in
           let collection = view.shardStatuses.keys.sorted().first ?? ""
           return (view.source(.shards(collection)), "\(view.service): READY")
         })
@@ -77,43 +75,41 @@ enum PlacementChecks {
     var result: [Finding] = []
     for view in cluster.listing {
       for node in view.nodes ?? [] where view.node == nil || node.name == view.node {
-        let closed = (node.shards ?? []).filter { $0.isLoaded == false }
-        guard !closed.isEmpty else { continue }
+        let affected = (node.shards ?? []).filter { $0.isLoaded == false }
+        guard !affected.isEmpty else { continue }
         result.append(
           ClusterFindings.finding(
             "shards-not-loaded", .neutral, "Shards are not loaded",
             proves: "Lazy loading does this by design, and a damaged shard looks the same: its "
               + "log decides.", about: ClusterFindings.subject(node.name, in: cluster),
             samples: [
-              (view.source(.nodesVerbose), "\(node.name): \(closed.count) shards not loaded")
+              (view.source(.nodesVerbose), "\(node.name): \(affected.count) shards not loaded")
             ],
-            values: ["shards": closed.map(\.name)]))
+            values: ["shards": affected.map(\.name)]))
       }
     }
     return result
   }
 
-  /// A failed shard request names the missing node or collection.
-  private static func pending(_ cluster: ClusterView) -> [Finding] {
+  private static let shardErrors: [(text: String, id: String, title: String)] = [
+    ("resolve node name", "shard-owner-unknown", "A shard's owner is not in gossip"),
+    ("local index", "shard-owner-lacks-collection", "A shard's owner does not know the collection"),
+    (
+      "non-existing index", "collection-unknown-here",
+      "This node does not know a collection that others hold"
+    ),
+  ]
+
+  /// Failed shard requests that name a missing node or collection.
+  ///
+  /// An example is `cannot get shards status for a non-existing index for Article`.
+  private static func failedRequests(_ cluster: ClusterView) -> [Finding] {
     var result: [Finding] = []
     for view in cluster.views {
       for (request, failure) in view.failures.sorted(by: { $0.value.source < $1.value.source }) {
         guard case .shards(let collection) = request else { continue }
-        let id: String
-        let title: String
-        if failure.message.contains("resolve node name") {
-          (id, title) = ("shard-owner-unknown", "A shard's owner is not in gossip")
-        } else if failure.message.contains("local index") {
-          (id, title) = (
-            "shard-owner-lacks-collection", "A shard's owner does not know the collection"
-          )
-        } else if failure.message.contains("non-existing index") {
-          (id, title) = (
-            "collection-unknown-here", "This node does not know a collection that others hold"
-          )
-        } else {
-          continue
-        }
+        guard let (_, id, title) = shardErrors.first(where: { failure.message.contains($0.text) })
+        else { continue }
         result.append(
           ClusterFindings.finding(
             id, .error, title, about: .service(view.service),

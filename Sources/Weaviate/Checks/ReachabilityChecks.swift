@@ -4,7 +4,7 @@ import Findings
 enum ReachabilityChecks {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     cluster.views.flatMap { view in
-      readiness(view) + refusals(view) + failedLists(view) + modules(view)
+      readiness(view) + deniedAccess(view) + failedLists(view) + modules(view)
     } + versions(cluster)
   }
 
@@ -39,7 +39,7 @@ enum ReachabilityChecks {
     }
   }
 
-  private static func refusals(_ view: NodeView) -> [Finding] {
+  private static func deniedAccess(_ view: NodeView) -> [Finding] {
     guard view.isUnauthorized else { return [] }
     let refused = view.failures.values.filter { [401, 403].contains($0.status) }
       .sorted { $0.source < $1.source }
@@ -89,9 +89,7 @@ enum ReachabilityChecks {
   }
 
   private static func modules(_ view: NodeView) -> [Finding] {
-    let used = (view.schema ?? view.localSchema)?.flatMap {
-      $0.vectorizers + $0.modules.map(\.name)
-    }
+    let used = (view.schema ?? view.localSchema)?.flatMap(\.usedModules)
     return view.moduleFailures.sorted { $0.key < $1.key }.map { name, error in
       // A module that no collection uses breaks nothing.
       ClusterFindings.finding(
@@ -102,18 +100,15 @@ enum ReachabilityChecks {
   }
 
   private static func versions(_ cluster: ClusterView) -> [Finding] {
-    var byVersion: [String: [String]] = [:]
-    for view in cluster.views {
-      if let version = view.version { byVersion[version, default: []].append(view.service) }
-    }
-    guard byVersion.count > 1 else { return [] }
+    let versions = Set(cluster.views.compactMap(\.version))
+    guard versions.count > 1 else { return [] }
     return [
       ClusterFindings.finding(
         "versions-differ", .warning, "The nodes run different versions",
         proves: "Normal for the minutes of a rolling upgrade, wrong beyond it.",
         samples: cluster.views.compactMap { view in
           view.version.map { (view.source(.meta), "\(view.service): \($0)") }
-        }, values: ["versions": byVersion.keys.sorted()])
+        }, values: ["versions": versions.sorted()])
     ]
   }
 }

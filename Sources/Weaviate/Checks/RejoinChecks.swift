@@ -2,9 +2,9 @@ import Findings
 
 /// Detects nodes that have a leader and still try to join its cluster.
 ///
-/// A node normally joins within seconds. If its address is stored for another node, it is refused
-/// until RAFT_BOOTSTRAP_TIMEOUT ends it, although it reports ready. A ready API does not end this
-/// state, so the ids are outside `weaviate/logs/`.
+/// A node normally logs `attempting to join` for a few seconds. If its address is stored for
+/// another node, it is refused until RAFT_BOOTSTRAP_TIMEOUT ends it, although it reports ready. A
+/// ready API does not end this state, so the ids are outside `weaviate/logs/`.
 enum RejoinChecks {
   /// The maximum seconds of join attempts in a normal start.
   private static let maxStartSeconds = 40.0

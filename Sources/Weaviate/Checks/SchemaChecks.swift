@@ -1,24 +1,20 @@
 import Findings
 
-/// Whether every node holds the same collections.
+/// Checks whether every node holds the same collections.
 enum SchemaChecks {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     comparison(cluster) + inSeveral(cluster)
   }
 
-  /// Collections of one name that separate clusters made, each for itself.
+  /// Collections that separate clusters created under the same name.
   private static func inSeveral(_ cluster: ClusterView) -> [Finding] {
     guard cluster.groups.count > 1 else { return [] }
     var holders: [String: Set<Int>] = [:]
     for view in cluster.views {
-      guard
-        let index = cluster.groups.firstIndex(where: { group in
-          view.node.map(group.contains) ?? false
-        })
+      guard let node = view.node,
+        let index = cluster.groups.firstIndex(where: { $0.contains(node) })
       else { continue }
-      for collection in view.localSchema ?? [] {
-        holders[collection.name, default: []].insert(index)
-      }
+      for name in view.localCollections ?? [] { holders[name, default: []].insert(index) }
     }
     let names = holders.filter { $0.value.count > 1 }.keys.sorted()
     guard !names.isEmpty else { return [] }
@@ -34,12 +30,10 @@ enum SchemaChecks {
 
   private static func comparison(_ cluster: ClusterView) -> [Finding] {
     // A node that never found a leader has not replayed its log: its empty list is no loss.
-    let views = cluster.views.filter { view in
-      view.localSchema != nil && !isWithoutLeader(view, cluster)
-    }
+    let views = cluster.views.filter { $0.localSchema != nil && hasLeader($0, cluster) != false }
     guard views.count > 1 else { return [] }
-    let lists = views.map { Set(($0.localSchema ?? []).map(\.name)) }
-    let all = lists.reduce(Set<String>()) { $0.union($1) }
+    let lists = views.compactMap(\.localCollections)
+    let all = Set(lists.joined())
     let samples = zip(views, lists).map { view, names in
       (
         view.source(.schemaLocal),
@@ -50,15 +44,13 @@ enum SchemaChecks {
       return differing(cluster, Array(zip(views, lists)), all, samples)
     }
     var result: [Finding] = []
-    let isLed = views.allSatisfy { view in
-      view.node.flatMap { cluster.members[$0] }.map { !$0.leader.isEmpty } ?? false
-    }
+    let allHaveLeader = views.allSatisfy { hasLeader($0, cluster) == true }
     if !all.isEmpty, views.count == cluster.views.count, views.allSatisfy({ $0.ready == 200 }) {
       result.append(
         ClusterFindings.finding(
           "schema-equal-all-ready", .info, "All nodes are ready and hold the same collections",
           samples: samples))
-    } else if all.isEmpty, isLed, views.contains(where: { $0.ready == 503 }) {
+    } else if all.isEmpty, allHaveLeader, views.contains(where: { $0.ready == 503 }) {
       result.append(
         ClusterFindings.finding(
           "schema-empty-while-led", .error,
@@ -73,17 +65,16 @@ enum SchemaChecks {
     ]
   }
 
-  private static func isWithoutLeader(_ view: NodeView, _ cluster: ClusterView) -> Bool {
-    guard let name = view.node, let member = cluster.members[name] else { return false }
-    return member.leader.isEmpty
+  /// Whether a node knows a leader; nil without its statistics.
+  private static func hasLeader(_ view: NodeView, _ cluster: ClusterView) -> Bool? {
+    view.node.flatMap { cluster.members[$0] }.map { !$0.leader.isEmpty }
   }
 
   /// Whether nodes that follow the same leader hold different collections.
   private static func differsWithinGroup(_ cluster: ClusterView, _ views: [NodeView]) -> Bool {
     cluster.groups.contains { group in
-      let schemas = views.filter { view in view.node.map(group.contains) ?? false }
-        .map { Set(($0.localSchema ?? []).map(\.name)) }
-      return Set(schemas).count > 1
+      let members = views.filter { $0.node.map(group.contains) ?? false }
+      return Set(members.compactMap(\.localCollections)).count > 1
     }
   }
 
@@ -99,7 +90,7 @@ enum SchemaChecks {
       let having = held.filter { $0.names.contains(name) }.map(\.view)
       guard having.count < held.count else { continue }
       partial.append(name)
-      holders.append("\(name)=\(having.map { $0.node ?? $0.service }.joined(separator: "+"))")
+      holders.append("\(name)=\(having.map(\.displayName).joined(separator: "+"))")
     }
     return [
       ClusterFindings.finding(

@@ -1,16 +1,15 @@
 import Platform
 
-/// Carries requests with the `curl` program: one child per request, all side by side.
+/// Sends requests concurrently with `curl`, one child process for each.
 ///
-/// A well-kept program for connections, TLS and time-outs. Everything about a request goes through
-/// its standard input, so that no key is in the process list; the user's `.curlrc`, proxies and
-/// redirects are left out on purpose.
+/// A request goes through standard input, so that no key is in the process list. The user's
+/// `.curlrc`, proxies and redirects are disabled.
 package struct CurlTransport: NodeTransport {
   /// A PEM file with the authorities to trust instead of the system's.
-  package var authorityFile: String?
+  private let authorityFile: String?
   private let environment: [String: String]
 
-  /// Takes the variables of this process; the few that curl needs are passed on.
+  /// Only the variables of `environment` that curl needs are passed on.
   package init(environment: [String: String], authorityFile: String? = nil) {
     self.environment = environment.filter {
       ["PATH", "SSL_CERT_FILE", "SSL_CERT_DIR"].contains($0.key)
@@ -23,7 +22,8 @@ package struct CurlTransport: NodeTransport {
       ProcessBatch.Job(
         ["curl", "-q", "--config", "-"], input: .bytes(Array(configuration(request).utf8)),
         attachment: Self.isLong(request.body) ? request.body.map { Array($0.utf8) } : nil,
-        timeout: request.timeout + 2, maxOutputBytes: request.maxResponseBytes + Self.trailer,
+        timeout: request.timeout + 2,
+        maxOutputBytes: request.maxResponseBytes + Self.maxTrailerBytes,
         group: String(request.host))
     }
     return ProcessBatch(environment: environment).run(jobs).map(Self.response)
@@ -31,12 +31,11 @@ package struct CurlTransport: NodeTransport {
 
   // MARK: The request
 
-  /// Whether a body has to go beside the configuration, of which some versions of curl (7.88 is
-  /// one) read no line above 100 KB.
+  /// Whether a body is too long for the configuration; curl 7.88 reads no line above 100 KB.
   private static func isLong(_ body: String?) -> Bool { (body?.utf8.count ?? 0) > 40_000 }
 
   /// Bytes that curl may write behind the response.
-  private static let trailer = 256
+  private static let maxTrailerBytes = 256
   private static let marker = "\n\u{1}logtriage "
 
   private func configuration(_ request: HTTPRequest) -> String {
@@ -63,7 +62,7 @@ package struct CurlTransport: NodeTransport {
   }
 
   /// A value of curl's configuration in quotes; what could end it or the line is escaped.
-  static func quoted(_ text: String) -> String {
+  private static func quoted(_ text: String) -> String {
     var result = "\""
     for scalar in text.unicodeScalars {
       switch scalar {
@@ -78,29 +77,29 @@ package struct CurlTransport: NodeTransport {
     return result + "\""
   }
 
-  // MARK: The reply
+  // MARK: The response
 
-  private static func response(_ ending: ProcessBatch.Result) -> HTTPResponse {
+  private static func response(_ result: ProcessBatch.Result) -> HTTPResponse {
     let marker = Array(marker.utf8)
-    guard let start = lastRange(of: marker, in: ending.output) else {
-      let why =
-        ending.end == .tooLong
-        ? "the answer is too long"
-        : ending.end == .timedOut
-          ? "no answer in time" : "no connection: the program `curl` cannot be run"
-      return HTTPResponse(status: 0, problem: why)
+    guard let start = lastIndex(of: marker, in: result.output) else {
+      let reason =
+        switch result.end {
+        case .tooLong: "the answer is too long"
+        case .timedOut: "no answer in time"
+        default: "no connection: the program `curl` cannot be run"
+        }
+      return HTTPResponse(status: 0, problem: reason)
     }
-    let words = String(decoding: ending.output[(start + marker.count)...], as: UTF8.self)
+    let fields = String(decoding: result.output[(start + marker.count)...], as: UTF8.self)
       .split(whereSeparator: \.isWhitespace)
-    let seconds = words.count > 1 ? Double(words[1]) ?? 0 : 0
-    guard ending.status == 0, let status = words.first.flatMap({ Int($0) }), status > 0 else {
-      return HTTPResponse(status: 0, seconds: seconds, problem: problem(ending.status))
+    let seconds = fields.count > 1 ? Double(fields[1]) ?? 0 : 0
+    guard result.status == 0, let status = fields.first.flatMap({ Int($0) }), status > 0 else {
+      return HTTPResponse(status: 0, seconds: seconds, problem: problem(result.status))
     }
-    return HTTPResponse(
-      status: status, body: Array(ending.output[..<start]), seconds: seconds)
+    return HTTPResponse(status: status, body: Array(result.output[..<start]), seconds: seconds)
   }
 
-  private static func lastRange(of marker: [UInt8], in bytes: [UInt8]) -> Int? {
+  private static func lastIndex(of marker: [UInt8], in bytes: [UInt8]) -> Int? {
     guard bytes.count >= marker.count else { return nil }
     // The trailer is short, so the search ends soon where there is one.
     for start in stride(from: bytes.count - marker.count, through: 0, by: -1)

@@ -1,6 +1,6 @@
 import Platform
 
-/// One request on its way and its response on the way back, over one socket that never blocks.
+/// One request and its response, over one non-blocking socket.
 struct HTTPExchange {
   private enum Phase {
     case idle, connecting, sending, reading
@@ -8,9 +8,9 @@ struct HTTPExchange {
 
   let host: String
   private(set) var socket: Socket?
-  /// When it is given up: the connection earlier than the whole.
+  /// When the current phase times out.
   private(set) var deadline = ContinuousClock.now
-  /// What came of it; nil while it is under way.
+  /// The result; nil while the exchange runs.
   private(set) var response: HTTPResponse?
 
   private let timeout: Double
@@ -22,7 +22,7 @@ struct HTTPExchange {
   /// Why the connections that were tried so far failed.
   private var failure: String
 
-  /// Seconds for a connection, at most.
+  /// The timeout for connecting, in seconds.
   private static let connectTimeout = 4.0
 
   init(_ request: HTTPRequest, to address: WebAddress, at addresses: [SocketAddress]) {
@@ -34,9 +34,8 @@ struct HTTPExchange {
     reader = HTTPResponseReader(maxBodyBytes: request.maxResponseBytes)
   }
 
-  /// The request as it goes over the wire; line breaks in headers are dropped, so that none can
-  /// start a header of its own.
-  static func bytes(of request: HTTPRequest, to address: WebAddress) -> [UInt8] {
+  /// Serializes a request; control characters in headers are dropped, to prevent header injection.
+  private static func bytes(of request: HTTPRequest, to address: WebAddress) -> [UInt8] {
     var lines = [
       "\(request.method.rawValue) \(address.target) HTTP/1.1", "Host: \(address.authority)",
       "User-Agent: logtriage", "Accept: application/json", "Accept-Encoding: identity",
@@ -63,7 +62,7 @@ struct HTTPExchange {
     connectNext()
   }
 
-  /// Goes on as far as the socket allows, or gives up when the time is up.
+  /// Continues as far as the socket allows, or fails after the deadline.
   mutating func advance(isReady: Bool) {
     if isReady {
       switch phase {
@@ -115,7 +114,7 @@ struct HTTPExchange {
   private mutating func receive() {
     let chunk = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 16, alignment: 16)
     defer { chunk.deallocate() }
-    // A fast sender must not keep the others waiting: the rest is taken at the next turn.
+    // A fast sender must not keep the others waiting: the rest is read after the next poll.
     for _ in 0..<16 where response == nil {
       let count: Int?
       do {
@@ -124,19 +123,19 @@ struct HTTPExchange {
         return fail("the connection was reset")
       }
       guard let count else { return }
-      let progress = count == 0 ? reader.end() : reader.take(chunk[..<count])
+      let progress = count == 0 ? reader.end() : reader.append(chunk[..<count])
       switch progress {
-      case .more: break
-      case .whole:
+      case .incomplete: break
+      case .complete:
         response = HTTPResponse(status: reader.status, body: reader.body, seconds: seconds)
-      case .failed(let why): fail(why)
+      case .failed(let reason): fail(reason)
       }
     }
   }
 
   private var seconds: Double { (ContinuousClock.now - started) / .seconds(1) }
 
-  private mutating func fail(_ why: String) {
-    response = HTTPResponse(status: 0, seconds: seconds, problem: why)
+  private mutating func fail(_ reason: String) {
+    response = HTTPResponse(status: 0, seconds: seconds, problem: reason)
   }
 }

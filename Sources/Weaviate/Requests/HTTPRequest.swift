@@ -1,6 +1,5 @@
 /// One HTTP request to a node.
 package struct HTTPRequest: Equatable, Sendable {
-  /// The methods that are needed.
   package enum Method: String, Sendable {
     case get = "GET"
     case post = "POST"
@@ -17,9 +16,8 @@ package struct HTTPRequest: Equatable, Sendable {
   package var bearer: String?
   /// A JSON text; nil for none.
   package var body: String?
-  /// The seconds after which the request is given up.
+  /// The timeout in seconds.
   package var timeout: Double
-  /// Bytes of the response that are read at most.
   package var maxResponseBytes: Int
 
   package init(
@@ -42,7 +40,7 @@ package struct HTTPRequest: Equatable, Sendable {
   }
 }
 
-/// What came back for a request.
+/// The response to a request, or the reason why there is none.
 package struct HTTPResponse: Equatable, Sendable {
   /// The HTTP status; 0 when no whole response came.
   package var status: Int
@@ -59,12 +57,15 @@ package struct HTTPResponse: Equatable, Sendable {
     self.problem = problem
   }
 
+  /// Whether the status is 401 or 403.
+  package var isDenied: Bool { status == 401 || status == 403 }
+
   /// Whether the request may have reached the server although no response came.
   package var mayHaveArrived: Bool { status == 0 && !problem.hasPrefix("no connection") }
 
   /// Whether the request was refused because it carries a key at all.
   ///
-  /// A key that is sent to a server with anonymous access only is refused with 401
+  /// A server with anonymous access only returns 401 and `no authentication scheme is configured`
   /// (`weaviate/weaviate usecases/auth/authentication/composer @v1.32.0`).
   package var refusesAnyKey: Bool {
     status == 401
@@ -72,7 +73,7 @@ package struct HTTPResponse: Equatable, Sendable {
         || message.contains("oidc auth is not configured"))
   }
 
-  /// The server's words in either of its two error shapes, or the beginning of the body.
+  /// The server's error message, or the beginning of the body.
   package var message: String {
     if status == 0 { return problem }
     return NodeView.message(body)
@@ -80,8 +81,15 @@ package struct HTTPResponse: Equatable, Sendable {
   }
 }
 
-/// Something that carries requests to nodes, all of them side by side.
+/// Sends requests to nodes concurrently.
 package protocol NodeTransport: Sendable {
-  /// Sends all requests and returns one reply for each, in their order.
+  /// Sends all requests and returns one response for each, in their order.
   func send(_ requests: [HTTPRequest]) -> [HTTPResponse]
+}
+
+extension NodeTransport {
+  /// Sends one request.
+  package func response(to request: HTTPRequest) -> HTTPResponse {
+    send([request]).first ?? HTTPResponse(status: 0, problem: "no answer")
+  }
 }

@@ -3,12 +3,12 @@ import Basics
 /// Reads one HTTP/1.1 response from bytes as they arrive (RFC 9112), in bounded memory.
 ///
 /// The body is delimited by chunks, by Content-Length, or by the end of the connection. Interim
-/// responses (1xx) are passed over. Nothing is followed and nothing is decoded.
+/// responses (1xx) are skipped. Redirects and content encodings are not handled.
 struct HTTPResponseReader {
-  /// How far the response is.
+  /// The state after some input.
   enum Progress: Equatable {
-    case more
-    case whole
+    case incomplete
+    case complete
     case failed(String)
   }
 
@@ -19,90 +19,90 @@ struct HTTPResponseReader {
     case chunk(Int)
     case chunkEnd
     case trailer
-    case toTheEnd
-    case over
+    case untilClose
+    case done
   }
 
   private(set) var status = 0
   private(set) var body: [UInt8] = []
   private let maxBodyBytes: Int
-  private var waiting: [UInt8] = []
-  private var taken = 0
+  private var buffer: [UInt8] = []
+  private var offset = 0
   private var part = Part.head
 
-  /// Bytes of status line and headers, or of a trailer, at most.
+  /// The maximum size of the status line and headers, or of a trailer.
   private static let maxHeadBytes = 64 << 10
-  /// Bytes of the line with a chunk's size, extensions included, at most.
+  /// The maximum length of the line with a chunk's size and extensions.
   private static let maxSizeLineLength = 4096
 
   init(maxBodyBytes: Int) {
     self.maxBodyBytes = maxBodyBytes
   }
 
-  /// Takes bytes that arrived.
-  mutating func take(_ bytes: some Sequence<UInt8>) -> Progress {
-    waiting += bytes
+  /// Parses the bytes that arrived.
+  mutating func append(_ bytes: some Sequence<UInt8>) -> Progress {
+    buffer += bytes
     var progress: Progress?
     while progress == nil { progress = step() }
-    if taken > 1 << 16 {
-      waiting.removeFirst(taken)
-      taken = 0
+    if offset > 1 << 16 {
+      buffer.removeFirst(offset)
+      offset = 0
     }
-    return progress ?? .more
+    return progress ?? .incomplete
   }
 
-  /// Takes the end of the connection.
+  /// The result when the connection has closed.
   func end() -> Progress {
     switch part {
-    case .toTheEnd, .over: .whole
-    case .head where waiting.isEmpty: .failed("the connection ended without an answer")
+    case .untilClose, .done: .complete
+    case .head where buffer.isEmpty: .failed("the connection ended without an answer")
     default: .failed("half an answer: the connection ended within it")
     }
   }
 
-  private var left: ArraySlice<UInt8> { waiting[taken...] }
+  private var unread: ArraySlice<UInt8> { buffer[offset...] }
 
-  /// One part, or nil to go on with the next.
+  /// Parses one part; nil if the next one can follow at once.
   private mutating func step() -> Progress? {
     switch part {
-    case .over: return .whole
+    case .done: return .complete
     case .head: return head()
     case .chunkSize: return chunkSize()
     case .chunkEnd:
-      guard let line = nextLine() else { return left.count > 2 ? Self.noResponse : .more }
-      guard line.isEmpty else { return Self.noResponse }
+      guard let line = nextLine() else { return unread.count > 2 ? Self.notHTTP : .incomplete }
+      guard line.isEmpty else { return Self.notHTTP }
       part = .chunkSize
       return nil
     case .trailer:
       guard let line = nextLine() else {
-        return left.count > Self.maxHeadBytes ? Self.noResponse : .more
+        return unread.count > Self.maxHeadBytes ? Self.notHTTP : .incomplete
       }
-      if line.isEmpty { part = .over }
+      if line.isEmpty { part = .done }
       return nil
-    case .toTheEnd: return body(at: .max) { _ in .toTheEnd }
-    case .counted(let count): return body(at: count) { $0 == 0 ? .over : .counted($0) }
+    case .untilClose: return body(at: .max) { _ in .untilClose }
+    case .counted(let count): return body(at: count) { $0 == 0 ? .done : .counted($0) }
     case .chunk(let count): return body(at: count) { $0 == 0 ? .chunkEnd : .chunk($0) }
     }
   }
 
-  private static let noResponse = Progress.failed("this is no HTTP answer")
+  private static let notHTTP = Progress.failed("this is no HTTP answer")
   private static let tooLong = Progress.failed("the answer is too long")
 
-  /// Takes body bytes; `next` gives the part for so many that are still to come.
+  /// Reads up to `count` bytes of the body; `next` maps the number still missing to the next part.
   private mutating func body(at count: Int, _ next: (Int) -> Part) -> Progress? {
-    let now = left.prefix(count)
-    guard body.count + now.count <= maxBodyBytes else { return Self.tooLong }
-    body += now
-    taken += now.count
-    part = next(count == .max ? .max : count - now.count)
-    return now.count == count || part == .over ? nil : .more
+    let available = unread.prefix(count)
+    guard body.count + available.count <= maxBodyBytes else { return Self.tooLong }
+    body += available
+    offset += available.count
+    part = next(count == .max ? .max : count - available.count)
+    return available.count == count || part == .done ? nil : .incomplete
   }
 
   /// The next line without its end; a bare line feed ends one too (RFC 9112 section 2.2).
   private mutating func nextLine() -> ArraySlice<UInt8>? {
-    guard let end = left.firstIndex(of: 0x0a) else { return nil }
-    let line = waiting[taken..<end]
-    taken = end + 1
+    guard let end = unread.firstIndex(of: 0x0a) else { return nil }
+    let line = buffer[offset..<end]
+    offset = end + 1
     return line.last == 0x0d ? line.dropLast() : line
   }
 
@@ -110,19 +110,19 @@ struct HTTPResponseReader {
 
   private mutating func head() -> Progress? {
     var lines: [String] = []
-    let start = taken
+    let start = offset
     while let line = nextLine() {
       if line.isEmpty {
         if lines.isEmpty { continue }
         return begin(lines)
       }
       lines.append(String(decoding: line, as: UTF8.self))
-      guard taken - start <= Self.maxHeadBytes else { return Self.noResponse }
+      guard offset - start <= Self.maxHeadBytes else { return Self.notHTTP }
     }
     // The head is read again from its start when more has come.
-    let isTooLong = waiting.count - start > Self.maxHeadBytes
-    taken = start
-    return isTooLong || !Self.mayBeHTTP(left) ? Self.noResponse : .more
+    let isTooLong = buffer.count - start > Self.maxHeadBytes
+    offset = start
+    return isTooLong || !Self.mayBeHTTP(unread) ? Self.notHTTP : .incomplete
   }
 
   private static func mayBeHTTP(_ bytes: ArraySlice<UInt8>) -> Bool {
@@ -130,11 +130,11 @@ struct HTTPResponseReader {
   }
 
   private mutating func begin(_ lines: [String]) -> Progress? {
-    let words = lines[0].split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
-    guard words.count >= 2, words[0].hasPrefix("HTTP/1."), words[1].utf8.count == 3,
-      let code = Int(words[1]), (100...599).contains(code)
-    else { return Self.noResponse }
-    if (100..<200).contains(code) { return code == 101 ? Self.noResponse : nil }
+    let fields = lines[0].split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
+    guard fields.count >= 2, fields[0].hasPrefix("HTTP/1."), fields[1].utf8.count == 3,
+      let code = Int(fields[1]), (100...599).contains(code)
+    else { return Self.notHTTP }
+    if (100..<200).contains(code) { return code == 101 ? Self.notHTTP : nil }
     status = code
     var length: Int?
     var isChunked = false
@@ -145,23 +145,23 @@ struct HTTPResponseReader {
       case "content-length":
         guard value.allSatisfy({ $0.isASCII && $0.isNumber }), let count = Int(String(value)),
           length == nil || length == count
-        else { return Self.noResponse }
+        else { return Self.notHTTP }
         length = count
       case "transfer-encoding":
-        guard String(value).lowercased() == "chunked", !isChunked else { return Self.noResponse }
+        guard String(value).lowercased() == "chunked", !isChunked else { return Self.notHTTP }
         isChunked = true
       default: break
       }
     }
     if code == 204 || code == 304 {
-      part = .over
+      part = .done
     } else if isChunked {
       part = .chunkSize
     } else if let length {
       guard length <= maxBodyBytes else { return Self.tooLong }
-      part = length == 0 ? .over : .counted(length)
+      part = length == 0 ? .done : .counted(length)
     } else {
-      part = .toTheEnd
+      part = .untilClose
     }
     return nil
   }
@@ -170,12 +170,12 @@ struct HTTPResponseReader {
 
   private mutating func chunkSize() -> Progress? {
     guard let line = nextLine() else {
-      return left.count > Self.maxSizeLineLength ? Self.noResponse : .more
+      return unread.count > Self.maxSizeLineLength ? Self.notHTTP : .incomplete
     }
     let digits = line.prefix { $0 != UInt8(ascii: ";") && $0 != 0x20 && $0 != 0x09 }
     guard !digits.isEmpty, digits.count <= 8,
       let size = Int(String(decoding: digits, as: UTF8.self), radix: 16), size >= 0
-    else { return Self.noResponse }
+    else { return Self.notHTTP }
     guard body.count + size <= maxBodyBytes else { return Self.tooLong }
     part = size == 0 ? .trailer : .chunk(size)
     return nil

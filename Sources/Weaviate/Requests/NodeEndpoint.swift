@@ -1,4 +1,4 @@
-/// Where one node's REST API is reached, and what is known about it beforehand.
+/// The address of one node's REST API, with its service and name.
 package struct NodeEndpoint: Hashable, Sendable {
   /// The compose service, or the address where there is none.
   package var service: String
@@ -15,8 +15,8 @@ package struct NodeEndpoint: Hashable, Sendable {
 
   /// Reads `[NAME=]URL`; the scheme may be left out (`localhost:8080`).
   ///
-  /// Returns nil for anything that is no HTTP address, and for an address with a password in it:
-  /// that would stand in the process list.
+  /// Returns nil for anything but an HTTP address, and for an address with a password, which would
+  /// be visible in the process list.
   package init?(_ text: String) {
     var rest = Substring(text)
     var name: String?

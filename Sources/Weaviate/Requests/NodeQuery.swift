@@ -12,9 +12,9 @@ package struct NodeQuery: Sendable {
   package var ownKeys: @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
   /// Seconds for one response; a server gives up on its peers after 30.
   package var timeout = 15.0
-  /// The maximum number of collections that are queried individually.
-  package var maxCollections = 60
   private let transport: any NodeTransport
+  /// The maximum number of collections that are queried individually.
+  private static let maxCollections = 60
 
   package init(_ endpoints: [NodeEndpoint], transport: any NodeTransport, bearer: String? = nil) {
     self.endpoints = endpoints
@@ -38,11 +38,15 @@ package struct NodeQuery: Sendable {
     // A node with status 503 still handles other requests; one without a response is skipped.
     let alive = ready.filter { $0.saved.status != 0 }.map(\.endpoint)
     let general: [SavedResponse.APIRequest] = [.meta, .nodes, .statistics, .schema, .schemaLocal]
-    var keys = Dictionary(alive.map { ($0, bearer) }) { first, _ in first }
     var completed = send(
       alive.flatMap { node in general.map { Exchange(node, $0, bearer: bearer) } })
-    refuseNoKey(&completed, &keys)
-    retryWithOwnKeys(&completed, &keys)
+    if bearer != nil {
+      let keyless = Set(completed.filter(\.response.refusesAnyKey).map(\.endpoint))
+      resend(&completed, to: keyless) { _ in nil }
+    }
+    let own = keysOfRefusingNodes(completed)
+    resend(&completed, to: Set(own.keys)) { own[$0] }
+    let keys = Dictionary(completed.map { ($0.endpoint, $0.bearer) }) { first, _ in first }
     outcome.responses += completed.map(\.saved)
     outcome.keyless = Set(alive.filter { bearer != nil && keys[$0] == .some(nil) })
     let details = details(completed, &outcome.notes)
@@ -87,36 +91,25 @@ package struct NodeQuery: Sendable {
     }
   }
 
-  /// Repeats the requests without the key for servers that refuse any key.
-  private func refuseNoKey(_ exchanges: inout [Exchange], _ keys: inout [NodeEndpoint: String?]) {
-    guard bearer != nil else { return }
-    let keyless = Set(exchanges.filter { $0.response.refusesAnyKey }.map(\.endpoint))
-    guard !keyless.isEmpty else { return }
-    for endpoint in keyless { keys[endpoint] = .some(nil) }
-    let indices = exchanges.indices.filter { keyless.contains(exchanges[$0].endpoint) }
-    let again = send(
-      indices.map { Exchange(exchanges[$0].endpoint, exchanges[$0].request, bearer: nil) })
-    for (index, item) in zip(indices, again) { exchanges[index] = item }
+  /// Repeats the requests of some nodes with another key.
+  private func resend(
+    _ exchanges: inout [Exchange], to nodes: Set<NodeEndpoint>, key: (NodeEndpoint) -> String?
+  ) {
+    guard !nodes.isEmpty else { return }
+    let indices = exchanges.indices.filter { nodes.contains(exchanges[$0].endpoint) }
+    let again = indices.map { exchanges[$0] }.map {
+      Exchange($0.endpoint, $0.request, bearer: key($0.endpoint))
+    }
+    for (index, item) in zip(indices, send(again)) { exchanges[index] = item }
   }
 
-  /// Repeats the requests of each node that refused one, with that node's own key.
-  private func retryWithOwnKeys(
-    _ exchanges: inout [Exchange], _ keys: inout [NodeEndpoint: String?]
-  ) {
+  /// The own key of each node that refused a request, unless that key was sent.
+  private func keysOfRefusingNodes(_ exchanges: [Exchange]) -> [NodeEndpoint: String] {
     let views = ClusterView(expected: [], responses: exchanges.map(\.saved)).views
     let services = Set(views.filter(\.isUnauthorized).map(\.service))
     let refusing = endpoints.filter { services.contains($0.service) }
-    guard !refusing.isEmpty else { return }
-    let own = ownKeys(refusing).filter { refusing.contains($0.key) && $0.value != bearer }
-    guard !own.isEmpty else { return }
-    for (endpoint, key) in own { keys[endpoint] = key }
-    let indices = exchanges.indices.filter { own[exchanges[$0].endpoint] != nil }
-    let again = send(
-      indices.map {
-        Exchange(exchanges[$0].endpoint, exchanges[$0].request, bearer: own[exchanges[$0].endpoint])
-      }
-    )
-    for (index, item) in zip(indices, again) { exchanges[index] = item }
+    guard !refusing.isEmpty else { return [:] }
+    return ownKeys(refusing).filter { refusing.contains($0.key) && $0.value != bearer }
   }
 
   // MARK: Collections
@@ -128,16 +121,17 @@ package struct NodeQuery: Sendable {
     let schemas = view.views.flatMap { ($0.localSchema ?? []) + ($0.schema ?? []) }
     var collections = Dictionary(schemas.map { ($0.name, $0) }) { first, _ in first }
       .values.filter { Self.isPlain($0.name) }.sorted { $0.name < $1.name }
-    if collections.count > maxCollections {
+    if collections.count > Self.maxCollections {
       notes.append(
-        "\(collections.count - maxCollections) collections were not asked about one by one")
-      collections = Array(collections.prefix(maxCollections))
+        "\(collections.count - Self.maxCollections) collections were not asked about one by one")
+      collections = Array(collections.prefix(Self.maxCollections))
     }
     let alive = endpoints.filter { endpoint in completed.contains { $0.endpoint == endpoint } }
     var result: [(NodeEndpoint, SavedResponse.APIRequest)] = []
     for (index, endpoint) in alive.enumerated() {
-      let version = view.views.first { $0.service == endpoint.service }?.version
-      let loads = Self.loadsLazyShards(version) && collections.contains(where: \.hasTenants)
+      let node = view.view(ofService: endpoint.service)
+      let hasReplicationAPI = VersionRange(">=1.31")?.admits(node?.version) ?? true
+      let loads = Self.loadsLazyShards(node?.version) && collections.contains(where: \.hasTenants)
       if loads {
         notes.append(
           "\(endpoint.service): the shards of tenants were not listed: that would load all of them")
@@ -148,20 +142,14 @@ package struct NodeQuery: Sendable {
         if collection.hasTenants {
           if index == 0 { result.append((endpoint, .tenants(collection.name))) }
         } else {
-          let countsItself = view.views.first { $0.service == endpoint.service }?.countsItself
-          result.append(
-            (
-              endpoint,
-              countsItself ?? true ? .count(collection.name) : .ownCount(collection.name)
-            ))
+          let isLocal = node?.countsLocally ?? true
+          result.append((endpoint, isLocal ? .count(collection.name) : .ownCount(collection.name)))
           result.append((endpoint, .shards(collection.name)))
           if loads { result.append((endpoint, .nodesOf(collection.name))) }
         }
-        if Self.hasReplicationAPI(version) {
-          result.append((endpoint, .shardingState(collection.name)))
-        }
+        if hasReplicationAPI { result.append((endpoint, .shardingState(collection.name))) }
       }
-      if index == 0, Self.hasReplicationAPI(version) { result.append((endpoint, .operations)) }
+      if index == 0, hasReplicationAPI { result.append((endpoint, .operations)) }
     }
     return result
   }
@@ -175,7 +163,7 @@ package struct NodeQuery: Sendable {
     return Exchange(counted.endpoint, .firstObject(collection), bearer: counted.bearer)
   }
 
-  /// Whether a name may stand in a path and in GraphQL as it is (what servers allow for classes).
+  /// Whether a name is valid for a collection, and so needs no escaping in a path or in GraphQL.
   package static func isPlain(_ name: String) -> Bool {
     !name.isEmpty && name.utf8.count <= 255
       && name.utf8.allSatisfy { byte in
@@ -186,13 +174,8 @@ package struct NodeQuery: Sendable {
 
   /// Whether listing shards in this version loads all that are lazy
   /// (`weaviate/weaviate adapters/repos/db/shard_lazyloader.go @v1.30.0`).
-  static func loadsLazyShards(_ version: String?) -> Bool {
+  private static func loadsLazyShards(_ version: String?) -> Bool {
     guard let version = version.flatMap(SoftwareVersion.init) else { return false }
     return VersionRange("<1.30.18, >=1.31 <1.31.11, >=1.32 <1.32.4")?.contains(version) ?? false
-  }
-
-  private static func hasReplicationAPI(_ version: String?) -> Bool {
-    guard let version = version.flatMap(SoftwareVersion.init) else { return true }
-    return VersionRange(">=1.31")?.contains(version) ?? true
   }
 }

@@ -1,13 +1,15 @@
 import Platform
 
-/// Carries `http` requests over sockets, all side by side on one thread.
+/// Sends `http` requests concurrently over sockets, on one thread.
 ///
-/// HTTP/1.1, one connection per request. No proxy, no redirect, no cookie, no decoding: what a
-/// node says is what is read. Each request has its own time; a slow or dead host delays no other.
+/// It uses HTTP/1.1 with one connection per request, and no proxies, redirects or cookies. Each
+/// request has its own timeout, so a slow or dead host delays no other.
 struct SocketTransport: NodeTransport {
-  /// Requests to one host at a time, at most.
-  var perHost = 4
-  var atOnce = 32
+  private typealias Job = (index: Int, exchange: HTTPExchange)
+
+  /// The maximum number of concurrent requests to one host.
+  let perHost: Int
+  private static let maxConcurrent = 32
 
   func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
     var responses = Array(repeating: HTTPResponse(status: 0), count: requests.count)
@@ -15,50 +17,48 @@ struct SocketTransport: NodeTransport {
     let hosts = Set(
       addresses.compactMap { $0 }.map { SocketAddress.Name(host: $0.host, port: $0.port) })
     let found = SocketAddress.resolve(hosts, timeout: min(4, requests.map(\.timeout).max() ?? 4))
-    var waiting: [(position: Int, exchange: HTTPExchange)] = []
-    for (position, request) in requests.enumerated() {
-      guard let address = addresses[position], !address.isSecure else {
-        responses[position].problem = "no connection: the address is no HTTP address"
+    var waiting: [Job] = []
+    for (index, request) in requests.enumerated() {
+      guard let address = addresses[index], !address.isSecure else {
+        responses[index].problem = "no connection: the address is no HTTP address"
         continue
       }
       let key = SocketAddress.Name(host: address.host, port: address.port)
       guard let known = found[key], !known.isEmpty else {
-        responses[position].problem = "no connection: the host name cannot be resolved"
+        responses[index].problem = "no connection: the host name cannot be resolved"
         continue
       }
-      waiting.append((position, HTTPExchange(request, to: address, at: known)))
+      waiting.append((index, HTTPExchange(request, to: address, at: known)))
     }
     run(waiting, &responses)
     return responses
   }
 
-  private func run(
-    _ exchanges: [(position: Int, exchange: HTTPExchange)], _ responses: inout [HTTPResponse]
-  ) {
-    var waiting = exchanges[...]
-    var running: [(position: Int, exchange: HTTPExchange)] = []
+  private func run(_ exchanges: [Job], _ responses: inout [HTTPResponse]) {
+    var waiting = exchanges
+    var running: [Job] = []
     while !waiting.isEmpty || !running.isEmpty {
-      var held: [(position: Int, exchange: HTTPExchange)] = []
-      for var item in waiting {
-        let busy = running.count { $0.exchange.host == item.exchange.host }
-        guard running.count < atOnce, busy < perHost else {
-          held.append(item)
+      var deferred: [Job] = []
+      for var job in waiting {
+        let busy = running.count { $0.exchange.host == job.exchange.host }
+        guard running.count < Self.maxConcurrent, busy < perHost else {
+          deferred.append(job)
           continue
         }
-        item.exchange.start()
-        running.append(item)
+        job.exchange.start()
+        running.append(job)
       }
-      waiting = held[...]
+      waiting = deferred
       wait(&running)
       for index in running.indices.reversed() {
         guard let response = running[index].exchange.response else { continue }
-        responses[running[index].position] = response
+        responses[running[index].index] = response
         running.remove(at: index)
       }
     }
   }
 
-  private func wait(_ running: inout [(position: Int, exchange: HTTPExchange)]) {
+  private func wait(_ running: inout [Job]) {
     guard running.allSatisfy({ $0.exchange.response == nil }),
       let next = running.map(\.exchange.deadline).min()
     else { return }

@@ -1,4 +1,6 @@
 /// An `http` or `https` address in its parts (RFC 3986, RFC 9110 section 4.2).
+///
+/// `URLComponents` differs: it accepts port 0, and refuses or re-encodes a path with `|` or `%zz`.
 struct WebAddress: Equatable {
   var isSecure: Bool
   /// A name, or an IP address without brackets.
@@ -6,7 +8,7 @@ struct WebAddress: Equatable {
   var port: UInt16
   /// The path with its query; begins with a slash.
   var target: String
-  /// What stands in the `Host` header.
+  /// The value of the `Host` header.
   var authority: String
 
   /// Nil for other schemes, for user names and passwords in the address, and for anything that is

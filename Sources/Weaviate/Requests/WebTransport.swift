@@ -1,5 +1,4 @@
-/// Carries requests to nodes: `http` over this program's own sockets, `https` with the `curl`
-/// program, because TLS is nothing that a log analyser should bring along.
+/// Sends `http` requests over sockets, and `https` requests with `curl`, which provides TLS.
 package struct WebTransport: NodeTransport {
   private let plain: SocketTransport
   private let secure: CurlTransport
@@ -7,10 +6,8 @@ package struct WebTransport: NodeTransport {
   /// - Parameters:
   ///   - environment: The variables of this process; curl gets PATH and the two for authorities.
   ///   - authorityFile: A PEM file with the authorities to trust instead of the system's.
-  ///   - perHost: Requests to one host at a time, at most.
-  package init(
-    environment: [String: String], authorityFile: String? = nil, perHost: Int = 4
-  ) {
+  ///   - perHost: The maximum number of concurrent requests to one host.
+  package init(environment: [String: String], authorityFile: String? = nil, perHost: Int = 4) {
     plain = SocketTransport(perHost: perHost)
     secure = CurlTransport(environment: environment, authorityFile: authorityFile)
   }

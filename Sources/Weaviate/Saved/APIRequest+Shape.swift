@@ -1,7 +1,9 @@
 import JSON
 
 extension SavedResponse.APIRequest {
-  /// The request that has a response of this shape; nil for JSON of another kind.
+  /// The request that has a response of this shape; nil for other JSON.
+  ///
+  /// `{"hostname":"http://[::]:8080","version":"1.32.5"}` is a response of `/v1/meta`.
   init?(shape value: JSONValue, words: PathWords) {
     if let list = value["statistics"], !list.elements.isEmpty,
       list.elements.allSatisfy(Self.isStatistics)
@@ -44,16 +46,16 @@ extension SavedResponse.APIRequest {
     return ["HEALTHY", "UNHEALTHY", "UNAVAILABLE", "TIMEOUT"].contains(value["status"]?.string)
   }
 
-  /// Reads a key of a merged text: a saved file's name, a path or an address.
+  /// Parses a key of a merged text, such as `schema_local` or `/v1/nodes?output=verbose`.
   init?(key: String) {
-    if let request = Self(name: key) ?? Self(name: key.replacingUnderscores) {
+    if let request = Self(name: key) ?? Self(name: key.replacing("_", with: "-")) {
       self = request
       return
     }
-    guard let start = key.firstRange(of: "/v1/")?.upperBound ?? key.afterLeading("v1/") else {
-      return nil
-    }
-    let target = key[start...]
+    let range =
+      key.firstRange(of: "/v1/") ?? (key.hasPrefix("v1/") ? key.firstRange(of: "v1/") : nil)
+    guard let range else { return nil }
+    let target = key[range.upperBound...]
     let path = target.prefix { $0 != "?" }.split(separator: "/").map(String.init)
     let query = target.drop { $0 != "?" }
     switch (path.first, path.count) {
@@ -69,15 +71,5 @@ extension SavedResponse.APIRequest {
       self = .shardingState(String(query[name...].prefix { $0 != "&" }))
     default: return nil
     }
-  }
-}
-
-extension String {
-  fileprivate var replacingUnderscores: String {
-    String(map { $0 == "_" ? "-" : $0 })
-  }
-
-  fileprivate func afterLeading(_ prefix: String) -> String.Index? {
-    hasPrefix(prefix) ? index(startIndex, offsetBy: prefix.count) : nil
   }
 }

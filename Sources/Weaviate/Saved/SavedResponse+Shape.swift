@@ -3,14 +3,9 @@ import JSON
 extension SavedResponse {
   /// Recognises responses by their shape, whatever the file is called.
   ///
-  /// Takes a body as the server sent it, one with the header lines of `curl -i` before it, and one
-  /// JSON text with many responses in it (by node and request, or a list with addresses).
-  ///
-  /// - Parameters:
-  ///   - path: Relative to the input; names the node where the content does not.
-  ///   - bytes: The content.
-  /// - Returns: The responses; empty where the content is none.
-  package static func recognise(path: String, bytes: [UInt8]) -> [SavedResponse] {
+  /// Accepts a plain body, the output of `curl -i`, and one JSON text with many responses. The path
+  /// names the node if the content does not. The result is empty for any other file.
+  static func recognise(path: String, bytes: [UInt8]) -> [SavedResponse] {
     let (status, body) = withoutHeader(bytes)
     guard let value = JSONValue(body) else { return [] }
     let words = PathWords(path)
@@ -57,11 +52,13 @@ extension SavedResponse {
 
   private static let maxParts = 4096
 
-  /// `{"node1": {"nodes": …}}`, `{"nodes": {"node1": …}}`, or `[{"url": …, "status": …, "body":
-  /// …}]`.
-  private static func merged(
-    _ value: JSONValue, _ path: String, _ words: PathWords
-  ) -> [SavedResponse] {
+  /// Splits a text with many responses.
+  ///
+  /// The forms are `{"node1": {"nodes": …}}`, `{"nodes": {"node1": …}}` and
+  /// `[{"url": …, "status": …, "body": …}]`.
+  private static func merged(_ value: JSONValue, _ path: String, _ words: PathWords)
+    -> [SavedResponse]
+  {
     if value.isArray {
       return value.elements.prefix(maxParts).compactMap { listed($0, path, words) }
     }
@@ -106,9 +103,8 @@ extension SavedResponse {
   private static func part(
     _ value: JSONValue, _ request: APIRequest, _ service: String, _ path: String
   ) -> SavedResponse? {
-    var inside = content(value)
-    var status = 200
-    if let number = value["status"]?.integer ?? value["http_code"]?.integer { status = number }
+    var body = content(value)
+    var status = value["status"]?.integer ?? value["http_code"]?.integer ?? 200
     if request == .ready || request == .live {
       if let number = value.integer { status = number }
       if let isReady = value.bool { status = isReady ? 200 : 503 }
@@ -116,9 +112,9 @@ extension SavedResponse {
         service: service, request: request, status: status, body: [], source: path)
     }
     // A body that was saved as text.
-    if let text = inside.string { inside = JSONValue(Array(text.utf8)) ?? .null }
-    guard inside.isArray || !inside.members.isEmpty else { return nil }
+    if let text = body.string { body = JSONValue(text.utf8) ?? .null }
+    guard body.isArray || !body.members.isEmpty else { return nil }
     return SavedResponse(
-      service: service, request: request, status: status, body: inside.bytes, source: path)
+      service: service, request: request, status: status, body: body.bytes, source: path)
   }
 }

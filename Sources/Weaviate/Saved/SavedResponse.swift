@@ -46,12 +46,12 @@ package struct SavedResponse: Sendable {
 }
 
 extension SavedResponse {
-  /// Puts the files of an API folder together: `<service>/<name>.json`, `.txt` and `.status`.
+  /// Combines the files of an API folder: `<service>/<name>.json`, `.txt` and `.status`.
   ///
-  /// Files with other names are taken for what their content is (`recognise(path:bytes:)`).
+  /// Files with other names are recognised by their content (`recognise(path:bytes:)`).
   ///
   /// - Parameter files: Path relative to the input, and content, of every file below `api/`.
-  /// - Returns: The responses, sorted by source, and the paths that are none.
+  /// - Returns: The responses, sorted by source, and the paths of the other files.
   package static func read(
     _ files: [(path: String, bytes: [UInt8])]
   ) -> (responses: [SavedResponse], unknown: [String]) {
@@ -83,54 +83,14 @@ extension SavedResponse {
       responses.append(
         SavedResponse(
           service: String(pieces[pieces.count - 2]), request: request,
-          status: status(parts["status"], body: body, isPresent: kind != "status"), body: body,
+          status: status(parts["status"], hasBody: kind != "status"), body: body,
           source: "\(stem).\(kind)"))
     }
     return (responses, unknown.sorted())
   }
 
-  private static func status(_ saved: [UInt8]?, body: [UInt8], isPresent: Bool) -> Int {
-    let text = String(decoding: (saved ?? []).prefix(16), as: UTF8.self)
-    if saved != nil { return Int(text.filter(\.isNumber)) ?? 0 }
-    return isPresent ? 200 : 0
-  }
-}
-
-extension SavedResponse.APIRequest {
-  /// The request that a saved file's name (without its extension) stands for.
-  package init?(name: String) {
-    let fixed: [String: Self] = [
-      "ready": .ready, "live": .live, "meta": .meta, "nodes": .nodes,
-      "nodes-verbose": .nodesVerbose, "cluster-statistics": .statistics, "statistics": .statistics,
-      "schema": .schema, "schema-local": .schemaLocal,
-      "replication-operations": .operations,
-    ]
-    if let request = fixed[name] {
-      self = request
-    } else if let collection = name.droppingPrefix("shards-") {
-      self = .shards(collection)
-    } else if let collection = name.droppingPrefix("sharding-state-") {
-      self = .shardingState(collection)
-    } else if name == "sharding-state" {
-      self = .shardingState("")
-    } else if let collection = name.droppingPrefix("count-own-") {
-      self = .ownCount(collection)
-    } else if let collection = name.droppingPrefix("count-") {
-      self = .count(collection)
-    } else if let collection = name.droppingPrefix("first-object-") {
-      self = .firstObject(collection)
-    } else if let collection = name.droppingPrefix("nodes-verbose-") {
-      self = .nodesOf(collection)
-    } else if let collection = name.droppingPrefix("tenants-") {
-      self = .tenants(collection)
-    } else {
-      return nil
-    }
-  }
-}
-
-extension String {
-  fileprivate func droppingPrefix(_ prefix: String) -> String? {
-    hasPrefix(prefix) && count > prefix.count ? String(dropFirst(prefix.count)) : nil
+  private static func status(_ saved: [UInt8]?, hasBody: Bool) -> Int {
+    guard let saved else { return hasBody ? 200 : 0 }
+    return Int(String(decoding: saved.prefix(16), as: UTF8.self).filter(\.isNumber)) ?? 0
   }
 }

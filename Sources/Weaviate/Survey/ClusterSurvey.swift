@@ -36,7 +36,7 @@ package struct ClusterSurvey: Sendable {
   /// What could not be observed, and why.
   package let coverage: [Coverage]
   package let operations: [ReplicaOperation]
-  /// How many nodes there are at least, queried or not.
+  /// The minimum number of nodes, queried or not.
   package let nodeCount: Int
   /// Members for which nodes have different addresses in their RAFT configurations.
   package let disputedAddresses: [String: [String]]
@@ -52,10 +52,8 @@ package struct ClusterSurvey: Sendable {
       return (Self.rank(left), left.id) < (Self.rank(right), right.id)
     }
     coverage =
-      cluster.expected.flatMap { node in
-        cluster.views.contains { $0.service == node.service }
-          ? []
-          : [Coverage("api/\(node.service)", .notObservable(why: "this node was not asked"))]
+      cluster.expected.filter { cluster.view(ofService: $0.service) == nil }.map {
+        Coverage("api/\($0.service)", .notObservable(why: "this node was not asked"))
       } + cluster.views.flatMap(\.unobserved)
     nodeCount = cluster.nodeCount
     disputedAddresses = Self.disputedAddresses(cluster)
@@ -99,7 +97,7 @@ package struct ClusterSurvey: Sendable {
   /// The verdict as one sentence.
   package var headline: String {
     let count = nodes.count
-    let away = nodes.filter { $0.isReachable == false }.map(\.service)
+    let unreachable = nodes.filter { $0.isReachable == false }.map(\.service)
     switch state {
     case .split:
       let parts = groups.map { $0.joined(separator: "+") }.joined(separator: " | ")
@@ -115,8 +113,9 @@ package struct ClusterSurvey: Sendable {
         ? "one leader, as far as \(queried) of \(nodeCount) nodes say"
         : count == 1 ? "one node, ready" : "one cluster of \(count) nodes"
       return hasNoWarning ? summary : summary + ", with warnings"
-    case .degraded where !away.isEmpty:
-      return "\(away.count) of \(count) nodes cannot be reached: \(away.joined(separator: ", "))"
+    case .degraded where !unreachable.isEmpty:
+      return
+        "\(unreachable.count) of \(count) nodes cannot be reached: \(unreachable.joined(separator: ", "))"
     case .degraded:
       if let worst = findings.first(where: { $0.severity >= .warning }) { return worst.title }
       return has("unauthorized")
@@ -127,7 +126,7 @@ package struct ClusterSurvey: Sendable {
 
   // MARK: Nodes
 
-  /// A node that came back with another address is known to some under its old one.
+  /// Members with several stored addresses, as after a restart with another address.
   private static func disputedAddresses(_ cluster: ClusterView) -> [String: [String]] {
     var byMember: [String: Set<String>] = [:]
     for server in cluster.members.values.flatMap(\.configuration) where !server.address.isEmpty {
@@ -141,7 +140,7 @@ package struct ClusterSurvey: Sendable {
     var services = cluster.expected.map(\.service)
     services += cluster.views.map(\.service).filter { !services.contains($0) }
     let rows = services.map { service -> Node in
-      let view = cluster.views.first { $0.service == service }
+      let view = cluster.view(ofService: service)
       let name = view?.node ?? cluster.expected.first { $0.service == service }?.node
       return row(service, name, view, cluster)
     }
@@ -150,8 +149,7 @@ package struct ClusterSurvey: Sendable {
   }
 
   private static func members(missingFrom rows: [Node], _ cluster: ClusterView) -> [Node] {
-    let seen = Set(cluster.listing.flatMap { ($0.nodes ?? []).map(\.name) })
-    return seen.union(cluster.members.keys).subtracting(rows.compactMap(\.name)).sorted()
+    cluster.listedNames.union(cluster.members.keys).subtracting(rows.compactMap(\.name)).sorted()
       .map { row($0, $0, nil, cluster) }
   }
 
@@ -175,6 +173,6 @@ package struct ClusterSurvey: Sendable {
       state: member?.state, voters: shared?.voters ?? [],
       nonVoters: (member?.configuration ?? []).filter { !$0.isVoter }.map(\.id).sorted(),
       appliedIndex: member?.appliedIndex,
-      sees: view?.nodes.map { Set($0.map(\.name)).sorted() }, gossip: worst?.status)
+      sees: view?.memberNames?.sorted(), gossip: worst?.status)
   }
 }

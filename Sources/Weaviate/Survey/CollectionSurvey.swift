@@ -1,9 +1,9 @@
 /// The expected and actual placement of one collection over all nodes.
 package struct CollectionSurvey: Equatable, Sendable {
-  /// Whether all that was looked at agrees.
+  /// Whether the nodes agree on the collection.
   package enum Agreement: String, Sendable {
     case yes, no
-    /// Something that decides it could not be looked at.
+    /// A response that is needed is missing.
     case unknown
   }
 
@@ -17,15 +17,15 @@ package struct CollectionSurvey: Equatable, Sendable {
   /// The nodes whose own schema holds it, sorted.
   package var schemaOn: [String]
   /// The nodes whose own schema was read, sorted.
-  package var schemaAsked: [String]
+  package var schemaQueried: [String]
   /// The number of shards seen.
   package var shards: Int
   /// Shards by node.
   package var distribution: [String: Int]
   /// The minimum number of replicas of any shard; nil without shards.
-  package var fewestReplicas: Int?
+  package var minReplicas: Int?
   /// How many nodes a shard was assigned to; nil before 1.31.
-  package var assigned: Int?
+  var assigned: Int?
   /// Shards that are not loaded, over all nodes.
   package var unloaded: Int
   /// Objects by node, as counted through it.
@@ -38,33 +38,33 @@ package struct CollectionSurvey: Equatable, Sendable {
 
   /// All collections that any node knows, sorted by name.
   static func all(of cluster: ClusterView, _ placement: Placement) -> [CollectionSurvey] {
-    let queried = cluster.views.filter { $0.localSchema != nil }.map { $0.node ?? $0.service }
+    let queried = cluster.views.filter { $0.localSchema != nil }.map(\.displayName)
     let held = shards(cluster)
     return placement.collections.map { collection in
-      survey(collection, held[collection.name] ?? [:], cluster, schemaAsked: queried.sorted())
+      survey(collection, held[collection.name] ?? [:], cluster, schemaQueried: queried.sorted())
     }
   }
 
   private static func survey(
     _ collection: Placement.Collection, _ held: [String: [NodeStatus.Shard]],
-    _ cluster: ClusterView, schemaAsked: [String]
+    _ cluster: ClusterView, schemaQueried: [String]
   ) -> CollectionSurvey {
     let targets = held.values.joined().compactMap(\.asyncTargets)
     var survey = CollectionSurvey(
       name: collection.name, factor: collection.factor, hasTenants: collection.hasTenants,
       tenants: tenants(of: collection.name, cluster),
       isAsync: targets.contains { !$0.isEmpty } || collection.isAsync,
-      schemaOn: collection.schemaOn, schemaAsked: schemaAsked,
+      schemaOn: collection.schemaOn, schemaQueried: schemaQueried,
       shards: Set(held.values.joined().map(\.name)).count,
       distribution: held.mapValues(\.count),
-      fewestReplicas: collection.shards.filter { !$0.mayBeElsewhere }.map(\.nodes.count).min(),
+      minReplicas: collection.shards.filter { !$0.mayBeElsewhere }.map(\.nodes.count).min(),
       unloaded: held.values.joined().count { $0.isLoaded == false }, objects: collection.counts,
       writtenObjects: held.mapValues { $0.reduce(0) { $0 + $1.writtenObjects } },
       agreement: .unknown, issues: [])
     let stated = held.values.joined().compactMap(\.assignedReplicas).max()
     let listed = collection.shards.map(\.assigned.count).max().flatMap { $0 > 0 ? $0 : nil }
     survey.assigned = listed ?? stated
-    survey.judge(collection, nodes: cluster.nodeCount)
+    survey.evaluate(collection, nodes: cluster.nodeCount)
     // Shards load lazily, so unloaded ones matter only if the collection cannot be counted.
     let isUncounted = cluster.views.contains { $0.failures[.count(collection.name)] != nil }
     if isUncounted, survey.agreement == .yes { survey.agreement = .unknown }
@@ -73,7 +73,7 @@ package struct CollectionSurvey: Equatable, Sendable {
     }
     let unreadable = cluster.views.filter { $0.unreadable.contains(collection.name) }
     if !unreadable.isEmpty {
-      let names = unreadable.map { $0.node ?? $0.service }.joined(separator: ", ")
+      let names = unreadable.map(\.displayName).joined(separator: ", ")
       survey.agreement = .no
       survey.issues.append("counted, but no object can be read on \(names)")
     }
@@ -86,9 +86,7 @@ package struct CollectionSurvey: Equatable, Sendable {
   }
 
   /// The shards by collection and node; a node's own response takes precedence.
-  private static func shards(
-    _ cluster: ClusterView
-  ) -> [String: [String: [NodeStatus.Shard]]] {
+  private static func shards(_ cluster: ClusterView) -> [String: [String: [NodeStatus.Shard]]] {
     var result: [String: [String: [NodeStatus.Shard]]] = [:]
     for view in cluster.listing {
       for node in view.nodes ?? [] {
@@ -101,32 +99,32 @@ package struct CollectionSurvey: Equatable, Sendable {
     return result
   }
 
-  // MARK: Judgement
+  // MARK: Agreement
 
-  private mutating func judge(_ collection: Placement.Collection, nodes: Int) {
-    var isWrong = false
-    var isUnseen = schemaAsked.count < nodes
-    if schemaOn.count < schemaAsked.count {
-      isWrong = true
-      let absent = schemaAsked.filter { !schemaOn.contains($0) }
+  private mutating func evaluate(_ collection: Placement.Collection, nodes: Int) {
+    var differs = false
+    var isUnknown = schemaQueried.count < nodes
+    if schemaOn.count < schemaQueried.count {
+      differs = true
+      let absent = schemaQueried.filter { !schemaOn.contains($0) }
       issues.append("unknown to \(absent.joined(separator: ", "))")
     }
     if collection.hasTenants {
-      judgeTenants(&isUnseen)
+      checkTenants(&isUnknown)
     } else {
-      if let minReplicas = fewestReplicas, minReplicas < min(factor, nodes), factor > 1 {
-        isWrong = true
+      if let minReplicas, minReplicas < min(factor, nodes), factor > 1 {
+        differs = true
         issues.append("\(minReplicas) of \(factor) replicas" + assignment)
       }
-      if collection.shards.isEmpty { isUnseen = true }
+      if collection.shards.isEmpty { isUnknown = true }
       if collection.shards.contains(where: \.mayBeElsewhere) {
-        isUnseen = true
+        isUnknown = true
         issues.append("replicas on nodes that could not be asked")
       }
-      judgeCounts(&isWrong, &isUnseen)
+      checkCounts(&differs, &isUnknown)
     }
     if factor > nodes, nodes > 0 { issues.append("factor \(factor) on \(nodes) nodes") }
-    agreement = isWrong ? .no : isUnseen ? .unknown : .yes
+    agreement = differs ? .no : isUnknown ? .unknown : .yes
   }
 
   /// Why there are fewer replicas than the factor, if the server reports its assignment.
@@ -137,10 +135,10 @@ package struct CollectionSurvey: Equatable, Sendable {
       : ", although \(assigned) are assigned"
   }
 
-  /// Tenants that are not active have no shard to be seen, so that fewer replicas prove nothing.
-  private mutating func judgeTenants(_ isUnseen: inout Bool) {
-    if factor > 1, let minReplicas = fewestReplicas, minReplicas < factor {
-      isUnseen = true
+  /// Checks the tenants; inactive ones list no shard, so fewer replicas prove nothing.
+  private mutating func checkTenants(_ isUnknown: inout Bool) {
+    if factor > 1, let minReplicas, minReplicas < factor {
+      isUnknown = true
       issues.append("some tenants have shards on fewer nodes: inactive there, or missing")
     }
     let hot = tenants["HOT", default: 0] + tenants["ACTIVE", default: 0]
@@ -149,15 +147,15 @@ package struct CollectionSurvey: Equatable, Sendable {
     }
   }
 
-  private mutating func judgeCounts(_ isWrong: inout Bool, _ isUnseen: inout Bool) {
+  private mutating func checkCounts(_ differs: inout Bool, _ isUnknown: inout Bool) {
     if objects.isEmpty {
-      if shards > 0 || !schemaOn.isEmpty { isUnseen = true }
+      if shards > 0 || !schemaOn.isEmpty { isUnknown = true }
     } else if Set(objects.values).count > 1 {
-      isWrong = true
-      let isLeftAlone = factor > 1 && isAsync != true
+      differs = true
+      let lacksRepair = factor > 1 && isAsync != true
       issues.append(
         "the nodes count differently"
-          + (isLeftAlone ? ", and no async replication evens it out" : ""))
+          + (lacksRepair ? ", and no async replication evens it out" : ""))
     }
   }
 }

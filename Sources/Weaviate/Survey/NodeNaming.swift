@@ -5,16 +5,14 @@
 /// (`weaviate-node1` for `node1`). A name that two services match is given to neither.
 package enum NodeNaming {
   /// The expected nodes, with the names that can be determined.
-  package static func named(
-    _ expected: [ExpectedNode], responses: [SavedResponse]
-  ) -> [ExpectedNode] {
+  package static func named(_ expected: [ExpectedNode], responses: [SavedResponse])
+    -> [ExpectedNode]
+  {
     let cluster = ClusterView(expected: expected, responses: responses)
-    let members = Set(cluster.listing.flatMap { ($0.nodes ?? []).map(\.name) })
-    let taken = Set(cluster.expectedNames)
+    let free = cluster.listedNames.subtracting(cluster.expectedNames)
     var claims: [String: [Int]] = [:]
     for (index, node) in expected.enumerated() where node.node == nil {
-      let free = members.subtracting(taken)
-      let alone = cluster.views.first { $0.service == node.service }?.nodes?.map(\.name) ?? []
+      let alone = cluster.view(ofService: node.service)?.nodes?.map(\.name) ?? []
       if alone.count == 1, free.contains(alone[0]) {
         claims[alone[0], default: []].append(index)
       } else if let name = match(node.service, free) {
@@ -31,10 +29,7 @@ package enum NodeNaming {
     let words = service.split { !$0.isLetter && !$0.isNumber }
     let fitting = members.filter { name in
       let parts = name.split { !$0.isLetter && !$0.isNumber }
-      guard !parts.isEmpty, parts.count <= words.count else { return false }
-      return (0...words.count - parts.count).contains { start in
-        words[start..<start + parts.count].elementsEqual(parts)
-      }
+      return !parts.isEmpty && words.firstRange(of: parts) != nil
     }
     return fitting.count == 1 ? fitting.first : nil
   }

@@ -1,29 +1,25 @@
 import Basics
-package import Findings
+import Findings
 
 extension NodeView {
   /// The requests without a usable response, each with the reason; sorted.
-  package var unobserved: [Coverage] {
+  var unobserved: [Coverage] {
     if !isReachable {
       let first = failures[.ready] ?? failures.values.min { $0.source < $1.source }
-      let why = first?.message.trimmingBlanks
+      let message = first?.message.trimmingBlanks ?? ""
       return [
-        Coverage(
-          "api/\(service)",
-          .notObservable(why: why.map { $0.isEmpty ? "no connection" : $0 } ?? "no connection"))
+        Coverage("api/\(service)", .notObservable(why: message.isEmpty ? "no connection" : message))
       ]
     }
     return failures.compactMap { request, failure in
       let what = "api/\(service)/\(request.name)"
-      guard let why = Self.reason(request, failure) else { return Coverage(what, .absent) }
-      return Coverage(what, .notObservable(why: why))
+      guard let reason = Self.reason(request, failure) else { return Coverage(what, .absent) }
+      return Coverage(what, .notObservable(why: reason))
     }.sorted { $0.what < $1.what }
   }
 
   /// Why a response is unusable; nil if this version lacks the endpoint.
-  private static func reason(
-    _ request: SavedResponse.APIRequest, _ failure: Failure
-  ) -> String? {
+  private static func reason(_ request: SavedResponse.APIRequest, _ failure: Failure) -> String? {
     let message = failure.message.trimmingBlanks
     switch (failure.status, request) {
     // Saved without naming a collection, only to see whether the version has it.
@@ -42,40 +38,16 @@ extension NodeView {
     case (300..<400, _):
       return "it redirects elsewhere, which is not followed (\(failure.status))"
     case (200..<300, _):
-      return isPage(message) ? "a web page came instead of JSON: a proxy?" : message
+      return isHTML(message) ? "a web page came instead of JSON: a proxy?" : message
     default:
-      let detail = isPage(message) ? "a web page, from a proxy?" : message
+      let detail = isHTML(message) ? "a web page, from a proxy?" : message
       return detail.isEmpty ? "HTTP \(failure.status)" : "HTTP \(failure.status): \(detail)"
     }
   }
 
-  private static func isPage(_ text: String) -> Bool {
-    let start = text.lowercased()
-    return start.contains("<html") || start.contains("<!doctype")
-  }
-}
-
-extension SavedResponse.APIRequest {
-  /// The name under which a recording saves the response, without extension.
-  package var name: String {
-    switch self {
-    case .ready: "ready"
-    case .live: "live"
-    case .meta: "meta"
-    case .nodes: "nodes"
-    case .nodesVerbose: "nodes-verbose"
-    case .nodesOf(let collection): "nodes-verbose-\(collection)"
-    case .statistics: "cluster-statistics"
-    case .schema: "schema"
-    case .schemaLocal: "schema-local"
-    case .operations: "replication-operations"
-    case .shards(let collection): "shards-\(collection)"
-    case .shardingState(let collection):
-      collection.isEmpty ? "sharding-state" : "sharding-state-\(collection)"
-    case .count(let collection): "count-\(collection)"
-    case .ownCount(let collection): "count-own-\(collection)"
-    case .firstObject(let collection): "first-object-\(collection)"
-    case .tenants(let collection): "tenants-\(collection)"
-    }
+  /// Whether a body is a web page, such as a proxy's `<html><body>Login</body></html>`.
+  private static func isHTML(_ text: String) -> Bool {
+    let lowered = text.lowercased()
+    return lowered.contains("<html") || lowered.contains("<!doctype")
   }
 }

@@ -17,8 +17,6 @@ package struct ClusterCopy: Sendable {
   package var ownBearers: [String: String] = [:]
   /// Seconds for one response.
   package var responseTimeout = 120.0
-  /// The maximum seconds that a server may be unavailable before the copy ends.
-  package var outageTime = 180.0
 
   private let transport: any NodeTransport
   private let sleep: @Sendable (Double) -> Void
@@ -54,7 +52,7 @@ package struct ClusterCopy: Sendable {
   /// Reports what `run` would do, and changes nothing.
   package func plan() -> CopyReport {
     var report = CopyReport(isPlan: true)
-    do throws(CopyStop) {
+    do throws(CopyError) {
       let session = try session { _ in }
       try session.plan()
       report = session.report
@@ -68,7 +66,7 @@ package struct ClusterCopy: Sendable {
   /// Copies and compares, and reports progress to `notify`.
   package func run(_ notify: @escaping @Sendable (Event) -> Void) -> CopyReport {
     var started: CopySession?
-    do throws(CopyStop) {
+    do throws(CopyError) {
       let session = try session(notify)
       started = session
       try session.run(notify)
@@ -76,23 +74,23 @@ package struct ClusterCopy: Sendable {
     } catch {
       var report = started?.report ?? CopyReport()
       report.stopped = error.message
-      for index in report.collections.indices where report.collections[index].refusal == nil {
-        report.collections[index].refusal = "not finished"
+      for index in report.collections.indices where report.collections[index].failure == nil {
+        report.collections[index].failure = "not finished"
       }
       return report
     }
   }
 
-  private func session(_ notify: @escaping @Sendable (Event) -> Void) throws(CopyStop)
+  private func session(_ notify: @escaping @Sendable (Event) -> Void) throws(CopyError)
     -> CopySession
   {
     let timeouts = CopyServer.Timeouts(
-      response: responseTimeout, outage: outageTime, sleep: sleep, isInterrupted: isInterrupted,
+      response: responseTimeout, sleep: sleep, isInterrupted: isInterrupted,
       notify: { notify(.waiting($0)) })
     func server(_ base: String) -> CopyServer {
       CopyServer(
         base: base, bearer: ownBearers[base] ?? bearer, transport: transport, timeouts: timeouts
-      ).withoutUselessKey()
+      ).withoutUnneededKey()
     }
     return try CopySession(
       sources: from.map(server), nodes: to.map(server), collections: collections)

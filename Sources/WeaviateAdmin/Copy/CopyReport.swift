@@ -1,15 +1,15 @@
 /// What a copy did, or would do.
 package struct CopyReport: Equatable, Sendable {
-  /// The objects that one node holds itself; not whole where a request for them had no response.
+  /// The objects that one node holds itself; incomplete if a request for them failed.
   package struct Count: Equatable, Sendable {
     package var server: String
     package var total = 0
-    package var isWhole = true
+    package var isComplete = true
 
     mutating func add(_ count: Int?) {
       // A server's number is input: it must not overflow the sum.
       total += max(0, min(count ?? 0, 1 << 40))
-      if count == nil { isWhole = false }
+      if count == nil { isComplete = false }
     }
   }
 
@@ -22,25 +22,25 @@ package struct CopyReport: Equatable, Sendable {
     package var sources: [Count] = []
     package var targets: [Count] = []
     /// Why it was not copied, or not to its end.
-    package var refusal: String?
+    package var failure: String?
     /// What differs, could not be seen or cannot be kept, apart from single objects.
     package var gaps: [String] = []
     /// Whether one of the gaps is about tenants that a source does not show.
-    package var hasUnseenTenants = false
+    var hasUnseenTenants = false
     /// Side effects that the user should know of; they are no failure.
     package var notes: [String] = []
 
     /// The nodes of the target that hold fewer objects than the sources listed.
-    package var short: [Count] { targets.filter { $0.isWhole && $0.total < tally.compared } }
+    package var lagging: [Count] { targets.filter { $0.isComplete && $0.total < tally.compared } }
 
     /// The sources that count more objects than they listed.
     package var unlisted: [Count] {
-      refusal == nil ? sources.filter { $0.isWhole && $0.total > tally.compared } : []
+      failure == nil ? sources.filter { $0.isComplete && $0.total > tally.compared } : []
     }
 
     /// Whether the comparison found everything of the sources on the target.
-    package var isWhole: Bool {
-      refusal == nil && gaps.isEmpty && tally.isWhole && short.isEmpty && unlisted.isEmpty
+    package var isComplete: Bool {
+      failure == nil && gaps.isEmpty && tally.isComplete && lagging.isEmpty && unlisted.isEmpty
     }
   }
 
@@ -52,14 +52,16 @@ package struct CopyReport: Equatable, Sendable {
   /// Why it stopped early; nil if it finished.
   package var stopped: String?
 
-  package var isWhole: Bool { stopped == nil && gaps.isEmpty && collections.allSatisfy(\.isWhole) }
+  package var isComplete: Bool {
+    stopped == nil && gaps.isEmpty && collections.allSatisfy(\.isComplete)
+  }
 
   /// Whether there is anything to copy, or something that cannot be.
   package var hasWork: Bool {
     !gaps.isEmpty
       || collections.contains { collection in
-        collection.refusal != nil || !collection.gaps.isEmpty
-          || collection.sources.contains { !$0.isWhole || $0.total > 0 }
+        collection.failure != nil || !collection.gaps.isEmpty
+          || collection.sources.contains { !$0.isComplete || $0.total > 0 }
       }
   }
 

@@ -7,9 +7,7 @@ struct CopyServer: Sendable {
   struct Timeouts: Sendable {
     /// Seconds for one response.
     var response = 120.0
-    /// The maximum seconds that a server may be unavailable.
-    var outage = 180.0
-    /// Waits so many seconds, or less when ctrl-C is pressed.
+    /// Sleeps, or returns early after a signal.
     var sleep: @Sendable (Double) -> Void
     var isInterrupted: @Sendable () -> Bool
     /// Receives the reason for a wait.
@@ -22,30 +20,38 @@ struct CopyServer: Sendable {
   let transport: any NodeTransport
   let timeouts: Timeouts
 
-  /// The maximum size of a response, in bytes.
-  static let maxResponseBytes = 64 << 20
+  private static let maxResponseBytes = 64 << 20
+  /// The maximum seconds that a server may be unavailable before the copy ends.
+  private static let maxOutage = 180.0
 
   // MARK: Sending
 
+  private func request(_ method: HTTPRequest.Method, _ path: String, _ body: String? = nil)
+    -> HTTPRequest
+  {
+    HTTPRequest(
+      method, base + path, bearer: bearer, body: body, timeout: timeouts.response,
+      maxResponseBytes: Self.maxResponseBytes)
+  }
+
   /// Drops the key if the server refuses any key.
-  func withoutUselessKey() -> CopyServer {
+  func withoutUnneededKey() -> CopyServer {
     guard bearer != nil else { return self }
     let request = HTTPRequest(.get, "\(base)/v1/meta", bearer: bearer, timeout: timeouts.response)
-    guard transport.send([request]).first?.refusesAnyKey == true else { return self }
+    guard transport.response(to: request).refusesAnyKey else { return self }
     var server = self
     server.bearer = nil
     return server
   }
 
   /// Sends the first request without retries, so that a wrong address fails at once.
-  func firstResponse(_ path: String, headers: [String] = []) throws(CopyStop) -> HTTPResponse {
-    let request = HTTPRequest(
-      .get, base + path, headers: headers, bearer: bearer, timeout: timeouts.response,
-      maxResponseBytes: Self.maxResponseBytes)
-    let response = transport.send([request]).first ?? HTTPResponse(status: 0, problem: "no answer")
+  func firstResponse(_ path: String, headers: [String] = []) throws(CopyError) -> HTTPResponse {
+    var request = request(.get, path)
+    request.headers = headers
+    let response = transport.response(to: request)
     try expectAccess([response])
     guard response.status == 200 else {
-      throw CopyStop(
+      throw CopyError(
         message:
           "\(base) does not answer as a ready Weaviate does: \(response.message); is the address "
           + "right, and the node started?")
@@ -57,60 +63,56 @@ struct CopyServer: Sendable {
   typealias Call = (path: String, body: String?)
 
   /// Sends idempotent requests, and retries while the server is unavailable.
-  private func exchange(_ method: HTTPRequest.Method, _ calls: [Call]) throws(CopyStop)
+  private func exchange(_ method: HTTPRequest.Method, _ calls: [Call]) throws(CopyError)
     -> [HTTPResponse]
   {
     var responses = Array(repeating: HTTPResponse(status: 0), count: calls.count)
     var waiting = Array(calls.indices)
-    var wait = Wait()
+    var backoff = Backoff()
     while !waiting.isEmpty {
-      let requests = waiting.map { index in
-        HTTPRequest(
-          method, base + calls[index].path, bearer: bearer, body: calls[index].body,
-          timeout: timeouts.response, maxResponseBytes: Self.maxResponseBytes)
-      }
+      let requests = waiting.map { request(method, calls[$0].path, calls[$0].body) }
       for (index, response) in zip(waiting, transport.send(requests)) {
         responses[index] = response
       }
       try expectAccess(waiting.map { responses[$0] })
-      waiting = waiting.filter { Self.isUnavailable(responses[$0]) }
-      if let first = waiting.first { try pause(&wait, responses[first].message) }
+      waiting = waiting.filter { responses[$0].isUnavailable }
+      if let first = waiting.first { try pause(&backoff, responses[first].message) }
     }
     return responses
   }
 
-  func get(_ path: String) throws(CopyStop) -> HTTPResponse {
+  func get(_ path: String) throws(CopyError) -> HTTPResponse {
     try exchange(.get, [(path, nil)])[0]
   }
 
   func sendWithRetries(_ method: HTTPRequest.Method, _ path: String, _ body: String)
-    throws(CopyStop) -> HTTPResponse
+    throws(CopyError) -> HTTPResponse
   {
     try exchange(method, [(path, body)])[0]
   }
 
   /// Reads objects until each response is 200 or 404: a guess could replace a newer version.
-  func lookUp(_ paths: [String]) throws(CopyStop) -> [HTTPResponse] {
-    var wait = Wait()
+  func lookUp(_ paths: [String]) throws(CopyError) -> [HTTPResponse] {
+    var backoff = Backoff()
     while true {
       let responses = try exchange(.get, paths.map { ($0, nil) })
       guard let unsure = responses.first(where: { ![200, 404].contains($0.status) }) else {
         return responses
       }
-      try pause(&wait, unsure.message)
+      try pause(&backoff, unsure.message)
     }
   }
 
-  /// Sends PUT requests, and a few more times those that fail because a replica is away.
-  func put(_ calls: [Call]) throws(CopyStop) -> [HTTPResponse] {
+  /// Sends PUT requests, and a few more times those that fail with a transient error.
+  func put(_ calls: [Call]) throws(CopyError) -> [HTTPResponse] {
     var responses = try exchange(.put, calls)
-    var wait = Wait()
+    var backoff = Backoff()
     for _ in 0..<4 {
       let failed = responses.indices.filter {
-        responses[$0].status != 200 && BatchResult.mayPass(responses[$0].message)
+        responses[$0].status != 200 && BatchResult.isTransient(responses[$0].message)
       }
       guard let first = failed.first else { break }
-      try pause(&wait, responses[first].message)
+      try pause(&backoff, responses[first].message)
       for (index, response) in zip(failed, try exchange(.put, failed.map { calls[$0] })) {
         responses[index] = response
       }
@@ -121,84 +123,80 @@ struct CopyServer: Sendable {
   /// Requests something that an old version, a leaderless node or a restricted key may refuse.
   ///
   /// Only a server that gives no response of its own is queried again, and only a few times.
-  func optional(_ path: String) throws(CopyStop) -> HTTPResponse {
-    let request = HTTPRequest(
-      .get, base + path, bearer: bearer, timeout: timeouts.response,
-      maxResponseBytes: Self.maxResponseBytes)
-    var wait = Wait()
+  func optional(_ path: String) throws(CopyError) -> HTTPResponse {
+    var backoff = Backoff()
     while true {
-      let response =
-        transport.send([request]).first ?? HTTPResponse(status: 0, problem: "no answer")
-      guard [0, 502, 503, 504].contains(response.status), wait.waited < 3 else { return response }
-      try pause(&wait, response.message)
+      let response = transport.response(to: request(.get, path))
+      guard [0, 502, 503, 504].contains(response.status), backoff.waited < 3 else {
+        return response
+      }
+      try pause(&backoff, response.message)
     }
   }
 
   /// Sends a request once; the caller decides whether it may be retried.
-  func send(_ method: HTTPRequest.Method, _ path: String, _ body: String) throws(CopyStop)
+  func send(_ method: HTTPRequest.Method, _ path: String, _ body: String) throws(CopyError)
     -> HTTPResponse
   {
-    let request = HTTPRequest(
-      method, base + path, bearer: bearer, body: body, timeout: timeouts.response,
-      maxResponseBytes: Self.maxResponseBytes)
-    let response = transport.send([request]).first ?? HTTPResponse(status: 0, problem: "no answer")
+    let response = transport.response(to: request(method, path, body))
     try expectAccess([response])
     return response
   }
 
-  /// Whether the server is temporarily unavailable, whatever the request was.
-  static func isUnavailable(_ response: HTTPResponse) -> Bool {
-    switch response.status {
-    case 0: response.problem != "the answer is too long"
-    case 429, 502, 503, 504: true
-    // 1.25 to 1.38 respond like this while there is no leader.
-    case 403, 500: response.message.contains("leader not found")
-    default: false
-    }
-  }
-
-  /// Fails for refusals that waiting does not end: a usage limit, or a key that is not accepted.
-  private func expectAccess(_ responses: [HTTPResponse]) throws(CopyStop) {
+  /// Fails for errors that waiting does not end: a usage limit, or a key that is not accepted.
+  private func expectAccess(_ responses: [HTTPResponse]) throws(CopyError) {
     let limited = responses.first { response in
       response.status == 429
         && JSONValue(response.body)?["errorCode"]?.string == "USAGE_LIMIT_EXCEEDED"
     }
     if let limited {
-      throw CopyStop(
+      throw CopyError(
         message: "\(base) is at a usage limit (\(limited.message)); raise it, and give the same "
           + "command again",
         isPartial: true)
     }
-    guard let refused = responses.first(where: { [401, 403].contains($0.status) }),
-      !Self.isUnavailable(refused)
-    else { return }
+    guard let refused = responses.first(where: \.isDenied), !refused.isUnavailable else { return }
     let next =
       bearer == nil
       ? "give its key with WEAVIATE_API_KEY or --key-file"
       : "the key may not do this; try another (--source-key-file gives the source its own)"
-    throw CopyStop(
+    throw CopyError(
       message: "\(base) refuses to answer (\(refused.status)): \(refused.message); \(next)")
   }
 
   // MARK: Waiting
 
   /// The state of a retry backoff.
-  struct Wait {
+  struct Backoff {
     fileprivate var waited = 0.0
     fileprivate var next = 0.5
   }
 
   /// Sleeps before the next try; ends the copy when the timeout expires.
-  func pause(_ wait: inout Wait, _ why: String) throws(CopyStop) {
-    guard !timeouts.isInterrupted() else { throw CopyStop(message: "interrupted") }
-    guard wait.waited < timeouts.outage else {
-      throw CopyStop(
-        message: "\(base) has not worked for \(Int(wait.waited)) s: \(why); see its log, and give "
+  func pause(_ backoff: inout Backoff, _ reason: String) throws(CopyError) {
+    guard !timeouts.isInterrupted() else { throw CopyError(message: "interrupted") }
+    guard backoff.waited < Self.maxOutage else {
+      throw CopyError(
+        message:
+          "\(base) has not worked for \(Int(backoff.waited)) s: \(reason); see its log, and give "
           + "the same command again when it is ready")
     }
-    timeouts.notify("waiting for \(base): \(why)")
-    timeouts.sleep(wait.next)
-    wait.waited += wait.next
-    wait.next = min(wait.next * 2, 10)
+    timeouts.notify("waiting for \(base): \(reason)")
+    timeouts.sleep(backoff.next)
+    backoff.waited += backoff.next
+    backoff.next = min(backoff.next * 2, 10)
+  }
+}
+
+extension HTTPResponse {
+  /// Whether the server is temporarily unavailable, whatever the request was.
+  var isUnavailable: Bool {
+    switch status {
+    case 0: problem != "the answer is too long"
+    case 429, 502, 503, 504: true
+    // 1.25 to 1.38 respond like this while there is no leader.
+    case 403, 500: message.contains("leader not found")
+    default: false
+    }
   }
 }

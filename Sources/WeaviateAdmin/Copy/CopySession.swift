@@ -10,8 +10,9 @@ struct CopySession {
   private var start = CopyReport()
 
   /// Reads both sides; `collections` is empty for all.
-  init(sources servers: [CopyServer], nodes: [CopyServer], collections: [String]) throws(CopyStop) {
-    guard let first = nodes.first else { throw CopyStop(message: "no target is given") }
+  init(sources servers: [CopyServer], nodes: [CopyServer], collections: [String]) throws(CopyError)
+  {
+    guard let first = nodes.first else { throw CopyError(message: "no target is given") }
     var sources: [CopySide] = []
     for server in servers { try sources.append(CopySide(server, isSource: true)) }
     target = try CopySide(first, isSource: false)
@@ -26,7 +27,7 @@ struct CopySession {
       let names = available.isEmpty ? "none" : available.prefix(20).joined(separator: ", ")
       start.collections.append(
         CopyReport.Collection(
-          name: name, refusal: "the source has no collection of this name; it has \(names)"))
+          name: name, failure: "the source has no collection of this name; it has \(names)"))
     }
     start.gaps = sources.flatMap { Self.unseen(on: $0, wantsAll: collections.isEmpty) }
   }
@@ -55,48 +56,49 @@ struct CopySession {
   }
 
   /// Checks and counts, and changes nothing.
-  func plan() throws(CopyStop) {
-    try pass { copy throws(CopyStop) in
+  func plan() throws(CopyError) {
+    try pass { copy throws(CopyError) in
       try copy.check()
-      try copy.countAhead(on: nodes)
+      try copy.countForPlan(on: nodes)
       copy.report.gaps += target.collections[copy.name].map(copy.differences) ?? []
     }
   }
 
   /// Each pass ends for all collections before the next starts, so a reference finds its object.
-  func run(_ notify: (ClusterCopy.Event) -> Void) throws(CopyStop) {
-    try pass { copy throws(CopyStop) in
+  func run(_ notify: (ClusterCopy.Event) -> Void) throws(CopyError) {
+    try pass { copy throws(CopyError) in
       try copy.check()
       for note in copy.report.notes { notify(.notice(collection: copy.name, note)) }
     }
-    try pass { copy throws(CopyStop) in try copy.planVectors() }
-    try pass { copy throws(CopyStop) in try copy.create() }
+    try pass { copy throws(CopyError) in try copy.planVectors() }
+    try pass { copy throws(CopyError) in try copy.create() }
     let created = try target.currentCollections()
-    try pass { copy throws(CopyStop) in try copy.complete(in: created) }
-    try pass { copy throws(CopyStop) in try copy.writeObjects(notify) }
-    try pass { copy throws(CopyStop) in try copy.writeReferences(notify) }
-    try pass { copy throws(CopyStop) in try copy.writeAliases() }
-    try pass { copy throws(CopyStop) in try copy.compare(countingOn: nodes, notify) }
+    try pass { copy throws(CopyError) in try copy.complete(in: created) }
+    try pass { copy throws(CopyError) in try copy.writeObjects(notify) }
+    try pass { copy throws(CopyError) in try copy.writeReferences(notify) }
+    try pass { copy throws(CopyError) in try copy.writeAliases() }
+    try pass { copy throws(CopyError) in try copy.compare(countingOn: nodes, notify) }
     try compareSettings()
   }
 
-  /// Names the settings that differ, and replicas that were away at the start or at the end.
-  private func compareSettings() throws(CopyStop) {
+  /// Names the settings that differ, and replicas that were stopped at the start or at the end.
+  private func compareSettings() throws(CopyError) {
     let collections = try target.currentCollections()
     let members = try ClusterMembers(on: target.server)
-    try pass { copy throws(CopyStop) in
+    try pass { copy throws(CopyError) in
       guard let settings = collections[copy.name] else {
-        throw CopyStop(message: "the target no longer has it", isPartial: true)
+        throw CopyError(message: "the target no longer has it", isPartial: true)
       }
       let factor = settings.schema.factor
-      let doubt = members.doubt(factor: factor) ?? target.members.doubt(factor: factor)
-      copy.report.gaps += copy.differences(on: settings) + [doubt].compactMap { $0 }
+      let replicaWarning =
+        members.replicaWarning(factor: factor) ?? target.members.replicaWarning(factor: factor)
+      copy.report.gaps += copy.differences(on: settings) + [replicaWarning].compactMap { $0 }
     }
   }
 
-  private func pass(_ step: (CollectionCopy) throws(CopyStop) -> Void) throws(CopyStop) {
+  private func pass(_ step: (CollectionCopy) throws(CopyError) -> Void) throws(CopyError) {
     for copy in copies {
-      guard !target.server.timeouts.isInterrupted() else { throw CopyStop(message: "interrupted") }
+      guard !target.server.timeouts.isInterrupted() else { throw CopyError(message: "interrupted") }
       try copy.attempt(step)
     }
   }

@@ -12,7 +12,7 @@ final class CopySide {
   private var tenantsByCollection: [String: TenantStates] = [:]
 
   /// A source is queried for its own schema: it may be alone, without a leader.
-  init(_ server: CopyServer, isSource: Bool) throws(CopyStop) {
+  init(_ server: CopyServer, isSource: Bool) throws(CopyError) {
     self.server = server
     let response = try server.firstResponse(
       "/v1/schema", headers: isSource ? ["consistency: false"] : [])
@@ -23,21 +23,21 @@ final class CopySide {
   }
 
   /// The collections as they are now.
-  func currentCollections() throws(CopyStop) -> [String: CollectionSettings] {
+  func currentCollections() throws(CopyError) -> [String: CollectionSettings] {
     try Self.collections(server.get("/v1/schema"), of: server)
   }
 
   private static func collections(
     _ response: HTTPResponse, of server: CopyServer
-  ) throws(CopyStop) -> [String: CollectionSettings] {
+  ) throws(CopyError) -> [String: CollectionSettings] {
     guard let all = CollectionSettings.all(response.body) else {
-      throw CopyStop(message: "\(server.base) does not answer as Weaviate does")
+      throw CopyError(message: "\(server.base) does not answer as Weaviate does")
     }
     return all
   }
 
   /// The tenants of a collection in the states that they have outside of the copy.
-  func tenants(of collection: String) throws(CopyStop) -> TenantStates {
+  func tenants(of collection: String) throws(CopyError) -> TenantStates {
     if let known = tenantsByCollection[collection] { return known }
     let tenants = try TenantStates(of: collection, on: server)
     tenantsByCollection[collection] = tenants
@@ -48,7 +48,7 @@ final class CopySide {
   func knownTenants(of collection: String) -> TenantStates? { tenantsByCollection[collection] }
 
   /// Creates the tenants that are missing, each in the given state.
-  func addTenants(_ wanted: [String: TenantStates.State], to collection: String) throws(CopyStop) {
+  func addTenants(_ wanted: [String: TenantStates.State], to collection: String) throws(CopyError) {
     var tenants = try tenants(of: collection)
     try tenants.add(wanted)
     tenantsByCollection[collection] = tenants

@@ -24,15 +24,15 @@ package struct CopyTally: Equatable, Sendable {
   package var read: Int { copied + present + kept + failed }
 
   /// Whether nothing failed, differs or was left out.
-  package var isWhole: Bool { failed + different + danglingReferences + droppedVectors == 0 }
+  package var isComplete: Bool { failed + different + danglingReferences + droppedVectors == 0 }
 
   mutating func fail(_ id: String, _ message: String) {
     failed += 1
-    name(id, message)
+    addSample(id, message)
   }
 
   /// Adds a sample; only the first message for an id is kept, because it gives the reason.
-  mutating func name(_ id: String, _ message: String) {
+  mutating func addSample(_ id: String, _ message: String) {
     add(sample: "\(id): \(message)")
   }
 

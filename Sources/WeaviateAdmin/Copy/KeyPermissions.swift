@@ -8,7 +8,7 @@ struct KeyPermissions {
   /// Nil where the server has no roles, or is queried without a key.
   private var permissions: [JSONValue]?
 
-  init(on server: CopyServer) throws(CopyStop) {
+  init(on server: CopyServer) throws(CopyError) {
     guard server.bearer != nil else { return }
     let roles = JSONValue(try server.optional("/v1/users/own-info").body)?["roles"]?.elements ?? []
     if !roles.isEmpty { permissions = roles.flatMap { $0["permissions"]?.elements ?? [] } }

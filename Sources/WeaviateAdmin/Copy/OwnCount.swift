@@ -7,7 +7,7 @@ import Weaviate
 /// hides behind the others.
 enum OwnCount {
   /// The count through one server; nil if it fails, for example with GraphQL off.
-  static func fetch(_ server: CopyServer, _ partition: CopyPartition) throws(CopyStop) -> Int? {
+  static func fetch(_ server: CopyServer, _ partition: CopyPartition) throws(CopyError) -> Int? {
     read(try server.send(.post, "/v1/graphql", query(partition)), partition)
   }
 

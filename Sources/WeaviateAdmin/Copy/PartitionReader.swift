@@ -14,8 +14,8 @@ struct PartitionReader {
   }
 
   /// The next objects of the sources in id order, without the target's versions; nil at the end.
-  mutating func nextOfSources() throws(CopyStop) -> [ObjectVersions]? {
-    guard !target.timeouts.isInterrupted() else { throw CopyStop(message: "interrupted") }
+  mutating func nextOfSources() throws(CopyError) -> [ObjectVersions]? {
+    guard !target.timeouts.isInterrupted() else { throw CopyError(message: "interrupted") }
     for index in cursors.indices { try cursors[index].fill() }
     // Every source has been read up to this id.
     guard let last = cursors.compactMap({ $0.buffer.last?.id }).min() else { return nil }
@@ -27,7 +27,7 @@ struct PartitionReader {
   }
 
   /// The next objects of the sources, each with the target's version; nil at the end.
-  mutating func next() throws(CopyStop) -> [ObjectVersions]? {
+  mutating func next() throws(CopyError) -> [ObjectVersions]? {
     let start = after
     guard var page = try nextOfSources() else { return nil }
     // One request settles most objects that are there. It is one replica's response, so all others
@@ -48,13 +48,13 @@ struct PartitionReader {
   /// The objects with the version that the target has now.
   static func refresh(
     _ objects: [ObjectVersions], on target: CopyServer
-  ) throws(CopyStop) -> [ObjectVersions] {
+  ) throws(CopyError) -> [ObjectVersions] {
     let responses = try target.lookUp(objects.map { $0.partition.objectPath($0.id) })
     var result = objects
     for (index, response) in responses.enumerated() {
       let stored = StoredObject(JSONPieces(response.body), in: objects[index].partition)
       guard response.status == 404 || stored != nil else {
-        throw CopyStop(message: "\(target.base) does not answer as Weaviate does")
+        throw CopyError(message: "\(target.base) does not answer as Weaviate does")
       }
       result[index].target = response.status == 404 ? nil : stored
     }

@@ -4,14 +4,14 @@ import Weaviate
 struct SourceCursor {
   let partition: CopyPartition
   let server: CopyServer
-  /// What was read and not yet taken.
+  /// The objects that were read and not yet removed.
   private(set) var buffer: ArraySlice<StoredObject> = []
   private var after = ""
   private var isAtEnd = false
   private var limit = 50
   private var maxLimit = 200
 
-  /// The size of a page that is aimed at.
+  /// The target size of a page.
   private static let pageBytes = 2 << 20
 
   init(_ partition: CopyPartition, on server: CopyServer) {
@@ -20,12 +20,12 @@ struct SourceCursor {
   }
 
   /// Reads the next page if the buffer is empty; it stays empty at the end.
-  mutating func fill() throws(CopyStop) {
+  mutating func fill() throws(CopyError) {
     guard buffer.isEmpty, !isAtEnd else { return }
     let page = try page()
     let ids = [after] + page.map(\.id)
     guard zip(ids, ids.dropFirst()).allSatisfy({ $0 < $1 }) else {
-      throw CopyStop(
+      throw CopyError(
         message: "\(server.base) lists \(partition.displayName) in no order behind \(after)",
         isPartial: true)
     }
@@ -41,8 +41,8 @@ struct SourceCursor {
     return taken
   }
 
-  private mutating func page() throws(CopyStop) -> [StoredObject] {
-    var wait = CopyServer.Wait()
+  private mutating func page() throws(CopyError) -> [StoredObject] {
+    var backoff = CopyServer.Backoff()
     var tries = 0
     while true {
       let response = try server.get(partition.pagePath(after: after, limit: limit))
@@ -62,13 +62,13 @@ struct SourceCursor {
       }
       // A tenant that was just made active, or a node that has just started, needs a moment.
       tries += 1
-      guard tries < 5, response.status >= 500 || BatchResult.mayPass(response.message) else {
+      guard tries < 5, response.status >= 500 || BatchResult.isTransient(response.message) else {
         let position = after.isEmpty ? "" : " behind \(after)"
-        throw CopyStop(
+        throw CopyError(
           message: "cannot be read\(position) from \(server.base): \(response.message)",
           isPartial: true)
       }
-      try server.pause(&wait, response.message)
+      try server.pause(&backoff, response.message)
     }
   }
 }

@@ -1,18 +1,18 @@
 import Platform
 package import Weaviate
 
-/// Writes one test record, watches it arrive on every node, and takes it away again.
+/// Writes one test record, watches it arrive on every node, and deletes it.
 ///
 /// Whatever happens after the first byte of the write, the deletion and its proof follow; a run
 /// that is killed leaves a record that the next run finds and removes.
 package struct Probe: Sendable {
-  package let record: ProbeRecord
-  package let through: NodeEndpoint
-  /// The names of the nodes that are looked at.
-  package let nodes: [String]
-  package let settings: ProbeSettings
+  private let record: ProbeRecord
+  private let through: NodeEndpoint
+  /// The names of the nodes that are checked.
+  private let nodes: [String]
+  private let settings: ProbeSettings
   /// How many nodes should hold the record.
-  package let replicas: Int
+  private let replicas: Int
   private let transport: any NodeTransport
   private let isInterrupted: @Sendable () -> Bool
 
@@ -38,11 +38,11 @@ package struct Probe: Sendable {
       report.stopped = "interrupted before anything was written"
       return report
     }
-    guard var written = write() else { return report }
+    var written = write()
     // Weaviate returns 422 if the id exists, which happens after a failed check for an old record.
     if written.status == 422, report.leftOver.isEmpty {
       guard removeLeftOver(&report) else { return report }
-      if !report.leftOver.isEmpty, let again = write() { written = again }
+      if !report.leftOver.isEmpty { written = write() }
     }
     report.write = ProbeReport.Step(written)
     guard written.status != 0 || written.mayHaveArrived else {
@@ -52,20 +52,20 @@ package struct Probe: Sendable {
     if report.write?.isSuccess == true { watch(&report) }
     if isInterrupted() { report.stopped = "interrupted, so the record was taken away early" }
     remove(&report)
-    if written.status == 0 || written.status >= 500 { lookAgain(&report) }
+    if written.status == 0 || written.status >= 500 { recheckDeletion(&report) }
     return report
   }
 
-  private func write() -> HTTPResponse? {
-    transport.send([record.write(through: through.base, settings)]).first
+  private func write() -> HTTPResponse {
+    transport.response(to: record.write(through: through.base, settings))
   }
 
   // MARK: Before
 
   /// Removes what a killed run left behind; false when the probe must not go on.
   private func removeLeftOver(_ report: inout ProbeReport) -> Bool {
-    let responses = look(nodes)
-    if let refused = responses.first(where: { [401, 403].contains($0.status) }) {
+    let responses = read(nodes)
+    if let refused = responses.first(where: \.isDenied) {
       report.stopped = "the API refuses reading: \(refused.message)"
       return false
     }
@@ -83,7 +83,7 @@ package struct Probe: Sendable {
       return false
     }
     report.delete = nil
-    report.remains = [:]
+    report.afterDelete = [:]
     return true
   }
 
@@ -95,13 +95,13 @@ package struct Probe: Sendable {
     var waiting = nodes
     var pause = 0.02
     while true {
-      let responses = look(waiting)
+      let responses = read(waiting)
       let elapsed = (ContinuousClock.now - acknowledged) / .seconds(1)
       for (node, response) in zip(waiting, responses) {
-        report.sights[node] = sight(response, after: elapsed)
+        report.afterWrite[node] = visibility(response, after: elapsed)
       }
       // Only nodes that return 404 are polled again; an unreachable one would keep failing.
-      waiting = waiting.filter { report.sights[$0] == .absent }
+      waiting = waiting.filter { report.afterWrite[$0] == .absent }
       let isDone = waiting.isEmpty || report.shownBy.count >= replicas
       if isDone || elapsed >= settings.wait || isInterrupted() { return }
       Poller.sleep(seconds: pause)
@@ -109,11 +109,12 @@ package struct Probe: Sendable {
     }
   }
 
-  private func look(_ nodes: [String]) -> [HTTPResponse] {
+  private func read(_ nodes: [String]) -> [HTTPResponse] {
     transport.send(nodes.map { record.read(from: $0, through: through.base, settings) })
   }
 
-  private func sight(_ response: HTTPResponse, after seconds: Double) -> ProbeReport.Visibility {
+  private func visibility(_ response: HTTPResponse, after seconds: Double) -> ProbeReport.Visibility
+  {
     switch response.status {
     case 200: .shown(after: seconds)
     case 404: .absent
@@ -131,10 +132,9 @@ package struct Probe: Sendable {
   /// after ten seconds, and for a record that is not there.
   private func remove(_ report: inout ProbeReport) {
     for attempt in 1...Self.maxDeletions {
-      if let response = transport.send([record.delete(through: through.base, settings)]).first {
-        report.delete = ProbeReport.Step(response)
-      }
-      lookForRemains(&report)
+      let response = transport.response(to: record.delete(through: through.base, settings))
+      report.delete = ProbeReport.Step(response)
+      checkDeletion(&report)
       guard !report.stillOn.isEmpty || report.delete?.isSuccess != true else { return }
       // Without a leader each attempt takes seconds and fails; nothing was written there either.
       if report.stillOn.isEmpty, report.write?.isSuccess != true { return }
@@ -142,16 +142,16 @@ package struct Probe: Sendable {
     }
   }
 
-  private func lookForRemains(_ report: inout ProbeReport) {
-    for (node, response) in zip(nodes, look(nodes)) {
-      report.remains[node] = sight(response, after: 0)
+  private func checkDeletion(_ report: inout ProbeReport) {
+    for (node, response) in zip(nodes, read(nodes)) {
+      report.afterDelete[node] = visibility(response, after: 0)
     }
   }
 
-  /// A write that failed or was given up may still be carried out behind the deletion.
-  private func lookAgain(_ report: inout ProbeReport) {
+  /// Checks again, because a write that failed or timed out may be applied after the deletion.
+  private func recheckDeletion(_ report: inout ProbeReport) {
     Poller.sleep(seconds: 1)
-    lookForRemains(&report)
+    checkDeletion(&report)
     if !report.stillOn.isEmpty { remove(&report) }
   }
 }

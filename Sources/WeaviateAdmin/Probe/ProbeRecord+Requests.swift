@@ -4,10 +4,10 @@ import Weaviate
 extension ProbeRecord {
   private static let maxResponseBytes = 1 << 20
 
-  /// Stands for the name of the one node that holds the record, where that is not known.
+  /// The placeholder for the one node that holds the record, where that is not known.
   package static let unknownHolder = "the node of its shard"
 
-  /// Writes it; the class stands in the body, because `/v1/objects/{class}` takes no POST (405).
+  /// The request that writes it; the class is in the body (`/v1/objects/{class}` gives 405).
   ///
   /// No vector is sent: the first one would settle the dimensions of an empty collection.
   func write(through base: String, _ settings: ProbeSettings) -> HTTPRequest {
@@ -22,10 +22,8 @@ extension ProbeRecord {
       timeout: settings.timeout, maxResponseBytes: Self.maxResponseBytes)
   }
 
-  /// Reads the copy that one node holds.
-  func read(
-    from node: String, through base: String, _ settings: ProbeSettings
-  ) -> HTTPRequest {
+  /// The request for the copy that one node holds.
+  func read(from node: String, through base: String, _ settings: ProbeSettings) -> HTTPRequest {
     let query =
       node == Self.unknownHolder ? "consistency_level=ONE" : "node_name=\(Self.escaped(node))"
     return HTTPRequest(
@@ -33,7 +31,7 @@ extension ProbeRecord {
       timeout: settings.timeout, maxResponseBytes: Self.maxResponseBytes)
   }
 
-  /// Deletes it on every replica that can be reached.
+  /// The request that deletes it on every replica that can be reached.
   func delete(through base: String, _ settings: ProbeSettings) -> HTTPRequest {
     HTTPRequest(
       .delete, path(base, "consistency_level=ALL"), bearer: settings.bearer,

@@ -17,8 +17,8 @@ package struct ProbeRecord: Equatable, Sendable {
   /// collection for good.
   package let property: String?
 
-  /// What the property holds.
-  package static let marker = "__logtriage_probe__"
+  /// The value of the property.
+  static let marker = "__logtriage_probe__"
 
   package init(collection: String, tenant: String?, property: String?) {
     self.collection = collection

@@ -1,6 +1,6 @@
 import Weaviate
 
-/// What a probe did and saw.
+/// The result of a probe.
 package struct ProbeReport: Equatable, Sendable {
   /// The result of one request.
   package struct Step: Equatable, Sendable {
@@ -20,7 +20,7 @@ package struct ProbeReport: Equatable, Sendable {
 
   /// Whether a node shows the record.
   package enum Visibility: Equatable, Sendable {
-    /// So many seconds after the acknowledgement.
+    /// The node returned the record, this many seconds after the acknowledgement.
     case shown(after: Double)
     /// The node returned 404.
     case absent
@@ -39,24 +39,17 @@ package struct ProbeReport: Equatable, Sendable {
   /// nil when nothing was written.
   package var write: Step?
   /// What each node showed after the write.
-  package var sights: [String: Visibility] = [:]
+  package var afterWrite: [String: Visibility] = [:]
   /// The last deletion.
   package var delete: Step?
   /// What each node showed after the deletion.
-  package var remains: [String: Visibility] = [:]
+  package var afterDelete: [String: Visibility] = [:]
   /// Why it ended early; empty when it did not.
   package var stopped = ""
 
-  package init(record: ProbeRecord, level: ProbeLevel, through: String, replicas: Int) {
-    self.record = record
-    self.level = level
-    self.through = through
-    self.replicas = replicas
-  }
-
   /// The nodes that still show the record.
   package var stillOn: [String] {
-    remains.filter { if case .shown = $0.value { true } else { false } }.keys.sorted()
+    afterDelete.filter { if case .shown = $0.value { true } else { false } }.keys.sorted()
   }
 
   /// The nodes that could not be checked after the deletion, and which may hold the record.
@@ -65,20 +58,20 @@ package struct ProbeReport: Equatable, Sendable {
   package var unproven: [String] {
     let holders = Set(shownBy.map(\.node))
     let isEveryHolderKnown = write?.isSuccess == true && holders.count >= replicas
-    return remains.filter { node, sight in
-      guard case .unknown = sight else { return false }
+    return afterDelete.filter { node, visibility in
+      guard case .unknown = visibility else { return false }
       return !isEveryHolderKnown || holders.contains(node)
     }.keys.sorted()
   }
 
   /// The nodes that showed the record, the quickest first.
   package var shownBy: [(node: String, after: Double)] {
-    sights.compactMap { node, sight in
-      if case .shown(let after) = sight { (node, after) } else { nil }
+    afterWrite.compactMap { node, visibility in
+      if case .shown(let after) = visibility { (node, after) } else { nil }
     }.sorted { ($0.1, $0.0) < ($1.1, $1.0) }
   }
 
-  /// Whether everything was as it should be.
+  /// Whether the record reached all replicas, and is proven to be deleted.
   package var isGood: Bool {
     stopped.isEmpty && write?.isSuccess == true && shownBy.count >= replicas
       && delete?.isSuccess == true && stillOn.isEmpty && unproven.isEmpty

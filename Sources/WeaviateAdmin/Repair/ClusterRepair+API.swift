@@ -3,12 +3,12 @@ import Weaviate
 
 /// The requests that repairs share.
 extension ClusterRepair {
-  /// The most tenants of one collection whose replicas are compared or read.
-  static let maxTenants = 100
+  /// The maximum number of tenants of one collection whose replicas are compared or read.
+  private static let maxTenants = 100
 
   func base(of node: RepairNode) throws -> String {
     guard let base = node.base else {
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "\(node.service) does not publish port \(node.innerPort) on a fixed port of this machine")
     }
     return base
@@ -19,21 +19,18 @@ extension ClusterRepair {
     _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get, body: String? = nil,
     headers: [String] = []
   ) throws -> HTTPResponse {
-    guard !host.isInterrupted else { throw RepairStop.interrupted }
+    guard !host.isInterrupted else { throw RepairError.interrupted }
     var request = HTTPRequest(
       method, try base(of: node) + path, headers: headers, body: body, timeout: 60)
-    var refusal: HTTPResponse?
+    var denial: HTTPResponse?
     for key in options.keys(node).map(Optional.some) + [nil] {
       request.bearer = key
-      let response =
-        transport.send([request]).first ?? HTTPResponse(status: 0, problem: "no response")
-      guard [401, 403].contains(response.status), !CopyServer.isUnavailable(response) else {
-        return response
-      }
-      refusal = refusal ?? response
+      let response = transport.response(to: request)
+      guard response.isDenied, !response.isUnavailable else { return response }
+      denial = denial ?? response
     }
-    throw RepairStop.failed(
-      "\(node.service) refuses \(path) (\(refusal?.message ?? "")); set WEAVIATE_API_KEY or use "
+    throw RepairError.failed(
+      "\(node.service) refuses \(path) (\(denial?.message ?? "")); set WEAVIATE_API_KEY or use "
         + "--key-file")
   }
 
@@ -41,9 +38,8 @@ extension ClusterRepair {
   func acceptedKey(of node: RepairNode) throws -> String? {
     let url = try base(of: node) + "/v1/schema"
     return options.keys(node).first { key in
-      transport.send([HTTPRequest(.get, url, bearer: key, timeout: 60)]).allSatisfy {
-        ![401, 403].contains($0.status) || CopyServer.isUnavailable($0)
-      }
+      let response = transport.response(to: HTTPRequest(.get, url, bearer: key, timeout: 60))
+      return !response.isDenied || response.isUnavailable
     }
   }
 
@@ -54,7 +50,7 @@ extension ClusterRepair {
   ) throws -> JSONValue {
     let response = try send(node, path, method, body: body)
     guard response.status == 200 else {
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "\(node.service) answers \(method.rawValue) \(path) with \(response.status): \(response.message)"
       )
     }
@@ -64,10 +60,10 @@ extension ClusterRepair {
   /// Whether `/v1/.well-known/ready`, or `live`, returns with success.
   func isReady(_ node: RepairNode, _ state: String = "ready") throws -> Bool {
     let request = HTTPRequest(.get, try base(of: node) + "/v1/.well-known/\(state)", timeout: 5)
-    return transport.send([request]).first.map { (200..<300).contains($0.status) } ?? false
+    return (200..<300).contains(transport.response(to: request).status)
   }
 
-  /// The members that a node sees; empty where it does not say, as before 1.25.
+  /// The members that a node sees; empty before 1.25, or if the request fails.
   func statistics(of node: RepairNode) throws -> [RaftStatistics] {
     let list = JSONValue(try send(node, "/v1/cluster/statistics").body)?["statistics"]
     return (list?.elements ?? []).compactMap(RaftStatistics.init)
@@ -81,7 +77,7 @@ extension ClusterRepair {
   /// The collections in the schema, sorted by name.
   func collections(on node: RepairNode) throws -> [CollectionSchema] {
     guard let list = try require(node, "/v1/schema")["classes"] else {
-      throw RepairStop.failed("\(node.service) does not send its schema")
+      throw RepairError.failed("\(node.service) does not send its schema")
     }
     return list.elements.compactMap(CollectionSchema.init).filter { NodeQuery.isPlain($0.name) }
       .sorted { $0.name < $1.name }
@@ -90,7 +86,7 @@ extension ClusterRepair {
   /// A ready node, for requests about the whole cluster.
   func readyNode() throws -> RepairNode {
     guard let node = try nodes.first(where: { try isReady($0) }) else {
-      throw RepairStop.failed("no node is ready; start the nodes first")
+      throw RepairError.failed("no node is ready; start the nodes first")
     }
     return node
   }
@@ -100,8 +96,7 @@ extension ClusterRepair {
     guard collection.hasTenants else { return [CopyPartition(collection: collection.name)] }
     let tenants = try require(node, "/v1/schema/\(collection.name)/tenants").elements
     return tenants.filter { ["HOT", "ACTIVE"].contains($0["activityStatus"]?.string ?? "HOT") }
-      .compactMap { $0["name"]?.string }
-      .filter { NodeQuery.isPlain($0.replacing("-", with: "_")) }.sorted()
+      .compactMap { $0["name"]?.string }.filter(TenantStates.isPlain).sorted()
       .prefix(Self.maxTenants).map { CopyPartition(collection: collection.name, tenant: $0) }
   }
 

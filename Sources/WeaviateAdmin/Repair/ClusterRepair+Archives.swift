@@ -9,12 +9,12 @@ extension ClusterRepair {
     try confirm("save the data of \(wanted.list) in this folder")
     for node in wanted {
       let file = archive(of: node)
-      let words = ["-C", node.dataPath, "-cf", "-", "."]
+      let arguments = ["-C", node.dataPath, "-cf", "-", "."]
       let isRunning = try isRunning(node)
       try keepOlder(file)
       if isRunning, try disk(of: node).isInMemory {
         // A stop would empty it.
-        try exec(node, ["tar"] + words, output: file)
+        try exec(node, ["tar"] + arguments, output: file)
         if fromContainer { try stop([node]) }
       } else if fromContainer {
         try stop([node])
@@ -22,13 +22,13 @@ extension ClusterRepair {
       } else {
         try run {
           if isRunning { try stop([node]) }
-          try runBeside(node, "tar", words, output: file)
+          try runWithVolumes(node, "tar", arguments, output: file)
         } finally: {
           if isRunning { try start([node]) }
         }
       }
       guard let size = host.size(of: file), size > 0 else {
-        throw RepairStop.failed("\(file) is empty; the data of \(node.service) is not saved")
+        throw RepairError.failed("\(file) is empty; the data of \(node.service) is not saved")
       }
       host.log("saved \(file) (\(size) bytes)")
     }
@@ -40,18 +40,18 @@ extension ClusterRepair {
   package func load(_ node: RepairNode, into folder: String) throws {
     let files = ["\(node.service)-old.tar", archive(of: node)]
     guard let file = files.first(where: { host.size(of: $0) ?? 0 > 0 }) else {
-      throw RepairStop.failed("\(files[1]) is missing; run `logtriage cluster save` first")
+      throw RepairError.failed("\(files[1]) is missing; run `logtriage cluster save` first")
     }
-    let state = try runBeside(node, "sh", Self.shell(Self.loadState, in: folder)).lines
+    let state = try runWithVolumes(node, "sh", Self.shell(Self.loadState, in: folder)).lines
     if state == ["loaded"] { return host.log("\(node.service) has its saved data already") }
     guard state.isEmpty else {
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "the volume of \(node.service) already holds a node's data, so \(file) was not unpacked. "
           + "Move that data aside, or go on if it is the data that you want")
     }
     try confirm("unpack \(file) into \(folder) of \(node.service)")
     let unpack = "touch .loading; tar -xf -; mv .loading .loaded"
-    try runBeside(node, "sh", Self.shell(unpack, in: folder), input: file)
+    try runWithVolumes(node, "sh", Self.shell(unpack, in: folder), input: file)
   }
 
   private static let loadState = """
@@ -62,7 +62,7 @@ extension ClusterRepair {
   package func copyRaft(to node: RepairNode, from source: RepairNode) throws {
     guard try !isReady(node) else { return host.log("\(node.service) is ready; nothing to do") }
     guard try leaders(of: [source]).count == 1 else {
-      throw RepairStop.failed("\(source.service) has no leader; start the other nodes first")
+      throw RepairError.failed("\(source.service) has no leader; start the other nodes first")
     }
     try confirm("replace the raft folder of \(node.service) by that of \(source.service)")
     try run {

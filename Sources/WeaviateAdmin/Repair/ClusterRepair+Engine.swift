@@ -9,12 +9,12 @@ struct DiskUse {
 
   /// Reads the output of `df -Pk`.
   init?(_ output: String) {
-    let words = output.lines.last?.split(separator: " ", maxSplits: 5) ?? []
-    let numbers = words.dropFirst().prefix(3).compactMap { Int($0) }.filter { $0 < 1 << 50 }
-    guard words.count == 6, numbers.count == 3 else { return nil }
-    (isInMemory, isFull) = (words[0] == "tmpfs", words[4] == "100%")
+    let fields = output.lines.last?.split(separator: " ", maxSplits: 5) ?? []
+    let numbers = fields.dropFirst().prefix(3).compactMap { Int($0) }.filter { $0 < 1 << 50 }
+    guard fields.count == 6, numbers.count == 3 else { return nil }
+    (isInMemory, isFull) = (fields[0] == "tmpfs", fields[4] == "100%")
     (total, used, available) = (numbers[0], numbers[1], numbers[2])
-    mountPoint = String(words[5].drop { $0 == " " })
+    mountPoint = String(fields[5].drop { $0 == " " })
   }
 }
 
@@ -22,22 +22,22 @@ struct DiskUse {
 extension ClusterRepair {
   var isComposed: Bool { options.containers.isEmpty }
 
-  /// Runs `docker`; after a signal only a cleanup still does.
+  /// Runs `docker`; after a signal it throws, unless the call is a cleanup.
   @discardableResult
   func docker(
     _ arguments: [String], input: String? = nil, output: String? = nil, isCleanup: Bool = false
   ) throws -> String {
-    guard isCleanup || !host.isInterrupted else { throw RepairStop.interrupted }
+    guard isCleanup || !host.isInterrupted else { throw RepairError.interrupted }
     return try host.docker(EngineCall(arguments: arguments, input: input, output: output))
   }
 
   @discardableResult
   func compose(_ arguments: [String]) throws -> String {
-    guard isComposed else { throw RepairStop.failed("this command needs a compose project") }
+    guard isComposed else { throw RepairError.failed("this command needs a compose project") }
     return try docker(prefix + arguments)
   }
 
-  /// The words before a verb that `docker` and `docker compose` both have.
+  /// The arguments before a verb that `docker` and `docker compose` both have.
   private var prefix: [String] { isComposed ? ["compose"] + options.compose : [] }
 
   // MARK: Starting and stopping
@@ -67,7 +67,7 @@ extension ClusterRepair {
   func container(of node: RepairNode) throws -> String {
     guard isComposed else { return node.service }
     guard let id = try compose(["ps", "--all", "--quiet", node.service]).lines.first else {
-      throw RepairStop.failed("\(node.service) has no container")
+      throw RepairError.failed("\(node.service) has no container")
     }
     return id
   }
@@ -94,19 +94,19 @@ extension ClusterRepair {
 
   /// Runs a program in a node's running container.
   @discardableResult
-  func exec(_ node: RepairNode, _ words: [String], output: String? = nil) throws -> String {
+  func exec(_ node: RepairNode, _ command: [String], output: String? = nil) throws -> String {
     let verb = isComposed ? ["exec", "-T"] : ["exec"]
-    return try docker(prefix + verb + [node.service] + words, output: output)
+    return try docker(prefix + verb + [node.service] + command, output: output)
   }
 
   /// Runs a program in a new container with a node's volumes; it works while the node does not.
   @discardableResult
-  func runBeside(
-    _ node: RepairNode, _ program: String, _ words: [String], input: String? = nil,
+  func runWithVolumes(
+    _ node: RepairNode, _ program: String, _ arguments: [String], input: String? = nil,
     output: String? = nil
   ) throws -> String {
     let start = newContainer(node, isComposed ? "-T" : "-i", program)
-    return try docker(start + words, input: input, output: output)
+    return try docker(start + arguments, input: input, output: output)
   }
 
   private func newContainer(_ node: RepairNode, _ mode: String, _ program: String) -> [String] {
@@ -121,11 +121,11 @@ extension ClusterRepair {
     _ text: String, on node: RepairNode, in folder: String = ".", _ arguments: [String] = [],
     input: String? = nil
   ) throws -> [String] {
-    let words = Self.shell(text, in: "\(node.dataPath)/\(folder)", arguments)
-    return try runBeside(node, "sh", words, input: input).lines
+    let command = Self.shell(text, in: "\(node.dataPath)/\(folder)", arguments)
+    return try runWithVolumes(node, "sh", command, input: input).lines
   }
 
-  /// The arguments of `sh` for a script that ends at its first failure; values never become text.
+  /// The arguments of `sh` for a script that ends at its first failure; no value is in its text.
   static func shell(_ text: String, in folder: String, _ arguments: [String] = []) -> [String] {
     ["-ec", "cd \"$1\"; shift\n\(text)", "sh", folder] + arguments
   }
@@ -133,10 +133,10 @@ extension ClusterRepair {
   // MARK: Disks
 
   func disk(of node: RepairNode) throws -> DiskUse {
-    let words = ["-Pk", node.dataPath]
-    let output = try (try? exec(node, ["df"] + words)) ?? runBeside(node, "df", words)
+    let arguments = ["-Pk", node.dataPath]
+    let output = try (try? exec(node, ["df"] + arguments)) ?? runWithVolumes(node, "df", arguments)
     guard let use = DiskUse(output) else {
-      throw RepairStop.failed("df does not describe the disk of \(node.service)")
+      throw RepairError.failed("df does not describe the disk of \(node.service)")
     }
     return use
   }
@@ -145,7 +145,7 @@ extension ClusterRepair {
   func requireDisks(_ nodes: [RepairNode]) throws {
     let inMemory = try nodes.filter { try disk(of: $0).isInMemory }
     guard !inMemory.isEmpty else { return }
-    throw RepairStop.failed(
+    throw RepairError.failed(
       "the data of \(inMemory.list) is on a tmpfs, which a stop empties; copy it with "
         + "`logtriage cluster save`, and put it on a volume first")
   }

@@ -6,17 +6,17 @@ extension ClusterRepair {
   private struct Work {
     static let path = "full-disk.txt"
     var services: [String] = []
-    /// The folders of the collections that were hit.
+    /// The folders of the collections that had failed writes.
     var folders: [String] = []
 
     var text: String {
       (services.map { "node \($0)\n" } + folders.map { "collection \($0)\n" }).joined()
     }
 
-    mutating func read(_ text: String) {
-      for words in text.lines.map({ $0.split(separator: " ").map(String.init) })
-      where words.count == 2 {
-        if words[0] == "node" { services.append(words[1]) } else { folders.append(words[1]) }
+    init(_ text: String) {
+      for fields in text.lines.map({ $0.split(separator: " ").map(String.init) })
+      where fields.count == 2 {
+        if fields[0] == "node" { services.append(fields[1]) } else { folders.append(fields[1]) }
       }
     }
   }
@@ -27,8 +27,7 @@ extension ClusterRepair {
   package func repairFullDisk(_ named: [RepairNode]) throws {
     let stillFull = try nodes.filter { try disk(of: $0).isFull }
     let earlier = host.read(Work.path)
-    var work = Work()
-    work.read(earlier ?? "")
+    var work = Work(earlier ?? "")
     if work.services.isEmpty {
       work.folders = Set(try logs(of: nodes, "--tail", "20000").compactMap(Self.fullFolder))
         .sorted()
@@ -39,7 +38,8 @@ extension ClusterRepair {
     work.services = full.services
     guard !full.isEmpty else {
       guard earlier == nil else { return host.log("\(Work.path) lists nothing that is left") }
-      throw RepairStop.failed("no disk is full now; add the services that were full to the command")
+      throw RepairError.failed(
+        "no disk is full now; add the services that were full to the command")
     }
     try confirm("restart \(full.list) once there is room, and replace what was half written")
     try host.write(work.text, to: Work.path)
@@ -55,12 +55,12 @@ extension ClusterRepair {
       // A tmpfs is emptied when no container uses it.
       try withPlaceholders(for: [node], seconds: 600) { try restart(node) }
     }
-    for node in full { _ = try becomes("ready", node, within: 60) }
-    let hit = try collections(on: readyNode()).filter {
+    for node in full { _ = try waitUntil("ready", node, within: 60) }
+    let affected = try collections(on: readyNode()).filter {
       work.folders.contains($0.name.lowercased())
     }
     // Replicas first: a rebuild can stop for settings that the user has to add.
-    for collection in hit.filter({ $0.factor > 1 }) + hit.filter({ $0.factor == 1 }) {
+    for collection in affected.filter({ $0.factor > 1 }) + affected.filter({ $0.factor == 1 }) {
       if collection.factor == 1, !collection.hasTenants, inMemory.isEmpty,
         try canRebuildIndexes(on: full[0])
       {
@@ -88,7 +88,7 @@ extension ClusterRepair {
         ". The other nodes hold all its objects, so you can raise the size of the volume in the "
         + "compose file, run `docker compose up -d \(first.service)` and answer y"
     }
-    throw RepairStop.failed(([text] + advice).joined(separator: ". "))
+    throw RepairError.failed(([text] + advice).joined(separator: ". "))
   }
 
   private func canBeRefilled(_ node: RepairNode) throws -> Bool {
@@ -116,12 +116,14 @@ extension ClusterRepair {
     } finally: {
       try up([node])
     }
-    _ = try becomes("ready", node, within: 60)
+    _ = try waitUntil("ready", node, within: 60)
     return true
   }
 
   /// The folder of the collection in a log line about a full disk.
-  static func fullFolder(in line: String) -> String? {
+  ///
+  /// It is `article` in `/var/lib/weaviate/article/W3OYNvk5vZFN/lsm/objects/…: no space left`.
+  private static func fullFolder(in line: String) -> String? {
     guard line.contains("no space left") else { return nil }
     for parts in line.split(separator: " ").map({ $0.split(separator: "/") }) {
       let index = parts.indices.dropFirst(2).first {

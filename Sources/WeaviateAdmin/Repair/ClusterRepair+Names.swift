@@ -12,14 +12,14 @@ extension ClusterRepair {
     [ -z "$fits" ] || echo "$n"; done
     """#
 
-  /// Gives each key one of its candidates, those with the fewest choices first.
+  /// Assigns each key one of its candidates, starting with the key that has the fewest.
   static func assign(_ candidates: [String: [String]]) -> [String: String] {
-    var (left, chosen) = (candidates, [String: String]())
-    while let next = left.min(by: { ($0.value.count, $0.key) < ($1.value.count, $1.key) }) {
-      left[next.key] = nil
+    var (remaining, chosen) = (candidates, [String: String]())
+    while let next = remaining.min(by: { ($0.value.count, $0.key) < ($1.value.count, $1.key) }) {
+      remaining[next.key] = nil
       guard let name = next.value.min() else { continue }
       chosen[next.key] = name
-      left = left.mapValues { $0.filter { $0 != name } }
+      remaining = remaining.mapValues { $0.filter { $0 != name } }
     }
     return chosen
   }
@@ -30,7 +30,7 @@ extension ClusterRepair {
       guard let name = node.name, try script(Self.fittingNames, on: node, [name]) == [":"] else {
         continue
       }
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "the data of \(node.service) does not belong to the name \(name), and its objects would "
           + "be missing. Take the last edit back, and make it for the other service")
     }
@@ -49,9 +49,9 @@ extension ClusterRepair {
     var values: [String: [String: String?]] = [:]
     for node in nodes {
       guard let name = chosen[node.service] else {
-        throw RepairStop.failed("the data of \(node.service) fits no name that is left")
+        throw RepairError.failed("the data of \(node.service) fits no name that is left")
       }
-      if let now = node.name { renamed[now] = name }
+      if let current = node.name { renamed[current] = name }
       if name != node.name { values[node.service] = ["CLUSTER_HOSTNAME": name] }
     }
     guard !values.isEmpty else { return host.log("each node has its old name") }
@@ -95,21 +95,21 @@ extension ClusterRepair {
       let users = try docker(["ps", "--quiet", "--filter", "volume=\(volume)"])
       guard users.lines.isEmpty, !own.contains(volume) else { continue }
       let start = ["run", "--rm", "--network", "none", "-v", "\(volume):/old:ro"]
-      let words = Self.shell(Self.fittingNames, in: "/old", missing)
-      let output = try docker(start + ["--entrypoint", "sh", nodes[0].image] + words)
+      let command = Self.shell(Self.fittingNames, in: "/old", missing)
+      let output = try docker(start + ["--entrypoint", "sh", nodes[0].image] + command)
       candidates[volume] = Array(output.lines.dropFirst())
     }
     let volumes = Self.assign(candidates).sorted { $0.value < $1.value }
     guard !volumes.isEmpty, let text = host.read(file) else {
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "no volume with the data of \(missing.joined(separator: ", ")) was found. Add their "
           + "services with the old names and empty volumes; the other nodes then fill them")
     }
     let voters = volumes.enumerated().map {
       ServiceCopy.Voter(name: $1.value, volume: $1.key, port: port + 1 + $0)
     }
-    guard let edited = ServiceCopy(of: nodes[0]).adding(voters, to: text) else {
-      throw RepairStop.failed(
+    guard let edited = ServiceCopy(node: nodes[0]).adding(voters, to: text) else {
+      throw RepairError.failed(
         "\(nodes[0].service) in \(file) cannot be copied; add these services by hand: "
           + voters.map { "\($0.name) with the volume \($0.volume)" }.joined(separator: ", "))
     }

@@ -20,7 +20,7 @@ extension ClusterRepair {
     copy: (ClusterCopy) -> CopyReport
   ) throws {
     for node in emptied where try !script("ls", on: node).contains(Self.asideFolder) {
-      throw RepairStop.failed("\(node.service) has no folder \(Self.asideFolder)")
+      throw RepairError.failed("\(node.service) has no folder \(Self.asideFolder)")
     }
     try confirm("open the old data of \(emptied.list), and copy it into the cluster")
     if recovery.isShared { try restoreShards(on: emptied) }
@@ -45,7 +45,7 @@ extension ClusterRepair {
       all.ownBearers[try base(of: node)] = try acceptedKey(of: node)
     }
     guard copy(all).isRecovered else {
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "not all old data is in the cluster; it stays in \(Self.asideFolder). Mend what is named "
           + "above and run this command again. The later steps do not depend on it")
     }
@@ -55,12 +55,12 @@ extension ClusterRepair {
 extension CopyReport {
   /// Whether the target has every object of the sources, in their newest version or a later one.
   ///
-  /// This is weaker than `isWhole`: after a split the cluster may hold later versions, other
+  /// This is weaker than `isComplete`: after a split the cluster may hold later versions, other
   /// settings, and the shards that the sources lack.
   package var isRecovered: Bool {
     stopped == nil && gaps.isEmpty
       && collections.allSatisfy { collection in
-        collection.refusal == nil && !collection.hasUnseenTenants && collection.unlisted.isEmpty
+        collection.failure == nil && !collection.hasUnseenTenants && collection.unlisted.isEmpty
           && collection.tally.failed == 0 && collection.tally.different <= collection.tally.kept
       }
   }

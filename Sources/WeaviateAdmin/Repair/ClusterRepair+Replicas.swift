@@ -21,7 +21,7 @@ extension ClusterRepair {
       let before = String(decoding: response.body, as: UTF8.self)
       let after = before.replacing(#""asyncEnabled":false"#, with: #""asyncEnabled":true"#)
       guard response.status == 200 else {
-        throw RepairStop.failed("\(node.service) does not send the settings of \(name)")
+        throw RepairError.failed("\(node.service) does not send the settings of \(name)")
       }
       if after == before {
         // Servers before 1.26 have no such setting.
@@ -38,9 +38,10 @@ extension ClusterRepair {
     try wait(for: nodes)
     let all = try collections(on: nodes[0]).filter { $0.factor > 1 }
     let partitions = try all.flatMap { try self.partitions(of: $0, on: nodes[0]) }
-    try readAtAll(
-      partitions.filter { partition in try Set(nodes.map { try count(partition, on: $0) }).count > 1
-      })
+    let unequal = try partitions.filter { partition in
+      try Set(nodes.map { try count(partition, on: $0) }).count > 1
+    }
+    try readAtAll(unequal)
   }
 
   /// Reads every object at consistency ALL through each node, which passes on what it holds.
@@ -51,9 +52,9 @@ extension ClusterRepair {
     for partition in partitions {
       for node in nodes {
         var (after, total) = ("", 0)
-        while let page = try ids(of: partition, after: after, on: node), let last = page.last {
+        while case let page = try ids(of: partition, after: after, on: node), let last = page.last {
           guard last > after, last.allSatisfy({ $0.isHexDigit || $0 == "-" }) else {
-            throw RepairStop.failed("\(node.service) lists \(partition.displayName) out of order")
+            throw RepairError.failed("\(node.service) lists \(partition.displayName) out of order")
           }
           (after, total) = (last, total + page.count)
           if total % 20_000 == 0 { host.log("\(partition.displayName): \(total) objects so far") }
@@ -64,14 +65,14 @@ extension ClusterRepair {
   }
 
   private func ids(of partition: CopyPartition, after: String, on node: RepairNode) throws
-    -> [String]?
+    -> [String]
   {
     let page = #"\#(partition.tenantArgument)consistencyLevel:ALL,limit:1000,after:"\#(after)""#
     let body = HTTPRequest.graphQLBody("{Get{\(partition.collection)(\(page)){_additional{id}}}}")
     let response = try require(node, "/v1/graphql", .post, body: body)
     guard let rows = response["data"]?["Get"]?[partition.collection], rows.isArray else {
-      let why = response["errors"]?.elements.first?["message"]?.string ?? "no list came"
-      throw RepairStop.failed("\(node.service) cannot read \(partition.displayName): \(why)")
+      let reason = response["errors"]?.elements.first?["message"]?.string ?? "no list came"
+      throw RepairError.failed("\(node.service) cannot read \(partition.displayName): \(reason)")
     }
     return rows.elements.compactMap { $0["_additional"]?["id"]?.string }
   }
@@ -82,8 +83,7 @@ extension ClusterRepair {
   private func readOnlyShards() throws -> [String] {
     let list = try require(readyNode(), "/v1/nodes?output=verbose")["nodes"]?.elements ?? []
     let shards = list.compactMap(NodeStatus.init).flatMap { $0.shards ?? [] }.filter {
-      $0.indexingStatus == "READONLY"
-        && NodeQuery.isPlain(($0.collection + $0.name).replacing("-", with: "_"))
+      $0.indexingStatus == "READONLY" && TenantStates.isPlain($0.collection + $0.name)
     }
     return Set(shards.map { "\($0.collection)/shards/\($0.name)" }).sorted()
   }
@@ -93,7 +93,7 @@ extension ClusterRepair {
       let count = try readOnlyShards().count
       return count == 0 ? nil : "\(count) shards are read-only"
     }
-    if let problem { throw RepairStop.failed("\(problem); free disk space or memory first") }
+    if let problem { throw RepairError.failed("\(problem); free disk space or memory first") }
     host.log("no shard is read-only")
   }
 
@@ -105,7 +105,7 @@ extension ClusterRepair {
       return limit != 0 && use.used * 100 / max(1, use.total) >= limit
     }
     guard full.isEmpty else {
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "the disk of \(full.list) is still above DISK_USE_READONLY_PERCENTAGE; free space first"
           + (try full.compactMap(remountAdvice).first.map { ". \($0)" } ?? ""))
     }

@@ -14,14 +14,14 @@ extension ClusterRepair {
 
   /// Replaces a replica with a damaged segment; without another copy it moves only that segment.
   ///
-  /// From 1.37 on one damaged shard closes its collection, which `movesCollection` says.
+  /// From 1.37 on one damaged shard closes its collection; `movesCollection` then moves all of it.
   package func repairSegments(
     _ files: [String], on damaged: [RepairNode], movesCollection: Bool
   ) throws {
     let paths: [String] = try files.map { file in
       let parts: [String] = file.split(separator: "/").suffix(5).map(String.init)
       guard parts.count == 5, parts[2] == "lsm", !parts.contains("..") else {
-        throw RepairStop.failed("\(file) does not end in FOLDER/SHARD/lsm/BUCKET/FILE")
+        throw RepairError.failed("\(file) does not end in FOLDER/SHARD/lsm/BUCKET/FILE")
       }
       return parts.joined(separator: "/")
     }
@@ -36,7 +36,7 @@ extension ClusterRepair {
     var (replicas, lastCopies) = ([Segment](), [Segment]())
     for segment in segments {
       guard let collection = schema.first(where: { $0.name.lowercased() == segment.folder }) else {
-        throw RepairStop.failed("no collection has the folder \(segment.folder)")
+        throw RepairError.failed("no collection has the folder \(segment.folder)")
       }
       let holders = Set(segments.filter { $0.shard == segment.shard }.map(\.node.service))
       if collection.factor > 1, holders.count == 1 {
@@ -45,7 +45,7 @@ extension ClusterRepair {
       } else if segment.path.hasPrefix("\(segment.shard)/lsm/objects/") {
         lastCopies.append(segment)
       } else {
-        throw RepairStop.failed("\(segment.path) has no other copy; restore a backup")
+        throw RepairError.failed("\(segment.path) has no other copy; restore a backup")
       }
     }
     let plan =
@@ -68,7 +68,7 @@ extension ClusterRepair {
 
   private func requireCopy(of collection: CollectionSchema, on others: [RepairNode]) throws {
     guard try agreedCount(collection, on: others) == nil else { return }
-    throw RepairStop.failed(
+    throw RepairError.failed(
       "nothing was moved: no complete copy of \(collection.name) is known, because "
         + (collection.hasTenants ? "it has tenants" : "the other nodes do not agree on a count")
         + "; see `logtriage cluster`")
@@ -118,8 +118,8 @@ extension ClusterRepair {
     var repaired: [RepairNode] = []
     for node in nodes {
       // A new container has a new log, so a file remembers the shards that lack their index.
-      let note = "\(node.service)-rebuild.txt"
-      let unfinished = host.read(note)?.lines ?? []
+      let progressFile = "\(node.service)-rebuild.txt"
+      let unfinished = host.read(progressFile)?.lines ?? []
       let lines = try unfinished + logs(of: [node], "--tail", "20000")
       let named = lines.compactMap(Self.damagedIndex)
       for collection in schema {
@@ -137,9 +137,9 @@ extension ClusterRepair {
           let isUnfinished = unfinished.contains { Self.damagedIndex(in: $0)?.folder == folder }
           guard isClosed || isUnfinished else { continue }
           let own = Set(lines.filter { Self.damagedIndex(in: $0)?.folder == folder })
-          if options.isConfirmed { try host.write(own.joined(separator: "\n"), to: note) }
+          if options.isConfirmed { try host.write(own.joined(separator: "\n"), to: progressFile) }
           try rebuildIndexes(of: collection.name, shards, on: node)
-          host.remove(note)
+          host.remove(progressFile)
         }
         if !repaired.contains(node) { repaired.append(node) }
       }
@@ -150,34 +150,36 @@ extension ClusterRepair {
     try rejoin(repaired)
   }
 
-  /// The shard of a log line that says its vector index cannot be read.
+  /// The shard in a log line about an unreadable vector index.
+  ///
+  /// The forms are `init shard \"my_docs_x1\": hnsw index: restore hnsw index` and
+  /// `error initializing shard "a" of index "article": runtime error`.
   static func damagedIndex(in line: String) -> (folder: String, shard: String)? {
     let isPanic = line.contains("error initializing shard") && line.contains("runtime error")
-    let excuses = [
+    let otherCauses = [
       "permission denied", "too many open", "no space", "cannot allocate", "context canceled",
     ]
     guard isPanic || line.contains("restore hnsw index"),
-      !excuses.contains(where: { line.contains($0) })
+      !otherCauses.contains(where: { line.contains($0) })
     else { return nil }
     let words = line.split { !($0.isASCII && ($0.isLetter || $0.isNumber)) && $0 != "_" }
     for index in words.indices.dropLast(4) where words[index] == "shard" {
       let next = words[(index + 1)...(index + 4)].map(String.init)
       if next[1] == "of", next[2] == "index" { return (next[3], next[0]) }
-      if next[1] == "hnsw", let cut = next[0].lastIndex(of: "_") {
-        return (String(next[0][..<cut]), String(next[0][cut...].dropFirst()))
+      if next[1] == "hnsw", let separator = next[0].lastIndex(of: "_") {
+        return (String(next[0][..<separator]), String(next[0][separator...].dropFirst()))
       }
     }
     return nil
   }
 
-  /// Builds the vector indexes of some shards again from their objects; all shards if none is
-  /// named.
+  /// Rebuilds the vector indexes of some shards from their objects; of all if none is named.
   func rebuildIndexes(of collection: String, _ shards: [String], on node: RepairNode) throws {
     guard try canRebuildIndexes(on: node) else {
-      throw RepairStop.failed("before 1.32 the vector index of \(collection) needs a backup")
+      throw RepairError.failed("before 1.32 the vector index of \(collection) needs a backup")
     }
     guard node.isOn("ASYNC_INDEXING"), node.isOn("DEBUG_ENDPOINTS_ENABLED") else {
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "to rebuild the vector index of \(collection), set ASYNC_INDEXING and "
           + "DEBUG_ENDPOINTS_ENABLED to true on \(node.service), and run this command again")
     }
@@ -190,7 +192,7 @@ extension ClusterRepair {
     } finally: {
       try up([node])
     }
-    _ = try becomes("ready", node, within: 120)
+    _ = try waitUntil("ready", node, within: 120)
     let base = "http://localhost:6060/debug/index/rebuild/vector?collection=\(collection)"
     for shard in moved { try exec(node, ["wget", "-qO-", "\(base)&shard=\(shard)"]) }
     host.log("remove both settings when vectorQueueSize in /v1/nodes has been 0 for a minute")

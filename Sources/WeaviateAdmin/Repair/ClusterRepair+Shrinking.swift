@@ -6,7 +6,7 @@ extension ClusterRepair {
   /// Copies to one node every shard that it lacks; only then it says how to remove the others.
   package func shrink(to node: RepairNode) throws {
     guard let name = node.name else {
-      throw RepairStop.failed("\(node.service) has no CLUSTER_HOSTNAME")
+      throw RepairError.failed("\(node.service) has no CLUSTER_HOSTNAME")
     }
     try waitForCopies(on: node)
     let missing = try copies(to: name, on: node)
@@ -15,7 +15,7 @@ extension ClusterRepair {
       for body in missing { try require(node, "/v1/replication/replicate", .post, body: body) }
       try waitForCopies(on: node)
       guard try copies(to: name, on: node).isEmpty else {
-        throw RepairStop.failed("\(node.service) still lacks shards; run this command again")
+        throw RepairError.failed("\(node.service) still lacks shards; run this command again")
       }
     }
     let steps = [
@@ -35,7 +35,7 @@ extension ClusterRepair {
     try collections(on: node).flatMap { collection in
       let state = try require(node, "/v1/replication/sharding-state?collection=\(collection.name)")
       guard let shards = state["shardingState"]?["shards"], shards.isArray else {
-        throw RepairStop.failed("\(node.service) does not list the shards of \(collection.name)")
+        throw RepairError.failed("\(node.service) does not list the shards of \(collection.name)")
       }
       return shards.elements.compactMap { shard -> String? in
         let replicas = shard["replicas"]?.elements ?? []
@@ -55,6 +55,6 @@ extension ClusterRepair {
       let open = list.compactMap(ReplicaOperation.init).count { !$0.hasEnded }
       return open == 0 ? nil : "\(open) copies of shards are not finished"
     }
-    if let problem { throw RepairStop.failed("\(problem); run this command again") }
+    if let problem { throw RepairError.failed("\(problem); run this command again") }
   }
 }

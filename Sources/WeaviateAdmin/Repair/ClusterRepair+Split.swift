@@ -11,7 +11,7 @@ extension ClusterRepair {
       let entries = try script("ls -A", on: node)
       guard entries.contains(Self.asideFolder) else { return true }
       if entries.count == 1 { return false }
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "\(node.service) has data beside the folder \(Self.asideFolder) of an earlier repair. If "
           + "that repair was finished, rename the folder; if not, go on with its next step")
     }
@@ -39,7 +39,7 @@ extension ClusterRepair {
     try host.write(String(decoding: response.body, as: UTF8.self), to: "schema-\(port).json")
   }
 
-  /// Puts back the shards that emptied nodes stored for the nodes that kept their data.
+  /// Restores the shards that emptied nodes stored for the nodes that kept their data.
   ///
   /// A second time it would replace newer data, so each node gets a marker file.
   func restoreShards(on emptied: [RepairNode]) throws {
@@ -74,8 +74,8 @@ extension ClusterRepair {
       for path in [other.dataPath, "\(other.dataPath)/\(Self.asideFolder)"] {
         let empty = try exec(node, ["sh"] + Self.shell(Self.emptyShards, in: aside)).lines
         guard !empty.isEmpty else { return }
-        let words = Self.shell(Self.filledShards, in: "/", [path] + empty)
-        let found = try exec(other, ["sh"] + words).lines
+        let command = Self.shell(Self.filledShards, in: "/", [path] + empty)
+        let found = try exec(other, ["sh"] + command).lines
         guard !found.isEmpty else { continue }
         try transfer(found, from: other, at: path) { file in
           try script(Self.replaceShards, on: node, in: Self.asideFolder, found, input: file)

@@ -4,15 +4,16 @@ import Weaviate
 extension ClusterRepair {
   /// Waits until nodes are ready, or with `state` "live" until they respond.
   package func wait(for nodes: [RepairNode], state: String = "ready") throws {
-    for node in nodes where try !becomes(state, node) {
+    for node in nodes where try !waitUntil(state, node) {
       for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.log("  \(line)") }
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "\(node.service) is not \(state) after \(Int(options.timeout)) s; its last lines are above. "
           + "If they repeat \"\(Self.joinAttempt)\", run `logtriage cluster readdress`")
     }
   }
 
-  func becomes(_ state: String, _ node: RepairNode, within seconds: Double = .infinity) throws
+  /// Waits until a node is `ready` or `live`; false after the timeout.
+  func waitUntil(_ state: String, _ node: RepairNode, within seconds: Double = .infinity) throws
     -> Bool
   {
     let problem = try poll(for: seconds) {
@@ -35,11 +36,10 @@ extension ClusterRepair {
     try wait(for: nodes)
   }
 
-  /// Waits for nodes; if one without CLUSTER_JOIN stays alone, restarts a peer so that it
-  /// reconnects.
+  /// Waits for nodes; if one without CLUSTER_JOIN stays alone, restarts a peer to contact it.
   package func rejoin(_ wanted: [RepairNode]) throws {
     for node in wanted where !node.hasJoin && nodes.contains(where: \.hasJoin) {
-      guard try !becomes("ready", node, within: 40),
+      guard try !waitUntil("ready", node, within: 40),
         let other = try nodes.first(where: { try $0.hasJoin && !disk(of: $0).isInMemory })
       else { continue }
       try confirm("restart \(other.service), so that it contacts \(node.service)")
@@ -49,7 +49,7 @@ extension ClusterRepair {
   }
 
   /// Applies the compose file to one node after the other, each when the last one is back.
-  package func restartInTurn() throws {
+  package func rollingRestart() throws {
     try requireDisks(nodes)
     for node in nodes { _ = try base(of: node) }
     try confirm("apply the compose file to \(nodes.list), one at a time")
@@ -63,7 +63,7 @@ extension ClusterRepair {
           ? "\(node.service) sees only \(seen) of \(nodes.count) nodes" : nil
       }
       if let problem {
-        throw RepairStop.failed("\(problem); the other nodes were left as they are")
+        throw RepairError.failed("\(problem); the other nodes were left as they are")
       }
     }
   }
@@ -105,14 +105,14 @@ extension ClusterRepair {
     }
     if let problem = try poll(for: 60, { try isJoining() ? "nodes are still trying to join" : nil })
     {
-      throw RepairStop.failed("\(problem) with their new addresses; run `logtriage` to see why")
+      throw RepairError.failed("\(problem) with their new addresses; run `logtriage` to see why")
     }
   }
 
-  /// A node that stays outside waits for a leader that is still connected to its old address.
+  /// Waits for the nodes, and restarts the leader if it is still connected to an old address.
   private func waitOrRestartLeader() throws {
     let published = nodes.filter { $0.base != nil }
-    for node in published where try !becomes("ready", node, within: 90) {
+    for node in published where try !waitUntil("ready", node, within: 90) {
       let name = try leaders(of: published).first
       if let leader = nodes.first(where: { name != nil && $0.name == name }) {
         host.log("restarting the leader, \(leader.service)")

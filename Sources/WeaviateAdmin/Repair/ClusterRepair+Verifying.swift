@@ -22,7 +22,7 @@ extension ClusterRepair {
         : "verified: one cluster of \(nodes.count) nodes, replicas agree, objects can be read")
   }
 
-  private static func unverified(_ problem: String) -> RepairStop {
+  private static func unverified(_ problem: String) -> RepairError {
     .failed("the repair is not complete: \(problem). Run `logtriage` to see why")
   }
 
@@ -30,7 +30,7 @@ extension ClusterRepair {
   package func requireNoSplit() throws {
     let leaders = try leaders(of: nodes)
     guard leaders.count < 2 else {
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "the nodes follow different leaders (\(leaders.joined(separator: ", "))), and joining them "
           + "would lose collections; run `logtriage` for the repair of a split cluster")
     }
@@ -108,7 +108,7 @@ extension ClusterRepair {
     for node in nodes {
       let folders = try exec(node, ["sh"] + Self.shell(Self.listCollections, in: node.dataPath))
       guard let orphan = folders.lines.first(where: { !known.contains($0) }) else { continue }
-      throw RepairStop.failed(
+      throw RepairError.failed(
         "\(node.service) has the folder \(orphan), whose collection is in no schema. To get it "
           + "back, rename each before-repair folder, and run `logtriage cluster set-aside` for "
           + "all nodes, `docker compose up -d`, and `logtriage cluster recover --orphans`")

@@ -8,14 +8,14 @@ package import Weaviate
 package struct ClusterRepair: Sendable {
   /// Which stack is repaired, and how.
   package struct Options: Sendable {
-    /// What stands between `docker compose` and its verb.
+    /// The arguments between `docker compose` and its verb.
     package var compose: [String] = []
     /// The services that are nodes; empty for all with an image of Weaviate.
     package var services: [String] = []
     /// The containers that are nodes, where there is no compose project.
     package var containers: [String] = []
     package var isConfirmed = false
-    /// The most seconds that any one wait takes.
+    /// The timeout of each wait, in seconds.
     package var timeout = 600.0
     /// The API keys to try for a node, in order.
     package var keys: @Sendable (RepairNode) -> [String] = { _ in [] }
@@ -48,7 +48,7 @@ package struct ClusterRepair: Sendable {
       options.services.isEmpty
       ? nodes.filter { RepairNode.isWeaviate(image: $0.image) } : try nodes(options.services)
     guard !nodes.isEmpty else {
-      throw RepairStop.failed("the project has no Weaviate service; name them with --services")
+      throw RepairError.failed("the project has no Weaviate service; name them with --services")
     }
   }
 
@@ -59,14 +59,14 @@ package struct ClusterRepair: Sendable {
 
   package func node(_ service: String) throws -> RepairNode {
     guard let node = nodes.first(where: { $0.service == service }) else {
-      throw RepairStop.failed("\(service) is not one of the nodes (\(nodes.list))")
+      throw RepairError.failed("\(service) is not one of the nodes (\(nodes.list))")
     }
     return node
   }
 
   /// Prints the plan; without confirmation the command ends here.
   func confirm(_ plan: String) throws {
-    guard options.isConfirmed else { throw RepairStop.notConfirmed(plan) }
+    guard options.isConfirmed else { throw RepairError.notConfirmed(plan) }
     host.log("going to \(plan)")
   }
 
@@ -75,7 +75,7 @@ package struct ClusterRepair: Sendable {
     let end = host.now + min(seconds, options.timeout)
     var nextMessage = host.now
     while let found = try problem() {
-      guard !host.isInterrupted else { throw RepairStop.interrupted }
+      guard !host.isInterrupted else { throw RepairError.interrupted }
       guard host.now < end else { return found }
       if host.now >= nextMessage {
         host.log("waiting: \(found)")
@@ -91,7 +91,9 @@ package struct ClusterRepair: Sendable {
     do {
       try work()
     } catch {
-      do { try cleanup() } catch RepairStop.failed(let why) { host.log("cleanup failed: \(why)") }
+      do { try cleanup() } catch RepairError.failed(let reason) {
+        host.log("cleanup failed: \(reason)")
+      }
       throw error
     }
     try cleanup()

@@ -1,7 +1,7 @@
 import JSON
 import Weaviate
 
-/// The folder `before-repair` of one node, opened by a temporary node that joins nobody.
+/// The folder `before-repair` of one node, opened by a temporary standalone node.
 struct OldData {
   let repair: ClusterRepair
   let owner: RepairNode
@@ -21,7 +21,7 @@ struct OldData {
   /// Starts the node twice: the start under another name makes the shards of others readable.
   func open() throws {
     guard let name = owner.name else {
-      throw RepairStop.failed("\(owner.service) has no CLUSTER_HOSTNAME; set it to its old name")
+      throw RepairError.failed("\(owner.service) has no CLUSTER_HOSTNAME; set it to its old name")
     }
     repair.host.log("opening \(node.service)")
     for name in ["old", name] {
@@ -49,16 +49,16 @@ struct OldData {
     guard !isReady else { return }
     let logs = EngineCall(arguments: ["logs", "--tail", "10", container], joinsErrors: true)
     for line in (try? repair.host.docker(logs))?.lines ?? [] { repair.host.log("  \(line)") }
-    throw RepairStop.failed("\(node.service) does not open; its last lines are above")
+    throw RepairError.failed("\(node.service) does not open; its last lines are above")
   }
 
   /// Removes the temporary container, if there is one.
   func close() { _ = try? repair.docker(["rm", "-f", container], isCleanup: true) }
 
   @discardableResult
-  private func inside(_ script: String, _ arguments: String...) throws -> [String] {
-    let words = ClusterRepair.shell(script, in: "\(owner.dataPath)/\(Self.folder)", arguments)
-    return try repair.docker(["exec", container, "sh"] + words).lines
+  private func runScript(_ script: String, _ arguments: String...) throws -> [String] {
+    let command = ClusterRepair.shell(script, in: "\(owner.dataPath)/\(Self.folder)", arguments)
+    return try repair.docker(["exec", container, "sh"] + command).lines
   }
 
   // MARK: Collections that cannot be listed
@@ -70,12 +70,12 @@ struct OldData {
   func makeReadable(orphans: Bool, target: RepairNode) throws {
     let response = try repair.send(node, "/v1/schema")
     guard let known = CollectionSettings.all(response.body) else {
-      throw RepairStop.failed("\(node.service) does not send its schema: \(response.message)")
+      throw RepairError.failed("\(node.service) does not send its schema: \(response.message)")
     }
-    let pending = try inside("ls").filter { $0.hasSuffix(".pending") }.map {
+    let pending = try runScript("ls").filter { $0.hasSuffix(".pending") }.map {
       String($0.dropLast(8))
     }
-    let folders = try inside(ClusterRepair.listCollections) + pending
+    let folders = try runScript(ClusterRepair.listCollections) + pending
     for folder in Set(folders).sorted() where NodeQuery.isPlain(folder) {
       if let settings = known.values.first(where: { $0.name.lowercased() == folder }) {
         guard try pending.contains(folder) || lacksReplicas(settings) else { continue }
@@ -84,22 +84,23 @@ struct OldData {
         if try !repair.collections(on: target).contains(where: { $0.name == settings.name }) {
           try repair.require(target, "/v1/schema", .post, body: creation.line)
         }
-        let shards = try inside(Self.keepCopy, folder).count
+        let shards = try runScript(Self.keepCopy, folder).count
         try repair.require(node, "/v1/schema/\(settings.name)", .delete)
         try rebuild(settings.name, shards: shards, settings: creation)
       } else if orphans || pending.contains(folder) {
-        guard let name = try inside(Self.findName, folder).first, NodeQuery.isPlain(name) else {
-          throw RepairStop.failed(
+        guard let name = try runScript(Self.findName, folder).first, NodeQuery.isPlain(name) else {
+          throw RepairError.failed(
             "no schema and no RAFT log names the collection of the folder \(folder) in "
               + "\(node.service); rename it to \(folder).lost to go on without it")
         }
-        let shards = try inside(Self.keepOriginal, folder).count
+        let shards = try runScript(Self.keepOriginal, folder).count
         let creation = JSONValue.object(["class": .string(name), "vectorizer": .string("none")])
         try rebuild(name, shards: shards, settings: creation)
       }
     }
   }
 
+  /// Whether a listing fails with `resolve node name "node3" to host`.
   private func lacksReplicas(_ settings: CollectionSettings) throws -> Bool {
     guard settings.schema.factor > 1, !settings.schema.hasTenants else { return false }
     let response = try repair.send(node, "/v1/objects?class=\(settings.name)&limit=1")

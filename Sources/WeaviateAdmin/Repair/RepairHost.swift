@@ -13,7 +13,7 @@ package protocol RepairHost: Sendable {
   func setEnvironment(_ values: [String: [String: String?]]) throws
   /// Seconds since 1970.
   var now: Double { get }
-  /// Waits so many seconds, or until a signal comes.
+  /// Sleeps, or returns early after a signal.
   func pause(_ seconds: Double)
   var isInterrupted: Bool { get }
   /// Shows one line to the user at once.
@@ -32,7 +32,7 @@ package struct EngineCall: Equatable, Sendable {
 }
 
 /// Why a repair command ends without success.
-package enum RepairStop: Error, Equatable {
+package enum RepairError: Error, Equatable {
   /// What went wrong, and what to do next.
   case failed(String)
   /// What the command would do if `--yes` were given.

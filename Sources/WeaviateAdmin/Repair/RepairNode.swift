@@ -19,12 +19,12 @@ package struct RepairNode: Equatable, Sendable {
   var hasJoin: Bool { environment["CLUSTER_JOIN"]?.isEmpty == false }
   var port: String? { base?.split(separator: ":").last.map(String.init) }
 
-  /// Whether a variable has a value that the server takes for true.
+  /// Whether a variable has a value that the server reads as true.
   func isOn(_ variable: String) -> Bool {
     ["true", "on", "enabled", "1"].contains(environment[variable]?.lowercased() ?? "")
   }
 
-  /// Whether an image is one of Weaviate, from any registry.
+  /// Whether an image is Weaviate, from any registry.
   package static func isWeaviate(image: String) -> Bool {
     image.split(separator: "/").last?.prefix { $0 != ":" && $0 != "@" } == "weaviate"
   }
@@ -61,8 +61,10 @@ extension RepairNode {
   }
 
   private static func port(in command: JSONValue?) -> Int {
-    let words = (command?.elements ?? []).compactMap(\.string).flatMap { $0.split(separator: "=") }
-    return words.drop { $0 != "--port" }.dropFirst().first.flatMap { Int($0) } ?? 8080
+    let arguments = (command?.elements ?? []).compactMap(\.string).flatMap {
+      $0.split(separator: "=")
+    }
+    return arguments.drop { $0 != "--port" }.dropFirst().first.flatMap { Int($0) } ?? 8080
   }
 
   private static func base(_ address: JSONValue?, _ port: JSONValue?) -> String? {

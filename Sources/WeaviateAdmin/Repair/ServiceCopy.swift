@@ -7,11 +7,7 @@ struct ServiceCopy {
     var port: Int
   }
 
-  private let node: RepairNode
-
-  init(of node: RepairNode) {
-    self.node = node
-  }
+  let node: RepairNode
 
   /// The file with a service and an external volume for each voter.
   ///

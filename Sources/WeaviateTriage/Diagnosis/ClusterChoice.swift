@@ -21,13 +21,11 @@ package struct ClusterChoice {
 
   var otherServices: [String] { others.joined().map(\.service) }
 
-  /// The first API error of each other cluster, under an id that no cause takes for evidence.
+  /// The first API error of each other cluster, under an id that no cause uses as evidence.
   func errorsOfOthers(_ responses: [SavedResponse]) -> [Finding] {
     others.compactMap { nodes in
       let expected = nodes.map { ExpectedNode(service: $0.service, node: $0.node) }
-      let own = responses.filter { response in nodes.contains { $0.service == response.service } }
-      let found = ClusterFindings.all(of: ClusterView(expected: expected, responses: own))
-      return found.first { $0.severity == .error }.map { error in
+      return OtherClusters.firstError(of: expected, responses).map { error in
         Finding(
           id: "weaviate/other-cluster", kind: .api, severity: .error, title: error.title,
           subject: error.subject, samples: error.samples)

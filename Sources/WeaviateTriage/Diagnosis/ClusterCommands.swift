@@ -1,7 +1,7 @@
 import Diagnosis
 import WeaviateAdmin
 
-/// What `{cluster:VERB}` stands for in a step: the repair command with the options of this stack.
+/// Expands `{cluster:VERB}` in a step to the repair command with the options of this stack.
 ///
 /// A command that cannot work or is not needed stands for a name without a value, so that its step
 /// takes its `otherwise`.

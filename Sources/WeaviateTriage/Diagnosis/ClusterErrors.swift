@@ -4,7 +4,7 @@ import Docker
 import Findings
 import Weaviate
 
-/// Joins what logs say about Weaviate with its schema, its settings and its history.
+/// Relates Weaviate's logged errors to its schema, its settings and its history.
 enum ClusterErrors {
   /// The schema facts and the settings that belong to logged errors.
   static func linked(

@@ -33,9 +33,7 @@ package enum ClusterKey {
     guard enabledValues.contains(setting("AUTHENTICATION_APIKEY_ENABLED")?.lowercased() ?? "")
     else { return nil }
     let users = list(setting("AUTHENTICATION_APIKEY_USERS"))
-    let roles = [
-      "RBAC_ROOT_USERS", "ADMIN_USERS", "ADMINLIST_USERS", "ADMINLIST_READONLY_USERS",
-    ]
+    let roles = ["RBAC_ROOT_USERS", "ADMIN_USERS", "ADMINLIST_USERS", "ADMINLIST_READONLY_USERS"]
     let holders = roles.flatMap { list(setting("AUTHORIZATION_\($0)")) }
     return holders.lazy.compactMap(users.firstIndex(of:)).first ?? 0
   }

@@ -60,11 +60,11 @@ struct ClusterNames {
       if !node.hasJoin, let joiner { stack.services[index].names["fetcher"] = [joiner.service] }
     }
     stack.lists["weaviate.nodes"] = nodes.map(\.row)
-    for (name, ids) in Self.concerned {
+    for (name, ids) in Self.affected {
       let services = Set(ids.flatMap { findings.all($0) }.compactMap { $0.subject?.name })
-      let concerned = nodes.filter { services.contains($0.service) }
-      stack.lists["weaviate.\(name)"] = concerned.map(\.row)
-      stack.names["weaviate.\(name).services"] = concerned.map(\.service)
+      let affected = nodes.filter { services.contains($0.service) }
+      stack.lists["weaviate.\(name)"] = affected.map(\.row)
+      stack.names["weaviate.\(name).services"] = affected.map(\.service)
     }
     var names: [String: [String]?] = [
       "services": nodes.map(\.service), "ports": all(nodes, \.port), "pairs": all(nodes, \.pair),
@@ -93,7 +93,7 @@ struct ClusterNames {
   /// The findings that show which nodes have a fault.
   ///
   /// A step that changes data must never act on a node that only reports the fault.
-  private static let concerned = [
+  private static let affected = [
     "with-damaged-store": ["weaviate/raft/store-corrupt"],
     "with-damaged-shards": ["weaviate/storage/segment-of-shard"],
     "with-damaged-counts": ["weaviate/storage/property-lengths-corrupt"],
@@ -124,25 +124,27 @@ struct ClusterNames {
   private func lostVoters(_ stack: KnownStack) -> [String: [String]?] {
     let found = findings.all("weaviate/api/voters-without-service")
     let lost = Set(found.flatMap { $0.values["voters"] ?? [] }).sorted()
-    guard !lost.isEmpty, let left = nodes.first, let service = stack[left.service] else {
+    guard !lost.isEmpty, let remaining = nodes.first, let service = stack[remaining.service] else {
       return [:]
     }
     let voters = (nodes.compactMap(\.name) + lost).sorted()
     return [
       "lost-voters": lost, "all-voters": [voters.joined(separator: ",")],
-      "all-count": ["\(voters.count)"], "left.service": [left.service],
-      "left.node": left.name.map { [$0] }, "left.port": left.port.map { [$0] },
-      "left.volume": service.mounts.first { $0.target == left.dataPath }.map { [$0.source] },
+      "all-count": ["\(voters.count)"], "left.service": [remaining.service],
+      "left.node": remaining.name.map { [$0] }, "left.port": remaining.port.map { [$0] },
+      "left.volume": service.mounts.first { $0.target == remaining.dataPath }.map { [$0.source] },
       "left.image": service.image.map { [$0] },
       "left.address": [
-        "\(left.service):\(service.environment?["CLUSTER_GOSSIP_BIND_PORT"] ?? "7946")"
+        "\(remaining.service):\(service.environment?["CLUSTER_GOSSIP_BIND_PORT"] ?? "7946")"
       ],
     ]
   }
 
-  // MARK: Who keeps the data
+  // MARK: Roles of nodes
 
-  /// Without the schemas of the nodes the founder is kept: the others' data is copied back anyway.
+  /// The nodes that keep their data, and those whose data is set aside.
+  ///
+  /// Without schemas the founder is kept: the others' data is copied back anyway.
   private func kept(_ stack: inout KnownStack) -> [String: [String]?] {
     let services = reading.keptServices
     let kept = nodes.filter { services.isEmpty ? $0.isFounder : services.contains($0.service) }
@@ -163,8 +165,7 @@ struct ClusterNames {
     ]
   }
 
-  /// The services that respond to API requests; without responses, the last one that began to
-  /// serve.
+  /// The services that respond to API requests; without responses, the last one that served.
   private var serving: [String] {
     let responding = reading.cluster.views.filter(\.isReachable).map(\.service)
     guard responding.isEmpty else { return responding }
@@ -183,9 +184,9 @@ struct ClusterNames {
   // MARK: Collections
 
   private var collections: [String: [String]?] {
-    let all = reading.placement.collections.filter { !$0.hasTenants }
-    let unequal = all.filter { $0.factor > 1 && Set($0.counts.values).count > 1 }
     let every = reading.placement.collections
+    let all = every.filter { !$0.hasTenants }
+    let unequal = all.filter { $0.factor > 1 && Set($0.counts.values).count > 1 }
     return [
       // The collections without replicas, which no peer can restore on an emptied node.
       "single": every.isEmpty
@@ -195,7 +196,7 @@ struct ClusterNames {
       "partial": every.filter { $0.factor > 1 && $0.factor < nodes.count }.map(\.name),
       "unequal": unequal.map(\.name),
       // Tenants are filled like all others, but counted one by one.
-      "filled": reading.placement.collections.filter { $0.factor > 1 }.map(\.name),
+      "filled": every.filter { $0.factor > 1 }.map(\.name),
     ]
   }
 

@@ -45,6 +45,7 @@ struct ClusterNode {
   /// `service:name`.
   var named: String? { name.map { "\(service):\($0)" } }
 
+  /// Its values for a step that is repeated for each node.
   var row: KnownStack.Row {
     var row = ["service": [service]]
     row["node"] = name.map { [$0] }
@@ -53,6 +54,7 @@ struct ClusterNode {
     return row
   }
 
+  /// Its values under the names of a role, such as `sound.service`.
   func names(_ role: String) -> [String: [String]?] {
     [
       "\(role).service": [service], "\(role).port": port.map { [$0] },

@@ -3,8 +3,8 @@ import Weaviate
 extension ClusterReading {
   /// The services whose data stays where it is when separate clusters are made one.
   ///
-  /// Of several RAFT clusters the one that holds most, with all its voters; of one whose nodes
-  /// differ the node that holds most. Empty where the nodes' schemas are not known.
+  /// They are the group and voters of `nodeToKeep`, or only that node if there is one cluster. The
+  /// list is empty if the nodes' schemas are unknown.
   var keptServices: [String] {
     guard let keep = nodeToKeep else { return [] }
     guard cluster.groups.count > 1, let name = keep.node else { return [keep.service] }

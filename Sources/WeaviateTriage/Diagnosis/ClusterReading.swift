@@ -41,7 +41,7 @@ struct ClusterReading {
   }
 
   private func weight(_ view: NodeView) -> (Int, Int, Int, String) {
-    let name = view.node ?? view.service
+    let name = view.displayName
     let group = cluster.groups.first { $0.contains(name) }?.count ?? 0
     let objects = (view.ownCounts.isEmpty ? view.counts : view.ownCounts).values.reduce(0, +)
     // The name breaks ties; it is inverted so that the first one wins.
@@ -56,21 +56,21 @@ struct ClusterReading {
 
   // MARK: Effects
 
-  /// The table that shows where each collection is; none when every node that responded holds
-  /// everything alike, or when fewer than two responded.
+  /// The table of where each collection is, if at least two nodes responded and they differ.
   var effects: [Effect] {
-    let names = cluster.views.filter { $0.localSchema != nil }.map { $0.node ?? $0.service }
+    let names = cluster.views.filter { $0.localSchema != nil }.map(\.displayName)
     guard names.count > 1 else { return [] }
     let isUneven = placement.collections.contains { collection in
       (!collection.schemaOn.isEmpty && collection.schemaOn.count < names.count)
         || (collection.factor > 1 && Set(collection.counts.values).count > 1)
-        || (collection.factor > 1 && !collection.hasTenants && !collection.shards.isEmpty
+        || (collection.factor > 1 && !collection.hasTenants
           && collection.shards.contains { $0.nodes.count < min(collection.factor, names.count) })
     }
     guard isUneven else { return [] }
-    let unobserved = cluster.expected.filter { node in
-      !cluster.views.contains { $0.service == node.service && $0.localSchema != nil }
-    }.map { $0.node ?? $0.service }
+    let unobserved = cluster.expected.filter {
+      cluster.view(ofService: $0.service)?.localSchema == nil
+    }
+    .map { $0.node ?? $0.service }
     let rows = placement.collections.prefix(20).map { collection in
       [
         collection.name, String(collection.factor),

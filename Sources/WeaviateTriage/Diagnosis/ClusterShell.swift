@@ -1,5 +1,4 @@
-/// Shell text that steps about Weaviate share: how curl is called, and functions that a command
-/// defines before it uses them.
+/// The shell functions and the curl call that steps about Weaviate can use.
 ///
 /// Names in braces are those of the steps. The functions need a POSIX shell, curl, sed, grep and
 /// awk.
@@ -11,8 +10,7 @@ enum ClusterShell {
     [
       "weaviate.curl": wantsKey ? #"curl -H "Authorization: Bearer $\#(variable)""# : "curl",
       "define:ready": ready, "define:back": back, "define:old": old, "define:adopt": adopt,
-      "define:gather": gather,
-      "define:names": names, "define:count": count,
+      "define:gather": gather, "define:names": names, "define:count": count,
     ]
   }
 
@@ -38,10 +36,9 @@ enum ClusterShell {
       [ $i -lt 90 ] || { echo "port $1 sees only $n of {weaviate.count} nodes"; return 1; }; sleep 2; done; }
     """#
 
-  /// `old SERVICE:NODE` opens the data in `before-repair` as a node that joins nobody.
+  /// `old SERVICE:NODE` opens the data in `before-repair` as a standalone node.
   ///
-  /// The first of its
-  /// two starts, under another name, makes shards readable that belonged to others.
+  /// The first of its two starts, under another name, makes the shards of others readable.
   private static let old = #"""
     old() { for h in old ${1#*:}; do docker rm -f {weaviate.old-container} >/dev/null 2>&1
       {compose} run -d --no-deps --name {weaviate.old-container} --publish={weaviate.free-port}:8080 -e PERSISTENCE_DATA_PATH={weaviate.data-path}/before-repair -e CLUSTER_HOSTNAME=$h -e CLUSTER_JOIN= -e RAFT_JOIN= -e RAFT_BOOTSTRAP_EXPECT=1 -e RAFT_ENABLE_ONE_NODE_RECOVERY=true -e RAFT_FORCE_ONE_NODE_RECOVERY=true ${1%:*} >/dev/null || return
@@ -49,10 +46,9 @@ enum ClusterShell {
         [ $i -lt 300 ] && [ -n "$(docker ps --quiet --filter name={weaviate.old-container})" ] || { echo "the old data of ${1%:*} does not open; its last lines:"; docker logs --tail 20 {weaviate.old-container} 2>&1; return 1; }; sleep 2; done; done; }
     """#
 
-  /// `adopt SERVICE:NODE` takes in folders that no schema names any more, while the old data is
-  /// open.
+  /// `adopt SERVICE:NODE` rebuilds collections that no schema names, while the old data is open.
   ///
-  /// The name of a collection is read from the RAFT log, since folders are in small letters.
+  /// The name of a collection is read from the RAFT log, since folders are in lower case.
   private static let adopt = #"""
     adopt() { d={weaviate.data-path}/before-repair; s=$({weaviate.curl} -s localhost:{weaviate.free-port}/v1/schema)
       case $s in *'"classes":'*) ;; *) echo "the old data of ${1%:*} does not tell its schema"; return 1;; esac

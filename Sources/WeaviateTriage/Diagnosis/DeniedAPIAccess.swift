@@ -26,7 +26,7 @@ struct DeniedAPIAccess {
     return guarded.isEmpty ? !received.isEmpty : guarded.contains { $0.status != 401 }
   }
 
-  /// Adds the refusal to the summary, and withholds the remedies that would move data blindly.
+  /// Adds the denial to the summary, and withholds the remedies that would move data blindly.
   func apply(to assessment: inout Assessment) {
     let names = services.joined(separator: ", ")
     assessment.summary +=

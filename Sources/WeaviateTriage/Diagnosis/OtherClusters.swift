@@ -4,13 +4,10 @@ import Weaviate
 
 /// The Weaviate clusters of other compose projects on the same machine.
 enum OtherClusters {
-  /// The Weaviate services of other projects: other clusters, which are compared with no node of
-  /// this one.
+  /// The Weaviate services of other projects, which are never compared with the analysed cluster.
   ///
   /// The analysed cluster is that of the compose file, or else that of the project with most nodes.
-  static func services(
-    _ inspections: [ContainerInspection], members: [String]
-  ) -> Set<String> {
+  static func services(_ inspections: [ContainerInspection], members: [String]) -> Set<String> {
     let nodes = inspections.filter(\.isWeaviate)
     let byProject = Dictionary(grouping: nodes) { $0.project ?? "" }
     guard byProject.count > 1 else { return [] }
@@ -34,16 +31,21 @@ enum OtherClusters {
     return Dictionary(grouping: nodes) { $0.project ?? "" }.compactMap { project, nodes in
       let expected = nodes.map {
         ExpectedNode(
-          service: $0.service, node: $0.variable("CLUSTER_HOSTNAME") ?? $0.hostname, version: nil,
+          service: $0.service, node: $0.variable("CLUSTER_HOSTNAME") ?? $0.hostname,
           isRunning: $0.state.isRunning)
       }
-      let own = responses.filter { response in nodes.contains { $0.service == response.service } }
-      let found = ClusterFindings.all(of: ClusterView(expected: expected, responses: own))
-      guard let error = found.first(where: { $0.severity == .error }) else { return nil }
+      guard let error = firstError(of: expected, responses) else { return nil }
       return Finding(
         id: "weaviate/other-cluster", kind: .api, severity: .error,
         title: "\(error.title). This is another cluster: analyse it alone",
         subject: .service(project), samples: error.samples)
     }
+  }
+
+  /// The first error in the responses of these nodes.
+  static func firstError(of nodes: [ExpectedNode], _ responses: [SavedResponse]) -> Finding? {
+    let own = responses.filter { response in nodes.contains { $0.service == response.service } }
+    return ClusterFindings.all(of: ClusterView(expected: nodes, responses: own))
+      .first { $0.severity == .error }
   }
 }

@@ -49,7 +49,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     return (inputs, problems)
   }
 
-  /// Readiness responses are saved with a `.json` name although they have no JSON body.
+  /// Whether a `.json` file is invalid; `ready.json` and `live.json` have no JSON body.
   private static func isBrokenJSON(_ file: (path: String, bytes: [UInt8])) -> Bool {
     guard file.path.hasSuffix(".json"), !file.bytes.isEmpty else { return false }
     let name = file.path.split(separator: "/").last ?? ""
@@ -98,14 +98,14 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
 
   package var coverage: [Coverage] {
     layout.expected.map { node in
-      let view = reading.cluster.views.first { $0.service == node.service }
-      let obstacle: String? =
+      let view = reading.cluster.view(ofService: node.service)
+      let reason: String? =
         switch view {
         case nil: "no saved answers of this node"
         case let view? where view.isUnauthorized: "the API refused the request (401 or 403)"
         case let view?: view.isReachable ? nil : "no connection to its API"
         }
-      return Coverage("api/\(node.service)", obstacle.map { .notObservable(why: $0) } ?? .present)
+      return Coverage("api/\(node.service)", reason.map { .notObservable(why: $0) } ?? .present)
     }
   }
 

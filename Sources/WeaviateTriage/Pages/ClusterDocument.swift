@@ -1,12 +1,7 @@
 import Findings
 package import Weaviate
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
-/// The verification table for programs: one JSON object, keys sorted.
+/// A cluster survey as JSON; the property names are its keys.
 package struct ClusterDocument: Encodable {
   struct Node: Encodable {
     var service: String
@@ -87,12 +82,7 @@ package struct ClusterDocument: Encodable {
     notObservable = tables.unobserved
   }
 
-  package var text: String {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    guard let data = try? encoder.encode(self) else { return "{}\n" }
-    return String(decoding: data, as: UTF8.self) + "\n"
-  }
+  package var text: String { PageFormat.jsonText(self) }
 }
 
 extension ClusterDocument.Collection {
@@ -100,8 +90,8 @@ extension ClusterDocument.Collection {
     self.init(
       collection: survey.name, factor: survey.factor, hasTenants: survey.hasTenants,
       tenants: survey.tenants, asyncReplication: survey.isAsync, schemaOn: survey.schemaOn,
-      schemaAsked: survey.schemaAsked, shards: survey.shards, distribution: survey.distribution,
-      fewestReplicas: survey.fewestReplicas, notLoaded: survey.unloaded, objects: survey.objects,
+      schemaAsked: survey.schemaQueried, shards: survey.shards, distribution: survey.distribution,
+      fewestReplicas: survey.minReplicas, notLoaded: survey.unloaded, objects: survey.objects,
       objectsInFiles: survey.writtenObjects, agrees: survey.agreement.rawValue,
       issues: survey.issues)
   }

@@ -2,7 +2,7 @@ import Diagnosis
 import ReportModel
 package import Weaviate
 
-/// The verification table for a ticket.
+/// A cluster survey as Markdown.
 package struct ClusterMarkdown {
   private let tables: ClusterTables
 

@@ -2,7 +2,7 @@ import Diagnosis
 import Rendering
 package import Weaviate
 
-/// The verification table for a terminal.
+/// A cluster survey as text for a terminal.
 package struct ClusterPage {
   private let tables: ClusterTables
   private let width: Int
@@ -26,17 +26,22 @@ package struct ClusterPage {
   }
 
   private func table(_ title: String, _ table: Effect.Table) -> [String] {
-    let laid = TerminalTable(table: table, width: width).lines()
-    return ["", title] + laid.header + laid.rows
+    let layout = TerminalTable(table: table, width: width).lines()
+    return ["", title] + layout.header + layout.rows
   }
 
   private func list(_ title: String, _ items: [String]) -> [String] {
     guard !items.isEmpty else { return [] }
     return (title.isEmpty ? [] : ["", title])
-      + items.flatMap { item in
-        Wrapping.lines(item, width: width - 4).enumerated().map { index, line in
-          (index == 0 ? "  - " : "    ") + line
-        }
-      }
+      + items.flatMap { Wrapping.listItem($0, indent: 2, width: width) }
+  }
+}
+
+extension Wrapping {
+  /// The lines of one item of a list with dashes.
+  static func listItem(_ text: String, indent: Int, width: Int) -> [String] {
+    lines(text, width: width - indent - 2).enumerated().map { index, line in
+      String(repeating: " ", count: indent) + (index == 0 ? "- " : "  ") + line
+    }
   }
 }

@@ -3,41 +3,35 @@ import Weaviate
 
 /// Lists what could not be observed: in full for programs, and briefly for people.
 extension ClusterTables {
-  /// What could not be seen, and why; requests of one node with one reason stand together.
-  var unobserved: [String] {
-    var lines: [(node: String, requests: [String], why: String)] = []
-    for item in survey.coverage {
-      guard case .notObservable(let why) = item.state else { continue }
-      let parts = item.what.split(separator: "/", maxSplits: 2).map(String.init)
-      let node = parts.prefix(2).joined(separator: "/")
-      if let index = lines.firstIndex(where: { $0.node == node && $0.why == why }) {
-        lines[index].requests += parts.dropFirst(2)
-      } else {
-        lines.append((node, Array(parts.dropFirst(2)), why))
-      }
-    }
-    return lines.map { line in
-      let requests = line.requests.isEmpty ? "" : "/" + line.requests.joined(separator: ", ")
-      return "\(line.node)\(requests): \(line.why)"
+  /// The unobserved requests; `path` is `api`, the service, and the request if there is one.
+  private var gaps: [(path: [String], reason: String)] {
+    survey.coverage.compactMap { item in
+      guard case .notObservable(let reason) = item.state else { return nil }
+      return (item.what.split(separator: "/", maxSplits: 2).map(String.init), reason)
     }
   }
 
-  /// The same for a person: each reason once, with the nodes that it holds for, and nothing that
-  /// the tables say already.
-  var unobservedInShort: [String] {
-    var reasons: [(why: String, nodes: [String])] = []
-    for item in survey.coverage {
-      guard case .notObservable(let why) = item.state else { continue }
-      let parts = item.what.split(separator: "/", maxSplits: 2).map(String.init)
-      guard parts.count > 1, !isKnown(why, request: parts.dropFirst(2).first) else { continue }
-      let short = Self.shortened(why)
-      if let index = reasons.firstIndex(where: { $0.why == short }) {
-        if !reasons[index].nodes.contains(parts[1]) { reasons[index].nodes.append(parts[1]) }
-      } else {
-        reasons.append((short, [parts[1]]))
-      }
+  /// One line for each node and reason, with the requests that failed.
+  var unobserved: [String] {
+    let groups = Self.grouped(gaps) {
+      $0.path.prefix(2) == $1.path.prefix(2) && $0.reason == $1.reason
     }
-    let lines = reasons.map { "\(together($0.nodes)): \($0.why)" }
+    return groups.map { first, all in
+      let requests = all.flatMap { $0.path.dropFirst(2) }
+      let suffix = requests.isEmpty ? "" : "/" + requests.joined(separator: ", ")
+      return "\(first.path.prefix(2).joined(separator: "/"))\(suffix): \(first.reason)"
+    }
+  }
+
+  /// One line for each shortened reason, with its nodes; what the tables show is left out.
+  var unobservedInShort: [String] {
+    let new = gaps.filter {
+      $0.path.count > 1 && !isKnown($0.reason, request: $0.path.dropFirst(2).first)
+    }
+    let items = new.map { (service: $0.path[1], reason: Self.shortened($0.reason)) }
+    let lines = Self.grouped(items) { $0.reason == $1.reason }.map { first, all in
+      "\(list(services: all.map(\.service))): \(first.reason)"
+    }
     guard lines.count > Self.maxReasons else { return lines }
     return lines.prefix(Self.maxReasons) + [
       "\(lines.count - Self.maxReasons) more reasons; --format json has them all"
@@ -46,18 +40,19 @@ extension ClusterTables {
 
   private static let maxReasons = 4
 
-  /// Whether the reason is already listed as an issue, or is normal: an inactive tenant has no
-  /// shard.
-  private func isKnown(_ why: String, request: String?) -> Bool {
-    if why.hasPrefix("there is no leader") { return true }
+  /// Whether the reason is already listed as an issue, or is normal, as for inactive tenants.
+  private func isKnown(_ reason: String, request: String?) -> Bool {
+    if reason.hasPrefix("there is no leader") { return true }
     return survey.collections.contains { $0.hasTenants && request == "shards-\($0.name)" }
   }
 
   /// Shortens a chain of errors to the innermost one and its address, which many requests share.
-  static func shortened(_ why: String) -> String {
-    guard why.hasPrefix("HTTP ") else { return why }
-    let parts = why.split(separator: ": ")
-    guard parts.count > 3 else { return why }
+  ///
+  /// What remains is, for example, `dial tcp 10.0.0.5:7101: connect: connection refused`.
+  static func shortened(_ reason: String) -> String {
+    guard reason.hasPrefix("HTTP ") else { return reason }
+    let parts = reason.split(separator: ": ")
+    guard parts.count > 3 else { return reason }
     let address = parts.lastIndex(where: namesAddress) ?? parts.count
     return parts[min(address, parts.count - 2)...].joined(separator: ": ")
   }

@@ -44,8 +44,24 @@ struct ClusterTables {
     node.leader.map { $0.isEmpty ? "none" : $0 } ?? "-"
   }
 
-  /// Joins service names, or says "all N nodes".
-  func together(_ services: [String]) -> String {
+  /// Groups equal items in the order of their first appearance.
+  static func grouped<Item>(
+    _ items: [Item], by areEqual: (Item, Item) -> Bool
+  ) -> [(first: Item, all: [Item])] {
+    var groups: [(first: Item, all: [Item])] = []
+    for item in items {
+      if let index = groups.firstIndex(where: { areEqual($0.first, item) }) {
+        groups[index].all.append(item)
+      } else {
+        groups.append((item, [item]))
+      }
+    }
+    return groups
+  }
+
+  /// The distinct services in their order, or "all N nodes".
+  func list(services all: [String]) -> String {
+    let services = Self.grouped(all, by: ==).map(\.first)
     let isAll = services.count > 2 && Set(services) == Set(survey.nodes.map(\.service))
     return isAll ? "all \(services.count) nodes" : services.joined(separator: ", ")
   }
@@ -97,9 +113,9 @@ struct ClusterTables {
 
   /// How many nodes have the collection, and how many did not respond.
   private func presence(_ collection: CollectionSurvey) -> String {
-    guard !collection.schemaAsked.isEmpty else { return "-" }
-    let unobserved = max(0, survey.nodeCount - collection.schemaAsked.count)
-    let all = collection.schemaAsked.count + unobserved
+    guard !collection.schemaQueried.isEmpty else { return "-" }
+    let unobserved = max(0, survey.nodeCount - collection.schemaQueried.count)
+    let all = collection.schemaQueried.count + unobserved
     return "\(collection.schemaOn.count) of \(all)"
       + (unobserved > 0 ? ", \(unobserved) silent" : "")
   }
@@ -108,18 +124,11 @@ struct ClusterTables {
   ///
   /// Collections with the same issues share a line.
   var collectionIssues: [String] {
-    var lines: [(issues: String, names: [String])] = []
-    for collection in survey.collections where !collection.issues.isEmpty {
-      let issues = collection.issues.joined(separator: "; ")
-      if let index = lines.firstIndex(where: { $0.issues == issues }) {
-        lines[index].names.append(collection.name)
-      } else {
-        lines.append((issues, [collection.name]))
-      }
-    }
-    return lines.map { line in
-      let more = line.names.count > 8 ? " and \(line.names.count - 8) more" : ""
-      return "\(line.names.prefix(8).joined(separator: ", "))\(more): \(line.issues)"
+    let affected = survey.collections.filter { !$0.issues.isEmpty }
+    return Self.grouped(affected) { $0.issues == $1.issues }.map { first, all in
+      let names = all.prefix(8).map(\.name).joined(separator: ", ")
+      let more = all.count > 8 ? " and \(all.count - 8) more" : ""
+      return "\(names)\(more): \(first.issues.joined(separator: "; "))"
     }
   }
 
@@ -145,7 +154,7 @@ struct ClusterTables {
       let written = collection.writtenObjects.values.max() ?? 0
       return written > 0 ? "not counted (files: \(written))" : "not counted"
     }
-    let isComplete = collection.objects.count >= collection.schemaAsked.count
+    let isComplete = collection.objects.count >= collection.schemaQueried.count
     if isComplete, let count = collection.objects.values.first,
       Set(collection.objects.values).count == 1
     {
@@ -165,25 +174,18 @@ struct ClusterTables {
 
   // MARK: Lists
 
-  /// What is wrong, the worst first; one line each, equal ones together.
+  /// The warnings and errors, the worst first; findings with the same title share a line.
   var issues: [String] {
-    var lines: [(head: String, subjects: [String])] = []
-    for finding in survey.findings where finding.severity >= .warning {
-      let head = "\(finding.severity.rawValue): \(finding.title)"
-      let subject = finding.subject.map { [$0.name] } ?? []
-      if let index = lines.firstIndex(where: { $0.head == head }) {
-        // Two findings can have one title and say it of the same node.
-        lines[index].subjects += subject.filter { !lines[index].subjects.contains($0) }
-      } else {
-        lines.append((head, subject))
-      }
-    }
-    return lines.map { line in
-      line.subjects.isEmpty ? line.head : "\(line.head) (\(together(line.subjects)))"
+    let findings = survey.findings.filter { $0.severity >= .warning }
+    let groups = Self.grouped(findings) { $0.severity == $1.severity && $0.title == $1.title }
+    return groups.map { first, all in
+      let head = "\(first.severity.rawValue): \(first.title)"
+      let subjects = all.compactMap(\.subject?.name)
+      return subjects.isEmpty ? head : "\(head) (\(list(services: subjects)))"
     }
   }
 
-  /// Replicas on the move.
+  /// The moves and copies of replicas that have not ended.
   var operations: [String] {
     survey.operations.map { operation in
       "\(operation.kind) of \(operation.collection)/\(operation.shard): "

@@ -19,12 +19,13 @@ package struct CopyPage {
 
   package var text: String {
     var lines = Wrapping.lines(headline, width: width)
-    for gap in report.gaps { lines += item(gap, indent: 2) }
+    for gap in report.gaps { lines += Wrapping.listItem(gap, indent: 2, width: width) }
     for collection in report.collections {
       // No colon follows the name: `Token: 3` would be redacted as a secret.
-      let state = report.isPlan ? outlook(collection) : result(collection)
-      lines += item("\(collection.name) (collection): \(state)", indent: 2)
-      for detail in details(collection) { lines += item(detail, indent: 4) }
+      let state = report.isPlan ? plan(collection) : result(collection)
+      lines += Wrapping.listItem(
+        "\(collection.name) (collection): \(state)", indent: 2, width: width)
+      lines += details(collection).flatMap { Wrapping.listItem($0, indent: 4, width: width) }
     }
     if !report.collections.isEmpty { lines += Wrapping.lines(Self.neverCopied, width: width) }
     return lines.map { SanitizedText.line($0) + "\n" }.joined()
@@ -32,12 +33,6 @@ package struct CopyPage {
 
   private static let neverCopied =
     "Roles, users, and the creation and update times of objects are not copied."
-
-  private func item(_ text: String, indent: Int) -> [String] {
-    Wrapping.lines(text, width: width - indent - 2).enumerated().map { index, line in
-      String(repeating: " ", count: indent) + (index == 0 ? "- " : "  ") + line
-    }
-  }
 
   private var headline: String {
     let total = report.total
@@ -52,16 +47,17 @@ package struct CopyPage {
         ? "nothing was copied yet: add --yes to copy from \(sources) to \(copy.to[0])"
         : "there is nothing to copy in \(sources)"
     }
-    if isRecovery, report.isRecovered, !report.isWhole {
+    if isRecovery, report.isRecovered, !report.isComplete {
       return "recovered: \(counts); keep before-repair until you have read the notes below"
     }
-    return report.isWhole ? "all there: \(counts)" : "MISSING: not everything is there; \(counts)"
+    return report.isComplete
+      ? "all there: \(counts)" : "MISSING: not everything is there; \(counts)"
   }
 
-  private func outlook(_ collection: CopyReport.Collection) -> String {
-    if let refusal = collection.refusal { return "cannot be copied: \(refusal)" }
+  private func plan(_ collection: CopyReport.Collection) -> String {
+    if let failure = collection.failure { return "cannot be copied: \(failure)" }
     let start = collection.isNew ? "would be made" : "is there, and would get what it lacks"
-    return collection.sources.allSatisfy(\.isWhole) ? "\(start); \(counts(collection))" : start
+    return collection.sources.allSatisfy(\.isComplete) ? "\(start); \(counts(collection))" : start
   }
 
   private func result(_ collection: CopyReport.Collection) -> String {
@@ -69,7 +65,7 @@ package struct CopyPage {
     let written =
       "\(tally.copied) copied, \(tally.present) were there already"
       + (tally.failed > 0 ? ", \(tally.failed) NOT copied" : "")
-    guard collection.refusal == nil else { return written }
+    guard collection.failure == nil else { return written }
     let different = tally.different > 0 ? "\(tally.different) DIFFER" : "none differs"
     return "\(written); \(tally.compared) compared, \(different); \(counts(collection))"
   }
@@ -77,14 +73,14 @@ package struct CopyPage {
   /// What each node holds itself.
   private func counts(_ collection: CopyReport.Collection) -> String {
     (collection.sources + collection.targets).map { count in
-      "\(count.server) \(count.isWhole ? "holds \(count.total)" : "cannot be counted")"
+      "\(count.server) \(count.isComplete ? "holds \(count.total)" : "cannot be counted")"
     }.joined(separator: ", ")
   }
 
   private func details(_ collection: CopyReport.Collection) -> [String] {
     let tally = collection.tally
     guard !report.isPlan else { return collection.gaps + tally.samples + collection.notes }
-    var details = [collection.refusal].compactMap { $0 } + collection.gaps + tally.samples
+    var details = [collection.failure].compactMap { $0 } + collection.gaps + tally.samples
     if tally.kept > 0, !isRecovery {
       details.append(
         "\(tally.kept) objects have other content on the target, written later; if that is the copy "
@@ -101,7 +97,7 @@ package struct CopyPage {
     details += collection.unlisted.map {
       "\($0.server) counts \($0.total) objects, but only \(tally.compared) were listed"
     }
-    details += collection.short.map {
+    details += collection.lagging.map {
       "\($0.server) lacks \(tally.compared - $0.total) objects; if other nodes have them, its "
         + "replica is behind"
     }

@@ -1,11 +1,6 @@
 import Rendering
 import ReportModel
 package import WeaviateAdmin
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// A probe's report as text or JSON.
 package struct ProbePage {
@@ -22,16 +17,16 @@ package struct ProbePage {
     case .terminal:
       lines.flatMap { Wrapping.lines($0, width: width) }.joined(separator: "\n") + "\n"
     case .markdown: lines.map { "- \(SanitizedText.line($0))\n" }.joined()
-    case .json: ProbeDocument(report).text
+    case .json: PageFormat.jsonText(ProbeDocument(report))
     }
   }
 
   private var lines: [String] {
     var lines = [verdict]
-    let target = report.record.tenant.map { "\(report.record.collection), tenant \($0)" }
+    let tenant = report.record.tenant.map { ", tenant \($0)" } ?? ""
     lines.append(
-      "record: \(report.record.id) in \(target ?? report.record.collection), through "
-        + report.through)
+      "record: \(report.record.id) in \(report.record.collection)\(tenant), through \(report.through)"
+    )
     if !report.leftOver.isEmpty {
       lines.append("an earlier run had left it on \(report.leftOver.joined(separator: ", "))")
     }
@@ -41,13 +36,13 @@ package struct ProbePage {
           + (write.isSuccess ? "acknowledged after" : "refused (\(write.status)) after")
           + " \(Self.seconds(write.seconds))" + (write.message.isEmpty ? "" : ": \(write.message)"))
     }
-    for (node, sight) in report.sights.sorted(by: { $0.key < $1.key }) {
-      let isWhole = report.shownBy.count >= report.replicas
-      switch sight {
+    for (node, visibility) in report.afterWrite.sorted(by: { $0.key < $1.key }) {
+      let isComplete = report.shownBy.count >= report.replicas
+      switch visibility {
       case .shown(let after): lines.append("\(node): shown \(Self.seconds(after)) later")
-      case _ where isWhole: lines.append("\(node): holds no replica of it")
+      case _ where isComplete: lines.append("\(node): holds no replica of it")
       case .absent: lines.append("\(node): does not show it")
-      case .unknown(let why): lines.append("\(node): cannot say: \(why)")
+      case .unknown(let reason): lines.append("\(node): cannot say: \(reason)")
       }
     }
     if let delete = report.delete {
@@ -57,7 +52,7 @@ package struct ProbePage {
             ? "answered after \(Self.seconds(delete.seconds))"
             : "refused (\(delete.status)): \(delete.message)"))
     }
-    lines += remains
+    lines += deletion
     return lines
   }
 
@@ -75,13 +70,13 @@ package struct ProbePage {
     return "written, but that it is gone is not proven on every node"
   }
 
-  private var remains: [String] {
-    guard !report.remains.isEmpty else { return [] }
-    let gone = report.remains.filter { $0.value == .absent }.keys.sorted()
+  private var deletion: [String] {
+    guard !report.afterDelete.isEmpty else { return [] }
+    let gone = report.afterDelete.filter { $0.value == .absent }.keys.sorted()
     var lines = gone.isEmpty ? [] : ["gone from: \(gone.joined(separator: ", "))"]
     for node in report.unproven {
-      guard case .unknown(let why) = report.remains[node] else { continue }
-      lines.append("not proven gone from \(node): \(why)")
+      guard case .unknown(let reason) = report.afterDelete[node] else { continue }
+      lines.append("not proven gone from \(node): \(reason)")
     }
     return lines
   }
@@ -91,7 +86,7 @@ package struct ProbePage {
   }
 }
 
-/// A probe's report for programs.
+/// A probe's report as JSON; the property names are its keys.
 private struct ProbeDocument: Encodable {
   var schemaVersion = 1
   var good: Bool
@@ -129,12 +124,5 @@ private struct ProbeDocument: Encodable {
     deleteStatus = report.delete?.status
     stillOn = report.stillOn
     notProvenOn = report.unproven
-  }
-
-  var text: String {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    guard let data = try? encoder.encode(self) else { return "{}\n" }
-    return String(decoding: data, as: UTF8.self) + "\n"
   }
 }

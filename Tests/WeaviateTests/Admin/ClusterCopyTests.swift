@@ -10,7 +10,7 @@ struct ClusterCopyTests {
     let cluster = try CopyCluster(version: version)
     cluster.fill("Notes", 120)
     let report = cluster.run()
-    #expect(report.isWhole, "\(report)")
+    #expect(report.isComplete, "\(report)")
     #expect(report.total.copied == 120)
     #expect(cluster.target.count("Notes") == 120)
   }
@@ -39,7 +39,7 @@ struct ClusterCopyTests {
     cluster.fill("Notes", 1, ["shardingConfig": sharding, "vectorIndexType": "flat"])
     let tenants: ObjectNode.Fields = ["enabled": true]
     cluster.fill("Letters", 0, ["shardingConfig": sharding, "multiTenancyConfig": tenants])
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
     let copy = cluster.target.settings("Notes")
     #expect(copy?["shardingConfig"] as? NSDictionary == ["desiredCount": 3])
     #expect(copy?["vectorIndexType"] as? String == "flat")
@@ -53,7 +53,7 @@ struct ClusterCopyTests {
     cluster.target.put(CopyCluster.id(1), in: "Notes", ["properties": ["title": "changed since"]])
     let report = cluster.run()
     #expect(report.total.copied == 2 && report.total.kept == 1 && report.total.different == 1)
-    #expect(!report.isWhole)
+    #expect(!report.isComplete)
     let kept = cluster.target.object(CopyCluster.id(1), in: "Notes")?["properties"] as? NSDictionary
     #expect(kept == ["title": "changed since"])
   }
@@ -78,7 +78,7 @@ struct ClusterCopyTests {
     cluster.run()
     let before = cluster.writes.count
     let report = cluster.run()
-    #expect(report.isWhole && report.total.present == 60)
+    #expect(report.isComplete && report.total.present == 60)
     #expect(cluster.writes.count == before)
   }
 
@@ -98,7 +98,7 @@ struct ClusterCopyTests {
     cluster.fill("Notes", 2)
     cluster.fill("Rooms", 2)
     let report = cluster.run { $0.collections = ["Rooms"] }
-    #expect(report.isWhole)
+    #expect(report.isComplete)
     #expect(cluster.target.settings("Notes") == nil)
   }
 
@@ -106,8 +106,8 @@ struct ClusterCopyTests {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 2)
     let report = cluster.run { $0.collections = ["Nodes"] }
-    #expect(!report.isWhole)
-    #expect(report.collections.first?.refusal?.contains("it has Notes") == true)
+    #expect(!report.isComplete)
+    #expect(report.collections.first?.failure?.contains("it has Notes") == true)
   }
 
   @Test func `A plan changes nothing`() throws {
@@ -124,7 +124,7 @@ struct ClusterCopyTests {
     cluster.fill("Notes", 2)
     cluster.target.add("Notes", ["multiTenancyConfig": ["enabled": true]])
     let report = cluster.run()
-    #expect(report.collections.first?.refusal?.contains("no tenants") == true)
+    #expect(report.collections.first?.failure?.contains("no tenants") == true)
     #expect(cluster.writes.isEmpty)
   }
 
@@ -136,7 +136,7 @@ struct ClusterCopyTests {
     cluster.target.add("Invoices")
     cluster.target.alias("Notes", of: "Invoices")
     if !isListed { cluster.target.intercept { $0.path == "/v1/aliases" ? .init(403) : nil } }
-    #expect(cluster.run().collections.first?.refusal?.contains("alias") == true)
+    #expect(cluster.run().collections.first?.failure?.contains("alias") == true)
     #expect(cluster.target.count("Invoices") == 0)
   }
 
@@ -145,7 +145,7 @@ struct ClusterCopyTests {
     cluster.fill("Notes", 2)
     cluster.target.add("Invoices")
     cluster.target.alias("Bills", of: "Invoices")
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
   }
 
   // MARK: References
@@ -162,18 +162,18 @@ struct ClusterCopyTests {
       cluster.source.put(CopyCluster.id(1), in: name, Self.refer(1, to: other))
     }
     let report = cluster.run()
-    #expect(report.isWhole, "\(report)")
+    #expect(report.isComplete, "\(report)")
     for (name, other) in [("Authors", "Books"), ("Books", "Authors")] {
       let copy = cluster.target.object(CopyCluster.id(1), in: name)?["properties"] as? NSDictionary
       #expect(copy == Self.refer(1, to: other)["properties"] as? NSDictionary)
     }
   }
 
-  @Test func `A reference to a collection that does not come along is told`() throws {
+  @Test func `A reference to a collection that does not come along is reported`() throws {
     let cluster = try CopyCluster()
     cluster.fill("Authors", 1)
     cluster.source.add("Books", ["properties": [["name": "next", "dataType": ["Authors"]]]])
     let report = cluster.run { $0.collections = ["Books"] }
-    #expect(report.collections.first?.refusal?.contains("next") == true)
+    #expect(report.collections.first?.failure?.contains("next") == true)
   }
 }

@@ -63,24 +63,24 @@ private final class FakeHost: RepairHost, NodeTransport {
 
   @Test func aSignalStartsTheNodesAgain() throws {
     let host = FakeHost(signalAfter: "hold")
-    #expect(throws: RepairStop.interrupted) { try host.repair().readdress(isCertain: true) }
+    #expect(throws: RepairError.interrupted) { try host.repair().readdress(isCertain: true) }
     #expect(host.made == ["stop a b", "hold", "rm -f id", "start a b"])
   }
 
   @Test func nothingChangesWithoutConfirmation() throws {
     let host = FakeHost()
     let repair = try host.repair(isConfirmed: false)
-    #expect(throws: RepairStop.self) { try repair.readdress(isCertain: true) }
-    #expect(throws: RepairStop.self) { try repair.restartInTurn() }
-    #expect(throws: RepairStop.self) { try repair.save(repair.nodes) }
+    #expect(throws: RepairError.self) { try repair.readdress(isCertain: true) }
+    #expect(throws: RepairError.self) { try repair.rollingRestart() }
+    #expect(throws: RepairError.self) { try repair.save(repair.nodes) }
     #expect(host.made == [])
   }
 
   @Test func aNodeOnATmpfsIsNotStopped() throws {
     let host = FakeHost(fileSystem: "tmpfs")
     let repair = try host.repair()
-    #expect(throws: RepairStop.self) { try repair.readdress(isCertain: true) }
-    #expect(throws: RepairStop.self) { try repair.setAside(repair.nodes) }
+    #expect(throws: RepairError.self) { try repair.readdress(isCertain: true) }
+    #expect(throws: RepairError.self) { try repair.setAside(repair.nodes) }
     #expect(host.made == [])
   }
 

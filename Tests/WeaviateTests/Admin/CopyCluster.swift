@@ -8,11 +8,11 @@ import TestSupport
 final class CopyCluster: Sendable {
   let source: ObjectNode
   let target: ObjectNode
-  /// Seconds that copies have rested; none of them is waited for.
-  let rested = Mutex(0.0)
+  /// Seconds that copies have slept; none of them is waited for.
+  let secondsSlept = Mutex(0.0)
   /// Whether a signal has come.
   let isInterrupted = Mutex(false)
-  /// What copies have told before they wrote.
+  /// What copies have announced before they wrote.
   let notices = Mutex<[String]>([])
 
   /// The source wrote first, so that whatever the target has is newer.
@@ -42,7 +42,7 @@ final class CopyCluster: Sendable {
     var copy = ClusterCopy(
       from: [source.base], to: [target.base],
       transport: WebTransport(environment: [:], perHost: 16),
-      sleep: { [weak self] seconds in self?.rested.withLock { $0 += seconds } },
+      sleep: { [weak self] seconds in self?.secondsSlept.withLock { $0 += seconds } },
       isInterrupted: { [weak self] in self?.isInterrupted.withLock { $0 } ?? false })
     copy.responseTimeout = 20
     return copy
@@ -52,14 +52,14 @@ final class CopyCluster: Sendable {
   @discardableResult func run(_ change: (inout ClusterCopy) -> Void = { _ in }) -> CopyReport {
     var copy = copy
     change(&copy)
-    return copy.run { [self] news in
-      if case .notice(_, let text) = news { notices.withLock { $0.append(text) } }
+    return copy.run { [self] event in
+      if case .notice(_, let text) = event { notices.withLock { $0.append(text) } }
     }
   }
 
   func plan() -> CopyReport { copy.plan() }
 
-  /// What was asked of the target with other methods than GET, counts aside.
+  /// What was sent to the target with other methods than GET, counts aside.
   var writes: [String] {
     target.requests.filter { $0.method != "GET" && $0.path != "/v1/graphql" }
       .map { "\($0.method) \($0.path)" }
@@ -67,9 +67,9 @@ final class CopyCluster: Sendable {
 }
 
 extension CopyReport {
-  /// Whether a refusal, a gap or a sample has some words.
-  func names(_ words: String) -> Bool {
-    let own = collections.flatMap { $0.gaps + $0.tally.samples + [$0.refusal ?? ""] }
-    return (gaps + own).contains { $0.contains(words) }
+  /// Whether a failure, a gap or a sample has a text.
+  func names(_ message: String) -> Bool {
+    let own = collections.flatMap { $0.gaps + $0.tally.samples + [$0.failure ?? ""] }
+    return (gaps + own).contains { $0.contains(message) }
   }
 }

@@ -25,7 +25,7 @@ struct CopyComparisonTests {
     }
     defer { target.intercept(nil) }
     let report = cluster.run()
-    #expect(!report.isWhole && report.names("differs in \(part)"))
+    #expect(!report.isComplete && report.names("differs in \(part)"))
   }
 
   // MARK: Several sources
@@ -43,7 +43,7 @@ struct CopyComparisonTests {
     let (cluster, newer) = try (CopyCluster(), newerSource())
     cluster.fill("Notes", 2)
     let bases = [cluster.source.base, newer.base]
-    #expect(cluster.run { $0.from = isReversed ? bases.reversed() : bases }.isWhole)
+    #expect(cluster.run { $0.from = isReversed ? bases.reversed() : bases }.isComplete)
     #expect([title(cluster.target, 0), title(cluster.target, 1)] == ["newer", "note 1"])
   }
 
@@ -52,8 +52,8 @@ struct CopyComparisonTests {
     cluster.fill("Notes", 1)
     cluster.run()
     let alone = cluster.run { $0.from = [newer.base] }
-    #expect(!alone.isWhole && alone.total.present == 0 && alone.names(CopyCluster.id(0)))
-    #expect(cluster.run { $0.from.append(newer.base) }.isWhole)
+    #expect(!alone.isComplete && alone.total.present == 0 && alone.names(CopyCluster.id(0)))
+    #expect(cluster.run { $0.from.append(newer.base) }.isComplete)
     #expect(title(cluster.target, 0) == "newer")
   }
 
@@ -62,7 +62,7 @@ struct CopyComparisonTests {
     cluster.fill("Notes", 1)
     cluster.target.add("Notes")
     cluster.target.put(CopyCluster.id(0), in: "Notes", ["properties": ["title": "own"]])
-    #expect(!cluster.run { $0.from.append(newer.base) }.isWhole)
+    #expect(!cluster.run { $0.from.append(newer.base) }.isComplete)
     #expect(title(cluster.target, 0) == "own")
   }
 
@@ -81,18 +81,18 @@ struct CopyComparisonTests {
     }
     let bases = nodes.map(\.base).shuffled(using: &random)
     let report = cluster.run { $0.from = bases }
-    #expect(report.isWhole && report.total.compared == last.count)
+    #expect(report.isComplete && report.total.compared == last.count)
     #expect((0..<130).allSatisfy { title(cluster.target, $0) == last[$0] })
   }
 
   // MARK: What is not seen
 
   @Test(arguments: [(1, true), (3, false)])
-  func `Shards that the source does not reach are named`(count: Int, isWhole: Bool) throws {
+  func `Shards that the source does not reach are named`(count: Int, isComplete: Bool) throws {
     let cluster = try CopyCluster(version: "1.39.0")
     cluster.fill("Notes", 5, ["shardingConfig": ["actualCount": count]])
     let report = cluster.run()
-    #expect(report.isWhole == isWhole && report.names("1 of its 3 shards") != isWhole)
+    #expect(report.isComplete == isComplete && report.names("1 of its 3 shards") != isComplete)
     #expect(cluster.target.count("Notes") == 5)
   }
 
@@ -118,7 +118,7 @@ struct CopyComparisonTests {
     #expect(cluster.run().names("start node2"))
     #expect(cluster.writes.isEmpty)
     run(["node1", "node2", "node3"], of: cluster)
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
   }
 
   @Test func `A stopped node that may hold a replica is named`() throws {
@@ -130,16 +130,16 @@ struct CopyComparisonTests {
 
   // MARK: Limits of servers
 
-  @Test func `A page that is too large for the source is asked for in smaller ones`() throws {
+  @Test func `A page that is too large for the source is requested in smaller ones`() throws {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 45)
-    let words = "msg:offset or limit code:400 err:query maximum results exceeded"
+    let message = "msg:offset or limit code:400 err:query maximum results exceeded"
     cluster.source.intercept { request in
       (Int(request.query["limit"] ?? "") ?? 0) > 20
-        ? .init(422, text: #"{"error":[{"message":"\#(words)"}]}"#) : nil
+        ? .init(422, text: #"{"error":[{"message":"\#(message)"}]}"#) : nil
     }
     let report = cluster.run()
-    #expect(report.isWhole && report.total.compared == 45)
+    #expect(report.isComplete && report.total.compared == 45)
   }
 
   @Test func `The largest integers are sent as numbers that fit`() throws {
@@ -163,13 +163,13 @@ struct CopyComparisonTests {
     let body = #"{"errorCode":"\#(code)","message":"objects count limit of 10 reached"}"#
     cluster.target.intercept { $0.path == "/v1/batch/objects" ? .init(429, text: body) : nil }
     #expect(cluster.run().names("usage limit") == isFinal)
-    #expect((cluster.rested.withLock { $0 } == 0) == isFinal)
+    #expect((cluster.secondsSlept.withLock { $0 } == 0) == isFinal)
   }
 
   @Test func `Each side gets its own key`() throws {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 1)
-    #expect(cluster.run { ($0.bearer, $0.ownBearers) = ("there", [$0.from[0]: "here"]) }.isWhole)
+    #expect(cluster.run { ($0.bearer, $0.ownBearers) = ("there", [$0.from[0]: "here"]) }.isComplete)
     #expect(cluster.source.requests.allSatisfy { $0.headers["authorization"] == "Bearer here" })
     #expect(cluster.target.requests.allSatisfy { $0.headers["authorization"] == "Bearer there" })
   }

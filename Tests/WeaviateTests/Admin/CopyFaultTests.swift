@@ -6,7 +6,7 @@ import Testing
 
 /// A copy among servers that fail.
 struct CopyFaultTests {
-  /// Counts requests that it is asked about.
+  /// Counts calls.
   private final class Counter: Sendable {
     private let count = Mutex(0)
     func next() -> Int {
@@ -21,11 +21,11 @@ struct CopyFaultTests {
     request.path == "/v1/batch/objects"
   }
 
-  /// The answer to a batch of which every object failed.
-  private static func refusal(_ request: ReplayServer.Request, _ words: String)
+  /// The response to a batch of which every object failed.
+  private static func failedBatch(_ request: ReplayServer.Request, _ message: String)
     -> ReplayServer.Answer
   {
-    let result = #"{"status":"FAILED","errors":{"error":[{"message":"\#(words)"}]}}"#
+    let result = #"{"status":"FAILED","errors":{"error":[{"message":"\#(message)"}]}}"#
     let count = request.body.components(separatedBy: #""class":"#).count - 1
     let items = Array(repeating: #"{"result":\#(result)}"#, count: count)
     return .init(200, text: "[\(items.joined(separator: ","))]")
@@ -36,7 +36,7 @@ struct CopyFaultTests {
     cluster.fill("Notes", 40)
     cluster.source.put(CopyCluster.id(20), in: "Notes", ["vector": [1, 2, 3]])
     let report = cluster.run()
-    #expect(!report.isWhole)
+    #expect(!report.isComplete)
     #expect(report.total.failed == 1)
     #expect(report.total.samples.first?.hasPrefix(CopyCluster.id(20)) == true)
     #expect(cluster.target.count("Notes") == 39)
@@ -60,16 +60,16 @@ struct CopyFaultTests {
     let counter = Counter()
     cluster.target.intercept { request in
       guard Self.isBatch(request), counter.next() == 1 else { return nil }
-      return Self.refusal(request, "cannot achieve consistency level ALL")
+      return Self.failedBatch(request, "cannot achieve consistency level ALL")
     }
-    #expect(cluster.run().isWhole)
-    #expect(cluster.rested.withLock { $0 } > 0)
+    #expect(cluster.run().isComplete)
+    #expect(cluster.secondsSlept.withLock { $0 } > 0)
   }
 
   @Test func `An object that fails for ever holds up no other`() throws {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 40, ["properties": [["name": "year", "dataType": ["int"]]]])
-    // The server's words repeat the value, which sounds like an outage.
+    // The server's message repeat the value, which sounds like an outage.
     cluster.source.put(
       CopyCluster.id(20), in: "Notes", ["properties": ["year": "connection refused"]])
     let report = cluster.run()
@@ -88,11 +88,11 @@ struct CopyFaultTests {
         ? .init(status, ending: status == 0 ? .reset : .whole) : nil
     }
     let report = cluster.run()
-    #expect(report.isWhole, "\(report)")
+    #expect(report.isComplete, "\(report)")
     #expect(cluster.target.count("Notes") == 300)
   }
 
-  @Test func `A batch whose answer was lost counts as copied`() throws {
+  @Test func `A batch whose response was lost counts as copied`() throws {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 10)
     let (target, counter) = (cluster.target, Counter())
@@ -117,7 +117,7 @@ struct CopyFaultTests {
     #expect(report.stopped?.contains(node.base) == true)
     node.intercept(nil)
     let next = cluster.run()
-    #expect(next.isWhole, "\(next)")
+    #expect(next.isComplete, "\(next)")
     #expect(next.total.present == report.total.copied)
     #expect(cluster.target.count("Notes") == 300)
   }
@@ -143,19 +143,19 @@ struct CopyFaultTests {
     }
     let report = cluster.run()
     #expect(report.stopped == nil)
-    #expect(!report.isWhole)
+    #expect(!report.isComplete)
     #expect(cluster.target.count("Rooms") == 3)
   }
 
-  @Test func `A server that refuses everything is not asked for ever`() throws {
+  @Test func `A server that refuses everything is not queried for ever`() throws {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 1500)
     cluster.target.intercept { request in
-      Self.isBatch(request) ? Self.refusal(request, "store is read-only") : nil
+      Self.isBatch(request) ? Self.failedBatch(request, "store is read-only") : nil
     }
     let report = cluster.run()
     #expect(report.total.failed == 1000)
-    #expect(report.collections.first?.refusal?.contains("read-only") == true)
+    #expect(report.collections.first?.failure?.contains("read-only") == true)
   }
 
   @Test func `A node that holds fewer objects than the source is named`() throws {
@@ -163,8 +163,8 @@ struct CopyFaultTests {
     cluster.fill("Notes", 5)
     let replica = try ObjectNode()
     let report = cluster.run { $0.to.append(replica.base) }
-    #expect(!report.isWhole)
-    #expect(report.collections.first?.short.map(\.server) == [replica.base])
+    #expect(!report.isComplete)
+    #expect(report.collections.first?.lagging.map(\.server) == [replica.base])
   }
 
   @Test func `A list that stands still ends`() throws {
@@ -172,11 +172,11 @@ struct CopyFaultTests {
     cluster.fill("Notes", 2)
     let page = #"{"objects":[{"id":"\#(CopyCluster.id(1))","lastUpdateTimeUnix":5}]}"#
     cluster.source.intercept { $0.path == "/v1/objects" ? .init(200, text: page) : nil }
-    #expect(cluster.run().collections.first?.refusal?.contains("no order") == true)
+    #expect(cluster.run().collections.first?.failure?.contains("no order") == true)
   }
 
   @Test(arguments: [401, 403])
-  func `A refused key is told with what to do`(status: Int) throws {
+  func `A refused key is reported with what to do`(status: Int) throws {
     let cluster = try CopyCluster()
     cluster.target.intercept { _ in .init(status, text: #"{"error":[{"message":"no"}]}"#) }
     #expect(cluster.run().stopped?.contains("--key-file") == true)
@@ -185,13 +185,13 @@ struct CopyFaultTests {
   @Test func `A key is left away where none is taken`() throws {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 2)
-    let words = "no authentication scheme is configured"
+    let message = "no authentication scheme is configured"
     cluster.source.intercept { request in
       request.headers["authorization"] == nil
-        ? nil : .init(401, text: #"{"error":[{"message":"\#(words)"}]}"#)
+        ? nil : .init(401, text: #"{"error":[{"message":"\#(message)"}]}"#)
     }
     let report = cluster.run { $0.bearer = "key" }
-    #expect(report.isWhole)
+    #expect(report.isComplete)
     #expect(cluster.target.requests.allSatisfy { $0.headers["authorization"] == "Bearer key" })
   }
 }

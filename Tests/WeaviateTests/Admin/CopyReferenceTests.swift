@@ -48,9 +48,9 @@ struct CopyReferenceTests {
   func `References of a tenant arrive in one run`(isShared: Bool, state: String) throws {
     let cluster = try cluster(tenant: "a", isShared: isShared, state: state)
     let report = cluster.run()
-    #expect(report.isWhole, "\(report)")
+    #expect(report.isComplete, "\(report)")
     #expect(copied(cluster, tenant: "a") == Self.whole)
-    #expect(cluster.rested.withLock { $0 } == 0)
+    #expect(cluster.secondsSlept.withLock { $0 } == 0)
     for node in [cluster.source, cluster.target] {
       #expect(node.states("Article") == ["a": state])
       #expect(node.states("Writer") == (isShared ? [:] : ["a": state]))
@@ -61,9 +61,9 @@ struct CopyReferenceTests {
   func `References that one run lost are written by the next`(tenant: String?) throws {
     let cluster = try cluster(tenant: tenant)
     cluster.target.intercept { $0.path.contains("references") ? .init(0, ending: .reset) : nil }
-    #expect(!cluster.run().isWhole)
+    #expect(!cluster.run().isComplete)
     cluster.target.intercept(nil)
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
     #expect(copied(cluster, tenant: tenant) == Self.whole)
   }
 
@@ -71,7 +71,7 @@ struct CopyReferenceTests {
     let cluster = try cluster()
     cluster.run()
     let before = cluster.writes
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
     #expect(cluster.writes == before)
   }
 
@@ -79,7 +79,7 @@ struct CopyReferenceTests {
     let cluster = try cluster()
     cluster.target.intercept { $0.path.contains("references") ? .init(200) : nil }
     let report = cluster.run()
-    #expect(!report.isWhole && report.names("references by"))
+    #expect(!report.isComplete && report.names("references by"))
   }
 
   @Test(arguments: [[], [beacon(2)]])
@@ -97,7 +97,7 @@ struct CopyReferenceTests {
     let later = try ObjectNode(time: 5_000_000)
     later.add("Article", cluster.source.settings("Article") ?? [:])
     later.put(CopyCluster.id(1), in: "Article", Self.article([Self.beacon(2)]))
-    #expect(cluster.run { $0.from = [later.base] }.isWhole)
+    #expect(cluster.run { $0.from = [later.base] }.isComplete)
     #expect(copied(cluster) == [Self.beacon(2)])
   }
 
@@ -106,12 +106,12 @@ struct CopyReferenceTests {
     let report = cluster.run()
     #expect(copied(cluster, tenant: "a") == [Self.beacon(3)])
     #expect(report.total.danglingReferences == 1 && report.total.different == 0)
-    #expect(!report.isWhole)
+    #expect(!report.isComplete)
   }
 
   @Test func `Without tenants a reference to an absent object is kept`() throws {
     let cluster = try cluster(beacons: [Self.beacon(9), Self.beacon(3)])
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
     #expect(copied(cluster) == [Self.beacon(9), Self.beacon(3)])
   }
 
@@ -121,13 +121,13 @@ struct CopyReferenceTests {
       beacons: ["weaviate://localhost/\(CopyCluster.id(2))"], ["properties": [property]])
     cluster.source.add("Agency")
     cluster.target.add("Ten", ["multiTenancyConfig": ["enabled": true]])
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
     #expect(copied(cluster) == [Self.beacon(2)])
   }
 
   @Test func `A vector that is computed from references is there in the end`() throws {
     let cluster = try cluster(["vectorizer": "ref2vec-centroid"])
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
     #expect(cluster.target.object(CopyCluster.id(1), in: "Article")?["vector"] != nil)
     #expect(copied(cluster) == Self.whole)
   }

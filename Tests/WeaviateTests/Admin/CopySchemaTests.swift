@@ -10,7 +10,7 @@ struct CopySchemaTests {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 1)
     cluster.source.alias("Current", of: "Notes")
-    #expect(cluster.run().isWhole && cluster.run().isWhole)
+    #expect(cluster.run().isComplete && cluster.run().isComplete)
     #expect(cluster.target.allAliases == ["Current": "Notes"])
   }
 
@@ -27,12 +27,12 @@ struct CopySchemaTests {
 
   @Test(arguments: [(404, true), (500, false)])
   func `Aliases that cannot be read are named, unless the version has none`(
-    status: Int, isWhole: Bool
+    status: Int, isComplete: Bool
   ) throws {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 1)
     cluster.source.intercept { $0.path == "/v1/aliases" ? .init(status) : nil }
-    #expect(cluster.run().isWhole == isWhole)
+    #expect(cluster.run().isComplete == isComplete)
   }
 
   @Test func `A name that differs only in case is refused before any write`() throws {
@@ -57,7 +57,7 @@ struct CopySchemaTests {
     let expiry: ObjectNode.Fields = ["enabled": true, "deleteOn": start, "defaultTtl": 8]
     cluster.fill("Sessions", 1, ["objectTtlConfig": expiry])
     #expect(cluster.plan().names("expire") == isNamed)
-    #expect(cluster.run().isWhole != isNamed)
+    #expect(cluster.run().isComplete != isNamed)
   }
 
   @Test func `Another distance and data type on the target are named`() throws {
@@ -69,7 +69,8 @@ struct CopySchemaTests {
     cluster.fill("Notes", 1, settings("date", "dot"))
     cluster.target.add("Notes", settings("text", "cosine"))
     for report in [cluster.plan(), cluster.run()] {
-      #expect(!report.isWhole && report.names("distance is dot") && report.names("title is date"))
+      #expect(
+        !report.isComplete && report.names("distance is dot") && report.names("title is date"))
     }
   }
 
@@ -94,15 +95,15 @@ struct CopySchemaTests {
   @Test func `No vectorizer is called for objects that lack a vector`() throws {
     let cluster = try rooms()
     let report = cluster.run()
-    #expect(report.isWhole && report.total.copied == 2, "\(report)")
+    #expect(report.isComplete && report.total.copied == 2, "\(report)")
     #expect(cluster.target.providerCalls == 0)
   }
 
-  @Test func `Where the target has the vectorizer already, its calls are told before`() throws {
+  @Test func `Where the target has the vectorizer already, its calls are reported before`() throws {
     let cluster = try rooms()
     cluster.target.add("Rooms", cluster.source.settings("Rooms") ?? [:])
     #expect(cluster.plan().collections.first?.notes.first?.contains("text2vec-cohere") == true)
-    #expect(cluster.run().isWhole && cluster.target.providerCalls == 1)
+    #expect(cluster.run().isComplete && cluster.target.providerCalls == 1)
     #expect(cluster.notices.withLock { $0 }.contains { $0.contains("cost money") })
   }
 
@@ -111,7 +112,7 @@ struct CopySchemaTests {
     cluster.target.intercept { $0.method == "PUT" ? .init(503) : nil }
     #expect(cluster.run().stopped != nil)
     cluster.target.intercept(nil)
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
   }
 
   @Test func `A collection with objects of its own gets no further vector`() throws {
@@ -126,7 +127,7 @@ struct CopySchemaTests {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 1, ["vectorIndexType": "flat", "vectorConfig": ["extra": Self.vector()]])
     cluster.source.put(CopyCluster.id(5), in: "Notes", ["vectors": ["extra": [1, 2]]])
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
     #expect(cluster.target.object(CopyCluster.id(5), in: "Notes")?["vectors"] != nil)
   }
 

@@ -21,7 +21,7 @@ struct CopyTenantTests {
   @Test func `Active and inactive tenants are copied with their state`() throws {
     let cluster = try cluster(["anna": "HOT", "ben": "COLD"])
     let report = cluster.run()
-    #expect(report.isWhole, "\(report)")
+    #expect(report.isComplete, "\(report)")
     #expect(cluster.target.count("Letters", tenant: "anna") == 1)
     #expect(cluster.target.count("Letters", tenant: "ben") == 1)
     #expect(cluster.target.states("Letters") == ["anna": "HOT", "ben": "COLD"])
@@ -37,7 +37,7 @@ struct CopyTenantTests {
     let cluster = try cluster(["anna": "HOT"])
     cluster.target.add("Letters", Self.tenants)
     cluster.target.set("anna", of: "Letters", "COLD")
-    #expect(cluster.run().isWhole)
+    #expect(cluster.run().isComplete)
     #expect(cluster.target.count("Letters", tenant: "anna") == 1)
     #expect(cluster.target.states("Letters") == ["anna": "COLD"])
   }
@@ -45,7 +45,7 @@ struct CopyTenantTests {
   @Test func `An offloaded tenant is named, and the others are copied`() throws {
     let cluster = try cluster(["anna": "HOT", "carl": "FROZEN"])
     let report = cluster.run()
-    #expect(!report.isWhole)
+    #expect(!report.isComplete)
     #expect(report.total.samples.contains { $0.hasPrefix("tenant carl") })
     #expect(cluster.target.states("Letters") == ["anna": "HOT"])
   }
@@ -86,7 +86,7 @@ struct CopyTenantTests {
   }
 
   @Test(arguments: [("*", true), ("Let*", true), ("Other", false)])
-  func `A key that may not list the tenants is noticed`(scope: String, isWhole: Bool) throws {
+  func `A key that may not list the tenants is noticed`(scope: String, isComplete: Bool) throws {
     let cluster = try cluster([:])
     let permissions = [
       #"{"action":"read_collections","collections":{"collection":"*"}}"#,
@@ -96,21 +96,21 @@ struct CopyTenantTests {
     let info = #"{"roles":[{"permissions":[\#(permissions.joined(separator: ","))]}]}"#
     cluster.source.intercept { $0.path == "/v1/users/own-info" ? .init(200, text: info) : nil }
     let report = cluster.run { $0.bearer = "key" }
-    #expect(report.isWhole == isWhole)
-    #expect(report.names("read_tenants") != isWhole)
+    #expect(report.isComplete == isComplete)
+    #expect(report.names("read_tenants") != isComplete)
   }
 
   @Test func `Without a leader the active tenants are copied, and the rest is named`() throws {
     let cluster = try cluster(["anna": "HOT", "ben": "COLD"])
-    let words = "failed to execute query: leader not found, can not resolve nodes [node3,node2]"
+    let message = "failed to execute query: leader not found, can not resolve nodes [node3,node2]"
     cluster.source.intercept { request in
       guard request.path.hasSuffix("/tenants") else { return nil }
       return request.headers["consistency"] == "false"
-        ? .init(200, text: "[]") : .init(422, text: #"{"error":[{"message":"\#(words)"}]}"#)
+        ? .init(200, text: "[]") : .init(422, text: #"{"error":[{"message":"\#(message)"}]}"#)
     }
     let report = cluster.run()
     #expect(cluster.target.count("Letters", tenant: "anna") == 1)
-    #expect(!report.isWhole && report.names("no leader"))
+    #expect(!report.isComplete && report.names("no leader"))
   }
 
   @Test func `More tenants than fit into one request`() throws {

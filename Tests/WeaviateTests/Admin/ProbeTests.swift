@@ -47,20 +47,20 @@ struct ProbeTests {
     #expect(write.body.contains(#""class":"Config""#))
   }
 
-  @Test func `What a killed run left is seen late when the first look fails`() throws {
-    let looks = Mutex(0)
+  @Test func `What a killed run left is seen late when the first read fails`() throws {
+    let reads = Mutex(0)
     let cluster = try cluster { _, request in
       guard request.method == "GET", request.path.hasPrefix("/v1/objects/") else { return nil }
-      let number = looks.withLock { looks in
-        looks += 1
-        return looks
+      let number = reads.withLock { reads in
+        reads += 1
+        return reads
       }
       return number <= 3 ? ReplayServer.Answer(0, ending: .reset) : nil
     }
     _ = run(cluster, isInterrupted: { false })
     let body = try #require(cluster.requests.first { $0.method == "POST" }).body
     cluster.put(record.id, body, on: Self.names)
-    looks.withLock { $0 = 0 }
+    reads.withLock { $0 = 0 }
     let report = run(cluster)
     #expect(report.isGood)
     #expect(report.leftOver.sorted() == Self.names)
@@ -76,7 +76,7 @@ struct ProbeTests {
     #expect(last.after >= 0.5)
   }
 
-  @Test func `A replica that never shows it is told`() throws {
+  @Test func `A replica that never shows it is reported`() throws {
     let cluster = try cluster()
     cluster.lag = 60
     var settings = ProbeSettings()
@@ -145,13 +145,13 @@ struct ProbeTests {
   // MARK: Left-overs
 
   @Test(arguments: [["node1"], ["node3"], ["node1", "node2", "node3"]])
-  func `The record of a killed run is found and removed`(places: [String]) throws {
+  func `The record of a killed run is found and removed`(holders: [String]) throws {
     let cluster = try cluster()
     cluster.put(
       record.id, #"{"id":"\#(record.id)","properties":{"config_key":"__logtriage_probe__"}}"#,
-      on: places)
+      on: holders)
     let report = run(cluster)
-    #expect(report.leftOver == places)
+    #expect(report.leftOver == holders)
     #expect(report.isGood)
     #expect(cluster.holders(of: record.id) == [])
   }

@@ -9,8 +9,8 @@ import Testing
 struct RecordedCopyTests {
   static let transcripts = RecordedBehaviourTests.files.filter { $0.hasPrefix("copy@") }
 
-  /// The status, and of the answer what a copy goes by.
-  private struct Telling: Equatable {
+  /// The status, and of the response what a copy goes by.
+  private struct Summary: Equatable {
     var status: Int
     var ids: [String]
     var results: [String?]
@@ -30,14 +30,14 @@ struct RecordedCopyTests {
   private static func source(_ exchanges: [JSONValue], version: String) throws -> ObjectNode {
     let node = try ObjectNode(version: version, time: 1_000)
     let schema = exchanges.first?["answer"]?.string ?? ""
-    let answer = try JSONSerialization.jsonObject(with: Data(schema.utf8)) as? [String: Any]
-    for fields in answer?["classes"] as? [[String: Any]] ?? [] {
+    let response = try JSONSerialization.jsonObject(with: Data(schema.utf8)) as? [String: Any]
+    for fields in response?["classes"] as? [[String: Any]] ?? [] {
       node.add(fields["class"] as? String ?? "", fields)
     }
     for exchange in exchanges where exchange["what"]?.string == "a page" {
-      let answer = JSONValue(Array((exchange["answer"]?.string ?? "").utf8))
+      let response = JSONValue(Array((exchange["answer"]?.string ?? "").utf8))
       let isTenant = exchange["request"]?.string?.contains("tenant=anna") == true
-      for object in answer?["objects"]?.elements ?? [] {
+      for object in response?["objects"]?.elements ?? [] {
         node.put(
           object["id"]?.string ?? "", in: object["class"]?.string ?? "",
           tenant: isTenant ? "anna" : nil, ["vector": [0, 0]])
@@ -71,13 +71,13 @@ struct RecordedCopyTests {
     let exchanges = (JSONValue(data)?["exchanges"]?.elements ?? [])
       .drop { $0["request"]?.string?.hasPrefix("PUT") != true }
     for exchange in exchanges {
-      let words = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)
-      let method = try #require(HTTPRequest.Method(rawValue: words[0]))
+      let fields = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)
+      let method = try #require(HTTPRequest.Method(rawValue: fields[0]))
       let body = method == .get ? nil : exchange["body"]?.line ?? ""
-      let request = HTTPRequest(method, node.base + words[1], body: body)
-      let reply = try #require(WebTransport(environment: [:]).send([request]).first)
-      #expect((reply.status == 200) == (exchange["status"]?.integer == 200), "\(words)")
-      #expect(beacons(reply.body) == beacons(Array((exchange["answer"]?.string ?? "").utf8)))
+      let request = HTTPRequest(method, node.base + fields[1], body: body)
+      let response = try #require(WebTransport(environment: [:]).send([request]).first)
+      #expect((response.status == 200) == (exchange["status"]?.integer == 200), "\(fields)")
+      #expect(beacons(response.body) == beacons(Array((exchange["answer"]?.string ?? "").utf8)))
     }
     #expect(exchanges.count > 10)
   }
@@ -92,20 +92,20 @@ struct RecordedCopyTests {
     let source = try Self.source(exchanges, version: version)
     let target = try ObjectNode(version: version)
     let transport = WebTransport(environment: [:])
-    for (place, exchange) in exchanges.enumerated() {
-      let words = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)
-      let method = try #require(HTTPRequest.Method(rawValue: words[0]))
+    for (index, exchange) in exchanges.enumerated() {
+      let fields = (exchange["request"]?.string ?? "").split(separator: " ").map(String.init)
+      let method = try #require(HTTPRequest.Method(rawValue: fields[0]))
       let node = exchange["to"]?.string == "source" ? source : target
       let body = exchange["body"].flatMap { $0 == .null ? nil : $0.line }
-      let reply = try #require(
-        transport.send([HTTPRequest(method, node.base + words[1], body: body)]).first)
+      let response = try #require(
+        transport.send([HTTPRequest(method, node.base + fields[1], body: body)]).first)
       let recorded = JSONValue(Array((exchange["answer"]?.string ?? "").utf8))
-      // Longer answers were cut; an id that the server made up is another one each time.
-      let isWhole = recorded != nil && exchange["what"]?.string?.contains("auto-schema") == false
-      let expected = Telling(exchange["status"]?.integer ?? 0, isWhole ? recorded : nil)
+      // Longer responses were cut; an id that the server made up is another one each time.
+      let isComplete = recorded != nil && exchange["what"]?.string?.contains("auto-schema") == false
+      let expected = Summary(exchange["status"]?.integer ?? 0, isComplete ? recorded : nil)
       #expect(
-        Telling(reply.status, isWhole ? JSONValue(reply.body) : nil) == expected,
-        "\(place): \(words.joined(separator: " "))")
+        Summary(response.status, isComplete ? JSONValue(response.body) : nil) == expected,
+        "\(index): \(fields.joined(separator: " "))")
     }
     #expect(exchanges.count > 50)
   }

@@ -12,7 +12,7 @@ struct BatchResult {
     failures = items.map { item in
       // The object itself is repeated beside its result, with all its vectors.
       let result = item.members?.first { $0.name == "result" }?.value
-      guard let result = result.flatMap({ JSONValue(Array($0.bytes)) }) else {
+      guard let result = result.flatMap({ JSONValue($0.bytes) }) else {
         return "the answer has no result for it"
       }
       if result["status"]?.string == "SUCCESS" { return nil }
@@ -20,9 +20,8 @@ struct BatchResult {
     }
   }
 
-  /// Whether a failure is transient: a replica or the leader is unavailable, and the object is
-  /// valid.
-  static func mayPass(_ message: String) -> Bool {
+  /// Whether a failure is transient, such as `cannot achieve consistency level "ALL"`.
+  static func isTransient(_ message: String) -> Bool {
     [
       "consistency level", "deadline exceeded", "connection refused", "connection reset",
       "no such host", "resolve node name", "leader not found", "shutting down",
@@ -30,6 +29,8 @@ struct BatchResult {
     ].contains { message.contains($0) }
   }
 
-  /// Whether an object was refused because another one that it refers to is not there (yet).
-  static func lacksReferred(_ message: String) -> Bool { message.contains("no object with id") }
+  /// Whether a referenced object is missing: `validate reference: no object with id … found`.
+  static func isMissingReference(_ message: String) -> Bool {
+    message.contains("no object with id")
+  }
 }

@@ -5,7 +5,7 @@ struct Beacon: Equatable, Sendable {
   let text: String
   /// Nil where the beacon names none.
   let collection: String?
-  /// Nil where the text has no id that may stand in a path.
+  /// Nil where the text has no id that is safe in a path.
   let id: String?
 
   init(_ text: String) {

@@ -16,7 +16,7 @@ struct JSONPieces {
   /// The members of an object in their order; nil for anything else.
   var members: [(name: String, value: JSONPieces)]? {
     var result: [(name: String, value: JSONPieces)] = []
-    let isObject = walk(from: UInt8(ascii: "{"), to: UInt8(ascii: "}")) { index in
+    let isObject = scan(from: UInt8(ascii: "{"), to: UInt8(ascii: "}")) { index in
       guard let end = endOfString(index) else { return nil }
       let name = bytes[(index + 1)..<(end - 1)]
       let colon = afterBlanks(end)
@@ -32,7 +32,7 @@ struct JSONPieces {
   /// The elements of an array; nil for anything else.
   var elements: [JSONPieces]? {
     var result: [JSONPieces] = []
-    let isArray = walk(from: UInt8(ascii: "["), to: UInt8(ascii: "]")) { index in
+    let isArray = scan(from: UInt8(ascii: "["), to: UInt8(ascii: "]")) { index in
       guard let next = endOfValue(index) else { return nil }
       result.append(JSONPieces(slice: bytes[index..<next]))
       return next
@@ -52,16 +52,16 @@ struct JSONPieces {
 
   var isNull: Bool { bytes.elementsEqual("null".utf8) }
 
-  // MARK: Walking
+  // MARK: Scanning
 
-  /// Calls `take` with the start of each item; it returns the item's end.
-  private func walk(from open: UInt8, to close: UInt8, _ take: (Int) -> Int?) -> Bool {
+  /// Calls `item` with the start of each item; it returns the item's end.
+  private func scan(from open: UInt8, to close: UInt8, _ item: (Int) -> Int?) -> Bool {
     var index = afterBlanks(bytes.startIndex)
     guard index < bytes.endIndex, bytes[index] == open else { return false }
     index = afterBlanks(index + 1)
     if index < bytes.endIndex, bytes[index] == close { return true }
     while index < bytes.endIndex {
-      guard let end = take(index) else { return false }
+      guard let end = item(index) else { return false }
       index = afterBlanks(end)
       guard index < bytes.endIndex else { return false }
       if bytes[index] == close { return true }

@@ -3,22 +3,18 @@ struct ObjectComparison {
   let resolver: ReferenceResolver
   private(set) var tally = CopyTally()
 
-  init(_ resolver: ReferenceResolver) {
-    self.resolver = resolver
-  }
-
   /// Counts the objects, and names those that the target does not have in their newest version.
-  mutating func compare(_ objects: [ObjectVersions]) throws(CopyStop) {
+  mutating func compare(_ objects: [ObjectVersions]) throws(CopyError) {
     for object in objects {
       tally.compared += 1
       if object.newest.hasDroppedVector { tally.droppedVectors += 1 }
       guard let difference = try difference(object) else { continue }
       tally.different += 1
-      tally.name(resolver.partition.label(object.id), difference)
+      tally.addSample(resolver.partition.label(object.id), difference)
     }
   }
 
-  private mutating func difference(_ object: ObjectVersions) throws(CopyStop) -> String? {
+  private mutating func difference(_ object: ObjectVersions) throws(CopyError) -> String? {
     guard let target = object.target else { return "the target does not have it" }
     var parts = target.differences(from: object.newest)
     for property in object.differentLists {

@@ -9,7 +9,7 @@ struct ReferenceResolver {
   let tenantCollections: Set<String>
 
   /// The list with a collection in each beacon whose object the target has.
-  func qualified(_ list: [Beacon], of property: String) throws(CopyStop) -> [Beacon] {
+  func qualified(_ list: [Beacon], of property: String) throws(CopyError) -> [Beacon] {
     var result = list
     for (index, beacon) in list.enumerated() where beacon.collection == nil {
       result[index] = try find(beacon, of: property, on: target) ?? beacon
@@ -18,7 +18,7 @@ struct ReferenceResolver {
   }
 
   /// The list without references to objects that neither the target nor a source has.
-  func withoutDangling(_ list: [Beacon], of property: String) throws(CopyStop) -> [Beacon] {
+  func withoutDangling(_ list: [Beacon], of property: String) throws(CopyError) -> [Beacon] {
     var result: [Beacon] = []
     for beacon in list {
       for server in [target] + sources {
@@ -32,7 +32,7 @@ struct ReferenceResolver {
 
   private func find(
     _ beacon: Beacon, of property: String, on server: CopyServer
-  ) throws(CopyStop) -> Beacon? {
+  ) throws(CopyError) -> Beacon? {
     guard let id = beacon.id else { return nil }
     for collection in beacon.collection.map({ [$0] }) ?? partition.references[property] ?? [] {
       let tenant = tenantCollections.contains(collection) ? partition.tenant : nil
@@ -40,7 +40,7 @@ struct ReferenceResolver {
       let response = try server.get("/v1/objects/\(collection)/\(id)\(query)")
       if response.status == 200 { return Beacon(collection: collection, id: id) }
       guard response.status == 404 || response.message.contains("tenant not found") else {
-        throw CopyStop(
+        throw CopyError(
           message: "\(server.base) cannot say whether \(collection) has \(id): \(response.message)",
           isPartial: true)
       }

@@ -13,12 +13,8 @@ struct ReferenceWriter {
   private var partition: CopyPartition { resolver.partition }
   private var target: CopyServer { resolver.target }
 
-  init(_ resolver: ReferenceResolver) {
-    self.resolver = resolver
-  }
-
   /// Writes the lists that the target lacks or has in an older version.
-  mutating func write(_ objects: [ObjectVersions]) throws(CopyStop) {
+  mutating func write(_ objects: [ObjectVersions]) throws(CopyError) {
     guard partition.derivedVectors.isEmpty else {
       for object in objects where object.hasValues { try rewrite(object) }
       return
@@ -34,10 +30,10 @@ struct ReferenceWriter {
       let responses = try target.put(zip(objects, lists).map { request($0.id, property, $1) })
       for (index, response) in responses.enumerated() where response.status != 200 {
         var failure: String? = response.message
-        if BatchResult.lacksReferred(response.message) {
+        if BatchResult.isMissingReference(response.message) {
           failure = try writeDangling(lists[index], of: objects[index], property)
         }
-        if let failure { name(objects[index], failure) }
+        if let failure { addSample(objects[index], failure) }
       }
     }
   }
@@ -47,8 +43,8 @@ struct ReferenceWriter {
     return (path + "?consistency_level=ALL\(partition.tenantQuery)", StoredObject.list(list))
   }
 
-  private mutating func name(_ object: ObjectVersions, _ failure: String) {
-    tally.name(partition.label(object.id), "its references were refused: \(failure)")
+  private mutating func addSample(_ object: ObjectVersions, _ failure: String) {
+    tally.addSample(partition.label(object.id), "its references were refused: \(failure)")
   }
 
   /// Writes a list with a reference to an object that the target lacks; returns why it failed.
@@ -57,7 +53,7 @@ struct ReferenceWriter {
   /// another source later. With tenants no route accepts it.
   private func writeDangling(
     _ list: [Beacon], of object: ObjectVersions, _ property: String
-  ) throws(CopyStop) -> String? {
+  ) throws(CopyError) -> String? {
     let isAdded = partition.tenant == nil
     if !isAdded || object.target?.references[property]?.isEmpty == false {
       let rest = isAdded ? [] : try resolver.withoutDangling(list, of: property)
@@ -74,21 +70,22 @@ struct ReferenceWriter {
   }
 
   /// Writes the whole object again: only that makes a server compute a vector from references.
-  private mutating func rewrite(_ object: ObjectVersions) throws(CopyStop) {
+  private mutating func rewrite(_ object: ObjectVersions) throws(CopyError) {
     let writable = object.writableLists
     let lacksVector = partition.derivedVectors.contains { name in
       object.newest.vectors[name] != nil && object.target?.vectors[name] == nil
     }
     guard !writable.isEmpty || lacksVector else { return }
-    var whole = object.newest
-    whole.references = object.target?.references ?? [:]
+    var rewritten = object.newest
+    rewritten.references = object.target?.references ?? [:]
     for property in writable {
-      whole.references[property] = try resolver.withoutDangling(
+      rewritten.references[property] = try resolver.withoutDangling(
         object.newest.references[property] ?? [], of: property)
     }
     let response = try target.sendWithRetries(
-      .post, "/v1/batch/objects?consistency_level=ALL", StoredObject.batch([whole], in: partition))
+      .post, "/v1/batch/objects?consistency_level=ALL",
+      StoredObject.batch([rewritten], in: partition))
     let failures = BatchResult(response.body, count: 1)?.failures ?? [response.message]
-    if let failure = failures[0] { name(object, failure) }
+    if let failure = failures[0] { addSample(object, failure) }
   }
 }

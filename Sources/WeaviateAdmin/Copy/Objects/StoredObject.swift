@@ -27,7 +27,7 @@ struct StoredObject: Equatable, Sendable {
     return objects.count == list.count ? objects : nil
   }
 
-  /// Nil without an id that may stand in a path.
+  /// Nil without an id that is safe in a path.
   init?(_ text: JSONPieces, in partition: CopyPartition) {
     guard let members = text.members,
       let id = members.first(where: { $0.name == "id" })?.value.plain, Self.isID(id)
@@ -65,6 +65,7 @@ struct StoredObject: Equatable, Sendable {
     }
   }
 
+  /// Whether a text has the length and the characters of a UUID.
   static func isID(_ text: String) -> Bool {
     text.utf8.count == 36
       && text.utf8.allSatisfy { byte in
@@ -87,7 +88,7 @@ struct StoredObject: Equatable, Sendable {
       + names.sorted().map { $0 == Self.unnamedVector ? "the vector" : "vector \($0)" }
   }
 
-  /// Texts are parsed only if their bytes differ, as with another order of members.
+  /// Whether two texts are the same value; they are parsed only if their bytes differ.
   private static func isEqual(_ left: ArraySlice<UInt8>?, _ right: ArraySlice<UInt8>?) -> Bool {
     if left == right { return true }
     guard let left, let right, let value = JSONValue(left) else { return false }

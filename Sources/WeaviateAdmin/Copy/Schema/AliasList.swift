@@ -10,7 +10,7 @@ struct AliasList {
   /// Whether the server's version has aliases.
   let isSupported: Bool
 
-  init(on server: CopyServer) throws(CopyStop) {
+  init(on server: CopyServer) throws(CopyError) {
     let response = try server.optional("/v1/aliases")
     isSupported = response.status != 404
     if ![200, 404].contains(response.status) { problem = response.message }

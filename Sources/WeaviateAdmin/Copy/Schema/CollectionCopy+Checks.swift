@@ -2,12 +2,12 @@ import Weaviate
 
 extension CollectionCopy {
   /// Finds what prevents the copy or limits it, before anything is written.
-  func check() throws(CopyStop) {
+  func check() throws(CopyError) {
     let existing = target.collections[name]
-    let obstacle =
-      settings.obstacle ?? existing.flatMap(settings.conflict) ?? nameConflict
+    let blocker =
+      settings.blocker ?? existing.flatMap(settings.conflict) ?? nameConflict
       ?? target.members.shortage(factor: (existing ?? settings).schema.factor)
-    if let obstacle { throw CopyStop(message: obstacle, isPartial: true) }
+    if let blocker { throw CopyError(message: blocker, isPartial: true) }
     try readTenants()
     let unseen = try settings.schema.hasTenants ? unseenTenants() : unseenShards()
     report.gaps += unseen
@@ -34,7 +34,7 @@ extension CollectionCopy {
 
   // MARK: What the sources do not show
 
-  private func unseenTenants() throws(CopyStop) -> [String] {
+  private func unseenTenants() throws(CopyError) -> [String] {
     var gaps: [String] = []
     for side in sources {
       if try !side.tenants(of: name).isComplete {
@@ -50,8 +50,8 @@ extension CollectionCopy {
     return gaps
   }
 
-  /// Some versions list the shards that they reach, and say nothing of the others.
-  private func unseenShards() throws(CopyStop) -> [String] {
+  /// The shards that no source reaches; some versions omit them without an error.
+  private func unseenShards() throws(CopyError) -> [String] {
     let expected = sources.compactMap { $0.collections[name]?.shardCount }.max() ?? 0
     guard expected > 0 else { return [] }
     var seen: Set<String> = []
@@ -69,16 +69,16 @@ extension CollectionCopy {
   }
 
   /// Fails for a tenant whose shard is on a stopped node, which some versions list as empty.
-  func expectShard(of partition: CopyPartition) throws(CopyStop) {
+  func expectShard(of partition: CopyPartition) throws(CopyError) {
     let sources = sources(of: partition)
-    guard let tenant = partition.tenant, sources.allSatisfy({ !$0.members.away.isEmpty }) else {
+    guard let tenant = partition.tenant, sources.allSatisfy({ !$0.members.stopped.isEmpty }) else {
       return
     }
     for side in sources
     where try ClusterMembers.shards(of: name, on: side.server)?.contains(tenant) == true {
       return
     }
-    throw CopyStop(message: "no running node of the source holds it", isPartial: true)
+    throw CopyError(message: "no running node of the source holds it", isPartial: true)
   }
 
   // MARK: Side effects

@@ -4,13 +4,12 @@ import Weaviate
 extension CollectionCopy {
   typealias Progress = (ClusterCopy.Event) -> Void
 
-  /// Writes the objects without references; each deferred vector is added before those that have
-  /// it.
-  func writeObjects(_ notify: Progress) throws(CopyStop) {
+  /// Writes the objects without references; a deferred vector is added before its first object.
+  func writeObjects(_ notify: Progress) throws(CopyError) {
     var expected = 0
     for stage in 0...deferredVectors.count {
       if stage > 0 { try addVector(deferredVectors[stage - 1]) }
-      try forEachPartition { partition throws(CopyStop) in
+      try forEachPartition { partition throws(CopyError) in
         if stage == 0, let source = sources(of: partition).first {
           expected += min(max(0, try OwnCount.fetch(source.server, partition) ?? 0), 1 << 40)
         }
@@ -32,12 +31,12 @@ extension CollectionCopy {
   }
 
   /// Writes the references, also of objects that an earlier run copied.
-  func writeReferences(_ notify: Progress) throws(CopyStop) {
+  func writeReferences(_ notify: Progress) throws(CopyError) {
     guard !settings.partition.references.isEmpty else { return }
     var done = 0
-    try forEachPartition(followsReferences: true) { partition throws(CopyStop) in
+    try forEachPartition(followsReferences: true) { partition throws(CopyError) in
       var reader = reader(partition)
-      var writer = ReferenceWriter(resolver(partition))
+      var writer = ReferenceWriter(resolver: resolver(partition))
       defer { report.tally.add(writer.tally) }
       while let page = try reader.next() {
         try writer.write(page)
@@ -48,11 +47,11 @@ extension CollectionCopy {
   }
 
   /// Reads both sides again and compares every object; each of `nodes` counts what it holds.
-  func compare(countingOn nodes: [CopyServer], _ notify: Progress) throws(CopyStop) {
+  func compare(countingOn nodes: [CopyServer], _ notify: Progress) throws(CopyError) {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
-    try forEachPartition(followsReferences: true) { partition throws(CopyStop) in
+    try forEachPartition(followsReferences: true) { partition throws(CopyError) in
       var reader = reader(partition)
-      var comparison = ObjectComparison(resolver(partition))
+      var comparison = ObjectComparison(resolver: resolver(partition))
       defer { report.tally.add(comparison.tally) }
       while let page = try reader.next() {
         try comparison.compare(page)
@@ -65,7 +64,7 @@ extension CollectionCopy {
   }
 
   /// Counts both sides for a plan; tenants are not activated for that.
-  func countAhead(on nodes: [CopyServer]) throws(CopyStop) {
+  func countForPlan(on nodes: [CopyServer]) throws(CopyError) {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
     guard settings.schema.hasTenants else {
       return try count(settings.partition, on: report.isNew ? [] : nodes)
@@ -73,7 +72,7 @@ extension CollectionCopy {
     for index in report.sources.indices { report.sources[index].add(nil) }
   }
 
-  private func count(_ partition: CopyPartition, on nodes: [CopyServer]) throws(CopyStop) {
+  private func count(_ partition: CopyPartition, on nodes: [CopyServer]) throws(CopyError) {
     let holders = sources(of: partition)
     for (index, side) in sources.enumerated() where holders.contains(where: { $0 === side }) {
       let count = try OwnCount.fetch(side.server, partition)
@@ -86,7 +85,7 @@ extension CollectionCopy {
   }
 
   /// Creates the aliases of this collection; an alias that the target has is never changed.
-  func writeAliases() throws(CopyStop) {
+  func writeAliases() throws(CopyError) {
     let wanted = Set(sources.flatMap { $0.aliases.collections.filter { $0.value == name }.keys })
     var failures: [String: String] = [:]
     for alias in wanted where target.aliases.collections[alias] == nil && NodeQuery.isPlain(alias) {

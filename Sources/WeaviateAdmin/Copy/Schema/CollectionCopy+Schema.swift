@@ -8,7 +8,7 @@ extension CollectionCopy {
   ///
   /// A server creates no collection with both an unnamed and a named vector, and it calls a
   /// vectorizer for each vector that a written object lacks.
-  func planVectors() throws(CopyStop) {
+  func planVectors() throws(CopyError) {
     let vectors = settings.vectors
     let named = Set(vectors.keys).subtracting([StoredObject.unnamedVector])
     let existing = target.collections[name]
@@ -30,12 +30,12 @@ extension CollectionCopy {
   /// as after an interrupted copy: another vector changes how an application must search.
   private func countLacking(
     _ vectors: Set<String>, adding added: Set<String>
-  ) throws(CopyStop) -> [String: Int] {
+  ) throws(CopyError) -> [String: Int] {
     var lacking: [String: Int] = [:]
     var known = target.knownTenants(of: name).map { Set($0.states.keys) } ?? []
     var hasOwnObjects = !added.isEmpty && !known.isSubset(of: tenants.keys)
     if added.isEmpty { known = [] }
-    try forEachPartition { partition throws(CopyStop) in
+    try forEachPartition { partition throws(CopyError) in
       let isOnTarget = partition.tenant.map { known.contains($0) } ?? !added.isEmpty
       var reader = reader(partition)
       var shared = 0
@@ -50,14 +50,14 @@ extension CollectionCopy {
       if isOnTarget, try OwnCount.fetch(target.server, partition) != shared { hasOwnObjects = true }
     }
     guard hasOwnObjects else { return lacking }
-    throw CopyStop(
+    throw CopyError(
       message: "the one of its name there has no vectors called "
         + "\(added.sorted().joined(separator: ", ")); add them there first",
       isPartial: true)
   }
 
   /// Adds one of `deferredVectors` to the target's collection.
-  func addVector(_ vector: String) throws(CopyStop) {
+  func addVector(_ vector: String) throws(CopyError) {
     let body = try currentSettings().update(adding: vector, of: settings)
     try change(.put, "/v1/schema/\(name)", body, failure: "its vector \(vector) cannot be added: ")
   }
@@ -65,7 +65,7 @@ extension CollectionCopy {
   // MARK: Creating
 
   /// Creates the collection without its references, if the target has none of its name.
-  func create() throws(CopyStop) {
+  func create() throws(CopyError) {
     guard report.isNew else { return }
     try change(.post, "/v1/schema", settings.creation(without: deferredVectors), failure: "")
   }
@@ -74,9 +74,9 @@ extension CollectionCopy {
   ///
   /// `current` is the target's schema after `create()`. Only a collection in it is written to:
   /// "already exists" is also the response for an alias that the key may not list.
-  func complete(in current: [String: CollectionSettings]) throws(CopyStop) {
+  func complete(in current: [String: CollectionSettings]) throws(CopyError) {
     guard let created = current[name] else {
-      throw CopyStop(
+      throw CopyError(
         message: "on the target, an alias or a similar collection has this name", isPartial: true)
     }
     for property in settings.properties(missingIn: created) {
@@ -87,19 +87,19 @@ extension CollectionCopy {
     if settings.schema.hasTenants { try target.addTenants(tenants, to: name) }
   }
 
-  private func currentSettings() throws(CopyStop) -> CollectionSettings {
+  private func currentSettings() throws(CopyError) -> CollectionSettings {
     guard let current = try target.currentCollections()[name] else {
-      throw CopyStop(message: "\(target.server.base) has lost \(name) while it was copied")
+      throw CopyError(message: "\(target.server.base) has lost \(name) while it was copied")
     }
     return current
   }
 
   private func change(
     _ method: HTTPRequest.Method, _ path: String, _ body: JSONValue, failure: String
-  ) throws(CopyStop) {
+  ) throws(CopyError) {
     let response = try target.server.sendWithRetries(method, path, body.line)
     // An earlier try may have arrived although its response was lost.
     guard response.status != 200, !response.message.contains("already exists") else { return }
-    throw CopyStop(message: failure + response.message, isPartial: true)
+    throw CopyError(message: failure + response.message, isPartial: true)
   }
 }

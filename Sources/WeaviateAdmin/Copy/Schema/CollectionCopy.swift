@@ -15,7 +15,7 @@ final class CollectionCopy {
 
   var name: String { settings.name }
 
-  /// Tenants that are active at once, so that a server with thousands has enough memory.
+  /// The maximum number of tenants that are activated at once, to bound the server's memory.
   private static let maxActive = 20
 
   /// Nil if no source has the collection.
@@ -29,25 +29,25 @@ final class CollectionCopy {
     report = CopyReport.Collection(name: name, isNew: target.collections[name] == nil)
     report.sources = sources.map { CopyReport.Count(server: $0.server.base) }
     if Set(versions.map(\.schema.hasTenants)).count > 1 {
-      report.refusal = "it has tenants on some sources only; copy from one source at a time"
+      report.failure = "it has tenants on some sources only; copy from one source at a time"
     }
   }
 
   /// Runs one step unless an earlier one failed; an error of this collection alone ends only it.
-  func attempt(_ step: (CollectionCopy) throws(CopyStop) -> Void) throws(CopyStop) {
-    guard report.refusal == nil else { return }
+  func attempt(_ step: (CollectionCopy) throws(CopyError) -> Void) throws(CopyError) {
+    guard report.failure == nil else { return }
     do {
       try step(self)
     } catch {
       guard error.isPartial else { throw error }
-      report.refusal = error.message
+      report.failure = error.message
     }
   }
 
   // MARK: Tenants
 
   /// Reads the tenants of the sources; one that is active on any source counts as active.
-  func readTenants() throws(CopyStop) {
+  func readTenants() throws(CopyError) {
     guard settings.schema.hasTenants else { return }
     var offloaded: Set<String> = []
     for side in sources + (report.isNew ? [] : [target]) {
@@ -83,7 +83,7 @@ final class CollectionCopy {
     }
   }
 
-  // MARK: Places
+  // MARK: Partitions
 
   func reader(_ partition: CopyPartition) -> PartitionReader {
     PartitionReader(partition, from: sources(of: partition).map(\.server), to: target.server)
@@ -100,8 +100,8 @@ final class CollectionCopy {
   /// With `followsReferences` the tenant is active in the referred collections too. A tenant that
   /// fails keeps no other from being visited, and is left out from then on.
   func forEachPartition(
-    followsReferences: Bool = false, _ visit: (CopyPartition) throws(CopyStop) -> Void
-  ) throws(CopyStop) {
+    followsReferences: Bool = false, _ visit: (CopyPartition) throws(CopyError) -> Void
+  ) throws(CopyError) {
     var partition = settings.partition
     guard settings.schema.hasTenants else { return try visit(partition) }
     var lists: [TenantStates] = []

@@ -59,12 +59,12 @@ struct CollectionSettings {
     (property["dataType"]?.elements ?? []).compactMap(\.string)
   }
 
-  /// The collections that a property refers to; none for a property with a value.
+  /// The collections that a property refers to: its types with a capital, as in `["Writer"]`.
   private static func targets(_ property: JSONValue) -> [String] {
     types(property).filter { $0.utf8.first.map { (0x41...0x5a).contains($0) } == true }
   }
 
-  /// The property of a name; a server does not tell names apart by case.
+  /// The property of a name; servers ignore the case of names.
   func property(_ name: String?) -> JSONValue? {
     properties.first { $0["name"]?.string?.lowercased() == name?.lowercased() }
   }
@@ -113,7 +113,7 @@ struct CollectionSettings {
   /// The body that creates the collection without references and without some named vectors.
   func creation(without deferred: [String]) -> JSONValue {
     var members = members
-    // A server that has tenants states sharding and refuses it.
+    // With tenants, a server lists `shardingConfig` but refuses it in a request.
     if schema.hasTenants { members["shardingConfig"] = nil }
     let kept = vectors.filter { !deferred.contains($0.key) }
     let named = namedVectors.filter { kept[$0.key] != nil }

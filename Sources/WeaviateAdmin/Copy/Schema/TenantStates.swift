@@ -15,11 +15,10 @@ struct TenantStates {
   private(set) var states: [String: State] = [:]
   /// False without a leader: then only the active tenants are known.
   private(set) var isComplete = true
-  /// The most tenants that servers take in one request.
-  static let maxAtOnce = 100
+  /// The maximum number of tenants that servers accept in one request.
+  private static let maxPerRequest = 100
 
-  /// Reads them.
-  init(of collection: String, on server: CopyServer) throws(CopyStop) {
+  init(of collection: String, on server: CopyServer) throws(CopyError) {
     self.server = server
     self.collection = collection
     // With the header `consistency: false` this list would always be empty.
@@ -32,9 +31,9 @@ struct TenantStates {
       return
     }
     guard response.status == 200, let list = JSONValue(response.body) else {
-      throw CopyStop(
+      throw CopyError(
         message: "the tenants cannot be read from \(server.base): \(response.message)",
-        isPartial: !CopyServer.isUnavailable(response))
+        isPartial: !response.isUnavailable)
     }
     for tenant in list.elements {
       guard let name = tenant["name"]?.string, Self.isPlain(name) else { continue }
@@ -47,20 +46,20 @@ struct TenantStates {
     }
   }
 
-  /// What servers allow for a tenant's name.
-  private static func isPlain(_ name: String) -> Bool {
+  /// Whether a name is valid for a tenant or a shard, and so needs no escaping.
+  static func isPlain(_ name: String) -> Bool {
     NodeQuery.isPlain(name.replacing("-", with: "_"))
   }
 
   /// Creates the tenants that are not there, in the state that is given for each.
-  mutating func add(_ wanted: [String: State]) throws(CopyStop) {
+  mutating func add(_ wanted: [String: State]) throws(CopyError) {
     let missing = wanted.filter { states[$0.key] == nil }
     try change(.post, missing)
     states.merge(missing) { $1 }
   }
 
   /// Activates the inactive ones of some tenants; `states` keeps what they were.
-  func activate(_ names: [String]) throws(CopyStop) {
+  func activate(_ names: [String]) throws(CopyError) {
     try change(.put, inactive(names).mapValues { _ in .active })
   }
 
@@ -80,17 +79,17 @@ struct TenantStates {
     Dictionary(names.filter { states[$0] == .inactive }.map { ($0, State.inactive) }) { $1 }
   }
 
-  private func change(_ method: HTTPRequest.Method, _ wanted: [String: State]) throws(CopyStop) {
+  private func change(_ method: HTTPRequest.Method, _ wanted: [String: State]) throws(CopyError) {
     var rest = wanted.sorted { $0.key < $1.key }[...]
     while !rest.isEmpty {
-      let list = rest.prefix(Self.maxAtOnce).map { name, state in
+      let list = rest.prefix(Self.maxPerRequest).map { name, state in
         JSONOutput.members(["name": .string(name), "activityStatus": .string(state.rawValue)])
       }
       // Setting a state is idempotent, and an existing tenant is skipped.
       let response = try server.sendWithRetries(
         method, "/v1/schema/\(collection)/tenants", JSONOutput.array(list).line)
       guard response.status == 200 else {
-        throw CopyStop(
+        throw CopyError(
           message: "\(server.base) does not change the tenants: \(response.message)",
           isPartial: true)
       }

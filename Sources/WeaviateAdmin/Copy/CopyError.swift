@@ -1,5 +1,5 @@
 /// The error that stops a copy; its message says where, why, and what to do next.
-struct CopyStop: Error, Equatable {
+struct CopyError: Error, Equatable {
   var message: String
   /// Whether only one collection or tenant ends by it, and the others can still be copied.
   var isPartial = false
