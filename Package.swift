@@ -43,14 +43,14 @@ let package = Package(
   targets: [
     module("Platform"),
     module("Basics"),
-    module("Redaction"),
+    module("Redaction", ["Basics"]),
     module("Findings", ["Basics", "Redaction"]),
     module("LogStream", ["Basics", "Platform"]),
     module("LogImport", ["Basics", "BuiltInPatterns", "LogStream", "Matching", "YAML"]),
     module("EvidenceFiles", ["LogImport", "LogStream", "Platform"]),
-    module("YAML", ["JSON"]),
+    module("YAML", ["Basics", "JSON"]),
     module("JSON"),
-    module("Matching", ["LogStream"]),
+    module("Matching", ["Basics", "LogStream"]),
     module("Health", ["Findings"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
@@ -79,9 +79,9 @@ let package = Package(
         "Basics", "Findings", "Health", "LogStream", "Matching", "Platform", "Redaction", "Rules",
         "YAML",
       ]),
-    module("Templates", ["Findings", "LogStream", "Redaction"]),
+    module("Templates", ["Basics", "Findings", "LogStream", "Redaction"]),
     module("ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
-    module("ComposePatch", ["ComposeFile", "Findings", "YAML"]),
+    module("ComposePatch", ["Basics", "ComposeFile", "Findings", "YAML"]),
     module("ComposeChecks", ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "YAML"]),
     module("Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
     module("WeaviateAdmin", ["Basics", "JSON", "Platform", "Weaviate"]),
@@ -99,9 +99,9 @@ let package = Package(
     module(
       "Analysis",
       [
-        "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
-        "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
-        "Rendering", "ReportModel", "Rules", "Templates", "YAML",
+        "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles",
+        "Failures", "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction",
+        "Remedies", "Rendering", "ReportModel", "Rules", "Templates", "YAML",
       ]),
     module(
       "WeaviateTriage",

@@ -73,7 +73,7 @@ package struct TriageConclusion {
       }, topology: stack.services, coverage: base.coverage,
       inputs: (evidence.inputs + pass.inputs).sorted { $0.path < $1.path })
     report.decisive = Self.decisive(judged, for: assessment, evidence.project)
-    report.assessment.precise(by: Array(judged.decisive.values))
+    report.assessment.refineCauses(by: Array(judged.decisive.values))
     report.troubles = pass.logs.compactMap { log in
       log.troubles.map { TriageReport.Troubles(service: log.service, histogram: $0) }
     }

@@ -15,7 +15,7 @@ extension TriageKnowledge {
       do throws(LogStreamError) {
         input = try ReplayedText(path: "-", folder: options.temporaryFolder ?? "/tmp")
       } catch {
-        throw .noEvidence(["standard input cannot be kept: \(EvidenceIntake.words(error))"])
+        throw .noEvidence(["standard input cannot be kept: \(EvidenceIntake.message(error))"])
       }
     }
     let intake = EvidenceIntake(

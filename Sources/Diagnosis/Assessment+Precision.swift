@@ -3,7 +3,7 @@ import Health
 
 extension Assessment {
   /// Refines each incident's first cause with the objects and class of its decisive line.
-  package mutating func precise(by lines: [DecisiveLine]) {
+  package mutating func refineCauses(by lines: [DecisiveLine]) {
     var refined: Set<String?> = []
     for (index, cause) in causes.enumerated() where refined.insert(cause.incident).inserted {
       guard let line = lines.first(where: { $0.service == cause.incident }) else { continue }

@@ -95,7 +95,7 @@ package struct EvidenceEntry: Sendable, Equatable {
 }
 
 /// A skipped entry, with the reason.
-package struct EvidenceError: Sendable, Equatable {
+package struct SkippedEntry: Sendable, Equatable {
   package var path: String
   package var reason: String
   /// The target of a link, unresolved.

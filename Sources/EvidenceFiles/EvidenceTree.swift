@@ -24,7 +24,7 @@ package struct EvidenceTree: Sendable {
   /// The files and archive members, sorted by path.
   package private(set) var entries: [EvidenceEntry] = []
   /// What was not listed, sorted by path.
-  package private(set) var refusals: [EvidenceError] = []
+  package private(set) var skipped: [SkippedEntry] = []
   private let limits: Limits
 
   /// Lists what is at `path`; `-` is standard input, which can be opened once.
@@ -44,14 +44,14 @@ package struct EvidenceTree: Sendable {
       add(path, status, relative: name, isNamed: true)
     }
     entries.sort { $0.path < $1.path }
-    if refusals.contains(where: { $0.target != nil }) {
+    if skipped.contains(where: { $0.target != nil }) {
       let targets = LinkTargets(entries)
-      for index in refusals.indices {
-        guard let target = refusals[index].target else { continue }
-        refusals[index].isLost = !targets.holds(target, of: refusals[index].path)
+      for index in skipped.indices {
+        guard let target = skipped[index].target else { continue }
+        skipped[index].isLost = !targets.holds(target, of: skipped[index].path)
       }
     }
-    refusals.sort { ($0.path, $0.reason) < ($1.path, $1.reason) }
+    skipped.sort { ($0.path, $0.reason) < ($1.path, $1.reason) }
   }
 
   /// Standard input that was read already, and can be read again.
@@ -72,7 +72,7 @@ package struct EvidenceTree: Sendable {
   }
 
   private mutating func skip(_ path: String, _ reason: String) {
-    refusals.append(EvidenceError(path: path, reason: reason))
+    skipped.append(SkippedEntry(path: path, reason: reason))
   }
 
   private mutating func list(_ folder: String, relative: String, depth: Int) {
@@ -118,11 +118,11 @@ package struct EvidenceTree: Sendable {
       }
     } else if status.kind == .link {
       let target = FileSystem.target(ofLink: path)
-      refusals.append(
-        EvidenceError(path: relative, reason: "symbolic link, not followed", target: target))
+      skipped.append(
+        SkippedEntry(path: relative, reason: "symbolic link, not followed", target: target))
     } else {
-      refusals.append(
-        EvidenceError(path: relative, reason: "neither a file nor a folder", isLost: false))
+      skipped.append(
+        SkippedEntry(path: relative, reason: "neither a file nor a folder", isLost: false))
     }
   }
 
@@ -197,7 +197,7 @@ package struct EvidenceTree: Sendable {
     if let damage = listing.damage { skip(path, damage) }
     for var entry in listing.skipped {
       entry.path = inside + entry.path
-      refusals.append(entry)
+      skipped.append(entry)
     }
     let top = EvidencePath.commonTop(listing.members.map(\.path))?.count ?? 0
     let copy =

@@ -17,7 +17,7 @@ struct TarListing {
   private static let maxTotalHeadBytes = 16 << 20
 
   private(set) var members: [Member] = []
-  private(set) var skipped: [EvidenceError] = []
+  private(set) var skipped: [SkippedEntry] = []
   /// Why the listing ends before the archive does.
   private(set) var damage: String?
 
@@ -118,7 +118,7 @@ struct TarListing {
       // A hard link's target counts from the archive's root.
       let isHardLink = entry.kind == UInt8(ascii: "1")
       skipped.append(
-        EvidenceError(
+        SkippedEntry(
           path: name, reason: reason, target: entry.link.map { isHardLink ? "/" + $0 : $0 },
           isLost: isFile))
     }

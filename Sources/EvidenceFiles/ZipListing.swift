@@ -14,7 +14,7 @@ struct ZipListing {
   }
 
   private(set) var members: [Member] = []
-  private(set) var skipped: [EvidenceError] = []
+  private(set) var skipped: [SkippedEntry] = []
   private(set) var damage: String?
 
   private static let maxDirectoryBytes = 64 << 20
@@ -79,7 +79,7 @@ struct ZipListing {
   }
 
   private mutating func skip(_ path: String, _ reason: String) {
-    skipped.append(EvidenceError(path: path, reason: reason))
+    skipped.append(SkippedEntry(path: path, reason: reason))
   }
 
   /// The members that overlap an earlier one, as in a zip bomb.

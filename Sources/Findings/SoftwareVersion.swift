@@ -1,3 +1,5 @@
+import Basics
+
 /// A comparable program version: numbers, then an optional pre-release.
 package struct SoftwareVersion: Hashable, Sendable {
   /// The numbers between the dots, without trailing zeros: 1.25.0 and 1.25 are the same.
@@ -15,7 +17,7 @@ package struct SoftwareVersion: Hashable, Sendable {
     if rest.utf8.first.map({ $0 | 0x20 }) == UInt8(ascii: "v") { rest = rest.dropFirst() }
     var numbers: [Int] = []
     while numbers.count < Self.maxNumbers {
-      let digits = rest.utf8.prefix { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
+      let digits = rest.utf8.prefix { $0.isDigit }
       guard !digits.isEmpty, let number = Int(Substring(digits)) else { break }
       numbers.append(number)
       rest = rest[digits.endIndex...]

@@ -5,7 +5,7 @@ package enum JSONOutput: Sendable {
   case integer(Int)
   case number(Double)
   /// JSON text that is written unchanged, such as a formatted number.
-  case numeral(String)
+  case verbatim(String)
   case string(String)
   case array([JSONOutput])
   case object([(key: String, value: JSONOutput)])
@@ -50,7 +50,7 @@ package enum JSONOutput: Sendable {
     case .bool(let value): text += value ? "true" : "false"
     case .integer(let value): text += String(value)
     case .number(let value): text += Self.decimal(value)
-    case .numeral(let value): text += value
+    case .verbatim(let value): text += value
     case .string(let value): Self.quote(value, to: &text)
     case .array(let items) where items.allSatisfy(\.isScalar):
       text += "["
@@ -102,6 +102,9 @@ package enum JSONOutput: Sendable {
   /// Escapes what RFC 8259 demands, and also DEL, C1 and the line separators U+2028 and U+2029.
   private static func quote(_ value: String, to text: inout String) {
     text += "\""
+    defer { text += "\"" }
+    let isPlain = value.utf8.allSatisfy { (0x20..<0x7f).contains($0) && $0 != 0x22 && $0 != 0x5c }
+    guard !isPlain else { return text += value }
     for scalar in value.unicodeScalars {
       switch scalar.value {
       case 0x22: text += "\\\""
@@ -115,7 +118,6 @@ package enum JSONOutput: Sendable {
       default: text.unicodeScalars.append(scalar)
       }
     }
-    text += "\""
   }
 }
 

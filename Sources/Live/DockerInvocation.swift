@@ -1,3 +1,5 @@
+import Basics
+
 /// A read-only command for a container engine.
 ///
 /// Arguments are passed one by one, never through a shell.
@@ -69,11 +71,8 @@ package enum DockerInvocation: Hashable, Sendable {
 
   /// Whether a text has only letters, digits and some symbols, and cannot be taken for an option.
   private static func isOperand(_ text: String, symbols: String, maxLength: Int) -> Bool {
-    func isAlphanumeric(_ byte: UInt8) -> Bool {
-      (0x30...0x39).contains(byte) || (0x41...0x5a).contains(byte) || (0x61...0x7a).contains(byte)
-    }
-    return text.utf8.first.map(isAlphanumeric) == true && text.utf8.count <= maxLength
-      && text.utf8.allSatisfy { isAlphanumeric($0) || symbols.utf8.contains($0) }
+    text.utf8.first?.isAlphanumeric == true && text.utf8.count <= maxLength
+      && text.utf8.allSatisfy { $0.isAlphanumeric || symbols.utf8.contains($0) }
   }
 }
 

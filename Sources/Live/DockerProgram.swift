@@ -47,7 +47,7 @@ package struct DockerProgram: Sendable {
   ///   - limit: The maximum size of the response in bytes.
   /// - Returns: What it printed on standard output.
   /// - Throws: The reason for the failure, with the program's message if it has one.
-  package func ask(
+  package func query(
     _ invocation: DockerInvocation, seconds: Double = 20, limit: Int = 64 << 20
   ) throws(Failure) -> [UInt8] {
     guard let arguments = invocation.arguments else {

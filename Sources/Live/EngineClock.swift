@@ -9,7 +9,7 @@ package struct EngineClock: Sendable {
   package init() {}
 
   /// Updates the offset from an event that has just arrived.
-  package mutating func sees(_ event: Timestamp, at own: Timestamp) {
+  package mutating func observe(_ event: Timestamp, at own: Timestamp) {
     let difference = event.nanoseconds &- own.nanoseconds
     offset = difference.magnitude > Self.tolerance.magnitude ? difference : 0
   }

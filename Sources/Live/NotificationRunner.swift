@@ -32,17 +32,17 @@ package final class NotificationRunner {
   }
 
   /// Sends or queues a notification.
-  package func announce(_ text: String) {
+  package func notify(_ text: String) {
     guard waiting.count < Self.maxWaiting, text.utf8.count <= Self.maxTextLength else {
       dropped += 1
       return
     }
     waiting.append(text)
-    turn()
+    poll()
   }
 
   /// Kills the programs that timed out, and starts queued ones.
-  package func turn(_ now: ContinuousClock.Instant = .now) {
+  package func poll(_ now: ContinuousClock.Instant = .now) {
     running.removeAll { isOver($0.child, until: $0.until, now) }
     starts.removeAll { now - $0 > .seconds(60) }
     while !waiting.isEmpty, running.count < Self.maxAtOnce, starts.count < Self.maxInMinute {
@@ -92,7 +92,7 @@ package final class NotificationRunner {
     while !running.isEmpty || !waiting.isEmpty, ContinuousClock.now < end,
       !running.isEmpty || starts.count < Self.maxInMinute
     {
-      turn()
+      poll()
       Poller.sleep(seconds: 0.02)
     }
     dropped += waiting.count

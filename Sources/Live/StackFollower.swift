@@ -72,7 +72,7 @@ package final class StackFollower {
   /// - Throws: Why the engine does not respond.
   package func start() throws(DockerProgram.Failure) -> [ListedContainer] {
     events = program.start(.events(choice, since: nil, until: nil))
-    let listed = ListedContainer.list(try program.ask(.list(choice)))
+    let listed = ListedContainer.list(try program.query(.list(choice)))
     let ids = listed.filter { isWanted($0.identity) }.map(\.id)
     let drivers = tail == nil ? [:] : logDrivers(of: ids)
     for id in ids where !id.isEmpty {
@@ -84,7 +84,7 @@ package final class StackFollower {
 
   /// The log drivers of containers by id; empty if the engine does not respond.
   private func logDrivers(of ids: [String]) -> [String: String] {
-    let inspections = (try? ContainerInspection.list(json: program.ask(.inspect(ids)))) ?? []
+    let inspections = (try? ContainerInspection.list(json: program.query(.inspect(ids)))) ?? []
     return Dictionary(inspections.map { ($0.id, $0.logDriver) }) { first, _ in first }
   }
 
@@ -93,7 +93,7 @@ package final class StackFollower {
     // Docker counts `--until` back from now; Podman counts forward, and returns nothing for 0s.
     for until in ["0s", "1s"] {
       let invocation = DockerInvocation.events(choice, since: "60m", until: until)
-      guard let lines = try? program.ask(invocation, seconds: 3) else { return [] }
+      guard let lines = try? program.query(invocation, seconds: 3) else { return [] }
       let events = ContainerEvent.list(lines: lines).events
       guard events.isEmpty else {
         return events.filter { isWanted($0.identity) }
@@ -141,7 +141,7 @@ package final class StackFollower {
   ///   - others: Descriptors to wait for as well, such as standard input; their owner reads them.
   ///   - body: Receives each event.
   /// - Returns: Which of the others are ready.
-  package func turn(
+  package func poll(
     _ milliseconds: Int, others: [FileDescriptor] = [], _ body: (StackEvent) -> Void
   ) -> [FileDescriptor] {
     if let retryAt, ContinuousClock.now >= retryAt { retry(body) }
@@ -224,7 +224,7 @@ package final class StackFollower {
     retryAt = nil
     do {
       events = program.start(.events(choice, since: nil, until: nil))
-      let listed = ListedContainer.list(try program.ask(.list(choice), seconds: 3))
+      let listed = ListedContainer.list(try program.query(.list(choice), seconds: 3))
       delay = 0.25
       body(.engineBack(containers: listed.map(\.id)))
       for container in listed where isWanted(container.identity) {

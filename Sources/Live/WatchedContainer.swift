@@ -5,7 +5,7 @@ import Findings
 package struct WatchedContainer: Equatable, Sendable {
   package internal(set) var inspection: ContainerInspection
   /// Whether a stop was requested since it was started.
-  package internal(set) var wasAskedToEnd = false
+  package internal(set) var isStopRequested = false
   /// Whether the kernel killed a process of it since it was started.
   var wasOutOfMemory = false
   /// The time of the last event that changed its state.
@@ -42,7 +42,7 @@ package struct WatchedContainer: Equatable, Sendable {
   }
 
   /// Applies a newer inspection, and keeps the changes of events that came after its request.
-  mutating func take(_ newer: ContainerInspection, askedAt time: Timestamp?) {
+  mutating func take(_ newer: ContainerInspection, requestedAt time: Timestamp?) {
     let state = inspection.state
     let restarts = inspection.restartCount
     inspection = newer
@@ -53,20 +53,20 @@ package struct WatchedContainer: Equatable, Sendable {
       if inspection.state.error.isEmpty { inspection.state.error = newer.state.error }
     }
     // The engine's history lacks its last second, so a start may have come without an event.
-    if inspection.state.isUp, inspection.state.started != state.started { wasAskedToEnd = false }
+    if inspection.state.isUp, inspection.state.started != state.started { isStopRequested = false }
     isInspected = true
   }
 
   mutating func start(at time: Timestamp?) {
     changed = time
     let state = inspection.state
-    if wasAskedToEnd {
+    if isStopRequested {
       inspection.restartCount = 0
     } else if state.finished != nil, isInspected, !hasCounted {
       inspection.restartCount += 1
     }
     hasCounted = false
-    (wasAskedToEnd, wasOutOfMemory) = (false, false)
+    (isStopRequested, wasOutOfMemory) = (false, false)
     inspection.state.status = "running"
     inspection.state.isRunning = true
     inspection.state.isRestarting = false
@@ -83,7 +83,7 @@ package struct WatchedContainer: Equatable, Sendable {
     inspection.state.finished = time
     inspection.state.isPaused = false
     inspection.state.wasOutOfMemory = inspection.state.wasOutOfMemory || wasOutOfMemory
-    let restartsAfterExit = !wasAskedToEnd && restartsAfterExit
+    let restartsAfterExit = !isStopRequested && restartsAfterExit
     inspection.state.isRunning = restartsAfterExit
     inspection.state.isRestarting = restartsAfterExit
     inspection.state.status = restartsAfterExit ? "restarting" : "exited"

@@ -33,12 +33,12 @@ package struct WatchedStack: Sendable {
   }
 
   /// Applies the result of a `docker inspect` that was requested at `time`.
-  package mutating func take(_ list: [ContainerInspection], askedAt time: Timestamp?) {
+  package mutating func take(_ list: [ContainerInspection], requestedAt time: Timestamp?) {
     for inspection in list where !removed.contains(inspection.id) {
       if inspection.isOneOff {
         // A container of `docker compose run` exists alongside the service's own.
         drop([inspection.id])
-      } else if byID[inspection.id]?.take(inspection, askedAt: time) == nil {
+      } else if byID[inspection.id]?.take(inspection, requestedAt: time) == nil {
         byID[inspection.id] = WatchedContainer(inspection)
       }
     }
@@ -55,11 +55,11 @@ package struct WatchedStack: Sendable {
     case "create": break
     case "start": container.start(at: event.time)
     case "kill":
-      if ContainerEvent.stopSignals.contains(event.signal ?? 9) { container.wasAskedToEnd = true }
+      if ContainerEvent.stopSignals.contains(event.signal ?? 9) { container.isStopRequested = true }
     case "oom": container.wasOutOfMemory = true
     case "die":
       container.end(event.exitCode, at: event.time)
-      if container.wasAskedToEnd { lastStop = event.time }
+      if container.isStopRequested { lastStop = event.time }
     case "pause", "unpause": container.pause(event.action == "pause")
     case "health_status": container.setHealth(event.detail)
     default: return

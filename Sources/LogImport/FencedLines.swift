@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Leaves out the fences that Markdown puts around a text.

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// The width at which a terminal or mail program wrapped a log's lines.

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// A prefix that a tool added to each line when the log was shown, quoted or searched.

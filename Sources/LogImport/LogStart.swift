@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Detects the start of a log record at an offset in a line.

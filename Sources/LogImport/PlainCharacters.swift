@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Undoes the damage of copying: non-breaking spaces, typographic quotes, and colour codes without

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Removes a prefix, and rewrites its name and time in the format of compose and the engine.

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Joins lines that a terminal or a mail program broke at its width.

@@ -37,7 +37,7 @@ package final class ScreenTerminal {
     activate()
   }
 
-  deinit { giveBack() }
+  deinit { leaveFullScreen() }
 
   private func activate() {
     var raw = Self.originalSettings
@@ -49,7 +49,7 @@ package final class ScreenTerminal {
   }
 
   /// Leaves full-screen mode and restores the terminal's settings.
-  package func giveBack() { Self.restore() }
+  package func leaveFullScreen() { Self.restore() }
 
   private static func restore() {
     guard isActive != 0 else { return }
@@ -70,7 +70,7 @@ package final class ScreenTerminal {
   package func suspendIfRequested() {
     guard Self.wasSuspendRequested != 0 else { return }
     Self.wasSuspendRequested = 0
-    giveBack()
+    leaveFullScreen()
     kill(0, SIGSTOP)
     activate()
   }

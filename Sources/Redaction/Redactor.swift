@@ -1,3 +1,5 @@
+import Basics
+
 /// Replaces secrets with stable pseudonyms such as `<password-1>`.
 ///
 /// A recognised secret is also hidden where it occurs bare, in base64 or percent-encoded, so call

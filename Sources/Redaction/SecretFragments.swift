@@ -1,3 +1,5 @@
+import Basics
+
 /// The parts of known secrets that compose takes for variables: the `nut49` of `Wal7$nut49`.
 ///
 /// Warnings about unset variables, from compose and from this program, repeat such a part.

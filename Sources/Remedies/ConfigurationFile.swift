@@ -9,7 +9,7 @@ package enum ConfigurationFile {
   private static let others = ["package", "composer", "compose", "inspect", "lock", "manifest"]
 
   /// Whether a file holds settings of a program: `nginx.conf` and `Caddyfile`, not `package.json`.
-  package static func isOne(_ path: String) -> Bool {
+  package static func matches(_ path: String) -> Bool {
     let name = (path.split(separator: "/").last ?? "").lowercased()
     guard !others.contains(where: { name.contains($0) }), !path.contains("node_modules/") else {
       return false

@@ -5,7 +5,7 @@ package enum MountSource {
   /// The only path with a similar name beside the source, or else with its name in another folder.
   ///
   /// `paths` are the project's files and folders that no service mounts.
-  package static func meant(by source: String, among paths: Set<String>) -> String? {
+  package static func intended(by source: String, among paths: Set<String>) -> String? {
     let (folder, name) = split(source)
     let others = paths.subtracting([source]).map(split)
     let siblings = others.filter { $0.folder == folder }.map(\.name).sorted()

@@ -85,7 +85,7 @@ package struct ProjectText {
         if seen.insert(identity).inserted { result.append(line) }
       }
     }
-    let mounted = mountedFiles(of: service).filter { ConfigurationFile.isOne($0.path) }
+    let mounted = mountedFiles(of: service).filter { ConfigurationFile.matches($0.path) }
     return (result + mounted.flatMap { lines(of: $0.path) }).filter { !$0.isComment }
   }
 
@@ -121,7 +121,7 @@ package struct ProjectText {
     }
     unused.subtract(used.map { String($0.dropFirst(folder.count)) })
     let wrong = String(source.dropFirst(folder.count))
-    return MountSource.meant(by: wrong, among: unused).map { (wrong, $0) }
+    return MountSource.intended(by: wrong, among: unused).map { (wrong, $0) }
   }
 
   /// The source of a bind mount within the input; nil outside of it.

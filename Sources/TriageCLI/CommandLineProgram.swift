@@ -53,7 +53,7 @@ package enum CommandLineProgram {
     var words = arguments
     let commandContext = CommandContext(
       terminal: terminal, readFile: readFile, writeOutput: writeOutput,
-      isInterrupted: { Interruption.isAsked })
+      isInterrupted: { Interruption.isRequested })
     if words == ["help", "all"] { return (HelpPage.overview(ofAll: true), "", 0) }
     if words.first == "help", words.count > 1 { words = Array(words.dropFirst()) + ["--help"] }
     guard let first = words.first else {

@@ -25,9 +25,6 @@ extension UInt8 {
   static let greater: UInt8 = 0x3E
   static let less: UInt8 = 0x3C
 
-  /// Space or tab (s-white).
-  var isBlank: Bool { self == .space || self == .tab }
-
   /// LF or CR (b-char).
   var isBreak: Bool { self == .lineFeed || self == .carriageReturn }
 

@@ -13,8 +13,8 @@ extension YAMLNode {
       switch value ?? .null {
       case .null: .null
       case .bool(let bool): .bool(bool)
-      case .integer(let number): .numeral("\(number)")
-      case .float(let number): number.isFinite ? .numeral("\(number)") : .string(written)
+      case .integer(let number): .verbatim("\(number)")
+      case .float(let number): number.isFinite ? .verbatim("\(number)") : .string(written)
       case .string(let string): .string(string)
       }
     case .sequence(let items): .array(items.map(\.output))

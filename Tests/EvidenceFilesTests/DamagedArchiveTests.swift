@@ -20,7 +20,7 @@ import Testing
   ) throws -> (texts: [String: String], isDamaged: Bool) {
     try Data(bytes).write(to: folder.url.appending(path: "cut"))
     let tree = try EvidenceTree(path: folder.path + "/cut")
-    var (texts, isDamaged): ([String: String], Bool) = ([:], !tree.refusals.isEmpty)
+    var (texts, isDamaged): ([String: String], Bool) = ([:], !tree.skipped.isEmpty)
     for entry in tree.entries {
       let (bytes, failure) = try tree.open(entry).readableBytes(limit: 1 << 16)
       texts[entry.path] = String(decoding: bytes, as: UTF8.self)

@@ -41,7 +41,7 @@ struct EvidenceTreeTests {
       "ln -s /etc/passwd bundle/logs/outside.log; mkfifo bundle/pipe; ln -s . bundle/loop")
     let tree = try EvidenceTree(path: folder.path + "/bundle")
     #expect(
-      tree.refusals.map { "\($0.path): \($0.reason)" } == [
+      tree.skipped.map { "\($0.path): \($0.reason)" } == [
         "logs/outside.log: symbolic link, not followed", "loop: symbolic link, not followed",
         "pipe: neither a file nor a folder",
       ])
@@ -65,7 +65,7 @@ struct EvidenceTreeTests {
     try #require(folder.shell("\(packing.command) \(packing.file) bundle") == 0)
     let unpacked = try EvidenceTree(path: folder.path + "/bundle")
     let packed = try EvidenceTree(path: folder.path + "/" + packing.file)
-    #expect(packed.refusals == [])
+    #expect(packed.skipped == [])
     #expect(packed.entries.map(\.path) == unpacked.entries.map(\.path))
     #expect(try read(packed) == (try read(unpacked)))
   }
@@ -122,14 +122,14 @@ struct EvidenceTreeTests {
         && mkdir third && cp outer.tar.gz third && tar czf third.tar.gz third
         """) == 0)
     let tree = try EvidenceTree(path: folder.path + "/outer.tar.gz")
-    #expect(tree.refusals == [])
+    #expect(tree.skipped == [])
     let found = try read(tree)
     #expect(found["node1.tar.gz/logs/a.log"] == "first\n")
     #expect(found["node1.tar.gz/logs/deep/b.log"]?.utf8.count == 200_000)
     #expect(found["a.log.gz"] == "first\n")
     let deep = try EvidenceTree(path: folder.path + "/third.tar.gz")
     #expect(deep.entries.map(\.path) == ["outer.tar.gz/a.log.gz"])
-    #expect(deep.refusals.map(\.reason) == ["archive nested too deep"])
+    #expect(deep.skipped.map(\.reason) == ["archive nested too deep"])
   }
 
   @Test("hostile members of a tar are refused, the others are read")
@@ -157,7 +157,7 @@ struct EvidenceTreeTests {
     let tree = try EvidenceTree(path: folder.path + "/h.tar")
     #expect(try read(tree) == ["good.log": "good", "twice.log": "new"])
     #expect(
-      Set(tree.refusals.map(\.reason)) == [
+      Set(tree.skipped.map(\.reason)) == [
         "path leaves the archive", "absolute path", "symbolic link, not followed",
         "hard link, not followed", "device or pipe", "control characters in the name",
       ])
@@ -176,7 +176,7 @@ struct EvidenceTreeTests {
     #expect(throws: LogStreamError.self) { try packed.open(bomb).bytes(limit: .max >> 8) }
     #expect(packed.entries.contains { $0.path == "ok.log" })
     let whole = try EvidenceTree(path: folder.path + "/b.tar.gz")
-    #expect(whole.refusals.contains { $0.reason.contains("which is no log") })
+    #expect(whole.skipped.contains { $0.reason.contains("which is no log") })
   }
 
   @Test(
@@ -188,7 +188,7 @@ struct EvidenceTreeTests {
     let bytes = try Data(contentsOf: folder.url.appending(path: name))
     try folder.write("cut-" + name, bytes.prefix(bytes.count * 3 / 4))
     let tree = try EvidenceTree(path: folder.path + "/cut-" + name)
-    #expect(tree.refusals.isEmpty == false)
+    #expect(tree.skipped.isEmpty == false)
   }
 
   @Test("seeded damage anywhere in an archive never traps or hangs", arguments: ["x.tar", "x.zip"])

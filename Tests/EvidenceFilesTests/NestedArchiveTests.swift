@@ -33,7 +33,7 @@ struct NestedArchiveTests {
     try #require(folder.shell("\(inner.command) outer/\(inner.file) bundle") == 0)
     try #require(folder.shell("\(outer.command) \(outer.file) outer") == 0)
     let tree = try EvidenceTree(path: folder.path + "/" + outer.file)
-    #expect(tree.refusals == [])
+    #expect(tree.skipped == [])
     let paths = ["beside.log", "empty.log", inner.file + "/a.log", inner.file + "/b.log"]
     #expect(tree.entries.map(\.path) == paths)
     for entry in tree.entries {
@@ -45,7 +45,7 @@ struct NestedArchiveTests {
   }
 
   @Test("zips two levels deep and bombs inside a zip are refused, the rest is read")
-  func refusals() throws {
+  func skipped() throws {
     guard TemporaryFolder.has("zip") else { return }
     let folder = try folder()
     try folder.shell(
@@ -55,7 +55,7 @@ struct NestedArchiveTests {
       """)
     let tree = try EvidenceTree(path: folder.path + "/x.zip")
     #expect(
-      tree.refusals.map { "\($0.path): \($0.reason)" } == [
+      tree.skipped.map { "\($0.path): \($0.reason)" } == [
         "in.zip/deep.zip: archive nested too deep"
       ])
     #expect(tree.entries.contains { $0.path == "in.zip/b.log" })
@@ -63,7 +63,7 @@ struct NestedArchiveTests {
       "rm -r outer/*; cp deep.zip outer/; echo ok > outer/ok.log; zip -r y.zip outer")
     let bomb = try EvidenceTree(path: folder.path + "/y.zip")
     #expect(
-      bomb.refusals.contains { $0.path == "deep.zip/zero.log" && $0.reason.contains("no log") })
+      bomb.skipped.contains { $0.path == "deep.zip/zero.log" && $0.reason.contains("no log") })
     #expect(bomb.entries.contains { $0.path == "ok.log" })
   }
 
@@ -76,7 +76,7 @@ struct NestedArchiveTests {
     let tree = try EvidenceTree(path: folder.path + "/x.tar.gz")
     #expect(tree.entries.map(\.path) == ["beside.log", "empty.log"])
     #expect(
-      tree.refusals.map { "\($0.path): \($0.reason)" } == [
+      tree.skipped.map { "\($0.path): \($0.reason)" } == [
         "in.zip: no central directory: damaged or cut off"
       ])
   }
@@ -121,6 +121,6 @@ struct NestedArchiveTests {
     }
     let tree = try EvidenceTree(path: folder.path + "/x.zip")
     #expect(tree.entries.count == 1)
-    #expect(tree.refusals.map(\.reason) == Array(repeating: "lies over another member", count: 2))
+    #expect(tree.skipped.map(\.reason) == Array(repeating: "lies over another member", count: 2))
   }
 }

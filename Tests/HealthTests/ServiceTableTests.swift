@@ -35,7 +35,7 @@ import Testing
   /// `docker restart` ended a run at second 50; the events end before the next run does.
   private static func restartedByHand(startedAgain: Bool) -> MadeTimeline {
     .container("api", .exited) { container in
-      container.runs = [.init(start: nil, end: MadeTimeline.time(50), wasAskedToEnd: true)]
+      container.runs = [.init(start: nil, end: MadeTimeline.time(50), isStopRequested: true)]
       (container.started, container.exitCode) = (MadeTimeline.time(startedAgain ? 51 : 0), 1)
     }
   }

@@ -7,7 +7,7 @@ struct DockerProgramTests {
   private func response(_ script: String, _ variables: [String: String] = [:]) throws -> String {
     let engine = try ScriptedEngine(script)
     defer { withExtendedLifetime(engine) {} }
-    return String(decoding: try engine.program(variables).ask(.info), as: UTF8.self)
+    return String(decoding: try engine.program(variables).query(.info), as: UTF8.self)
   }
 
   @Test func `A warning is no part of the response`() throws {

@@ -101,7 +101,7 @@ struct LogReadingTests {
     _ = try follower.start()
     var text = ""
     for _ in 0..<1200 where follower.active > 0 {
-      _ = follower.turn(50) { event in
+      _ = follower.poll(50) { event in
         if case .lines(_, let bytes) = event { text += String(decoding: bytes, as: UTF8.self) }
       }
     }
@@ -130,7 +130,7 @@ struct LogReadingTests {
     _ = try follower.start()
     var (text, breaks) = ("", [Bool]())
     for _ in 0..<1200 where !text.contains("after") && (follower.active > 0 || !breaks.isEmpty) {
-      _ = follower.turn(50) { event in
+      _ = follower.poll(50) { event in
         if case .lines(_, let bytes) = event { text += String(decoding: bytes, as: UTF8.self) }
         if case .logBroken(_, _, let losesLines) = event { breaks.append(losesLines) }
       }

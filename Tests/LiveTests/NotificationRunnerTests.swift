@@ -23,7 +23,7 @@ import Testing
     let (folder, path) = try Self.program("cat >> received")
     defer { try? FileManager.default.removeItem(at: folder) }
     let notifications = NotificationRunner(path, environment: Self.environment)
-    for number in 1...6 { notifications.announce("text \(number)") }
+    for number in 1...6 { notifications.notify("text \(number)") }
     notifications.finish()
     let received = try String(contentsOf: folder.appending(path: "received"), encoding: .utf8)
     #expect(Set(received.split(separator: "\n")) == Set((1...6).map { Substring("text \($0)") }))
@@ -34,7 +34,7 @@ import Testing
     let (folder, path) = try Self.program("printf '%s\\n' \"$@\" > arguments")
     defer { try? FileManager.default.removeItem(at: folder) }
     let notifications = NotificationRunner("\(path) a;b $HOME *", environment: Self.environment)
-    notifications.announce("x")
+    notifications.notify("x")
     notifications.finish()
     let arguments = try String(contentsOf: folder.appending(path: "arguments"), encoding: .utf8)
     #expect(arguments == "a;b\n$HOME\n*\n")
@@ -44,9 +44,9 @@ import Testing
     let (folder, path) = try Self.program("cat > /dev/null")
     defer { try? FileManager.default.removeItem(at: folder) }
     let notifications = NotificationRunner(path, environment: Self.environment)
-    for _ in 0..<300 { notifications.announce("x") }
+    for _ in 0..<300 { notifications.notify("x") }
     #expect(notifications.dropped > 0)
-    notifications.announce(String(repeating: "x", count: 1 << 20))
+    notifications.notify(String(repeating: "x", count: 1 << 20))
     notifications.finish()
     // Sixty are started in a minute; all others are left out.
     #expect(notifications.dropped == 301 - 60)
@@ -54,7 +54,7 @@ import Testing
 
   @Test func aProgramThatIsNotThereIsAProblem() {
     let notifications = NotificationRunner("/no/such/program", environment: Self.environment)
-    notifications.announce("x")
+    notifications.notify("x")
     #expect(notifications.problem?.contains("cannot be run") == true)
   }
 }

@@ -40,26 +40,26 @@ import Testing
 
   @Test func anInspectionDoesNotUndoALaterEvent() {
     var stack = WatchedStack()
-    stack.take([Self.inspection()], askedAt: Self.time(0))
+    stack.take([Self.inspection()], requestedAt: Self.time(0))
     stack.take(Self.event("die", 10, code: 3))
-    stack.take([Self.inspection()], askedAt: Self.time(9))
+    stack.take([Self.inspection()], requestedAt: Self.time(9))
     #expect(stack.inspections.first?.state.isRestarting == true)
-    stack.take([Self.inspection()], askedAt: Self.time(11))
+    stack.take([Self.inspection()], requestedAt: Self.time(11))
     #expect(stack.inspections.first?.state.isUp == true)
   }
 
   @Test func anInspectionDoesNotRestoreARemovedContainer() {
     var stack = WatchedStack()
-    stack.take([Self.inspection()], askedAt: Self.time(0))
+    stack.take([Self.inspection()], requestedAt: Self.time(0))
     stack.take(Self.event("destroy", 10))
-    stack.take([Self.inspection()], askedAt: Self.time(9))
+    stack.take([Self.inspection()], requestedAt: Self.time(9))
     #expect(stack.containers.isEmpty)
   }
 
   @Test(arguments: [(true, 0), (false, 1)])
   func onlyACrashCountsAsARestart(isByHand: Bool, restarts: Int) {
     var stack = WatchedStack()
-    stack.take([Self.inspection()], askedAt: Self.time(0))
+    stack.take([Self.inspection()], requestedAt: Self.time(0))
     if isByHand { stack.take(Self.event("kill", 9, signal: 15)) }
     stack.take(Self.event("die", 10, code: 3))
     stack.take(Self.event("start", 11))
@@ -77,9 +77,10 @@ import Testing
   @Test(arguments: [(20.0, false), (0.0, true)])
   func aStartWithoutAnEventEndsAStopByHand(started: Double, isStopped: Bool) {
     var stack = WatchedStack()
-    stack.take([Self.inspection()], askedAt: Self.time(0))
+    stack.take([Self.inspection()], requestedAt: Self.time(0))
     stack.take(Self.event("kill", 9, signal: 15))
-    stack.take([Self.inspection { $0.state.started = Self.time(started) }], askedAt: Self.time(21))
-    #expect(stack.container("api1")?.wasAskedToEnd == isStopped)
+    stack.take(
+      [Self.inspection { $0.state.started = Self.time(started) }], requestedAt: Self.time(21))
+    #expect(stack.container("api1")?.isStopRequested == isStopped)
   }
 }

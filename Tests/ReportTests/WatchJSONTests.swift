@@ -34,7 +34,7 @@ import Testing
       id: "x/y", confidence: .likely, probability: 0.9, title: "It is so", explanation: "")
     let assessment = Assessment(verdict: .faulty, summary: "It is so.", causes: [cause])
     let diagnosis = WatchDiagnosis(
-      assessment, complaints: ["api ends with 3"], isTakenDown: false, time: nil, since: nil,
+      assessment, failureSummaries: ["api ends with 3"], isTakenDown: false, time: nil, since: nil,
       &redactor)
     let object = try Self.object(WatchJSON.line(diagnosis))
     #expect(object["verdict"] as? String == "faulty")

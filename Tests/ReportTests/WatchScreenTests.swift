@@ -14,14 +14,15 @@ import Testing
     snapshot.services = (0..<count).map { number in
       WatchSnapshot.Service(
         name: "service-\(number)", state: number == 1 ? "ends with 3" : "runs 5m",
-        status: number == 1 ? .bad : .well, restarts: number == 1 ? 7 : 0,
-        errors: number == 1 ? [0, 2, 8] : [0, 0, 0], processor: "0.1%", memory: "1MiB / 64MiB")
+        status: number == 1 ? .failing : .healthy, restarts: number == 1 ? 7 : 0,
+        errors: number == 1 ? [0, 2, 8] : [0, 0, 0], cpu: "0.1%", memory: "1MiB / 64MiB")
     }
     var redactor: Redactor?
     let assessment = Assessment(
       verdict: .faulty, summary: String(repeating: "A password is wrong. ", count: 20))
     snapshot.diagnosis = WatchDiagnosis(
-      assessment, complaints: ["service-1 ends with 3, 7 times"], isTakenDown: false, time: nil,
+      assessment, failureSummaries: ["service-1 ends with 3, 7 times"], isTakenDown: false,
+      time: nil,
       since: Timestamp(rfc3339: "2026-01-02T10:12:03Z"), &redactor)
     snapshot.findings = (0..<40).map { number in
       WatchFinding(
@@ -62,7 +63,7 @@ import Testing
     var screen = WatchScreen(usesColor: false)
     let snapshot = Self.snapshot(60)
     for _ in 0..<41 { _ = screen.press(.down, snapshot) }
-    #expect(screen.picked == "service-40")
+    #expect(screen.selected == "service-40")
     #expect(screen.frame(snapshot, columns: 80, rows: 24).contains { $0.hasPrefix("> service-40") })
   }
 

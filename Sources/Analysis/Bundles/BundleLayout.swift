@@ -1,3 +1,5 @@
+import Basics
+
 /// Classifies the paths of a support bundle as container logs, engine responses or other files.
 ///
 /// A layout is recognised by the file names that its tool always writes, at any depth, and applies
@@ -76,7 +78,7 @@ enum EngineFolder {
   /// Whether a name is a full container id.
   static func isID(_ name: String) -> Bool {
     name.utf8.count == 64
-      && name.utf8.allSatisfy { (0x30...0x39).contains($0) || (0x61...0x66).contains($0) }
+      && name.utf8.allSatisfy { $0.isDigit || (0x61...0x66).contains($0) }
   }
 }
 

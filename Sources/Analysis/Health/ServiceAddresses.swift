@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Docker
 
@@ -64,6 +65,6 @@ struct ServiceAddresses {
   private static let maxBytes = 4096
 
   private static func isOfName(_ byte: UInt8) -> Bool {
-    (0x61...0x7A).contains(byte | 0x20) || (0x30...0x39).contains(byte) || "._-".utf8.contains(byte)
+    byte.isAlphanumeric || "._-".utf8.contains(byte)
   }
 }

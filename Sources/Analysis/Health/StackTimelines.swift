@@ -57,7 +57,7 @@ struct StackTimelines {
       var timeline = ServiceTimeline(name)
       let own = byService[name] ?? []
       timeline.container = containers[name]
-      timeline.answers = ready.contains(name)
+      timeline.isAPIReady = ready.contains(name)
       timeline.cluster = clusterNodes.contains(name) ? evidence.product.name : nil
       timeline.isAccepted = signatures.ignored.acceptsState(of: timeline, at: now)
       timeline.faults = own.filter {
@@ -133,7 +133,7 @@ struct StackTimelines {
       timeline.name,
       images: [inspections[timeline.name]?.image, composed[timeline.name]?.image?.value]
         .compactMap { $0 },
-      isRunning: timeline.answers ? true : container.map { $0.phase == .running && !hasFailed },
+      isRunning: timeline.isAPIReady ? true : container.map { $0.phase == .running && !hasFailed },
       hasFailed: hasFailed)
   }
 

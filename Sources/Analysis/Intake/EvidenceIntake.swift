@@ -84,15 +84,15 @@ package struct EvidenceIntake {
         tree = try EvidenceTree(path: path, limits: limits)
       }
     } catch {
-      problems.append("\(path): \(Self.words(error)); name a folder, a log, a bundle or -")
-      refused.append(Self.unused(path, "missing", Self.words(error)))
+      problems.append("\(path): \(Self.message(error)); name a folder, a log, a bundle or -")
+      refused.append(Self.unused(path, "missing", Self.message(error)))
       return nil
     }
-    for skipped in tree.refusals {
+    for skipped in tree.skipped {
       refused.append(Self.unused(skipped.path, "refused", skipped.reason))
     }
     problems += LeftOut(tree).problems
-    if tree.entries.isEmpty, tree.refusals.isEmpty {
+    if tree.entries.isEmpty, tree.skipped.isEmpty {
       problems.append("\(path): the folder is empty; name a folder with logs, or a log file")
     }
     return tree
@@ -115,7 +115,7 @@ package struct EvidenceIntake {
       guard let known = try recognise(found) else { return }
       add(known.entry, known.kind, found, isNamed: found.isNamed)
     } catch {
-      let (entry, why) = (found.entry, Self.words(error))
+      let (entry, why) = (found.entry, Self.message(error))
       problems.append("\(entry.path): \(why); the rest is analysed without it")
       refused.append(Self.unused(entry.path, "unreadable", why, bytes: entry.size))
     }
@@ -141,7 +141,7 @@ package struct EvidenceIntake {
       files += paste.files
       skippedBytes[found.entry.path] = paste.skippedBytes
       if let failure = start.failure {
-        problems.append(Self.damaged(found.entry.path, Self.words(failure)))
+        problems.append(Self.damaged(found.entry.path, Self.message(failure)))
       }
       return nil
     }
@@ -210,7 +210,7 @@ package struct EvidenceIntake {
   }
 
   /// The reason of an error, without its path.
-  package static func words(_ error: LogStreamError) -> String {
+  package static func message(_ error: LogStreamError) -> String {
     switch error {
     case .unreadable(_, let reason), .refused(_, let reason): reason
     }

@@ -69,7 +69,7 @@ package struct EvidenceReader {
       }
       return bytes
     } catch {
-      let why = EvidenceIntake.words(error)
+      let why = EvidenceIntake.message(error)
       // Each line is an event of its own, so those before the damage count.
       if file.kind == .events, let source = try? file.tree.open(file.entry) {
         problems.append(EvidenceIntake.damaged(file.path, why))

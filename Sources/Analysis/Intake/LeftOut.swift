@@ -2,17 +2,17 @@ import EvidenceFiles
 
 /// Unreadable parts of an input that may contain the fault.
 struct LeftOut {
-  private let refusals: [EvidenceError]
+  private let skipped: [SkippedEntry]
 
   private static let maxNames = 5
 
   init(_ tree: EvidenceTree) {
-    refusals = tree.refusals.filter { $0.isLost && Self.mayHoldLogs($0.path) }
+    skipped = tree.skipped.filter { $0.isLost && Self.mayHoldLogs($0.path) }
   }
 
   /// One message for each reason, with the number of files and the first names.
   var problems: [String] {
-    Dictionary(grouping: refusals, by: \.reason).sorted { $0.key < $1.key }.map { reason, group in
+    Dictionary(grouping: skipped, by: \.reason).sorted { $0.key < $1.key }.map { reason, group in
       let names = group.map(\.path).sorted()
       let more = names.count - Self.maxNames
       let list =

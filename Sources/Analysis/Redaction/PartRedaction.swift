@@ -1,3 +1,4 @@
+import Basics
 import Redaction
 
 /// Redacts every string in a part file's JSON, except the names and paths used for merging.
@@ -88,7 +89,7 @@ package struct PartRedaction {
   private static func endOfNumbers(_ json: [UInt8], _ start: Int) -> Int? {
     var index = start
     while index < json.count,
-      (0x30...0x39).contains(json[index]) || json[index] == UInt8(ascii: ",")
+      json[index].isDigit || json[index] == UInt8(ascii: ",")
     {
       index += 1
     }

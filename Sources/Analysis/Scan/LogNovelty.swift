@@ -76,8 +76,8 @@ package struct LogNovelty {
     _ change: TemplateNovelty.Change, _ all: MinedLines, _ pass: LogPass
   ) -> Ranked? {
     guard let (own, sample) = all.messages.summary(of: change.shapes) else { return nil }
-    let writers = pass.mined.filter { $0.value.messages.holds(anyOf: change.shapes) }
-    let isUnexplained = pass.unmatched.holds(anyOf: change.shapes)
+    let writers = pass.mined.filter { $0.value.messages.contains(anyOf: change.shapes) }
+    let isUnexplained = pass.unmatched.contains(anyOf: change.shapes)
     let known = writers.compactMap { service, lines in
       pass.matcher.severity(by: lines.signatures(of: change.shapes), in: service)
     }
@@ -95,11 +95,11 @@ package struct LogNovelty {
     _ change: ContentNovelty.Change, _ all: MinedLines, _ pass: LogPass
   ) -> Ranked? {
     guard let (severity, sample) = all.contents.summary(of: change.rows) else { return nil }
-    let services = pass.mined.filter { $0.value.contents.holds(anyOf: change.rows) }.keys
+    let services = pass.mined.filter { $0.value.contents.contains(anyOf: change.rows) }.keys
     let line = NovelLine(
       template: change.template, count: change.count, severity: severity,
       services: services.sorted(), sample: sample,
-      isUnexplained: change.hasNewError && pass.unmatched.holds(anyOf: [change.shape]),
+      isUnexplained: change.hasNewError && pass.unmatched.contains(anyOf: [change.shape]),
       contents: change.fields.map {
         NovelLine.Content(field: $0.name, now: $0.now, before: $0.before)
       })

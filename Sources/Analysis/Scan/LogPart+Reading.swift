@@ -24,7 +24,7 @@ extension LogPart {
           source, reader, isLast: number == set.files.count - 1, endsRun: number < earlierRuns,
           choice: &choice)
       } catch {
-        part.files[number].failure = EvidenceIntake.words(error)
+        part.files[number].failure = EvidenceIntake.message(error)
       }
       let after = reader.statistics
       part.files[number].statistics = after.since(before)
@@ -87,7 +87,7 @@ extension LogPart {
       var all: RecordChoice?
       try part.read(source, reader, isLast: true, choice: &all)
     } catch {
-      part.files[0].failure = EvidenceIntake.words(error)
+      part.files[0].failure = EvidenceIntake.message(error)
     }
     return (part, edges)
   }
@@ -114,11 +114,11 @@ extension LogPart {
     func receive(_ record: Record) {
       if isCombined, takeEnd(record, path: path(record.file)) { return }
       let container = isCombined ? record.container ?? "unknown" : Self.unnamed
-      if let answer = choice?.answer(record, container: container) {
-        guard answer == .isAnalysed else {
+      if let decision = choice?.decision(record, container: container) {
+        guard decision == .isAnalysed else {
           leftOut[container, default: 0] += 1
           // Lines that the filter rejects still count toward the distance between two lines.
-          if answer == .hasOtherWords { skipRecord(path(record.file), container: container) }
+          if decision == .hasOtherWords { skipRecord(path(record.file), container: container) }
           return
         }
         chosen[container, default: 0] += 1

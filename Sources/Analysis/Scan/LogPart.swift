@@ -23,7 +23,7 @@ package struct LogPart {
   struct Restricted {
     var container: String
     var signatures: [Int]
-    var lines = UnmatchedLines(keepsMessages: false)
+    var lines = UnmatchedLines()
   }
 
   /// What one container's log covers, with a counter for each of `Level.allCases`.
@@ -117,7 +117,7 @@ package struct LogPart {
         time: time)
       return true
     }
-    unmatchedLines.update(container, default: UnmatchedLines(keepsMessages: false)) {
+    unmatchedLines.update(container, default: UnmatchedLines()) {
       $0.add(
         record.message, text: record.text, severity: severity, source: path, line: record.line,
         time: time)
@@ -191,7 +191,7 @@ package struct LogPart {
     matcher.merge(next.matcher)
     for (key, var later) in next.unmatched {
       later.shift(lines: lines)
-      unmatchedLines.update(key, default: UnmatchedLines(keepsMessages: false)) { $0.merge(later) }
+      unmatchedLines.update(key, default: UnmatchedLines()) { $0.merge(later) }
     }
     for (key, later) in next.failures {
       failureTallies.update(key, default: FailureTally()) { $0.append(later, lines: lines) }

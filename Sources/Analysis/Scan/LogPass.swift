@@ -11,7 +11,7 @@ package struct LogPass {
   package private(set) var matcher: SignatureMatcher
   private(set) var inputs: [TriageReport.Input] = []
   private(set) var problems: [String] = []
-  private(set) var unmatched = UnmatchedLines(keepsMessages: false)
+  private(set) var unmatched = UnmatchedLines()
   /// All records by service, where they were mined.
   private(set) var mined: [String: MinedLines] = [:]
   private var spans: [String: ServiceLog] = [:]

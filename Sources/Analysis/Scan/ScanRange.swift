@@ -55,7 +55,7 @@ package struct ScanRange {
         reason: "a record of \(unsure.isEmpty ? "a line without a service" : unsure) may go over "
           + "byte \(range.lowerBound); read it in one range with what stands before")
     } catch {
-      throw Refusal(reason: "\(file.path): \(EvidenceIntake.words(error))")
+      throw Refusal(reason: "\(file.path): \(EvidenceIntake.message(error))")
     }
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import LogStream
 
@@ -27,7 +28,7 @@ package struct RecordChoice: Sendable {
     self.start = start?.nanoseconds
   }
 
-  mutating func answer(_ record: Record, container: String) -> Decision {
+  mutating func decision(_ record: Record, container: String) -> Decision {
     if let time = record.time { times[container] = time }
     if let time = record.time ?? times[container] ?? start, time < since || time > until {
       return .isOutsideTime
@@ -47,6 +48,6 @@ package struct RecordChoice: Sendable {
   }
 
   private static func folded(_ byte: UInt8) -> UInt8 {
-    (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte | 0x20 : byte
+    byte.isUpper ? byte | 0x20 : byte
   }
 }

@@ -39,9 +39,9 @@ extension ComposeService {
   private var nodeHeap: HeapLimit? {
     let name = "--max-old-space-size"
     if let variable = self[environment: "NODE_OPTIONS"] {
-      for word in variable.value.split(whereSeparator: { $0 == " " || $0 == "=" })
-      where Int(word) != nil {
-        guard variable.value.contains(name), let number = Int(word), number < 1 << 24 else { break }
+      let words = variable.value.split { $0 == " " || $0 == "=" }.drop { $0 != name }
+      if let number = words.dropFirst().first.flatMap({ Int($0) }), (1..<(1 << 24)).contains(number)
+      {
         return HeapLimit(name: name, bytes: number << 20, evidence: variable.evidence)
       }
     }

@@ -1,3 +1,5 @@
+import Basics
+
 extension ServiceDecoder {
   mutating func decodeNetwork(_ node: ComposeNode, _ service: inout ComposeService) {
     for item in node["ports"]?.items ?? [] {
@@ -42,7 +44,7 @@ extension ServiceDecoder {
   private static func isBase60(_ text: String) -> Bool {
     let parts = text.split(separator: ":", omittingEmptySubsequences: false)
     return parts.count > 1 && parts[0].utf8.first != UInt8(ascii: "0")
-      && parts.allSatisfy { !$0.isEmpty && $0.utf8.allSatisfy { (48...57).contains($0) } }
+      && parts.allSatisfy { !$0.isEmpty && $0.utf8.allSatisfy { $0.isDigit } }
       && parts.dropFirst().allSatisfy { (Int($0) ?? 99) < 60 && $0.utf8.count <= 2 }
   }
 

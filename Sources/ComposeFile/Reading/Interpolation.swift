@@ -1,3 +1,5 @@
+import Basics
+
 /// Expands `$NAME` and `${NAME…}` in one text, in all forms that compose-go's template package knows.
 ///
 /// `$$` is a dollar sign. A malformed expression stays as it is and is reported.
@@ -125,7 +127,7 @@ struct Interpolation {
 
   /// The longest `[_a-zA-Z][_a-zA-Z0-9]*` at the start of `text`.
   private static func name(_ text: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    guard let first = text.first, !(UInt8(ascii: "0")...UInt8(ascii: "9")).contains(first) else {
+    guard let first = text.first, !first.isDigit else {
       return text.prefix(0)
     }
     return text.prefix { byte in

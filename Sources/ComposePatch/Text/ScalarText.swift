@@ -1,3 +1,4 @@
+import Basics
 import YAML
 
 /// Writes a text as a YAML scalar in the style of its neighbours.
@@ -95,7 +96,7 @@ struct ScalarText {
     }
     let bare = text.filter { $0 != "_" }
     let unsigned = bare.hasPrefix("-") || bare.hasPrefix("+") ? bare.dropFirst() : Substring(bare)
-    guard let first = unsigned.utf8.first, first == UInt8(ascii: ".") || (48...57).contains(first)
+    guard let first = unsigned.utf8.first, first == UInt8(ascii: ".") || first.isDigit
     else {
       return false
     }
@@ -103,10 +104,10 @@ struct ScalarText {
     for prefix in ["0x", "0o", "0b"] where unsigned.lowercased().hasPrefix(prefix) {
       return unsigned.dropFirst(2).allSatisfy(\.isHexDigit)
     }
-    let digits = unsigned.utf8.prefix { (48...57).contains($0) }
+    let digits = unsigned.utf8.prefix { $0.isDigit }
     // Base 60 (`1:30`) and dates (`2026-01-02`).
     return unsigned.utf8.allSatisfy {
-      (48...57).contains($0) || $0 == UInt8(ascii: ":") || $0 == UInt8(ascii: ".")
+      $0.isDigit || $0 == UInt8(ascii: ":") || $0 == UInt8(ascii: ".")
     }
       && unsigned.contains(":")
       || (digits.count == 4 && unsigned.utf8.dropFirst(4).first == UInt8(ascii: "-"))

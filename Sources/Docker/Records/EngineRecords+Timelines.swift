@@ -107,6 +107,6 @@ extension ContainerTimeline.Probe {
 extension ContainerRun {
   fileprivate var inTimeline: ContainerTimeline.Run {
     ContainerTimeline.Run(
-      start: start, end: end, exitCode: exitCode, wasAskedToEnd: isStopRequested)
+      start: start, end: end, exitCode: exitCode, isStopRequested: isStopRequested)
   }
 }

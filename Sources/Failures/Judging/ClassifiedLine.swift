@@ -8,7 +8,7 @@ package struct ClassifiedLine: Sendable {
     /// Nothing is known of the words.
     case none
     /// The line is like known ones.
-    case likeness
+    case similarity
     /// Single words hint at it.
     case hint
     /// A known message.

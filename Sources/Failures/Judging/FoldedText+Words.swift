@@ -1,3 +1,4 @@
+import Basics
 import Matching
 
 /// What stands around a match in a line.

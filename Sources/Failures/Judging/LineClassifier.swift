@@ -8,7 +8,7 @@ import YAML
 /// Classifies the lines of one container by the rules that are known.
 struct LineClassifier {
   let library: RuleLibrary
-  let likeness: Lazy<SimilarityClassifier>
+  let similarity: Lazy<SimilarityClassifier>
   /// The products that the container runs.
   let products: Set<String>
   /// The images of the service, whose tags tell the versions of the products.
@@ -153,12 +153,12 @@ struct LineClassifier {
   /// Where the words only hint at a class, or at none, the known lines that are most like it help.
   private func guess(_ line: ClassifiedLine) -> ClassifiedLine {
     guard line.quality <= .hint,
-      let guess = likeness.value.guess(line.messageText, adding: line.weights),
+      let guess = similarity.value.guess(line.messageText, adding: line.weights),
       guess.failureClass != line.failureClass
     else { return line }
     var line = line
     line.failureClass = guess.failureClass
-    line.quality = .likeness
+    line.quality = .similarity
     line.example = guess.example
     return line
   }

@@ -57,15 +57,15 @@ struct SimilarityClassifier: Sendable {
   func guess(
     _ line: String, adding known: [(failureClass: FailureClass, weight: Double)] = []
   ) -> Guess? {
-    var likeness: [Int: Double] = [:]
+    var similarity: [Int: Double] = [:]
     let own = Dictionary(uniqueKeysWithValues: weights(of: Self.terms(of: line)))
     for (number, example) in examples.enumerated()
     where example.terms.contains(where: { own[$0] != nil }) {
-      likeness[number] = weights(of: example.terms).reduce(0) { $0 + $1.1 * (own[$1.0] ?? 0) }
+      similarity[number] = weights(of: example.terms).reduce(0) { $0 + $1.1 * (own[$1.0] ?? 0) }
     }
-    guard let highest = likeness.values.max(), highest >= Self.minSimilarity || !known.isEmpty
+    guard let highest = similarity.values.max(), highest >= Self.minSimilarity || !known.isEmpty
     else { return nil }
-    let nearest = likeness.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+    let nearest = similarity.sorted { ($1.value, $0.key) < ($0.value, $1.key) }
       .prefix(Self.neighbours)
     var sums: [FailureClass: Double] = [:]
     for (example, value) in nearest {

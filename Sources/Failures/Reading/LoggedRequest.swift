@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// The request that a line of an access log or of a client reports.

@@ -6,11 +6,11 @@ import YAML
 /// Analyses the logs of a stack with one library of rules.
 package struct LogAnalyzer: Sendable {
   private let library: RuleLibrary
-  private let likeness: Lazy<SimilarityClassifier>
+  private let similarity: Lazy<SimilarityClassifier>
 
   package init(_ library: RuleLibrary) {
     self.library = library
-    likeness = Lazy {
+    similarity = Lazy {
       var texts: [(String, FailureClass)] = []
       for rule in library.index.messageRules where rule.role == .failure {
         guard let known = rule.failureClass else { continue }
@@ -23,7 +23,7 @@ package struct LogAnalyzer: Sendable {
   package func analysis(of service: LogAnalysis.Service, _ tally: FailureTally) -> LogAnalysis {
     let products = library.productNames(ofService: service.name, images: service.images)
     let classifier = LineClassifier(
-      library: library, likeness: likeness, products: products, images: service.images)
+      library: library, similarity: similarity, products: products, images: service.images)
     return LogAnalysis(service, tally, classifier)
   }
 }

@@ -114,7 +114,7 @@ struct Reason {
     let text =
       if facts.container?.probe == .passing {
         "passes its health check"
-      } else if facts.timeline.answers || !facts.timeline.log.successes.isEmpty {
+      } else if facts.timeline.isAPIReady || !facts.timeline.log.successes.isEmpty {
         "has had successful requests"
       } else {
         facts.container == nil ? "has logged that it is ready" : "runs"

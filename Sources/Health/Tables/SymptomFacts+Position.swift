@@ -86,7 +86,7 @@ extension SymptomFacts {
   var isStuck: Bool {
     guard isError, isInLogTail, log.ready == nil, log.successes.isEmpty,
       service.container?.probe != .passing,
-      symptom.first.record < HealthPolicy.manyRecords, !service.answers
+      symptom.first.record < HealthPolicy.manyRecords, !service.isAPIReady
     else { return false }
     return !isEstablished || recordsSince == 0 || isKnown && !symptom.isAboutPeer
   }

@@ -75,7 +75,7 @@ extension SymptomFacts {
       || symptom.count >= HealthPolicy.longSeries && isFollowedByWork && !isOfStart
   }
 
-  var isProbed: Bool { service.answers || service.container?.probe == .passing }
+  var isProbed: Bool { service.isAPIReady || service.container?.probe == .passing }
 
   var precedesAnySuccess: Bool {
     seconds(from: symptom.last.time, to: stack.lastSuccess) ?? 0 > 0

@@ -25,15 +25,15 @@ package struct ContainerTimeline: Equatable, Sendable {
     package var end: Timestamp?
     package var exitCode: Int?
     /// Whether `docker stop`, `restart` or `kill` ended it.
-    package var wasAskedToEnd: Bool
+    package var isStopRequested: Bool
 
     package init(
-      start: Timestamp?, end: Timestamp? = nil, exitCode: Int? = nil, wasAskedToEnd: Bool = false
+      start: Timestamp?, end: Timestamp? = nil, exitCode: Int? = nil, isStopRequested: Bool = false
     ) {
       self.start = start
       self.end = end
       self.exitCode = exitCode
-      self.wasAskedToEnd = wasAskedToEnd
+      self.isStopRequested = isStopRequested
     }
   }
 
@@ -62,12 +62,12 @@ package struct ContainerTimeline: Equatable, Sendable {
   package init(_ phase: Phase) { self.phase = phase }
 
   /// The runs that ended without a stop request.
-  package var crashes: [Run] { runs.filter { $0.end != nil && !$0.wasAskedToEnd } }
+  package var crashes: [Run] { runs.filter { $0.end != nil && !$0.isStopRequested } }
 
   /// The runs of this and of earlier containers that ended with an error.
   var pastCrashes: [Run] {
     (earlierRuns + (hasCrashedAfterStartup ? runs : []))
-      .filter { $0.end != nil && !$0.wasAskedToEnd && $0.exitCode != 0 }
+      .filter { $0.end != nil && !$0.isStopRequested && $0.exitCode != 0 }
   }
 
   /// Whether it crashed after the start period, in which it may wait for dependencies.
@@ -82,7 +82,7 @@ package struct ContainerTimeline: Equatable, Sendable {
     if alwaysRestarts { return true }
     // Events may end before the inspection, and then their last end is that of an earlier run.
     let last = runs.last { run in run.end.map { $0 >= started ?? $0 } ?? false }
-    return last?.wasAskedToEnd ?? Self.signalStatuses.contains(exitCode)
+    return last?.isStopRequested ?? Self.signalStatuses.contains(exitCode)
   }
 
   /// Whether its program ended by itself, with status 0.
@@ -94,7 +94,7 @@ package struct ContainerTimeline: Equatable, Sendable {
     guard phase == .running, max(restarts, crashes.count) > 1 else { return false }
     guard let started, let now else { return restarts >= HealthPolicy.minRepeats }
     // A manual start resets the restart count, and earlier crashes no longer count.
-    if restarts == 0, created != nil, runs.last(where: { $0.end != nil })?.wasAskedToEnd == true {
+    if restarts == 0, created != nil, runs.last(where: { $0.end != nil })?.isStopRequested == true {
       return false
     }
     // Events may be newer than the inspection, and show how the inspected run ended.

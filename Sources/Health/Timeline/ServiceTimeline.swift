@@ -46,7 +46,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var symptoms: [Symptom] = []
   package var faults: [Fault] = []
   /// Whether its API reports that it is ready.
-  package var answers = false
+  package var isAPIReady = false
   /// Whether it publishes a port or logs a listening address; otherwise it may be a job.
   package var isServer = false
   /// Whether it should run.
@@ -73,7 +73,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   }
 
   /// Whether the engine or its API shows that the program runs.
-  var isRunning: Bool { answers || container?.phase == .running }
+  var isRunning: Bool { isAPIReady || container?.phase == .running }
 
   /// Whether it exited with status 0 and is not a server.
   var isFinishedJob: Bool { container?.hasFinished == true && !isServer }

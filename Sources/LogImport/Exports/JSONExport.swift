@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Parses the entries of a log server's JSON export, and records pretty-printed by `jq`.

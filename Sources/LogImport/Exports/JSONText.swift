@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Finds and shortens values of JSON within a text, without building a tree.

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// A line in the log of a CI job (GitHub Actions, Azure Pipelines, GitLab), without its timestamp.

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// The line that opens a fenced block of Markdown.

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Tests of a single line that the detection and the splitting of pastes share.

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// A command line of a paste, parsed only to know what its output is.

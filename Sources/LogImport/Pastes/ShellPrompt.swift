@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// A line of a terminal session in which a command was typed.

@@ -1,3 +1,5 @@
+import Basics
+
 /// The rule for recognising compose prefixes in a source.
 struct PrefixRule {
   /// Whether lines have a prefix; if not, a similar text belongs to the application.

@@ -1,3 +1,5 @@
+import Basics
+
 /// A compression format, named after the program that decompresses it.
 package enum Compression: String, Sendable {
   case gzip, zstd, xz, bzip2

@@ -1,3 +1,5 @@
+import Basics
+
 /// Assembles a container's lines: parses timestamps, joins pieces and strips terminal codes.
 final class LineIntake {
   let directory: ContainerDirectory

@@ -1,3 +1,5 @@
+import Basics
+
 /// A line in logcli's default format (grafana/loki `pkg/logcli/output/default.go`).
 ///
 /// `2026-11-23T00:00:01Z {container="web", job="x"}   text`

@@ -1,3 +1,5 @@
+import Basics
+
 /// Lines that a log shipper or the engine's API wrapped in JSON of its own.
 package enum WrappedJSON {
   /// The wrapper of a source by one of its first lines.

@@ -1,3 +1,5 @@
+import Basics
+
 /// Where one field of a structured text stands; offsets are 0-based within that text.
 package struct FieldRange {
   package enum Kind: UInt8 {

@@ -1,3 +1,5 @@
+import Basics
+
 /// Which of a structured record's fields carry its time, its level and its message.
 package enum FieldRole {
   case time, level, message

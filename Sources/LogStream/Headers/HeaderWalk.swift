@@ -1,3 +1,5 @@
+import Basics
+
 /// Scans the header fields between a timestamp and a message for a level.
 ///
 /// Known by their shape: zone names, process and thread ids, bracketed names, `<0.1.0>`, bars and

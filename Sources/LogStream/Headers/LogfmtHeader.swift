@@ -1,3 +1,5 @@
+import Basics
+
 /// `key=value` lines: logrus and slog text, logfmt, and logrus' form on a terminal.
 enum LogfmtHeader {
   /// A line that starts with a pair and names a level, a message or a time.

@@ -1,3 +1,5 @@
+import Basics
+
 /// `<34>1 2026-11-23T00:00:00Z host app 1 - - text` and `<34>Nov 23 00:00:00 host app: text`: RFC
 /// 5424, RFC 3164, and what daemons make of both when they write files.
 package enum SyslogHeader {

@@ -1,3 +1,5 @@
+import Basics
+
 /// The header of a text line: its time, its level and the offset of the message.
 package struct TextHeader {
   package var time: Int64?

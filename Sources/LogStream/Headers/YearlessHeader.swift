@@ -1,3 +1,5 @@
+import Basics
+
 /// Headers whose time has no year: syslog as BSD wrote it, logcat, log4j's short date.
 ///
 /// They begin a record and may name a level, but give no time: the year would be a guess.

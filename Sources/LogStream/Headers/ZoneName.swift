@@ -1,3 +1,5 @@
+import Basics
+
 /// Short names of time zones behind a time, as PostgreSQL and date(1) write them.
 enum ZoneName {
   /// The UTC offset in seconds of a zone name after a blank; the inner nil means an ambiguous name.

@@ -141,11 +141,3 @@ extension ByteText {
     return at
   }
 }
-
-/// Byte classes of ASCII; everything else answers false.
-extension UInt8 {
-  @inlinable package var isDigit: Bool { self &- 48 < 10 }
-  @inlinable package var isLetter: Bool { (self | 32) &- 97 < 26 }
-  @inlinable package var isUpper: Bool { self &- 65 < 26 }
-  @inlinable package var isAlphanumeric: Bool { isDigit || isLetter }
-}

@@ -1,3 +1,5 @@
+import Basics
+
 /// Groups a container's lines into records: decodes structured ones and joins stack traces.
 ///
 /// A JSON line is emitted at once. A text line waits for its container's next line, which may

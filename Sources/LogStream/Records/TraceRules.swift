@@ -1,3 +1,5 @@
+import Basics
+
 /// The kind of stack trace that a record is in.
 package enum TraceState {
   case none

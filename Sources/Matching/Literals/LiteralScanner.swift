@@ -1,3 +1,4 @@
+import Basics
 package import LogStream
 
 /// Finds all of many literals in one pass over bytes, at a speed that hardly depends on their number.
@@ -34,7 +35,7 @@ package final class LiteralScanner: Sendable {
   /// - Complexity: Linear in the total length of the literals.
   package init(_ literals: [[UInt8]], isFolding: Bool = false) {
     let indexed = literals.enumerated().filter { !$0.element.isEmpty }.map { index, bytes in
-      LiteralGroup.Literal(index: index, bytes: isFolding ? bytes.map(Self.fold) : bytes)
+      LiteralGroup.Literal(index: index, bytes: isFolding ? bytes.map { $0.folded } : bytes)
     }
     // Literals are pieces of logs too: what many of them share is common.
     var frequency = GramFrequency.ordinary
@@ -86,7 +87,7 @@ package final class LiteralScanner: Sendable {
   private static func fold(_ text: UnsafeRawBufferPointer, into copy: UnsafeMutableRawBufferPointer)
   {
     guard text.count >= 16, let source = text.baseAddress else {
-      for offset in text.indices { copy[offset] = fold(text[offset]) }
+      for offset in text.indices { copy[offset] = text[offset].folded }
       return
     }
     var next = 0
@@ -101,9 +102,5 @@ package final class LiteralScanner: Sendable {
       copy.storeBytes(of: folded, toByteOffset: offset, as: ByteVector.self)
       next &+= 16
     }
-  }
-
-  private static func fold(_ byte: UInt8) -> UInt8 {
-    byte.isUpper ? byte | 0x20 : byte == 0x2D || byte == 0x5F ? 0x20 : byte
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// A line beside its folded form, in which loose templates are searched.
 package struct FoldedText {
   /// The line, byte for byte as long as `folded`.
@@ -18,14 +20,4 @@ package struct FoldedText {
   package func text(_ range: Range<Int>) -> String {
     String(decoding: original[range], as: UTF8.self)
   }
-}
-
-extension UInt8 {
-  /// The lower-case letter for an ASCII capital, and a blank for what joins words: `not-found`.
-  @inlinable package var folded: UInt8 {
-    self &- 65 < 26 ? self | 32 : self == 0x2D || self == 0x5F ? 0x20 : self
-  }
-  @inlinable package var isLetter: Bool { (self | 32) &- 97 < 26 }
-  @inlinable package var isDigit: Bool { self &- 48 < 10 }
-  @inlinable package var isBlank: Bool { self == 0x20 || self == 0x09 }
 }

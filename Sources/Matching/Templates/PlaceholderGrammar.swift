@@ -1,3 +1,5 @@
+import Basics
+
 /// The forms of the texts that placeholders with a grammar take.
 enum PlaceholderGrammar {
   typealias Bytes = Slice<UnsafeRawBufferPointer>
@@ -112,7 +114,7 @@ enum PlaceholderGrammar {
         continue
       }
       (digits, value) = (digits + 1, value * 10 + Int(byte) - 0x30)
-      guard (0x30...0x39).contains(byte), digits <= 3, value <= 255 else { return false }
+      guard byte.isDigit, digits <= 3, value <= 255 else { return false }
     }
     return points == 3 && digits > 0
   }

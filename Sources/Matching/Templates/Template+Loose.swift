@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// Where a loose template matches a line.

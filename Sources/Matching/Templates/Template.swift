@@ -1,3 +1,4 @@
+import Basics
 package import LogStream
 
 /// Literal text with placeholders that a line of a log is compared with.

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// One search of one template in one text.

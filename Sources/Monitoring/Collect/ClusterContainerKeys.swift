@@ -28,10 +28,10 @@ package enum ClusterContainerKeys {
   ) -> [NodeEndpoint: String] {
     let program = DockerProgram(environment: environment)
     guard !endpoints.isEmpty, EngineLocation(environment: environment) == .local,
-      let list = try? program.ask(.list(ContainerChoice()))
+      let list = try? program.query(.list(ContainerChoice()))
     else { return [:] }
     let ids = ListedContainer.list(list).filter { $0.status == "running" }.map(\.id)
-    guard !ids.isEmpty, let bytes = try? program.ask(.inspect(ids)) else { return [:] }
+    guard !ids.isEmpty, let bytes = try? program.query(.inspect(ids)) else { return [:] }
     return keys(for: endpoints, (try? ContainerInspection.list(json: bytes)) ?? [], environment)
   }
 

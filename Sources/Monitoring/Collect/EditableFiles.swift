@@ -32,7 +32,7 @@ struct EditableFiles {
         if isVacant {
           let paths = unused ?? Set(entries(below: nil).map(\.path)).subtracting(sources)
           unused = paths
-          guard let meant = MountSource.meant(by: source, among: paths) else { return [] }
+          guard let meant = MountSource.intended(by: source, among: paths) else { return [] }
           if kind(of: meant) == .typeRegular { return [(meant, mount.target)] }
           source = meant
         }
@@ -51,7 +51,7 @@ struct EditableFiles {
   /// Whether a file is configuration, or a script that starts the container (`entrypoint.sh`).
   private static func isWanted(_ name: String, _ named: Set<String>) -> Bool {
     // In a folder, JSON and XML are mostly data.
-    ConfigurationFile.isOne(name) && !name.hasSuffix(".json") && !name.hasSuffix(".xml")
+    ConfigurationFile.matches(name) && !name.hasSuffix(".json") && !name.hasSuffix(".xml")
       || name.hasSuffix(".sh") && (named.contains(name) || name.contains("entrypoint"))
   }
 

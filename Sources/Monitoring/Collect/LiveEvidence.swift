@@ -46,7 +46,7 @@ package struct LiveEvidence {
     if !containers.isEmpty {
       do {
         reading.inspections = Self.separatingProjects(
-          try ContainerInspection.list(json: try program.ask(.inspect(containers))))
+          try ContainerInspection.list(json: try program.query(.inspect(containers))))
       } catch let failure as DockerProgram.Failure {
         reading.problems.append("docker inspect: \(failure.reason)")
       } catch {

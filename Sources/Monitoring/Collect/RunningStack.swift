@@ -37,7 +37,7 @@ package struct RunningStack {
   package init?(named word: String, _ environment: [String: String]) throws(DockerProgram.Failure) {
     source = Self.source(environment)
     folder = nil
-    let listed = ListedContainer.list(try source.program.ask(.list(ContainerChoice())))
+    let listed = ListedContainer.list(try source.program.query(.list(ContainerChoice())))
     let matching = listed.filter { container in
       [container.name, container.service, container.project].contains(word)
         || word.utf8.count >= 12 && container.id.hasPrefix(word)

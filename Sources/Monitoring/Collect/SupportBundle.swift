@@ -80,7 +80,7 @@ package struct SupportBundle {
   ///
   /// - Throws: Why the engine does not respond: without containers there is nothing to collect.
   package mutating func read(progress: @escaping (String) -> Void) throws(DockerProgram.Failure) {
-    var list = try source.program.ask(.list(choice))
+    var list = try source.program.query(.list(choice))
     if let folder {
       let all = ListedContainer.list(list)
       guard let project = FolderProject.name(of: folder, all) else {
@@ -92,7 +92,7 @@ package struct SupportBundle {
         leftOut[container.project ?? "", default: 0] += 1
       }
       choice.project = project
-      list = try source.program.ask(.list(choice))
+      list = try source.program.query(.list(choice))
     }
     let chosen = ListedContainer.list(list).filter { container in
       names.isEmpty
@@ -130,7 +130,7 @@ package struct SupportBundle {
   private mutating func readInspections(_ ids: [String]) -> [Member] {
     let name = "inspect.json"
     do {
-      let bytes = try source.program.ask(.inspect(ids))
+      let bytes = try source.program.query(.inspect(ids))
       inspections = LiveEvidence.separatingProjects(
         (try? ContainerInspection.list(json: bytes)) ?? [])
       let problem = inspections.isEmpty ? "the response cannot be read" : nil
@@ -154,7 +154,7 @@ package struct SupportBundle {
     ]
     return requests.map { name, request in
       do throws(DockerProgram.Failure) {
-        return Member(name: name, bytes: try source.program.ask(request))
+        return Member(name: name, bytes: try source.program.query(request))
       } catch {
         return Member(name: name, bytes: [], problem: error.reason)
       }

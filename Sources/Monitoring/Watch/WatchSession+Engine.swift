@@ -74,7 +74,7 @@ extension WatchSession {
       let isBegun = inspecting.begin { [source] in
         let reading = source.read(containers, queriesNodes: false)
         guard reading.inspections.isEmpty,
-          let listed = try? source.program.ask(.list(ContainerChoice()))
+          let listed = try? source.program.query(.list(ContainerChoice()))
         else { return (reading, requestedAt, []) }
         // One removed container makes the engine reject the whole request.
         let existing = Set(ListedContainer.list(listed).map(\.id))
@@ -96,7 +96,7 @@ extension WatchSession {
     if display.showsLoad, measured.map({ moment - $0 >= Self.loadEvery }) ?? true {
       let running = stack.inspections.filter(\.state.isUp).map(\.id)
       let isBegun = measuring.begin { [source] in
-        (try? source.program.ask(.load(running), seconds: 8)).map { ContainerLoad.list($0) } ?? []
+        (try? source.program.query(.load(running), seconds: 8)).map { ContainerLoad.list($0) } ?? []
       }
       if isBegun { measured = moment }
     }
@@ -115,7 +115,7 @@ extension WatchSession {
     for container in reading.inspections {
       logs.note(container.id, service: container.service, image: container.image)
     }
-    stack.take(reading.inspections, askedAt: requestedAt)
+    stack.take(reading.inspections, requestedAt: requestedAt)
     markStale()
   }
 
@@ -160,7 +160,7 @@ extension WatchSession {
   }
 
   private func take(_ event: ContainerEvent) {
-    if let time = event.time { clock.sees(time, at: .systemTime) }
+    if let time = event.time { clock.observe(time, at: .systemTime) }
     let before = stack.container(event.container)
     keep(event)
     markStale()
@@ -200,7 +200,7 @@ extension WatchSession {
       return change("started", isNew ? "started (\(event.name))" : "started again")
     case "die":
       let code = event.exitCode.map { "exit \($0)" } ?? "ended"
-      return before?.wasAskedToEnd == true
+      return before?.isStopRequested == true
         ? change("stopped", "stopped by somebody, \(code)") : change("ended", code)
     case "oom": return change("oom", "the kernel killed a process for its memory limit")
     case "destroy": return change("removed", "removed (\(event.name))")

@@ -19,7 +19,7 @@ extension WatchSession {
   // MARK: Findings
 
   /// Reports new findings, and forgets resolved ones so that a recurrence is reported.
-  func announce(_ findings: [Finding]) {
+  func notify(_ findings: [Finding]) {
     let ended = self.present?.outcome.ended
     var present: [Finding] = []
     for finding in findings {
@@ -39,7 +39,7 @@ extension WatchSession {
       newest.insert(entry, at: 0)
       if newest.count > Self.maxShown { newest.removeLast() }
       display.show(entry)
-      notifications?.announce(WatchJSON.line(entry))
+      notifications?.notify(WatchJSON.line(entry))
     }
   }
 
@@ -59,10 +59,10 @@ extension WatchSession {
   }
 
   /// Reports a diagnosis if it differs from the last one.
-  func announce(_ diagnosis: PresentDiagnosis) {
+  func notify(_ diagnosis: PresentDiagnosis) {
     let isNew = diagnosis.fingerprint != shownFingerprint
     var next = WatchDiagnosis(
-      diagnosis.assessment, complaints: diagnosis.failureSummaries,
+      diagnosis.assessment, failureSummaries: diagnosis.failureSummaries,
       isTakenDown: diagnosis.isTakenDown,
       time: now, since: shown?.since, &redactor)
     if isNew { next.since = beginning(of: next, diagnosis) }
@@ -143,7 +143,7 @@ extension WatchSession {
       return WatchSnapshot.Service(
         name: name, state: state.rawValue, status: state.displayStatus,
         restarts: own.map(\.restartCount).max() ?? 0, errors: rates.errors(of: name),
-        processor: load?.processor ?? "", memory: load?.memory ?? "")
+        cpu: load?.processor ?? "", memory: load?.memory ?? "")
     }
   }
 
@@ -182,10 +182,10 @@ extension WatchSession {
 extension ServiceStatus.State {
   fileprivate var displayStatus: WatchSnapshot.Service.Status {
     switch self {
-    case .failing, .blocked: .bad
-    case .suspect, .recovering, .starting: .odd
+    case .failing, .blocked: .failing
+    case .suspect, .recovering, .starting: .degraded
     case .stopped, .completed: .gone
-    case .recovered, .healthy, .unknown: .well
+    case .recovered, .healthy, .unknown: .healthy
     }
   }
 }

@@ -120,7 +120,7 @@ package final class WatchSession {
   ) {
     let input = options.readsInput ? [FileDescriptor.standardInput] : []
     while !isEnded(), !display.isExitRequested, !isOver {
-      let ready = follower.turn(100, others: input + [display.keys].compactMap { $0 }) { take($0) }
+      let ready = follower.poll(100, others: input + [display.keys].compactMap { $0 }) { take($0) }
       if options.readsInput, ready.contains(.standardInput) { readInput() }
       if let keys = display.keys, ready.contains(keys), display.readKeys() {
         writeRequestedReport()
@@ -158,12 +158,12 @@ package final class WatchSession {
   private func update() {
     let now = ContinuousClock.now
     readEngine(now)
-    notifications?.turn(now)
+    notifications?.poll(now)
     if logs.notableRecords != reportedErrors, now - lastFindingsCheck >= Self.findingsEvery {
       reportedErrors = logs.notableRecords
       lastFindingsCheck = now
       isStale = true
-      announce(logs.pass.matcher.findings.all)
+      notify(logs.pass.matcher.findings.all)
     }
     if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
     if display.isDue { showSnapshot(now) }
@@ -196,8 +196,8 @@ package final class WatchSession {
     let diagnosis = PresentDiagnosis(outcome: conclusion.outcome(of: evidence, logs.pass))
     reportRecoveries(diagnosis)
     present = diagnosis
-    announce(diagnosis.outcome.report.findings)
-    if stack.isBetweenRuns(at: now) { markStale() } else { announce(diagnosis) }
+    notify(diagnosis.outcome.report.findings)
+    if stack.isBetweenRuns(at: now) { markStale() } else { notify(diagnosis) }
   }
 
   private func finish() {

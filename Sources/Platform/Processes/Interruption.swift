@@ -46,5 +46,5 @@ package enum Interruption {
   }
 
   /// Whether one of the held signals has arrived.
-  package static var isAsked: Bool { wasInterrupted != 0 }
+  package static var isRequested: Bool { wasInterrupted != 0 }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// Secrets among the arguments of programs, on a command line or in a list of words.
 extension SecretScanner {
   /// The password argument of a known program whose name begins at `start`:

@@ -1,3 +1,5 @@
+import Basics
+
 /// `NAME=value`, `name: value`, `"name": "value"`, `[name] => value` in any quoting.
 extension SecretScanner {
   static let maxNameLength = 64  // bytes

@@ -1,3 +1,5 @@
+import Basics
+
 /// Secrets in a notation that no other rule knows, found by their look and the words before them:
 /// `Admin created: admin / Xk29fjqL`, `SFTP_USERS=media:Xk29fjqL:1001`, `tool -k Xk29fjqL`.
 extension SecretScanner {

@@ -1,3 +1,5 @@
+import Basics
+
 /// A name and its secret without `=` or `:` between them: `auth_pass x`, `ENV DB_PASSWORD x`,
 /// `PASSWORD 'x'`, `setPassword("x")`, `('password', 'x')`, a row of a table.
 extension SecretScanner {

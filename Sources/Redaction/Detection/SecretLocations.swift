@@ -1,3 +1,5 @@
+import Basics
+
 /// Secrets recognised by their position: in URLs, addresses, paths and PEM blocks.
 extension SecretScanner {
   /// The password of a URL whose `://` is at `colon`: `amqp://guest:gu3st@rabbitmq:5672/`.

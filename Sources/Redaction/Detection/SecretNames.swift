@@ -1,3 +1,5 @@
+import Basics
+
 /// Classifies the name of a setting, header or field by whether its value is a secret.
 package enum SecretNames {
   /// The classification of a name.

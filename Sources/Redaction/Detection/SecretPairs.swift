@@ -1,3 +1,5 @@
+import Basics
+
 /// Passwords recognised by the account beside them: `auth("root", "…")`, `("admin", "…")`,
 /// connection calls, and `host:port:database:user:password`.
 extension SecretScanner {

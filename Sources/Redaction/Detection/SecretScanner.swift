@@ -1,3 +1,5 @@
+import Basics
+
 /// Finds secrets in one text by their names, positions and formats.
 ///
 /// Every lookbehind and lookahead is bounded or skips what it has read, so the time is linear. It

@@ -1,3 +1,5 @@
+import Basics
+
 /// Secrets in prose and XML: `Password for user admin: …`, `<password>…</password>`.
 extension SecretScanner {
   private static let maxSentenceLength = 160  // bytes

@@ -1,3 +1,5 @@
+import Basics
+
 /// Secrets in the statements of databases and protocols: SQL, Redis, SMTP and HTTP.
 extension SecretScanner {
   /// The secret after a fixed phrase that begins at `start`: `requirepass foobared`,

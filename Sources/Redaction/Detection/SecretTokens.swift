@@ -1,3 +1,5 @@
+import Basics
+
 /// Secrets recognised by their format: a known prefix and enough random characters.
 enum SecretTokens {
   private struct Shape: Sendable {

@@ -1,3 +1,5 @@
+import Basics
+
 /// URLs whose path is the credential: web hooks, pings, notifications and live streams.
 extension SecretScanner {
   /// Web hooks whose whole path is secret: `https://hooks.slack.com/services/T0/B0/Xyz`.

@@ -1,3 +1,5 @@
+import Basics
+
 /// Classifies values by whether they look like secrets.
 enum SecretValues {
   /// Whether a value is empty, a switch, a reference, a mask or a pseudonym: `null`,

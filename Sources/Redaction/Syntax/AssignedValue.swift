@@ -1,3 +1,5 @@
+import Basics
+
 /// Where the value of an assignment begins and ends.
 extension SecretScanner {
   /// A value's range, with the notation that decides how certain it is.

@@ -1,3 +1,5 @@
+import Basics
+
 /// Filters out false positives after a name such as `password` or `token`: mounts, ports, image
 /// tags, counts, error reasons and expressions in stack traces.
 extension SecretScanner {

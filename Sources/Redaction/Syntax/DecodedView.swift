@@ -1,3 +1,5 @@
+import Basics
+
 /// A text with some of its escapes decoded, which maps its ranges back to the text as written.
 struct DecodedView {
   /// An escape sequence: its length in bytes and its decoded value.

@@ -1,3 +1,5 @@
+import Basics
+
 /// Hashes of passwords, from which the password can be guessed offline.
 enum PasswordHashes {
   /// The methods of crypt(3), LDAP, PostgreSQL and Django, by their first byte.

@@ -1,3 +1,5 @@
+import Basics
+
 /// Finds public IP addresses, which reveal where a stack runs.
 ///
 /// Private, loopback, link-local, shared, documentation and multicast ranges stay: they are what a

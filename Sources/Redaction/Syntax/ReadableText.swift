@@ -1,3 +1,5 @@
+import Basics
+
 /// Recognises values that people and programs write to be read: names, times and source locations.
 enum ReadableText {
   /// Whether a value is a name of several words: `shop_db_2024`, `sha256WithRSAEncryption`.

@@ -1,17 +1,12 @@
+import Basics
+
 /// The ASCII classes that the scanner distinguishes.
 extension UInt8 {
-  package var isDigit: Bool { self &- 0x30 < 10 }
-  var isLower: Bool { self &- 0x61 < 26 }
-  var isUpper: Bool { self &- 0x41 < 26 }
-  var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }
-  package var isAlphanumeric: Bool { isDigit || isLetter }
-  package var isHexDigit: Bool { isDigit || (self | 0x20) &- 0x61 < 6 }
   /// Whether the byte is a letter, a digit, `_` or `-`, as in keys.
   package var isTokenByte: Bool { isAlphanumeric || self == 0x5f || self == 0x2d }
   /// Whether the byte is a token byte or `.`, as in names of settings and hosts.
   var isNameByte: Bool { isTokenByte || self == 0x2e }
   var isBase64Byte: Bool { isTokenByte || self == 0x2b || self == 0x2f }
-  var isBlank: Bool { self == 0x20 || self == 0x09 }
   package var isSpace: Bool { self == 0x20 || self &- 0x09 < 5 }
   /// A line break, or the 0 that stands for the end of the text.
   var isLineEnd: Bool { self == 0x0a || self == 0x0d || self == 0 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// Strings and bare words, in the notations of shells, data formats and programming languages.
 extension SecretScanner {
   static let maxValueLength = 8192  // bytes

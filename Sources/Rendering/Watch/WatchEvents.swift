@@ -51,7 +51,7 @@ package struct WatchDiagnosis: Equatable, Sendable {
   package var summary: String
   package var causes: [Cause]
   /// The engine's state of each failing service, a sentence each.
-  package var complaints: [String]
+  package var failureSummaries: [String]
   /// The titles of the remedies, marked if they have a danger.
   package var remedies: [String]
   /// When it was made, and since when it holds.
@@ -59,7 +59,7 @@ package struct WatchDiagnosis: Equatable, Sendable {
   package var since: Timestamp?
 
   package init(
-    _ assessment: Assessment, complaints: [String], isTakenDown: Bool, time: Timestamp?,
+    _ assessment: Assessment, failureSummaries: [String], isTakenDown: Bool, time: Timestamp?,
     since: Timestamp?, _ redactor: inout Redactor?
   ) {
     func safe(_ text: String) -> String { redactor?.redact(text) ?? text }
@@ -73,7 +73,7 @@ package struct WatchDiagnosis: Equatable, Sendable {
         id: cause.id, confidence: cause.confidence, probability: cause.probability,
         title: safe(cause.title))
     }
-    self.complaints = complaints.map(safe).filter { [summary] in !summary.contains($0) }
+    self.failureSummaries = failureSummaries.map(safe).filter { [summary] in !summary.contains($0) }
     remedies = assessment.remedies.prefix(2).map { remedy in
       (remedy.danger?.isEmpty == false ? "(danger: read the report) " : "") + safe(remedy.title)
     }

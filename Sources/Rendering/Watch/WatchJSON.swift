@@ -27,7 +27,7 @@ package enum WatchJSON {
             "probability": .number($0.probability), "title": .string($0.title),
           ])
         }),
-      "services": .strings(diagnosis.complaints), "remedies": .strings(diagnosis.remedies),
+      "services": .strings(diagnosis.failureSummaries), "remedies": .strings(diagnosis.remedies),
     ]).line
   }
 

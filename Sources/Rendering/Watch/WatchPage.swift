@@ -42,9 +42,11 @@ package struct WatchPage: Sendable {
       "==> \(diagnosis.word)", diagnosis.verdict.style, diagnosis.summary, hang: 6,
       textStyle: .strong)
     for cause in diagnosis.causes { page.prose(cause.line, indent: 6, hang: 8) }
-    for complaint in diagnosis.complaints.prefix(5) { page.prose(complaint, indent: 6, hang: 8) }
-    if diagnosis.complaints.count > 5 {
-      page.prose("and \(diagnosis.complaints.count - 5) more services", indent: 6)
+    for complaint in diagnosis.failureSummaries.prefix(5) {
+      page.prose(complaint, indent: 6, hang: 8)
+    }
+    if diagnosis.failureSummaries.count > 5 {
+      page.prose("and \(diagnosis.failureSummaries.count - 5) more services", indent: 6)
     }
     return page.text
   }

@@ -10,7 +10,7 @@ package struct WatchScreen: Sendable {
 
   let usesColor: Bool
   /// The name of the selected service, whose index may change.
-  package private(set) var picked: String?
+  package private(set) var selected: String?
   /// Whether its lines are shown instead of the overview.
   package private(set) var isOpen = false
   /// Whether the list of keys covers the screen.
@@ -31,7 +31,7 @@ package struct WatchScreen: Sendable {
 
   package mutating func press(_ key: WatchKey, _ snapshot: WatchSnapshot) -> Request? {
     let names = snapshot.services.map(\.name)
-    let index = picked.flatMap(names.firstIndex) ?? 0
+    let index = selected.flatMap(names.firstIndex) ?? 0
     if showsHelp, key != .quit {
       showsHelp = false
       return nil
@@ -45,18 +45,18 @@ package struct WatchScreen: Sendable {
     case .up, .down:
       guard !names.isEmpty else { return nil }
       let step = key == .up ? -1 : 1
-      picked = names[min(names.count - 1, max(0, index + (picked == nil ? 0 : step)))]
+      selected = names[min(names.count - 1, max(0, index + (selected == nil ? 0 : step)))]
     case .pageUp: scroll -= page
     case .pageDown: scroll += page
     case .home: scroll = -Self.maxScroll
     case .end: scroll = Self.maxScroll
     case .open:
       guard !names.isEmpty else { return nil }
-      picked = names[index]
+      selected = names[index]
       (isOpen, finding, scroll) = (true, 0, 0)
     case .back: (isOpen, scroll) = (false, 0)
     case .next, .previous:
-      let lastIndex = findings(of: picked, snapshot).count - 1
+      let lastIndex = findings(of: selected, snapshot).count - 1
       finding = min(max(0, lastIndex), max(0, finding + (key == .next ? 1 : -1)))
       scroll = 0
     }
@@ -124,7 +124,7 @@ package struct WatchScreen: Sendable {
     let diagnosis = diagnosis(snapshot, columns, maxRows: max(3, rows / 3))
     // The table gets what the diagnosis and three findings leave, and at most half of a large screen.
     let room = max(3, min(rows - diagnosis.count - 6, max(rows / 2, 8)))
-    var lines = table.lines(picked: picked, maxRows: room)
+    var lines = table.lines(selected: selected, maxRows: room)
     lines.append("")
     lines += diagnosis
     lines.append("")
@@ -163,7 +163,7 @@ package struct WatchScreen: Sendable {
     }
     for remedy in now.remedies { add("do: \(remedy)", .good) }
     for cause in now.causes { add(cause.line) }
-    for complaint in now.complaints { add(complaint) }
+    for complaint in now.failureSummaries { add(complaint) }
     for episode in snapshot.history.prefix(3) {
       lines.append(
         blanks(indent) + paint(Wrapping.cut(episode.line, width: columns - indent), .faint))
@@ -184,10 +184,10 @@ package struct WatchScreen: Sendable {
 
   private mutating func opened(_ snapshot: WatchSnapshot, _ columns: Int, _ rows: Int) -> [String] {
     let table = WatchTable(
-      services: snapshot.services.filter { $0.name == picked }, columns: columns,
+      services: snapshot.services.filter { $0.name == selected }, columns: columns,
       usesColor: usesColor)
-    var lines = table.lines(picked: nil, maxRows: 2) + [""]
-    let own = findings(of: picked, snapshot)
+    var lines = table.lines(selected: nil, maxRows: 2) + [""]
+    let own = findings(of: selected, snapshot)
     let shown = own.indices.contains(finding) ? own[finding] : nil
     if let shown {
       lines.append(paint("FINDING \(finding + 1) of \(own.count)", .strong))

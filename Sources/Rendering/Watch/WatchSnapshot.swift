@@ -2,7 +2,7 @@
 package struct WatchSnapshot: Sendable {
   /// One service in one line.
   package struct Service: Equatable, Sendable {
-    package enum Status: Sendable { case well, odd, bad, gone }
+    package enum Status: Sendable { case healthy, degraded, failing, gone }
 
     package var name: String
     package var state: String
@@ -11,19 +11,19 @@ package struct WatchSnapshot: Sendable {
     /// Errors in each of the last minutes, the present one last.
     package var errors: [Int]
     /// The CPU usage as the engine prints it; empty if unknown.
-    package var processor: String
+    package var cpu: String
     package var memory: String
 
     package init(
       name: String, state: String, status: Status, restarts: Int = 0, errors: [Int] = [],
-      processor: String = "", memory: String = ""
+      cpu: String = "", memory: String = ""
     ) {
       self.name = name
       self.state = state
       self.status = status
       self.restarts = restarts
       self.errors = errors
-      self.processor = processor
+      self.cpu = cpu
       self.memory = memory
     }
   }

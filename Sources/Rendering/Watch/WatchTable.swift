@@ -12,7 +12,7 @@ struct WatchTable {
   private static let minutes = 10
 
   /// The header and the rows that fit, centred on the selected service.
-  func lines(picked: String?, maxRows: Int) -> [String] {
+  func lines(selected: String?, maxRows: Int) -> [String] {
     let widths = Widths(services, columns)
     let title = widths.row(
       name: "SERVICE", state: "STATE", restarts: "RESTARTS", errors: "ERRORS/MIN", cpu: "CPU",
@@ -20,13 +20,13 @@ struct WatchTable {
     var lines = [TerminalStyle.faint.paint("  " + title, usesColor: usesColor)]
     guard !services.isEmpty else { return lines + ["  no containers yet"] }
     let room = max(1, maxRows - 1)
-    let index = services.firstIndex { $0.name == picked } ?? 0
+    let index = services.firstIndex { $0.name == selected } ?? 0
     let isCut = services.count > room
     let shown = isCut ? max(1, room - 1) : room
     let start = min(max(0, index - shown / 2), max(0, services.count - shown))
     let highest = services.flatMap(\.errors).max() ?? 0
     for service in services.dropFirst(start).prefix(shown) {
-      lines.append(line(service, widths, highest, isPicked: service.name == picked))
+      lines.append(line(service, widths, highest, isPicked: service.name == selected))
     }
     if isCut {
       let rest = services.count - min(shown, services.count)
@@ -45,7 +45,7 @@ struct WatchTable {
     let text = widths.row(
       name: SanitizedText.line(service.name), state: SanitizedText.line(service.state),
       restarts: service.restarts > 0 ? Phrase.number(service.restarts) : "", errors: errors,
-      cpu: SanitizedText.line(service.processor), memory: SanitizedText.line(service.memory))
+      cpu: SanitizedText.line(service.cpu), memory: SanitizedText.line(service.memory))
     let mark = isPicked ? "> " : "  "
     return mark + service.status.style.paint(text, usesColor: usesColor)
   }
@@ -71,7 +71,7 @@ struct WatchTable {
       room = max(1, columns - 2)
       name = min(widest(services.map(\.name), 7), max(10, room / 3))
       var left = room - name - 1 - 9
-      if services.contains(where: { !$0.processor.isEmpty }) {
+      if services.contains(where: { !$0.cpu.isEmpty }) {
         cpu = 8
         memory = min(widest(services.map(\.memory), 6), columns < 100 ? 9 : 22)
         if left < cpu + memory + 2 + 18 { (cpu, memory) = (0, 0) }
@@ -111,9 +111,9 @@ struct WatchTable {
 extension WatchSnapshot.Service.Status {
   var style: TerminalStyle {
     switch self {
-    case .well: .plain
-    case .odd: .caution
-    case .bad: .bad
+    case .healthy: .plain
+    case .degraded: .caution
+    case .failing: .bad
     case .gone: .faint
     }
   }

@@ -1,3 +1,4 @@
+import Basics
 import LogStream
 
 /// The lexical classes of a token in an English log.
@@ -75,6 +76,6 @@ struct WordClass: OptionSet, Sendable {
       return true
     }
     let hasInnerCapital = token.dropFirst().contains(where: \.isUpper)
-    return hasInnerCapital && token.contains { $0 >= UInt8(ascii: "a") && $0 <= UInt8(ascii: "z") }
+    return hasInnerCapital && token.contains { $0.isLower }
   }
 }

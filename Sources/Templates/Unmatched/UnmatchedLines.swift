@@ -33,7 +33,7 @@ package struct UnmatchedLines: Sendable {
   /// The number of notes above which those of dropped shapes are pruned.
   private static let maxNotes = 2 * ShapeSketch.maxSlots
 
-  package init(keepsMessages _: Bool = false) {}
+  package init() {}
 
   /// Whether nothing was counted.
   package var isEmpty: Bool { miner.messages == 0 }
@@ -112,7 +112,7 @@ package struct UnmatchedLines: Sendable {
   }
 
   /// Whether a record of one of some shapes was counted.
-  package func holds(anyOf shapes: [ShapeID]) -> Bool {
+  package func contains(anyOf shapes: [ShapeID]) -> Bool {
     shapes.contains { notes[$0] != nil }
   }
 

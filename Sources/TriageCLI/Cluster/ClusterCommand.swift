@@ -43,17 +43,17 @@ enum ClusterCommand: Command {
     do {
       arguments = try ClusterArguments(words, timeout: 15)
     } catch {
-      return refusal("\(error)")
+      return usageError("\(error)")
     }
     if !arguments.saved.isEmpty, !arguments.endpoints.isEmpty {
-      return refusal("--saved and --node cannot be used together")
+      return usageError("--saved and --node cannot be used together")
     }
     guard arguments.saved.isEmpty else {
       let source = ClusterSource(saved: arguments.saved + arguments.composeFiles)
       return outcome(source, arguments, commandContext.terminal)
     }
     guard var source = ClusterSource(live: arguments, commandContext) else {
-      return refusal("no nodes to query; use --node, --compose or --saved DIR")
+      return usageError("no nodes to query; use --node, --compose or --saved DIR")
     }
     let key: String?
     do {

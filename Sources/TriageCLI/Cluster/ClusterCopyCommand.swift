@@ -54,20 +54,20 @@ enum ClusterCopyCommand: Command {
   ) -> CommandLineProgram.Outcome {
     let (sources, targets) = (words.all("--from"), words.all("--to"))
     guard !sources.isEmpty, !targets.isEmpty else {
-      return refusal("--from URL and --to URL are required")
+      return usageError("--from URL and --to URL are required")
     }
     let terminal = commandContext.terminal
     let arguments: ClusterArguments
     do {
       arguments = try ClusterArguments(words, timeout: 120)
     } catch {
-      return refusal("\(error)")
+      return usageError("\(error)")
     }
     let bases = (sources + targets).compactMap { NodeEndpoint($0)?.base }
     guard bases.count == sources.count + targets.count else {
-      return refusal("--from and --to must be http://HOST:PORT without a password")
+      return usageError("--from and --to must be http://HOST:PORT without a password")
     }
-    guard Set(bases).count == bases.count else { return refusal("an address is given twice") }
+    guard Set(bases).count == bases.count else { return usageError("an address is given twice") }
     var copy = ClusterCopy(
       from: Array(bases.prefix(sources.count)), to: Array(bases.suffix(targets.count)),
       transport: arguments.transport(commandContext, perHost: 16), sleep: Poller.sleep(seconds:),

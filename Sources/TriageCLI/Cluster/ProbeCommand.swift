@@ -48,16 +48,16 @@ package enum ProbeCommand: Command {
     do {
       arguments = try ClusterArguments(words, timeout: 35)
     } catch {
-      return refusal("\(error)")
+      return usageError("\(error)")
     }
     guard let collection = words["--collection"] else {
       let known = collections(arguments, commandContext)
-      return refusal(
+      return usageError(
         "--collection NAME is required"
           + (known.isEmpty ? "" : "; available collections: " + known.joined(separator: ", ")))
     }
     guard words.has("--yes") else {
-      return refusal(
+      return usageError(
         "this writes one record to `\(collection)` and deletes it again; add --yes to confirm"
       )
     }
@@ -68,7 +68,7 @@ package enum ProbeCommand: Command {
       return error.outcome
     }
     guard var source = ClusterSource(live: arguments, commandContext) else {
-      return refusal("no nodes to probe; use --node or --compose")
+      return usageError("no nodes to probe; use --node or --compose")
     }
     // From here on the record is deleted even if ctrl-C is pressed.
     Interruption.hold()
@@ -79,7 +79,7 @@ package enum ProbeCommand: Command {
     var endpoints = source.endpoints
     if let via = words["--via"] {
       endpoints = endpoints.filter { $0.service == via || $0.node == via }
-      guard !endpoints.isEmpty else { return refusal("--via \(via): no such node") }
+      guard !endpoints.isEmpty else { return usageError("--via \(via): no such node") }
     }
     switch ProbePlan(collection, in: source.cluster, endpoints: endpoints, settings) {
     case .refused(let reason):

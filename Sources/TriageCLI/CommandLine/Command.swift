@@ -46,7 +46,7 @@ extension Command {
       if let path = words["--output"], syntax.title != "redact",
         OutputFile.isAmong(path, words.operands + words.all("--baseline"))
       {
-        return refusal("--output \(path) would overwrite an input; name another file")
+        return usageError("--output \(path) would overwrite an input; name another file")
       }
       guard CommandRegistry.takingStacks.contains(where: { $0 == Self.self }) else {
         return outcome(words, commandContext)
@@ -93,14 +93,14 @@ extension Command {
   }
 
   /// The outcome of a usage error.
-  static func refusal(_ reason: String) -> CommandLineProgram.Outcome {
+  static func usageError(_ reason: String) -> CommandLineProgram.Outcome {
     ExitStatus.usage.error("\(reason)\nsee logtriage \(syntax.title) --help")
   }
 
   /// The message and exit status of an error that ends a command.
   static func outcome(of error: any Error) -> CommandLineProgram.Outcome {
     switch error {
-    case let error as UsageError: refusal(error.description)
+    case let error as UsageError: usageError(error.description)
     case let error as AnalysisError: error.outcome
     case let error as FixFailure: error.status.error(error.reason)
     case let error as PatternSources.Missing: ExitStatus.usage.error(error.message)

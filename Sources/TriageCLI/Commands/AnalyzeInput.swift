@@ -55,7 +55,7 @@ enum AnalyzeInput {
   /// Whether the engine has containers that were started from a folder.
   private static func hasContainers(_ folder: String, _ terminal: Terminal) -> Bool {
     let program = DockerProgram(environment: terminal.environment)
-    guard let listing = try? program.ask(.list(ContainerChoice())) else { return false }
+    guard let listing = try? program.query(.list(ContainerChoice())) else { return false }
     return FolderProject.name(of: folder, ListedContainer.list(listing)) != nil
   }
 

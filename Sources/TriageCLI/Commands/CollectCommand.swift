@@ -63,7 +63,7 @@ package enum CollectCommand: Command {
     let choice = ContainerChoice(project: words["--project"], labels: words.all("--label"))
     let since = words["--since"]
     guard DockerInvocation.events(choice, since: since, until: nil).arguments != nil else {
-      return refusal("invalid value for --project, --label or --since; use docker's syntax")
+      return usageError("invalid value for --project, --label or --since; use docker's syntax")
     }
     let source = LiveEvidence(
       environment: commandContext.environment, composeFiles: words.all("--compose")

@@ -29,7 +29,7 @@ package enum ExplainCommand: Command {
       let hint =
         near.isEmpty
         ? Spelling.hint(id, among: catalog.ids) : "; similar: " + near.joined(separator: ", ")
-      return refusal("unknown ID `\(id)`\(hint)")
+      return usageError("unknown ID `\(id)`\(hint)")
     }
     let terminal = commandContext.terminal
     return (page.text(columns: min(100, terminal.width), usesColor: terminal.usesColor), "", 0)

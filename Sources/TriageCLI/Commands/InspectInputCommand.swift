@@ -54,9 +54,9 @@ package struct InspectInputCommand: Command {
           return row
         }
       }
-      return rows + tree.refusals.map { Row(path: $0.path, size: 0, problem: $0.reason) }
+      return rows + tree.skipped.map { Row(path: $0.path, size: 0, problem: $0.reason) }
     } catch {
-      return [Row(path: path, size: 0, problem: EvidenceIntake.words(error))]
+      return [Row(path: path, size: 0, problem: EvidenceIntake.message(error))]
     }
   }
 
@@ -72,7 +72,7 @@ package struct InspectInputCommand: Command {
     do {
       try reader.read(from: try tree.open(entry)) { _ in }
     } catch {
-      row.problem = EvidenceIntake.words(error)
+      row.problem = EvidenceIntake.message(error)
     }
     row.statistics = reader.statistics
     if entry.hasKnownSize {

@@ -158,10 +158,10 @@ extension InspectInputCommand {
       members.append(("last", .string(Timestamp(nanoseconds: last).description)))
     }
     if let offset = row.offset {
-      members.append(("clockOffset", .numeral(seconds(offset.nanoseconds))))
+      members.append(("clockOffset", .verbatim(seconds(offset.nanoseconds))))
       members.append(("clockLines", .integer(offset.lines)))
     }
-    if let skew = row.skew { members.append(("clockSkew", .numeral(seconds(skew)))) }
+    if let skew = row.skew { members.append(("clockSkew", .verbatim(seconds(skew)))) }
     let damage = statistics.damage.map {
       JSONOutput.members([
         "offset": .integer($0.offset), "length": .integer($0.length), "reason": .string($0.reason),

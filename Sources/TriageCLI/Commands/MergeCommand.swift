@@ -83,7 +83,7 @@ package struct MergeCommand: Command {
     do throws(LogStreamError) {
       bytes = try DescriptorSource(path: path).bytes(limit: Self.maxPartBytes + 1)
     } catch {
-      throw PartFile.Unreadable(reason: EvidenceIntake.words(error))
+      throw PartFile.Unreadable(reason: EvidenceIntake.message(error))
     }
     guard bytes.count <= Self.maxPartBytes else {
       throw PartFile.Unreadable(reason: "larger than \(Self.maxPartBytes) bytes")

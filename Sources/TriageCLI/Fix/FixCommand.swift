@@ -44,7 +44,7 @@ package struct FixCommand: Command {
     let terminal = commandContext.terminal
     if words.has("--undo") {
       guard !words.has("--apply"), words.operands.count <= 1 else {
-        return refusal("--undo takes at most one folder or project, and no --apply")
+        return usageError("--undo takes at most one folder or project, and no --apply")
       }
       do {
         let lines = try FixJournal(terminal.environment).undo(words.operands.first ?? ".")
@@ -53,7 +53,9 @@ package struct FixCommand: Command {
         return ExitStatus.found.error(error.reason)
       }
     }
-    guard words.has("--apply") || !words.has("--yes") else { return refusal("--yes needs --apply") }
+    guard words.has("--apply") || !words.has("--yes") else {
+      return usageError("--yes needs --apply")
+    }
     let source = try FixSource(words, terminal)
     var diagnosis = try source.diagnose()
     if let site = try? ProjectSite(diagnosis.containers, terminal.environment) {

@@ -52,7 +52,7 @@ extension RepairCommand {
       try run(ClusterRepair(options, host: host, transport: transport), words, output: &output)
       return (output, "", ExitStatus.nothingFound.rawValue)
     } catch let error as UsageError {
-      return refusal("\(error)")
+      return usageError("\(error)")
     } catch RepairError.notConfirmed(let plan) {
       return ("nothing was changed: add --yes to \(plan)\n", "", ExitStatus.found.rawValue)
     } catch RepairError.failed(let reason) where !commandContext.isInterrupted() {

@@ -94,7 +94,7 @@ final class ScreenDisplay: WatchDisplay {
     terminal.suspendIfRequested()
     self.snapshot = snapshot
     if let notice, ContinuousClock.now < notice.until { self.snapshot.notice = notice.text }
-    if screen.isOpen, let picked = screen.picked { self.snapshot.lines = lines(picked) }
+    if screen.isOpen, let selected = screen.selected { self.snapshot.lines = lines(selected) }
     terminal.draw { screen.frame(self.snapshot, columns: $0, rows: $1) }
     shown = .now
     isStale = false
@@ -114,7 +114,7 @@ final class ScreenDisplay: WatchDisplay {
   }
 
   func close() {
-    terminal.giveBack()
+    terminal.leaveFullScreen()
     isClosed = true
   }
 }

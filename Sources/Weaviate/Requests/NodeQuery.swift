@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// Queries every node of a cluster, with read-only requests.
@@ -167,8 +168,7 @@ package struct NodeQuery: Sendable {
   package static func isPlain(_ name: String) -> Bool {
     !name.isEmpty && name.utf8.count <= 255
       && name.utf8.allSatisfy { byte in
-        (0x30...0x39).contains(byte) || (0x41...0x5a).contains(byte)
-          || (0x61...0x7a).contains(byte) || byte == 0x5f
+        byte.isAlphanumeric || byte == 0x5f
       }
   }
 

@@ -1,3 +1,5 @@
+import Basics
+
 extension YAMLParser {
   /// What happens to the line breaks at the end of a block scalar.
   private enum Chomping {

@@ -1,3 +1,5 @@
+import Basics
+
 extension YAMLParser {
   /// Reads the whole text (l-yaml-stream).
   mutating func parseStream() throws(YAMLError) {

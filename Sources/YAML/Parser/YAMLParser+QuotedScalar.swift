@@ -1,3 +1,5 @@
+import Basics
+
 extension YAMLParser {
   /// Reads `'…'`.
   mutating func parseSingleQuoted(indent: Int) throws(YAMLError) {

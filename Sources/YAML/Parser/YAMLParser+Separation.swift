@@ -1,3 +1,5 @@
+import Basics
+
 extension YAMLParser {
   /// Skips blanks, comments and line breaks up to the next token (s-l-comments).
   ///

@@ -1,3 +1,5 @@
+import Basics
+
 /// Reads bytes into events by the productions of YAML 1.2.2; nothing is ever read twice but the
 /// blank lines after a plain scalar.
 ///

@@ -12,7 +12,8 @@ extension CheckCase {
       fires: services(
         "a: {build: ., mem_limit: 256m, command: node --max-old-space-size=300 x.js}"),
       isSilent: services(
-        "a: {build: ., mem_limit: 256m, environment: {NODE_OPTIONS: '--max-old-space-size=128'}}")),
+        "a: {build: ., mem_limit: 256m, environment: {NODE_OPTIONS: '--inspect=9229 --max-old-space-size=128'}}"
+      )),
     CheckCase(
       rule: "heap-small",
       fires: services("a: {build: ., environment: {NODE_OPTIONS: '--max-old-space-size=64'}}"),

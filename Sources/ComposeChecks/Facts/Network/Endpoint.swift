@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 
 /// An address in a client's setting: a URL, `host:port`, or libpq's `host=… dbname=…`.
@@ -119,7 +120,7 @@ extension Endpoint {
   private static func isHost(_ text: Substring) -> Bool {
     !text.isEmpty && text.utf8.count <= 253
       && text.utf8.allSatisfy { byte in
-        (97...122).contains(byte) || (65...90).contains(byte) || (48...57).contains(byte)
+        byte.isAlphanumeric
           || byte == 45 || byte == 46 || byte == 95
       }
   }

@@ -38,7 +38,7 @@ package struct ComposeFixCommand: Command {
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     let wanted = words.options.filter { $0.name != "--no-redact" }
-    guard !wanted.isEmpty else { return refusal("nothing to change; use --set or --unset") }
+    guard !wanted.isEmpty else { return usageError("nothing to change; use --set or --unset") }
     let parsed = ComposeFiles(words.operands)
     let files = SeenFiles(commandContext.readFile)
     let read: ComposeProject.FileReader = { path in

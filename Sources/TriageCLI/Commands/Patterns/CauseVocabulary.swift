@@ -92,7 +92,7 @@ struct CauseVocabulary {
       """
       curl version endpoints nodes services ports pairs together count named first.service first.port
       free-port any.port data-path old-names with-damaged-store with-damaged-shards
-      with-damaged-counts read-only alone missing aside aside.services aside.pairs kept.services
+      with-damaged-counts read-only alone missing aside aside.services aside.pairs kept.service
       kept.port majority.services sound.service sound.port sound.data-path single collections
       replicated unequal filled damaged.replicated damaged.files lost-voters all-voters all-count
       left.service left.node left.port left.volume left.image left.address addresses partial project

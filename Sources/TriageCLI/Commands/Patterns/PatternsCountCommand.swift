@@ -34,7 +34,7 @@ package enum PatternsCountCommand: Command {
         let counts = try lineCounts(of: literals, in: words.operands)
         return (zip(counts, texts).map { "\($0)\t\($1)" }.joined(), "", 0)
       } catch {
-        return ("", "error: \(EvidenceIntake.words(error))\n", ExitStatus.incomplete.rawValue)
+        return ("", "error: \(EvidenceIntake.message(error))\n", ExitStatus.incomplete.rawValue)
       }
     }
   }

@@ -23,7 +23,7 @@ package enum PatternsShowCommand: Command {
     guard let rule = library.rules.first(where: { $0.id == id }) else {
       let near = library.rules.map(\.id).filter { $0.contains(id) }.prefix(8)
       let help = near.isEmpty ? "see logtriage patterns list" : near.joined(separator: ", ")
-      return refusal("no rule \"\(id)\"; \(help)")
+      return usageError("no rule \"\(id)\"; \(help)")
     }
     func lines(_ templates: [Template]) -> String { templates.map(\.text).joined(separator: "\n") }
     let rows: [(String, String)] = [

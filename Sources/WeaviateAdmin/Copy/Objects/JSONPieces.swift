@@ -1,3 +1,5 @@
+import Basics
+
 /// Finds the byte ranges of the values in a JSON text without parsing them.
 ///
 /// An object is copied into a batch as its server wrote it: no number is rounded, and a long vector
@@ -47,7 +49,7 @@ struct JSONPieces {
       let text = bytes.dropFirst().dropLast()
       return text.contains(UInt8(ascii: "\\")) ? nil : String(decoding: text, as: UTF8.self)
     }
-    return (0x30...0x39).contains(first) ? String(decoding: bytes, as: UTF8.self) : nil
+    return first.isDigit ? String(decoding: bytes, as: UTF8.self) : nil
   }
 
   var isNull: Bool { bytes.elementsEqual("null".utf8) }

@@ -24,7 +24,7 @@ extension StoredObject {
     members["properties"] = Self.verbatimObject(
       values.mapValues(Self.clampingIntegers).merging(references.mapValues(Self.list)) { $1 })
     var named = vectors.mapValues { String(decoding: $0, as: UTF8.self) }
-    members["vector"] = named.removeValue(forKey: Self.unnamedVector).map(JSONOutput.numeral)
+    members["vector"] = named.removeValue(forKey: Self.unnamedVector).map(JSONOutput.verbatim)
     if !named.isEmpty { members["vectors"] = Self.verbatimObject(named) }
     return .object(members.sorted { $0.key < $1.key })
   }
@@ -32,7 +32,7 @@ extension StoredObject {
   /// Joins members as they were read; the writer would escape the escapes in their names again.
   private static func verbatimObject(_ members: [String: String]) -> JSONOutput {
     let list = members.sorted { $0.key < $1.key }.map { "\"\($0.key)\":\($0.value)" }
-    return .numeral("{\(list.joined(separator: ","))}")
+    return .verbatim("{\(list.joined(separator: ","))}")
   }
 
   /// 2^63 as a server lists it: it rounds the largest integers, and then refuses its own number.

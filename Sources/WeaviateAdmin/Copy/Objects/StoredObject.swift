@@ -1,3 +1,4 @@
+import Basics
 import JSON
 import Weaviate
 
@@ -69,7 +70,7 @@ struct StoredObject: Equatable, Sendable {
   static func isID(_ text: String) -> Bool {
     text.utf8.count == 36
       && text.utf8.allSatisfy { byte in
-        (0x30...0x39).contains(byte) || (0x61...0x66).contains(byte | 0x20) || byte == 0x2d
+        byte.isHexDigit || byte == 0x2d
       }
   }
 
