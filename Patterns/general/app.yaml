@@ -101,7 +101,8 @@ rules:
       - 'Running on https://{listening:word}'
       - 'Listening at: http://{listening:word}'
       - 'Uvicorn running on http://{listening:word}'
-      - 'Now listening on: {listening:word}'
+      - match: 'Now listening on: {listening:word}'
+        role: ready
       - 'Tomcat started on port(s): {listening:port}'
       - 'Tomcat started on port {listening:port}'
       - 'Netty started on port {listening:port}'
@@ -351,7 +352,8 @@ rules:
     title: "A program's connection to a peer is refused"
     severity: neutral
     match:
-      - 'connection to server at "{refused-host:host}" ({:ip}), port {refused-port:port} failed: Connection refused'
+      - match: 'connection to server at "{refused-host:host}" ({:ip}), port {refused-port:port} failed: Connection refused'
+        class: connection-refused
       - 'connection to server at "{refused-host:host}", port {refused-port:port} failed: Connection refused'
       - 'Is the server running on host "{refused-host:host}" ({:ip}) and accepting'
       - 'connect ECONNREFUSED {refused:word}'

@@ -13,7 +13,6 @@ rules:
       - 'npm error code'
       - 'npm ERR! code'
       - 'command failed with exit code'
-      - 'Worker failed to boot'
       - 'Application startup failed'
       - 'entered FATAL state'
       - 'Traceback (most recent call last)'
@@ -34,7 +33,6 @@ rules:
       - 'More information may be available'
       - 'command was: {}'
       - 'command failed: {}'
-      - 'Error found at {}'
       - '*** [{}] Error {}'
       - 'see message'
       - 'could not perform {} setup'
@@ -111,7 +109,6 @@ rules:
       - initialization failed
       - initialization aborted
       - initialisation failed
-      - failed to initialize
       - core dump
       - 'errors found in'
       - 'rm: can''t remove'

@@ -11,7 +11,6 @@ rules:
       - 'Connection refused'
       - '[Errno 111] Connect call failed ({address})'
       - 'java.net.ConnectException: Connection refused'
-      - 'connection to server at "{host}" ({}), port {port} failed: Connection refused'
       - 'connection to server on socket "{path}" failed: {cause}'
       - 'could not connect to server: {cause}'
       - 'Connection to {host}:{port} refused. Check that the hostname and port are correct and that the postmaster is accepting TCP/IP connections.'

@@ -60,7 +60,6 @@ rules:
       - magic number
       - magic header
       - invalid header
-      - unexpected end of file
       - unexpected end of data
       - damaged
       - inconsistent data
@@ -80,7 +79,6 @@ rules:
       - bad block
       - unable to load shard
       - 'crc'
-      - 'truncated'
       - 'inconsistent'
       - ' torn '
       - 'is corrupt'

@@ -62,8 +62,6 @@ rules:
       - found backend type
       - minimum compatible
       - not supported by this version
-      - 'downgrade'
-      - 'downgrading'
       - 'database version'
       - 'db version'
       - 'storage version'

@@ -33,7 +33,6 @@ rules:
       - low disk
       - disk space
       - flood stage
-      - flood-stage
       - disk watermark
       - disk usage exceeded
       - disk usage

@@ -2,11 +2,9 @@
 rules:
   - role: noise
     match:
-      - 'invalid length of startup packet'
       - 'TLS handshake error from {}: EOF'
       - 'TLS handshake error from {}: read: connection reset by peer'
       - 'http: Server closed'
-      - 'automatic recovery in progress'
       - 'invalid record length at {}'
       - 'client prematurely closed connection'
       - 'already exists, skipping'
@@ -44,7 +42,6 @@ rules:
       - 'Included extra file "{}" during parsing'
       - 'Running in "debug" mode. Switch to "release" mode'
       - 'You trusted all proxies, this is NOT safe'
-      - 'An illegal reflective access operation has occurred'
       - 'Illegal reflective access by'
       - 'Use --illegal-access=warn'
       - 'All illegal access operations will be denied'
@@ -107,7 +104,6 @@ rules:
       - error handler
       - error reporting
       - fail-fast
-      - fail_fast
       - if this fails
       - if it fails
       - in case of
@@ -143,7 +139,6 @@ rules:
       - 'no pending migrations'
       - 'no migrations needed'
       - 'no need to'
-      - 'nothing to migrate'
       - 'userwarning:'
       - 'syntaxwarning:'
       - 'php deprecated:'

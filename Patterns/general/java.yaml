@@ -93,7 +93,8 @@ rules:
     severity: error
     match:
       - 'Unable to access jarfile {file:path}'
-      - 'Could not find or load main class {file:word}'
+      - match: 'Could not find or load main class {file:word}'
+        class: module-missing
       - 'no main manifest attribute'
     source: 'the JDK and the named libraries'
     examples:

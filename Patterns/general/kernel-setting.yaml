@@ -10,7 +10,6 @@ rules:
       - 'Function not implemented'
       - '{}: too many open files'
       - 'listen tcp {address}: bind: permission denied'
-      - 'bind() to {address} failed (13: Permission denied)'
       - 'could not bind to address {address}: Permission denied'
       - 'listen EACCES: permission denied {address}'
       - 'unable to bind to port {port}: permission denied'

@@ -85,9 +85,7 @@ rules:
       - check permissions
       - file permissions
       - folder permissions
-      - 'not writeable'
       - 'readonly database'
-      - 'permissions are too open'
       - 'has wrong permissions'
       - 'write permission'
       - 'write access'

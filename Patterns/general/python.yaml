@@ -185,7 +185,8 @@ rules:
     title: 'A gunicorn worker does not start'
     severity: error
     match:
-      - 'Worker failed to boot'
+      - match: 'Worker failed to boot'
+        role: pointer
     source: 'CPython and the named libraries'
     examples:
       match:

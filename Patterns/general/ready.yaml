@@ -8,7 +8,6 @@ rules:
       - 'ready to handle connections'
       - 'Listening at: {}'
       - 'Application startup complete'
-      - 'Now listening on: {}'
       - 'Application started. Press Ctrl'
       - 'hit Ctrl-C to stop'
       - 'Daemon has completed initialization'
@@ -22,10 +21,12 @@ rules:
       - 'Running on local URL'
       - 'You can now view your Streamlit app'
       - listening at
+      - listening on
       - listening for
       - server started
       - started on port
       - running on port
+      - running on http
       - running at http
       - startup complete
       - startup completed

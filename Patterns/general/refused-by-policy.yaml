@@ -28,7 +28,6 @@ rules:
       - disallowed host
       - disallowedhost
       - 'invalid http_host'
-      - 'allowed_hosts'
       - allowed hosts
       - not allowed to connect
       - not allowed by
@@ -37,7 +36,6 @@ rules:
       - allowlist
       - whitelist
       - trusted domain
-      - 'trusted_domain'
       - trusted proxy
       - 'trusted_proxies'
       - untrusted proxy

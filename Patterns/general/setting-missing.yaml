@@ -117,8 +117,6 @@ rules:
       - not found in environment
       - no api key
       - no secret
-      - 'not configured'
-      - 'is not configured'
       - 'none configured'
       - 'no configuration'
       - 'mandatory'

@@ -97,7 +97,8 @@ rules:
     title: 'A command is not in the image'
     severity: error
     match:
-      - 'sh: {:int}: {command:path}: not found'
+      - match: 'sh: {:int}: {command:path}: not found'
+        class: start-command-broken
       - '/bin/sh: {command:path}: not found'
       - 'sh: line {:int}: {command:path}: not found'
       - 'line {:int}: {command:path}: command not found'
@@ -197,7 +198,8 @@ rules:
     title: 'A shared library that the program needs is not in the image'
     severity: error
     match:
-      - 'error while loading shared libraries: {module:path}: cannot open shared object file'
+      - match: 'error while loading shared libraries: {module:path}: cannot open shared object file'
+        class: module-missing
       - 'Error loading shared library {module:path}: No such file or directory'
       - 'version `GLIBC_{module}'' not found'
       - 'ImportError: {module:path}: cannot open shared object file'

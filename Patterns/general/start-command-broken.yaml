@@ -34,7 +34,6 @@ rules:
       - 'usermod: user ''{user}'' does not exist'
       - 'bash: -: invalid option'
       - 'sh: {}: Syntax error: {cause}'
-      - 'sh: {}: {name}: not found'
       - 'exec: {name}: not found'
       - '^^M: bad interpreter'
       - 'entrypoint.sh: Permission denied'

@@ -3,7 +3,6 @@ title: A certificate or key is not accepted
 rules:
   - class: tls
     match:
-      - 'x509: certificate is valid for {names}, not {host}'
       - 'x509: certificate has expired or is not yet valid: current time {} is after {u}'
       - 'x509: cannot validate certificate for {ip} because it doesn''t contain any IP SANs'
       - 'x509: failed to load system roots and no roots provided'
@@ -48,12 +47,10 @@ rules:
       - handshake
       - pkix
       - self-signed
-      - self signed
       - unknown ca
       - ssl error
       - sslerror
       - ssl routines
-      - 'ssl_error'
       - sslexception
       - tls error
       - 'tls:'
@@ -68,7 +65,6 @@ rules:
       - ssl connection
       - 'pem file'
       - '.pem'
-      - 'private key'
       - 'certificate file'
       - 'cert file'
 
@@ -76,7 +72,8 @@ rules:
     title: 'A certificate was issued for a different host name'
     severity: error
     match:
-      - 'x509: certificate is valid for {names}, not {name:host}'
+      - match: 'x509: certificate is valid for {names}, not {name:host}'
+        class: tls
       - 'Hostname mismatch, certificate is not valid for ''{name}'''
       - 'ERR_TLS_CERT_ALTNAME_INVALID'
       - 'No subject alternative DNS name matching {name:host} found'

@@ -71,7 +71,6 @@ rules:
       - invalid username
       - invalid token
       - invalid api key
-      - 'invalid api_key'
       - incorrect api key
       - api key is invalid
       - unauthorized
@@ -82,7 +81,6 @@ rules:
       - signature does not match
       - signaturedoesnotmatch
       - invalid access key
-      - 'invalid_password'
       - status code 401
       - '401 unauthorized'
       - token expired

@@ -4,10 +4,6 @@ data:
   - {path: /opt/airflow/logs, uid: 50000, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
   - {path: /opt/airflow/dags, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
 rules:
-  - role: ready
-    match:
-      - 'Listening at: http'
-      - 'Uvicorn running on http'
   - match: 'You need to initialize the database. Please run'
     class: database-not-prepared
     object: airflow-init

@@ -1,10 +1,6 @@
 product: aspnetcore
 images: [mcr.microsoft.com/dotnet/aspnet]
 rules:
-  - role: ready
-    match:
-      - 'Now listening on: http'
-      - 'Application started. Press Ctrl+C to shut down.'
   - match: 'Unable to configure HTTPS endpoint. No server certificate was specified, and the default developer certificate could not be found or is out of date.'
     class: tls
     object: ASPNETCORE_Kestrel__Certificates__Default__Path

@@ -4,10 +4,6 @@ data:
   - {path: /config}
   - {path: /metadata}
 rules:
-  - role: ready
-    match:
-      - 'Listening on port'
-      - 'Listening on http'
   - match: '[Database] Failed to connect to db{cause}'
     class: path-not-permitted
     object: /config/absdatabase.sqlite

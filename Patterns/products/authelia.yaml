@@ -3,8 +3,6 @@ images: [authelia/authelia, ghcr.io/authelia/authelia]
 data:
   - {path: /config, note: uid from PUID}
 rules:
-  - match: 'Startup complete'
-    role: ready
   - match: "storage: option 'encryption_key' is required"
     class: setting-missing
     object: storage.encryption_key

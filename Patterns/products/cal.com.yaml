@@ -3,7 +3,6 @@ images: [calcom/cal.com, calcom.docker.scarf.sh/calcom/cal.com]
 rules:
   - role: ready
     match:
-      - '✓ Ready in'
       - 'ready - started server on'
   - match: 'Please set NEXTAUTH_SECRET'
     class: setting-missing

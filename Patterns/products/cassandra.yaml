@@ -7,7 +7,6 @@ rules:
   - role: ready
     match:
       - 'Starting listening for CQL clients on'
-      - 'Startup complete'
   - match: 'Saved cluster name {old} != configured name {new}'
     class: cluster-membership
     object: CASSANDRA_CLUSTER_NAME

@@ -5,9 +5,6 @@ data:
 rules:
   - match: 'wsgi starting up on http'
     role: ready
-  - match: 'Running on http'
-    role: ready
-    any-program: true
   - match: "Error connecting to the browser - Exception '{cause}'"
     class: connection-refused
     object: PLAYWRIGHT_DRIVER_URL

@@ -3,8 +3,6 @@ images: [chatwoot/chatwoot]
 data:
   - {path: /app/storage}
 rules:
-  - match: 'Listening on http'
-    role: ready
   - match: 'relation "installation_configs" does not exist'
     class: database-not-prepared
     object: 'db:chatwoot_prepare'

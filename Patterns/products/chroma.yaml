@@ -3,10 +3,6 @@ images: [chromadb/chroma, ghcr.io/chroma-core/chroma]
 data:
   - {path: /data, note: 1.0 and later; /chroma/chroma before}
 rules:
-  - role: ready
-    match:
-      - 'Uvicorn running on http'
-      - 'Application startup complete.'
   - match: 'You are using a deprecated configuration of Chroma.'
     class: setting-invalid
     meaning: Settings of versions before 0.4 are still given.

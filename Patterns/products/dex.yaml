@@ -5,8 +5,6 @@ data:
 rules:
   - role: ready
     match:
-      - 'msg="listening on"'
-      - '"msg":"listening on"'
       - 'listening (http) on'
   - match: 'failed to initialize storage connectors'
     class: setting-invalid

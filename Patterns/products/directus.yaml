@@ -5,8 +5,6 @@ data:
   - {path: /directus/database}
   - {path: /directus/extensions}
 rules:
-  - match: 'Server started at http'
-    role: ready
   - match: "Database doesn't have Directus tables installed."
     class: database-not-prepared
     object: directus bootstrap

@@ -6,7 +6,6 @@ rules:
   - role: ready
     match:
       - 'Listening on 0.0.0.0:3000'
-      - 'Listening on http'
   - match: 'YAML syntax error. Please check your containers/*.yml config files.'
     class: setting-invalid
     object: app.yml

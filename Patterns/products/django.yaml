@@ -4,8 +4,6 @@ rules:
   - role: ready
     match:
       - 'Starting development server at http'
-      - 'Listening at: http'
-      - 'Uvicorn running on http'
   - match: 'Invalid HTTP_HOST header: {host}. You may need to add {} to ALLOWED_HOSTS.'
     class: refused-by-policy
     object: ALLOWED_HOSTS

@@ -4,10 +4,6 @@ data:
   - {path: /var/www/html/sites}
   - {path: /opt/drupal/web/sites}
 rules:
-  - role: ready
-    match:
-      - 'resuming normal operations'
-      - 'ready to handle connections'
   - match: 'SQLSTATE[HY000] [2002]'
     class: connection-refused
     object: host

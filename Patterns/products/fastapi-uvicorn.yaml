@@ -4,7 +4,6 @@ rules:
   - role: ready
     match:
       - 'Uvicorn running on'
-      - 'Application startup complete.'
   - match: 'Error loading ASGI app. {cause}'
     class: start-command-broken
     meaning: The application cannot be loaded.

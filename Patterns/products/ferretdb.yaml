@@ -3,8 +3,6 @@ images: [ghcr.io/ferretdb/ferretdb, ghcr.io/ferretdb/ferretdb-eval]
 data:
   - {path: /state}
 rules:
-  - match: 'Listening on TCP'
-    role: ready
   - match: '(please check DocumentDB installation)'
     class: module-missing
     object: documentdb

@@ -3,8 +3,6 @@ images: [fireflyiii/core]
 data:
   - {path: /var/www/html/storage/upload}
 rules:
-  - match: 'resuming normal operations'
-    role: ready
   - match: 'Unsupported cipher or incorrect key length'
     class: setting-invalid
     object: APP_KEY

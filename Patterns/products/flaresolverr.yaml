@@ -1,8 +1,6 @@
 product: flaresolverr
 images: [ghcr.io/flaresolverr/flaresolverr, flaresolverr/flaresolverr, 21hsmw/flaresolverr, alexfozor/flaresolverr]
 rules:
-  - match: 'Serving on http'
-    role: ready
   - match: 'Error solving the challenge. Timeout after {seconds} seconds.'
     class: peer-unreachable
     object: maxTimeout

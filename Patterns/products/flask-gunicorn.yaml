@@ -3,7 +3,6 @@ images: [python, tiangolo/meinheld-gunicorn-flask]
 rules:
   - role: ready
     match:
-      - 'Listening at: http'
       - 'Booting worker with pid'
       - '* Running on http'
   - match: "ModuleNotFoundError: No module named '{module}'"

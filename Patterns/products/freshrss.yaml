@@ -4,8 +4,6 @@ data:
   - {path: /var/www/FreshRSS/data}
   - {path: /var/www/FreshRSS/extensions}
 rules:
-  - match: 'resuming normal operations'
-    role: ready
   - match: 'FreshRSS database error: {cause}'
     class: connection-refused
     object: '--db-host'

@@ -5,7 +5,6 @@ data:
 rules:
   - role: ready
     match:
-      - 'Initialization Sequence Completed'
       - 'Public IP address is'
   - match: 'AUTH: Received control message: AUTH_FAILED'
     class: wrong-credentials

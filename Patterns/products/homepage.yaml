@@ -5,7 +5,6 @@ data:
 rules:
   - role: ready
     match:
-      - '✓ Ready in'
       - 'Listening on port 3000'
   - match: 'Host validation failed for: {host}. Hint'
     class: refused-by-policy

@@ -3,8 +3,6 @@ images: [httpd, bitnami/apache, ubuntu/apache2]
 data:
   - {path: /usr/local/apache2/htdocs, note: 'workers run as www-data, 33 in Debian and 82 in Alpine tags'}
 rules:
-  - match: 'resuming normal operations'
-    role: ready
   - match: "Invalid command '{directive}', perhaps misspelled or defined by a module not included in the server configuration"
     class: setting-invalid
     any-program: true

@@ -7,7 +7,6 @@ data:
 rules:
   - role: ready
     match:
-      - 'Listening on HTTP'
       - 'msg=Listening'
       - 'Starting HTTP service'
   - match: 'missing parameter, cannot init InfluxDB'

@@ -3,8 +3,6 @@ images: [jaegertracing/all-in-one, jaegertracing/jaeger, jaegertracing/jaeger-co
 data:
   - {path: /badger, note: only with badger; memory is the default and is lost at a restart}
 rules:
-  - match: 'Everything is ready. Begin running and processing data.'
-    role: ready
   - match: "'{section}' has invalid keys: {keys}"
     class: setting-invalid
     meaning: The configuration (version 2) has unknown words.

@@ -4,8 +4,6 @@ data:
   - {path: /config, note: 'uid: user of the container'}
   - {path: /cache, note: 'uid: user of the container'}
 rules:
-  - match: 'Startup complete'
-    role: ready
   - match: "Access to the path '{path}' is denied"
     class: path-not-permitted
     object: '{path}'

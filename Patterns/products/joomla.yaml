@@ -3,10 +3,6 @@ images: [joomla]
 data:
   - {path: /var/www/html}
 rules:
-  - role: ready
-    match:
-      - 'resuming normal operations'
-      - 'ready to handle connections'
   - match: 'Missing JOOMLA_DB_HOST and MYSQL_PORT_3306_TCP environment variables'
     class: setting-missing
     object: JOOMLA_DB_HOST

@@ -7,8 +7,6 @@ rules:
   - match: 'Kafka Server started'
     role: ready
     any-program: true
-  - match: '[KafkaServer id={}] started'
-    role: ready
   - match: 'Command [/usr/local/bin/dub ensure {variable}] FAILED'
     class: setting-missing
     object: '{variable}'
@@ -282,7 +280,8 @@ rules:
     title: 'Kafka has started'
     severity: info
     match:
-      - '[KafkaServer id={id:int}] started'
+      - match: '[KafkaServer id={id:int}] started'
+        role: ready
       - '[KafkaRaftServer nodeId={id:int}] Kafka Server started'
     identifies: true
     source: 'apache/kafka core and clients'

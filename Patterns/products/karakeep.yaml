@@ -3,8 +3,6 @@ images: [ghcr.io/karakeep-app/karakeep, ghcr.io/hoarder-app/hoarder]
 data:
   - {path: /data}
 rules:
-  - match: '✓ Ready in'
-    role: ready
   - match: '[Crawler] Failed to connect to the browser instance, will retry in 5 secs'
     class: connection-refused
     object: BROWSER_WEB_URL

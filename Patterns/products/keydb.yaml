@@ -3,8 +3,6 @@ images: [eqalpha/keydb, snapchat/keydb]
 data:
   - {path: /data}
 rules:
-  - match: 'Ready to accept connections'
-    role: ready
   - match: '*** FATAL CONFIG FILE ERROR (KeyDB {}) ***'
     class: setting-invalid
     object: keydb.conf

@@ -71,7 +71,6 @@ rules:
   - class: tls
     match:
       - 'Unable to retrieve version information from Elasticsearch nodes. self-signed certificate'
-      - 'Unable to retrieve version information from Elasticsearch nodes. self signed certificate'
     object: ELASTICSEARCH_SSL_CERTIFICATEAUTHORITIES
     meaning: Kibana does not trust the certificate of Elasticsearch.
     fix: Mount the CA of Elasticsearch and set ELASTICSEARCH_SSL_CERTIFICATEAUTHORITIES to its path.

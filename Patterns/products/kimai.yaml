@@ -4,10 +4,6 @@ data:
   - {path: /opt/kimai/var/data}
   - {path: /opt/kimai/var/plugins}
 rules:
-  - role: ready
-    match:
-      - 'resuming normal operations'
-      - 'ready to handle connections'
   - match: 'Testing DB:Access denied (1045)'
     class: wrong-credentials
     object: DATABASE_URL

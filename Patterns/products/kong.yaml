@@ -1,8 +1,6 @@
 product: kong
 images: [kong, kong/kong-gateway, kong/kong]
 rules:
-  - match: 'start worker processes'
-    role: ready
   - match: 'Database needs bootstrapping or is older than Kong'
     class: database-not-prepared
     object: kong migrations bootstrap

@@ -1,8 +1,6 @@
 product: langflow
 images: [langflowai/langflow]
 rules:
-  - match: 'Uvicorn running on http'
-    role: ready
   - match: "alembic.util.exc.CommandError: Can't locate revision identified by '{revision}'"
     class: data-version
     object: '{revision}'

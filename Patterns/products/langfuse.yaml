@@ -3,7 +3,6 @@ images: [langfuse/langfuse, langfuse/langfuse-worker, ghcr.io/langfuse/langfuse,
 rules:
   - role: ready
     match:
-      - '✓ Ready in'
       - 'Listening: http'
   - match: 'CLICKHOUSE_URL is not configured. Migrating from V2?'
     class: setting-missing

@@ -5,7 +5,6 @@ data:
 rules:
   - role: ready
     match:
-      - 'ready to handle connections'
       - 'Server running on [http'
   - match: 'No application encryption key has been specified.'
     class: setting-missing
@@ -95,6 +94,7 @@ rules:
     source: seen in public reports
   - match: 'Nothing to migrate'
     role: noise
+    any-program: true
     meaning: Normal.
   - match: "'user' directive is ignored when FPM is not running as root"
     role: noise

@@ -3,8 +3,6 @@ images: [librenms/librenms]
 data:
   - {path: /data, note: 'PUID'}
 rules:
-  - match: 'ready to handle connections'
-    role: ready
   - match: 'ERROR: Failed to connect to database on {host}'
     class: connection-refused
     object: '{host}'

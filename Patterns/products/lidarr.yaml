@@ -3,10 +3,6 @@ images: [lscr.io/linuxserver/lidarr, linuxserver/lidarr, ghcr.io/hotio/lidarr]
 data:
   - {path: /config, note: 'uid: PUID'}
 rules:
-  - role: ready
-    match:
-      - 'Now listening on: http'
-      - 'Application started. Press Ctrl+C to shut down.'
   - match: 'AppFolder {path} is not writable'
     class: path-not-permitted
     object: '{path}'

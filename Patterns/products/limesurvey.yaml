@@ -3,10 +3,6 @@ images: [martialblog/limesurvey, acspri/limesurvey]
 data:
   - {path: /var/www/html/upload}
 rules:
-  - role: ready
-    match:
-      - 'resuming normal operations'
-      - 'ready to handle connections'
   - match: 'Error: Missing DB_PASSWORD or DB_PASSWORD_FILE'
     class: setting-missing
     object: DB_PASSWORD

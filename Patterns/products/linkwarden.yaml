@@ -3,8 +3,6 @@ images: [ghcr.io/linkwarden/linkwarden]
 data:
   - {path: /data/data}
 rules:
-  - match: '✓ Ready in'
-    role: ready
   - match: 'P1000: Authentication failed against database server'
     class: wrong-credentials
     object: DATABASE_URL

@@ -3,8 +3,6 @@ images: [listmonk/listmonk]
 data:
   - {path: /listmonk/uploads, note: 'uploaded media'}
 rules:
-  - match: 'http server started on'
-    role: ready
   - match: 'the database does not appear to be setup. Run --install.'
     class: database-not-prepared
     object: '--install'

@@ -1,10 +1,6 @@
 product: litellm
 images: [ghcr.io/berriai/litellm, ghcr.io/berriai/litellm-database, litellm/litellm]
 rules:
-  - role: ready
-    match:
-      - 'Uvicorn running on http'
-      - 'Application startup complete.'
   - match: "P1001: Can't reach database server at"
     class: connection-refused
     object: DATABASE_URL

@@ -1,8 +1,6 @@
 product: lobe-chat
 images: [lobehub/lobe-chat, lobehub/lobe-chat-database, lobehub/lobehub]
 rules:
-  - match: '✓ Ready in'
-    role: ready
   - match: 'Database migrate failed due to `pgvector` extension not found.'
     class: module-missing
     object: pgvector

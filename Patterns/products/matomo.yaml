@@ -3,10 +3,6 @@ images: [matomo]
 data:
   - {path: /var/www/html}
 rules:
-  - role: ready
-    match:
-      - 'resuming normal operations'
-      - 'ready to handle connections'
   - match: 'SQLSTATE[HY000] [2002]'
     class: connection-refused
     object: MATOMO_DATABASE_HOST

@@ -5,10 +5,6 @@ data:
   - {path: /var/www/html/var/logs}
   - {path: /var/www/html/docroot/media}
 rules:
-  - role: ready
-    match:
-      - 'resuming normal operations'
-      - 'ready to handle connections'
   - match: 'ENV:{name} is not set.'
     class: setting-missing
     object: '{name}'

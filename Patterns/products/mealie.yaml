@@ -3,10 +3,6 @@ images: [ghcr.io/mealie-recipes/mealie, hkotel/mealie]
 data:
   - {path: /app/data, note: PUID}
 rules:
-  - role: ready
-    match:
-      - 'Uvicorn running on http'
-      - 'Application startup complete.'
   - match: 'Database connection failed. Retrying in'
     class: connection-refused
     object: POSTGRES_SERVER

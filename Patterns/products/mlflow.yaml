@@ -3,7 +3,6 @@ images: [ghcr.io/mlflow/mlflow, burakince/mlflow, bitnami/mlflow, bitnamilegacy/
 rules:
   - role: ready
     match:
-      - 'Application startup complete.'
       - 'Listening at: http://'
   - match: 'Detected out-of-date database schema (found version {found}, but expected {expected})'
     class: data-version

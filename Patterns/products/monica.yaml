@@ -3,10 +3,6 @@ images: [monica, ghcr.io/monicahq/monica-next]
 data:
   - {path: /var/www/html/storage}
 rules:
-  - role: ready
-    match:
-      - 'resuming normal operations'
-      - 'ready to handle connections'
   - match: 'Unable to contact your database'
     class: connection-refused
     object: DB_HOST

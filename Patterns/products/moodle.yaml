@@ -4,8 +4,6 @@ data:
   - {path: /bitnami/moodle}
   - {path: /bitnami/moodledata}
 rules:
-  - match: 'resuming normal operations'
-    role: ready
   - match: 'The {name} environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes'
     class: setting-missing
     object: '{name}'

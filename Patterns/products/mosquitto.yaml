@@ -4,8 +4,6 @@ data:
   - {path: /mosquitto/data, uid: 1883}
   - {path: /mosquitto/log, uid: 1883}
 rules:
-  - match: 'mosquitto version {} running'
-    role: ready
   - match: 'Starting in local only mode. Connections will only be possible from clients running on this machine.'
     class: listens-elsewhere
     any-program: true
@@ -84,7 +82,9 @@ rules:
     title: 'The mosquitto configuration is invalid or unreadable'
     severity: error
     match:
-      - 'Error found at {file:path}'
+      - match: 'Error found at {file:path}'
+        role: pointer
+        any-program: true
       - 'Unable to open config file'
       - 'Unable to open pwfile "{file}"'
       - 'Unknown configuration variable "{name}"'
@@ -180,7 +180,8 @@ rules:
     title: 'mosquitto has started'
     severity: info
     match:
-      - 'mosquitto version {version:word} running'
+      - match: 'mosquitto version {version:word} running'
+        role: ready
       - 'mosquitto version {version:word} starting'
     identifies: true
     source: 'eclipse/mosquitto src'

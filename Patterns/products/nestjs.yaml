@@ -1,8 +1,6 @@
 product: nestjs
 images: [node]
 rules:
-  - match: 'Nest application successfully started'
-    role: ready
   - match: "Nest can't resolve dependencies of the {class}"
     class: program-bug
     object: '{class}'

@@ -5,8 +5,6 @@ data:
 rules:
   - role: ready
     match:
-      - 'ready to handle connections'
-      - 'resuming normal operations'
       - 'AH00094: Command line: ''apache2 -D FOREGROUND'''
   - match: "Can't start Nextcloud because the version of the data ({installed}) is higher than the docker image version ({image})"
     class: data-version

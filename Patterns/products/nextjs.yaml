@@ -3,9 +3,7 @@ images: [node]
 rules:
   - role: ready
     match:
-      - '✓ Ready in'
       - 'started server on'
-      - 'ready - started server on'
   - match: "Could not find a production build in the '{folder}' directory."
     class: file-missing
     object: .next

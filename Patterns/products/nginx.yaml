@@ -220,7 +220,9 @@ rules:
     title: 'nginx has no permission to bind a low port'
     severity: error
     match:
-      - 'bind() to {address:word} failed (13: Permission denied)'
+      - match: 'bind() to {address:word} failed (13: Permission denied)'
+        class: kernel-setting
+        any-program: true
     source: 'nginx/nginx src, and recordings of 1.22'
     examples:
       match:

@@ -3,8 +3,6 @@ images: [nocodb/nocodb]
 data:
   - {path: /usr/app/data, note: 'SQLite database, where NC_DB is not set, and attachments'}
 rules:
-  - match: 'Nest application successfully started'
-    role: ready
   - match: 'Meta database configuration missing database name'
     class: setting-invalid
     object: NC_DB

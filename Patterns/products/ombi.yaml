@@ -6,7 +6,6 @@ rules:
   - role: ready
     match:
       - 'We are running on'
-      - 'Now listening on: http'
   - match: "Found 'database.json' but it was empty!"
     class: setting-invalid
     object: database.json

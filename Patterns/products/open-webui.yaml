@@ -3,10 +3,6 @@ images: [ghcr.io/open-webui/open-webui]
 data:
   - {path: /app/backend/data}
 rules:
-  - role: ready
-    match:
-      - 'Uvicorn running on http'
-      - 'Application startup complete.'
   - match: 'Required environment variable not found. Terminating now.'
     class: setting-missing
     object: WEBUI_SECRET_KEY

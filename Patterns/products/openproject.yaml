@@ -4,8 +4,6 @@ data:
   - {path: /var/openproject/assets}
   - {path: /var/openproject/pgdata, note: 'only in the all-in-one image'}
 rules:
-  - match: 'Listening on http'
-    role: ready
   - match: 'You are using a legacy volume path for your postgres data.'
     class: data-version
     object: '/var/openproject/pgdata'

@@ -3,8 +3,6 @@ images: [kylemanna/openvpn, openvpn/openvpn-as, dockovpn/dockovpn, lscr.io/linux
 data:
   - {path: /etc/openvpn, note: 'keys and configuration'}
 rules:
-  - match: 'Initialization Sequence Completed'
-    role: ready
   - match: 'Cannot open TUN/TAP dev {device}'
     class: device-missing
     any-program: true

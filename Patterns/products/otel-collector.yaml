@@ -1,8 +1,6 @@
 product: otel-collector
 images: [otel/opentelemetry-collector, otel/opentelemetry-collector-contrib, ghcr.io/open-telemetry/opentelemetry-collector-releases/opentelemetry-collector-contrib]
 rules:
-  - match: 'Everything is ready. Begin running and processing data.'
-    role: ready
   - match: "'{section}' has invalid keys: {keys}"
     class: setting-invalid
     meaning: An unknown or removed word in the configuration.

@@ -3,8 +3,6 @@ images: [dpage/pgadmin4]
 data:
   - {path: /var/lib/pgadmin}
 rules:
-  - match: 'Listening at: http'
-    role: ready
   - match: 'You need to define the PGADMIN_DEFAULT_EMAIL'
     class: setting-missing
     object: PGADMIN_DEFAULT_EMAIL

@@ -1,10 +1,6 @@
 product: phpmyadmin
 images: [phpmyadmin, phpmyadmin/phpmyadmin]
 rules:
-  - role: ready
-    match:
-      - 'resuming normal operations'
-      - 'ready to handle connections'
   - match: 'mysqli::real_connect(): (HY000/2002)'
     class: connection-refused
     object: PMA_HOST

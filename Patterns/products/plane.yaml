@@ -1,8 +1,6 @@
 product: plane
 images: [makeplane/plane-backend, makeplane/plane-aio-community, artifacts.plane.so/makeplane]
 rules:
-  - match: 'Application startup complete.'
-    role: ready
   - match: 'Database unavailable, waititng 1 second...'
     class: connection-refused
     object: DATABASE_URL

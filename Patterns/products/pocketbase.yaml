@@ -3,8 +3,6 @@ images: [ghcr.io/muchobien/pocketbase, muchobien/pocketbase, spectado/pocketbase
 data:
   - {path: /pb_data, note: 'the path depends on the image'}
 rules:
-  - match: 'Server started at http'
-    role: ready
   - match: 'mkdir {path}/pb_data: permission denied'
     class: path-not-permitted
     object: pb_data

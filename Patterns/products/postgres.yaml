@@ -141,6 +141,7 @@ rules:
     meaning: A port probe opened a connection and closed it without talking.
   - match: 'invalid length of startup packet'
     role: noise
+    any-program: true
     meaning: Something that does not speak the protocol (a port probe, HTTP) knocked.
   - match: 'PostgreSQL Database directory appears to contain a database; Skipping initialization'
     role: noise
@@ -342,7 +343,9 @@ rules:
     title: 'PostgreSQL recovers from an unclean shutdown'
     severity: info
     match:
-      - 'automatic recovery in progress'
+      - match: 'automatic recovery in progress'
+        role: noise
+        any-program: true
       - 'all server processes terminated; reinitializing'
       - 'database system was interrupted; last known up at'
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'

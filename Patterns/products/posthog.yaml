@@ -1,8 +1,6 @@
 product: posthog
 images: [posthog/posthog]
 rules:
-  - match: 'Listening at: http'
-    role: ready
   - match: 'You are using the default SECRET_KEY in a production environment!'
     class: setting-missing
     object: SECRET_KEY

@@ -6,7 +6,6 @@ rules:
   - role: ready
     match:
       - 'Check out the dashboard at'
-      - 'Uvicorn running on http'
   - match: 'Failed to reach API at {url}'
     class: connection-refused
     object: '{url}'

@@ -17,12 +17,6 @@ rules:
     meaning: 'The same in one line, at the end of a panic; older versions print: Unable to create mmap-ed active query log.'
     fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 65534:65534 /prometheus`'
     source: prometheus/prometheus promql/query_logger.go @d15adb9a
-  - match: 'Error loading config (--config.file={file})'
-    class: file-missing
-    object: /etc/prometheus/prometheus.yml
-    meaning: The configuration is missing, is a folder, or has an error; the err field tells which.
-    fix: Mount the file; if it was missing on the host at the first up, remove the folder made in its place.
-    source: prometheus/prometheus cmd/prometheus/main.go @d15adb9a
   - match: 'parsing YAML file {file}: yaml: {cause}'
     class: setting-invalid
     meaning: The YAML is broken or has an unknown field.
@@ -68,7 +62,12 @@ rules:
     match:
       - 'Error loading config (--config.file={file:path}) {}'
       - 'parsing YAML file {file:path}: {why}'
-      - 'Error loading config (--config.file={file:path})'
+      - match: 'Error loading config (--config.file={file:path})'
+        class: file-missing
+        object: /etc/prometheus/prometheus.yml
+        meaning: The configuration is missing, is a folder, or has an error; the err field tells which.
+        fix: Mount the file; if it was missing on the host at the first up, remove the folder made in its place.
+        source: prometheus/prometheus cmd/prometheus/main.go @d15adb9a
     unless:
       - 'permission denied'
     also: [prometheus/config-missing]

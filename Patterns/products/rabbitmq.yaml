@@ -13,12 +13,6 @@ rules:
     fix: Remove the variable and put the setting into a mounted /etc/rabbitmq/conf.d/*.conf.
     versions: ">=3.9"
     source: docker-library/rabbitmq 4.0/alpine/docker-entrypoint.sh @9193c1de
-  - match: 'Cookie file {path} must be accessible by owner only'
-    class: path-not-permitted
-    object: /var/lib/rabbitmq/.erlang.cookie
-    meaning: The shared secret file can be read by others, mostly after a bind mount, a copy or a changed mode.
-    fix: 'Set mode 400 on the file and give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
-    source: erlang/otp lib/kernel/src/auth.erl @0252b3c7; docker-library/rabbitmq docker-entrypoint.sh @9193c1de
   - match: 'Error when reading {path}: eacces'
     class: path-not-permitted
     object: /var/lib/rabbitmq/.erlang.cookie
@@ -204,7 +198,9 @@ rules:
     title: 'RabbitMQ nodes have different Erlang cookies'
     severity: error
     match:
-      - 'Connection attempt from node {node:word} rejected. Invalid challenge reply.'
+      - match: 'Connection attempt from node {node:word} rejected. Invalid challenge reply.'
+        class: cluster-membership
+        any-program: true
       - 'Authentication failed (rejected by the {node} node), please check the Erlang cookie'
     proves: 'The other node sent another cookie.'
     source: 'rabbitmq/rabbitmq-server deps/rabbit/src, and recordings of 3.10'
@@ -220,7 +216,12 @@ rules:
     severity: error
     match:
       - 'Error when reading {path:path}.erlang.cookie: {why:word}'
-      - 'Cookie file {path:path} must be accessible by owner only'
+      - match: 'Cookie file {path:path} must be accessible by owner only'
+        class: path-not-permitted
+        object: /var/lib/rabbitmq/.erlang.cookie
+        meaning: The shared secret file can be read by others, mostly after a bind mount, a copy or a changed mode.
+        fix: 'Set mode 400 on the file and give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
+        source: erlang/otp lib/kernel/src/auth.erl @0252b3c7; docker-library/rabbitmq docker-entrypoint.sh @9193c1de
     source: 'rabbitmq/rabbitmq-server deps/rabbit/src, and recordings of 3.10'
     examples:
       match:

@@ -5,8 +5,6 @@ data:
 rules:
   - role: ready
     match:
-      - 'Now listening on: http'
-      - 'Application started. Press Ctrl+C to shut down.'
       - 'Application started'
   - match: 'AppFolder {path} is not writable'
     class: path-not-permitted

@@ -4,8 +4,6 @@ data:
   - {path: /data, uid: 999, note: dump.rdb and appendonlydir}
   - {path: /bitnami/redis/data, uid: 1001, note: Bitnami images}
 rules:
-  - match: 'The server is now ready to accept connections'
-    role: ready
   - match: 'NOAUTH Authentication required.'
     class: wrong-credentials
     any-program: true

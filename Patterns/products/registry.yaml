@@ -3,9 +3,6 @@ images: [registry, distribution/distribution, docker.io/library/registry]
 data:
   - {path: /var/lib/registry}
 rules:
-  - match: 'listening on'
-    role: ready
-    any-program: true
   - match: 'configuration error: {cause}'
     class: setting-invalid
     meaning: The configuration is missing or has an error; 3.0 looks in another path than 2.8.

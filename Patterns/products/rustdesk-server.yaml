@@ -4,8 +4,6 @@ data:
   - {path: /root, note: 'in the classic image'}
   - {path: /data, note: 'in the s6 image'}
 rules:
-  - match: 'Listening on tcp'
-    role: ready
   - match: 'You must provide BOTH the private and the public key.'
     class: file-missing
     object: '/data/id_ed25519'

@@ -3,8 +3,6 @@ images: [lscr.io/linuxserver/sabnzbd, linuxserver/sabnzbd, ghcr.io/hotio/sabnzbd
 data:
   - {path: /config, note: PUID}
 rules:
-  - match: 'Serving on http'
-    role: ready
   - match: 'Refused connection with hostname "{host}" from:'
     class: refused-by-policy
     object: '{host}'

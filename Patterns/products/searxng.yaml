@@ -5,7 +5,6 @@ data:
 rules:
   - role: ready
     match:
-      - 'Listening at: http'
       - 'spawned uWSGI worker 1'
   - match: 'server.secret_key is not changed'
     class: setting-missing

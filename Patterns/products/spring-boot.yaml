@@ -77,6 +77,7 @@ rules:
     meaning: Only a notice, unless you expect a profile.
   - match: 'An illegal reflective access operation has occurred'
     role: noise
+    any-program: true
     meaning: A hint for the developer.
   - match: 'Sharing is only supported for boot loader classes'
     role: noise

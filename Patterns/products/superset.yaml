@@ -3,8 +3,6 @@ images: [apache/superset]
 data:
   - {path: /app/superset_home}
 rules:
-  - match: 'Listening at: http'
-    role: ready
   - match: 'A Default SECRET_KEY was detected, please use superset_config.py to override it.'
     class: setting-missing
     object: SUPERSET_SECRET_KEY

@@ -3,7 +3,6 @@ images: [php, dunglas/frankenphp]
 rules:
   - role: ready
     match:
-      - 'ready to handle connections'
       - 'Consuming messages from transport'
   - match: 'Environment variable not found: "{name}".'
     class: setting-missing

@@ -3,8 +3,6 @@ images: [triliumnext/trilium, triliumnext/notes, zadam/trilium, ghcr.io/triliumn
 data:
   - {path: /home/node/trilium-data, note: 'uid: USER_UID'}
 rules:
-  - match: 'Listening on port'
-    role: ready
   - match: 'which means that it was created by a newer and incompatible version of Trilium.'
     class: data-version
     object: document.db

@@ -1,8 +1,6 @@
 product: twenty
 images: [twentycrm/twenty]
 rules:
-  - match: 'Nest application successfully started'
-    role: ready
   - match: 'connect ECONNREFUSED 127.0.0.1:6379'
     class: connection-refused
     object: REDIS_URL

@@ -3,7 +3,6 @@ images: [ghcr.io/umami-software/umami, umamisoftware/umami]
 rules:
   - role: ready
     match:
-      - '✓ Ready in'
       - 'started server on'
   - match: 'The following environment variables are not defined:'
     class: setting-missing

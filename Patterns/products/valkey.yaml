@@ -4,10 +4,6 @@ data:
   - {path: /data, uid: 999, note: dump.rdb and appendonlydir}
   - {path: /bitnami/valkey/data, uid: 1001, note: Bitnami images}
 rules:
-  - role: ready
-    match:
-      - 'Ready to accept connections'
-      - 'The server is now ready to accept connections'
   - match: 'NOAUTH Authentication required.'
     class: wrong-credentials
     object: requirepass

@@ -4,8 +4,6 @@ data:
   - {path: /app/vikunja/files}
   - {path: /db}
 rules:
-  - match: 'http server started on'
-    role: ready
   - match: 'Could not connect to db: {cause}'
     class: connection-refused
     object: VIKUNJA_DATABASE_HOST

@@ -3,10 +3,6 @@ images: [vllm/vllm-openai, rocm/vllm]
 data:
   - {path: /root/.cache/huggingface}
 rules:
-  - role: ready
-    match:
-      - 'Application startup complete.'
-      - 'Uvicorn running on http'
   - match: 'No available memory for the cache blocks'
     class: out-of-memory
     any-program: true

@@ -3,8 +3,6 @@ images: [semitechnologies/weaviate, cr.weaviate.io/semitechnologies/weaviate, we
 data:
   - {path: /data, note: where PERSISTENCE_DATA_PATH is not set}
 rules:
-  - match: 'Serving weaviate at {address}'
-    role: ready
   - class: cluster-membership
     match:
       - 'could not join raft join list: {cause}'

@@ -5,8 +5,6 @@ data:
 rules:
   - role: ready
     match:
-      - 'ready to handle connections'
-      - 'resuming normal operations'
       - "AH00094: Command line: 'apache2 -D FOREGROUND'"
   - match: 'Error establishing a database connection'
     class: connection-refused

@@ -6,7 +6,6 @@ rules:
       - 'server #0 started [main process]'
       - 'agent #0 started [main process]'
       - 'proxy #0 started [main process]'
-      - 'ready to handle connections'
   - match: 'does not match Zabbix database. Current database version'
     class: data-version
     object: dbversion

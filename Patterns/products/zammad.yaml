@@ -1,8 +1,6 @@
 product: zammad
 images: [ghcr.io/zammad/zammad, zammad/zammad-docker-compose, zammad/zammad]
 rules:
-  - match: 'Listening on http'
-    role: ready
   - match: 'waiting for postgresql server to be ready...'
     class: connection-refused
     object: POSTGRESQL_HOST
