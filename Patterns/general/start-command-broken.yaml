@@ -83,3 +83,11 @@ rules:
       - 'unknown subcommand'
       - 'missing command'
       - 'bad substitution'
+  - match: 'is not a {} command.'
+    role: hint
+    class: start-command-broken
+    examples:
+      match:
+        - "git: 'nosuch' is not a git command. See 'git --help'."
+      no-match:
+        - "'json' is not a valid format for this command line option"
