@@ -2,10 +2,7 @@
 struct GramFrequency: Sendable {
   private var counts = [UInt16](repeating: 0, count: 1 << 16)
 
-  /// How much one occurrence counts beside a gram that occurs nowhere.
-  static let weight = 16
-
-  /// Counts those of a text.
+  /// Counts the grams of a text.
   mutating func add(_ text: UnsafeRawBufferPointer) {
     counts.withUnsafeMutableBufferPointer { counts in
       for offset in 0..<max(0, text.count - 3) {
@@ -16,8 +13,18 @@ struct GramFrequency: Sendable {
     }
   }
 
-  /// How often the gram at the front of a word was counted, others with the same hash included.
-  func count(of word: UInt64) -> Int { Int(counts[Self.slot(word)]) }
+  /// The offset of the window of a literal whose grams were counted least often.
+  func rarestWindow(in literal: UnsafeRawBufferPointer, width: Int) -> Int {
+    let grams = max(1, width - 3)
+    func count(at offset: Int) -> Int { Int(counts[Self.slot(ByteSearch.word(literal, offset))]) }
+    var sum = (0..<grams).reduce(0) { $0 + count(at: $1) }
+    var best = (sum: sum, offset: 0)
+    for offset in 0..<(literal.count - width) {
+      sum += count(at: offset + grams) - count(at: offset)
+      if sum < best.sum { best = (sum, offset + 1) }
+    }
+    return best.offset
+  }
 
   @inline(__always)
   private static func slot(_ word: UInt64) -> Int {
@@ -26,7 +33,7 @@ struct GramFrequency: Sendable {
 }
 
 extension GramFrequency {
-  /// What logs are full of whatever happens: the guess before any of a log was read.
+  /// What logs are full of whatever happens.
   static let ordinary: GramFrequency = {
     var frequency = GramFrequency()
     let bytes = Array((text + text.lowercased()).utf8)

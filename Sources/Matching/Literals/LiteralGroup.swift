@@ -12,7 +12,7 @@ struct LiteralGroup: @unchecked Sendable {
 
   private struct Entry: BitwiseCopyable {
     var window: UInt64
-    /// The index of the literal for those who asked for it.
+    /// The index of the literal in the scanner's list.
     var index: Int32
     /// Where the literal begins in `pool`, and its length.
     var start: Int32
@@ -21,14 +21,14 @@ struct LiteralGroup: @unchecked Sendable {
     var offset: Int32
   }
 
-  /// The width of a window and of a gram in bytes, and the distance of the places looked up.
+  /// The width of a window and of a gram in bytes, and the distance of the offsets that are looked up.
   private let width: Int
   private let stride: Int
   /// Multiplies a word so that only the bytes of its first gram count.
   private let gramFactor: UInt64
   private let windowMask: UInt64
   private let gramShift: UInt64
-  /// For each hash of a gram, a bit for each place of a window where it stands.
+  /// For each hash of a gram, a bit for each position in a window where it stands.
   private let filter: UnsafeMutablePointer<UInt8>
   /// One bit for each hash of a window.
   private let windows: UnsafeMutablePointer<UInt64>
@@ -38,14 +38,12 @@ struct LiteralGroup: @unchecked Sendable {
   /// The bytes of all literals.
   private let pool: UnsafeMutablePointer<UInt8>
 
-  /// So many bytes behind a text must be readable: eight lookups of a word, six bytes apart at most.
-  static let padding = 64
+  /// So many bytes behind a text must be readable: eight lookups of a word, three bytes apart at most.
+  static let padding = 32
 
   private static let windowBits: UInt64 = 16
   private static let bucketBits: UInt64 = 12
   private static let slotsPerGram = 16
-  /// Above this number longer grams pay for their smaller stride.
-  private static let manyLiterals = 150
 
   /// Compiles literals; nil when there are none.
   ///
@@ -57,24 +55,27 @@ struct LiteralGroup: @unchecked Sendable {
       return nil
     }
     width = min(8, shortest)
-    let wanted = width < 7 ? 3 : literals.count > Self.manyLiterals ? 5 : 4
-    let gram = min(wanted, width)
+    let gram = min(width, max(3, width - 2))
     stride = width - gram + 1
     gramFactor = Self.hashFactor << UInt64(64 - 8 * gram)
     windowMask = ~0 >> UInt64(64 - 8 * width)
     // As small as leaves most slots empty: records are searched between other work, and a large
     // filter is out of the cache each time.
     let slots = literals.count * stride * Self.slotsPerGram
-    let filterBits = UInt64(min(18, max(11, Int.bitWidth - slots.leadingZeroBitCount)))
+    let filterBits = UInt64(min(17, max(14, Int.bitWidth - slots.leadingZeroBitCount)))
     gramShift = 64 - filterBits
-    var compiler = WindowChoice(
-      width: width, stride: stride, gramFactor: gramFactor, gramShift: gramShift,
-      frequency: frequency)
+    var filter = [UInt8](repeating: 0, count: 1 << filterBits)
     var entries: [Entry] = []
     var pool: [UInt8] = []
+    entries.reserveCapacity(literals.count)
     for literal in literals {
-      let offset = compiler.choose(literal.bytes)
-      let window = LiteralGroup.window(literal.bytes, offset, width)
+      let offset = literal.bytes.withUnsafeBytes { [width] in
+        frequency.rarestWindow(in: $0, width: width)
+      }
+      let window = literal.bytes.withUnsafeBytes { ByteSearch.word($0, offset) } & windowMask
+      for position in 0..<stride {
+        filter[Self.gramHash(window >> (8 * position), gramFactor, gramShift)] |= 1 << position
+      }
       entries.append(
         Entry(
           window: window, index: Int32(literal.index), start: Int32(pool.count),
@@ -82,7 +83,7 @@ struct LiteralGroup: @unchecked Sendable {
       pool += literal.bytes
     }
     self.pool = Self.table(pool)
-    filter = Self.table(compiler.filter)
+    self.filter = Self.table(filter)
     var windows = [UInt64](repeating: 0, count: 1 << (Self.windowBits - 6))
     var buckets = [Int32](repeating: 0, count: 1 << Self.bucketBits + 1)
     for entry in entries {
@@ -197,10 +198,5 @@ extension LiteralGroup {
   @inline(__always)
   private static func bucket(_ window: UInt64) -> Int {
     Int(truncatingIfNeeded: (window &* 0xD6E8_FEB8_6659_FD93) &>> (64 - bucketBits))
-  }
-
-  /// The first `width` bytes from `offset` as a number, the first byte lowest.
-  static func window(_ bytes: [UInt8], _ offset: Int, _ width: Int) -> UInt64 {
-    bytes.withUnsafeBytes { ByteSearch.word($0, offset) } & (~0 >> UInt64(64 - 8 * width))
   }
 }

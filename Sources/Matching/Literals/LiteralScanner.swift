@@ -5,8 +5,8 @@ package import LogStream
 ///
 /// Each literal is represented by a window of it, 8 bytes or, for shorter literals, as many as the
 /// shortest has. A filter says for every possible run of a few bytes (a gram) where in a window it
-/// may stand; since a window of *w* bytes holds grams of *q* bytes at *w − q + 1* places in a row,
-/// only every so-many-th place of the text needs to be looked up. What passes the filter is compared
+/// may stand; since a window of *w* bytes holds grams of *q* bytes at *w − q + 1* offsets in a row,
+/// only one in that many offsets of the text is looked up. What passes the filter is compared
 /// window by window, then byte by byte.
 package final class LiteralScanner: Sendable {
   /// One occurrence of a literal.
@@ -40,9 +40,8 @@ package final class LiteralScanner: Sendable {
     // Literals are pieces of logs too: what many of them share is common.
     var frequency = GramFrequency.ordinary
     for literal in indexed { literal.bytes.withUnsafeBytes { frequency.add($0) } }
-    let split = indexed.contains { $0.bytes.count < 7 } ? 8 : 0
-    long = LiteralGroup(indexed.filter { $0.bytes.count >= split }, frequency: frequency)
-    short = LiteralGroup(indexed.filter { $0.bytes.count < split }, frequency: frequency)
+    long = LiteralGroup(indexed.filter { $0.bytes.count >= 8 }, frequency: frequency)
+    short = LiteralGroup(indexed.filter { $0.bytes.count < 8 }, frequency: frequency)
     self.isFolding = isFolding
   }
 
