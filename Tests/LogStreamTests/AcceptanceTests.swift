@@ -29,7 +29,7 @@ struct AcceptanceTests {
     #"{"log":"\#(text)","stream":"\#(stream)","time":"\#(time)"}"# + "\n"
   }
 
-  @Test("H1: a line of 40,001 bytes in three pieces of json-file is one record")
+  @Test("a line of 40,001 bytes in three pieces of json-file is one record")
   func piecesOfJSONFile() {
     let pieces = Self.pieces
     #expect(pieces.count == 3)
@@ -41,14 +41,14 @@ struct AcceptanceTests {
     #expect(found.contains { $0.text.contains("the mark over the edge") })
   }
 
-  @Test("H1: pieces of another time are no part of the line")
+  @Test("pieces of another time are no part of the line")
   func otherPieces() {
     let pieces = Self.pieces
     let found = records(entry(pieces[0]) + entry("new\\n", "2026-11-23T00:00:02Z"))
     #expect(found.map(\.text) == [pieces[0], "new"])
   }
 
-  @Test("H2: the same line of docker logs -t, with a stamp before each piece, is the same record")
+  @Test("the same line of docker logs -t, with a stamp before each piece, is the same record")
   func stampsInside() {
     let text = Self.pieces.map { Self.stamp + " " + $0 }.joined() + "\n"
     let found = records(text)
@@ -56,13 +56,13 @@ struct AcceptanceTests {
     #expect(found.first?.time == instant(Self.stamp))
   }
 
-  @Test("H2: a stamp that stands elsewhere in a long line stays its own")
+  @Test("a stamp that stands elsewhere in a long line stays its own")
   func stampElsewhere() {
     let own = String(repeating: "x", count: 17_000) + " " + Self.stamp + " y"
     #expect(records(Self.stamp + " " + own + "\n").map(\.text) == [own])
   }
 
-  @Test("H4: attributes of docker logs --details -t are no part of the message")
+  @Test("attributes of docker logs --details -t are no part of the message")
   func details() {
     let lead = Self.stamp + " com.x=1,env=a%20b "
     let found = records(lead + "one two\n" + lead + "{\"level\":\"error\",\"msg\":\"no\"}\n")
@@ -91,7 +91,7 @@ struct AcceptanceTests {
     return size + body + size
   }
 
-  @Test("H5: the local driver's file gives what json-file gives, with bytes that are no UTF-8")
+  @Test("the local driver's file gives what json-file gives, with bytes that are no UTF-8")
   func localDriver() {
     let time: Int64 = 1_795_392_001_000_000_001
     let pieces = Self.pieces
@@ -116,17 +116,17 @@ struct AcceptanceTests {
     #expect(local.statistics.damageCount == 0)
   }
 
-  @Test("H6: a rotated set with the engine's extra field in its packed parts is read in order")
+  @Test("a rotated set with the engine's extra field in its packed parts is read in order")
   func rotated() throws {
     guard TemporaryFolder.has("gzip") else {
-      print("H6: skipped, no gzip on this machine")
+      print("rotated set: skipped, no gzip on this machine")
       return
     }
     let folder = try TemporaryFolder()
     for part in 0..<4 {
       let name = "id-json.log" + (part == 3 ? "" : ".\(3 - part)")
       try folder.write(
-        name, (0..<50).map { entry("line \(part * 50 + $0)\\n") }.joined() + (part == 2 ? "" : ""))
+        name, (0..<50).map { entry("line \(part * 50 + $0)\\n") }.joined())
     }
     try folder.shell("gzip id-json.log.2 id-json.log.3")
     for name in ["id-json.log.2.gz", "id-json.log.3.gz"] {

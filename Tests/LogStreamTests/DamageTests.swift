@@ -8,7 +8,7 @@ struct DamageTests {
     #"{"log":"\#(text)\n","stream":"stdout","time":"2026-11-23T00:00:0\#(second)Z"}"#
   }
 
-  @Test("H7: every intact record of a damaged json-file is read, the damage told with offsets")
+  @Test("every intact record of a damaged json-file is read, and damage is reported with offsets")
   func jsonFile() {
     var bytes: [UInt8] = [0xEF, 0xBB, 0xBF] + Array((entry("one") + "\r\n").utf8)
     let nul = bytes.count
@@ -134,7 +134,7 @@ struct DamageTests {
     }
   }
 
-  @Test("seeded mutations of every format keep the books balanced", arguments: 0..<40)
+  @Test("seeded mutations of every format account for every byte", arguments: 0..<40)
   func mutations(_ seed: Int) {
     var generator = SeededGenerator(seed: UInt64(seed))
     let base = Array(

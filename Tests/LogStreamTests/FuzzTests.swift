@@ -8,7 +8,7 @@ import Testing
 enum FuzzedReader: String, CaseIterable, Sendable {
   case dockerLogs, jsonFile, compose, cri, shippers, journal, frames, syslog, tar, zip
 
-  /// Sound inputs to start from.
+  /// A valid input to mutate.
   func seed(_ generator: inout SeededGenerator) -> [UInt8] {
     switch self {
     case .dockerLogs: lines([.plain, .stamped, .details], &generator)
@@ -24,7 +24,7 @@ enum FuzzedReader: String, CaseIterable, Sendable {
   }
 
   private func lines(
-    _ wrappings: [LineCorpus.HardWrap], _ generator: inout SeededGenerator
+    _ wrappings: [LineCorpus.Wrapping], _ generator: inout SeededGenerator
   ) -> [UInt8] {
     let wrapping = wrappings.randomElement(using: &generator) ?? .plain
     return (0..<20).flatMap { tick -> [UInt8] in
@@ -73,7 +73,7 @@ enum FuzzedReader: String, CaseIterable, Sendable {
     let sum = whole.statistics
     if sum.bytes != bytes.count { return "\(sum.bytes) bytes of \(bytes.count)" }
     if sum.readBytes + sum.damagedBytes + sum.cutBytes + sum.skippedBytes != bytes.count {
-      return "the books do not balance"
+      return "the byte counts do not add up"
     }
     let cut = records(bytes, chunk: Int.random(in: 1...200, using: &generator))
     if cut.records != whole.records || cut.statistics != sum { return "other records in chunks" }
@@ -95,7 +95,7 @@ struct FuzzTests {
     var generator = SeededGenerator(seed: Self.seed)
     let began = ContinuousClock.now
     var inputs = 0
-    while goesOn(inputs, since: began, atLeast: 150) {
+    while continues(inputs, since: began, atLeast: 150) {
       var bytes = reader.seed(&generator)
       LineCorpus.damage(&bytes, &generator)
       inputs += 1
@@ -103,7 +103,7 @@ struct FuzzTests {
       Issue.record("\(reader) input \(inputs): \(fault): \(bytes)")
       return
     }
-    tell(reader, inputs)
+    printSummary(reader, inputs)
   }
 
   @Test("archives", arguments: [FuzzedReader.tar, .zip])
@@ -117,12 +117,12 @@ struct FuzzTests {
     try folder.write("bundle/b.log", String(repeating: "b\n", count: 300))
     try folder.shell("tar cf inner.tar bundle; zip -r inner.zip bundle; mv inner.* bundle")
     try folder.shell("tar cf x.tar bundle; zip -r x.zip bundle")
-    let sound = Array(try Data(contentsOf: folder.url.appending(path: "x.\(reader)")))
+    let intact = Array(try Data(contentsOf: folder.url.appending(path: "x.\(reader)")))
     var generator = SeededGenerator(seed: Self.seed)
     let began = ContinuousClock.now
     var inputs = 0
-    while goesOn(inputs, since: began, atLeast: 60) {
-      var bytes = sound
+    while continues(inputs, since: began, atLeast: 60) {
+      var bytes = intact
       LineCorpus.damage(&bytes, &generator)
       try folder.write("mutated", bytes)
       inputs += 1
@@ -130,17 +130,17 @@ struct FuzzTests {
       let tree = try EvidenceTree(path: folder.path + "/mutated")
       for entry in tree.entries { _ = try? tree.open(entry).bytes(limit: 1 << 20) }
     }
-    tell(reader, inputs)
+    printSummary(reader, inputs)
   }
 
-  private func goesOn(
+  private func continues(
     _ inputs: Int, since began: ContinuousClock.Instant, atLeast count: Int
   ) -> Bool {
     guard let seconds = Self.seconds else { return inputs < count }
     return ContinuousClock.now - began < .seconds(seconds)
   }
 
-  private func tell(_ reader: FuzzedReader, _ inputs: Int) {
+  private func printSummary(_ reader: FuzzedReader, _ inputs: Int) {
     guard let seconds = Self.seconds else { return }
     print("fuzz \(reader): \(inputs) inputs in \(Int(seconds)) s, 0 crashes, 0 faults")
   }

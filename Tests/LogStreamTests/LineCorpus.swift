@@ -3,7 +3,7 @@ import TestSupport
 /// Lines of all formats and applications, from which tests make inputs of any kind.
 enum LineCorpus {
   /// How a line of an application is recorded.
-  enum HardWrap: CaseIterable {
+  enum Wrapping: CaseIterable {
     case plain, stamped, jsonFile, composeV1, composeV2, composeStamped, cri, podman, kubectl
     case syslog, fluentd, details
   }
@@ -78,12 +78,12 @@ enum LineCorpus {
     ] + TraceCase.all.map(\.trace)
 
   /// The lines of one application's output, recorded in one way.
-  static func wrap(_ text: String, as wrapping: HardWrap, at tick: Int) -> String {
+  static func wrap(_ text: String, as wrapping: Wrapping, at tick: Int) -> String {
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
     return lines.map { wrap(line: $0, as: wrapping, at: tick) + "\n" }.joined()
   }
 
-  private static func wrap(line: Substring, as wrapping: HardWrap, at tick: Int) -> String {
+  private static func wrap(line: Substring, as wrapping: Wrapping, at tick: Int) -> String {
     let stamp = "2026-11-23T01:54:\(10 + tick / 50 % 50).\(100_000_000 + tick)Z"
     let name = ["db", "web", "a-rather-long-name"][tick % 3]
     switch wrapping {
@@ -123,33 +123,15 @@ enum LineCorpus {
     return result
   }
 
-  /// An input of some entries, mostly recorded in one way, with some damage where `isDamaged`.
-  static func input(_ entries: Int, isDamaged: Bool, _ generator: inout SeededGenerator) -> [UInt8]
-  {
-    let main = HardWrap.allCases.randomElement(using: &generator) ?? .plain
-    // Few kinds of lines at a time: that is how programs write, and what the skimmer learns from.
-    let kinds = (0..<6).map { _ in application.randomElement(using: &generator) ?? "" }
-    var bytes: [UInt8] = []
-    for tick in 0..<entries {
-      let isOdd = Int.random(in: 0..<12, using: &generator) == 0
-      let wrapping = isOdd ? HardWrap.allCases.randomElement(using: &generator) ?? main : main
-      let isOther = Int.random(in: 0..<6, using: &generator) == 0
-      let text = (isOther ? application : kinds).randomElement(using: &generator) ?? ""
-      bytes += Array(wrap(text, as: wrapping, at: tick).utf8)
-    }
-    if isDamaged { damage(&bytes, &generator) }
-    return bytes
-  }
-
   /// Changes, removes, adds and doubles some bytes.
   static func damage(_ bytes: inout [UInt8], _ generator: inout SeededGenerator) {
-    let telling = Array("\"\\{}[]:, \n\r\t\u{1B}\0|=0Z9.E".utf8)
+    let delimiters = Array("\"\\{}[]:, \n\r\t\u{1B}\0|=0Z9.E".utf8)
     for _ in 0..<Int.random(in: 1...12, using: &generator) where !bytes.isEmpty {
       let at = Int.random(in: 0..<bytes.count, using: &generator)
       let byte =
         Bool.random(using: &generator)
         ? UInt8.random(in: 0...255, using: &generator)
-        : telling.randomElement(using: &generator) ?? 0
+        : delimiters.randomElement(using: &generator) ?? 0
       switch Int.random(in: 0..<5, using: &generator) {
       case 0: bytes[at] = byte
       case 1: bytes.remove(at: at)

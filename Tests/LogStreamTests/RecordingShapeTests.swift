@@ -13,7 +13,7 @@ struct RecordingShapeTests {
     return (found ?? []).sorted { $0.path < $1.path }
   }
 
-  /// The place of the first difference between two lists, of which one may have been taken some
+  /// The index of the first difference between two lists, of which one may have been taken some
   /// seconds later than the other; nil when the shorter one starts the longer one.
   private static func difference<Value: Equatable>(_ left: [Value], _ right: [Value]) -> String? {
     // The last record of a list may have been caught in the middle of a trace.
@@ -41,16 +41,16 @@ struct RecordingShapeTests {
         let stamped = records(bytes)
         let json = records(Self.bytes(recording.appending(path: "json-file/\(name)-json.log")))
         guard json.statistics.bytes > 0 else { continue }
-        let place = "\(recording.lastPathComponent) \(name)"
+        let label = "\(recording.lastPathComponent) \(name)"
         let (left, right) = (stamped.records, json.records)
-        #expect(Self.difference(left.map(\.text), right.map(\.text)) == nil, "\(place)")
-        #expect(Self.difference(left.map(\.time), right.map(\.time)) == nil, "\(place)")
-        #expect(Self.difference(left.map(\.message), right.map(\.message)) == nil, "\(place)")
+        #expect(Self.difference(left.map(\.text), right.map(\.text)) == nil, "\(label)")
+        #expect(Self.difference(left.map(\.time), right.map(\.time)) == nil, "\(label)")
+        #expect(Self.difference(left.map(\.message), right.map(\.message)) == nil, "\(label)")
         #expect(json.statistics.damageCount == 0)
         let own = compose.filter { $0.container.map(ContainerName.service) == name }
         // A container_name takes the place of the service's name in the prefix.
         if own.isEmpty { continue }
-        #expect(Self.difference(own.map(\.text), left.map(\.text)) == nil, "\(place)")
+        #expect(Self.difference(own.map(\.text), left.map(\.text)) == nil, "\(label)")
         compared += 1
       }
     }

@@ -46,7 +46,7 @@ struct ShapeTests {
   }
 
   @Test(
-    "H1, H2: a 45,000-byte line is one record with one time in every shape",
+    "a 45,000-byte line is one record with one time in every shape",
     .enabled(if: Repository.shared != nil, "needs ../shared"))
   func longLine() throws {
     for name in ["json-shapes-long-1.log", "stamped-shapes-long-1.log", "logs-timestamps.txt"] {
@@ -60,7 +60,7 @@ struct ShapeTests {
   }
 
   @Test(
-    "H4: the attributes of --details are no part of the text",
+    "the attributes of --details are no part of the text",
     .enabled(if: Repository.shared != nil, "needs ../shared"))
   func details() throws {
     let stamped = try shape("engine/details-timestamps.txt")
@@ -79,7 +79,7 @@ struct ShapeTests {
     #expect(try shape("engine/tty-timestamps.txt").records.map(\.text) == ["green line", "second"])
   }
 
-  @Test("H3: output without a newline ends a record, whatever the shape")
+  @Test("output without a newline ends a record, whatever the shape")
   func noNewline() {
     let stamped = """
       2026-11-23T00:00:01.000000001Z no newline at exit2026-11-23T00:00:02.000000001Z plain
@@ -110,7 +110,7 @@ struct ShapeTests {
     #expect(records(text).count == 3)
   }
 
-  @Test("H9: CRI pieces, each with its own time, and podman's offset")
+  @Test("CRI pieces, each with its own time, and podman's offset")
   func cri() {
     let found = records(
       """
@@ -131,7 +131,7 @@ struct ShapeTests {
     #expect(found[1].line == 1)
   }
 
-  @Test("H17: the parts of a log read one after the other give what the whole gives")
+  @Test("the parts of a log read one after the other give what the whole gives")
   func parts() throws {
     let lines = (0..<4000).map { at in
       at % 7 == 0
@@ -166,7 +166,7 @@ struct ShapeTests {
     #expect(records("name | size\na | 1\n", container: "x").allSatisfy { $0.container == "x" })
   }
 
-  @Test("H8: compose prefixes of v1 and v2, plain and coloured, of growing width")
+  @Test("compose prefixes of v1 and v2, plain and coloured, of growing width")
   func compose() {
     let escape = "\u{1B}"
     let text = """

@@ -161,7 +161,7 @@ struct TraceCase: Sendable, CustomTestStringConvertible {
   ]
 }
 
-@Suite("H15, H16: a stack trace is one record and swallows no other")
+@Suite("a stack trace is one record and swallows no other")
 struct TraceTests {
   private static let json = #"{"level":"info","msg":"next","time":"2026-11-23T00:06:25Z"}"#
 

@@ -29,7 +29,7 @@ struct WrappedFormatTests {
   }
 
   @Test(
-    "H5: the local driver's rotated files give what docker logs -t gave",
+    "the local driver's rotated files give what docker logs -t gave",
     .enabled(if: Repository.shared != nil, "needs ../shared"))
   func localDriver() throws {
     let (found, files) = try readSet([
@@ -44,7 +44,7 @@ struct WrappedFormatTests {
   }
 
   @Test(
-    "H6: a rotated json-file set is read oldest first, a line across files joined",
+    "a rotated json-file set is read oldest first, a line across files joined",
     .enabled(if: Repository.shared != nil, "needs ../shared"))
   func rotated() throws {
     let (found, files) = try readSet([
@@ -88,7 +88,7 @@ struct WrappedFormatTests {
     #expect(found.last?.clock == .engine)
   }
 
-  @Test("H10: journald JSON with bytes, null, repeated fields and pieces")
+  @Test("journald JSON with bytes, null, repeated fields and pieces")
   func journaldJSON() {
     let (found, statistics) = records(
       Array(
@@ -111,7 +111,7 @@ struct WrappedFormatTests {
     #expect(statistics.damage.first?.reason.contains("--all") == true)
   }
 
-  @Test("H10: journald export with a binary field, in chunks of any size")
+  @Test("journald export with a binary field, in chunks of any size")
   func journaldExport() {
     var bytes = Array("__CURSOR=s=1\n__REALTIME_TIMESTAMP=1795378936978702\nPRIORITY=3\n".utf8)
     bytes += Array("CONTAINER_NAME=weaviate-1\nMESSAGE=panic: boom\n\n".utf8)

@@ -52,7 +52,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
     }
     guard let longest, let shared = longest.range, let file = longest.file,
       shared.rest.count >= minShared,
-      let rear = try? RangeSource.rear(
+      let rear = try? RangeSource.splitOff(
         of: shared, path: file.path, size: file.size, file.division)
     else { return nil }
     let piece = Piece(logIndex: longest.logIndex, range: rear, file: file)

@@ -1,7 +1,7 @@
 /// One message of a format that is not made of lines: the engine's `local` driver, its API stream,
 /// journald's export format.
 struct BinaryFrame {
-  /// What comes next in the bytes.
+  /// The result of parsing the next bytes.
   enum Step {
     /// The frame is not complete yet.
     case more
@@ -14,16 +14,16 @@ struct BinaryFrame {
   var text: ByteText
   var stream: Record.Stream?
   var time: Int64?
-  /// Another piece of the same line follows.
+  /// Whether another piece of the same line follows.
   var isPartial = false
-  /// This is the last piece of a line.
+  /// Whether this is the last piece of a line; it overrides `isPartial`.
   var isLastPiece = false
-  /// All pieces of a line carry the same time.
+  /// Whether all pieces of a line have the same time.
   var hasEqualTimes = false
-  /// The text still may begin with a stamp.
+  /// Whether the text may begin with an engine timestamp.
   var mayHaveStamp = false
   var container: ByteText?
-  /// The tag of a journal entry, which names what has no container.
+  /// The tag of a journal entry; the fallback for its container name.
   var identifier: ByteText?
   /// The raw severity (RFC 5424, table 2).
   var severity: Int?
@@ -38,7 +38,7 @@ struct BinaryFrame {
   /// Derives the stream or the level from the severity.
   ///
   /// A log driver sends stderr as 3 and stdout as 6 (moby `daemon/logger/journald`, `gelf`).
-  mutating func settleSeverity() {
+  mutating func applySeverity() {
     guard let severity else { return }
     if isFromEngine {
       stream = SyslogSeverity.stream(severity)
@@ -59,7 +59,7 @@ struct BinaryFrame {
     }
   }
 
-  /// Whether a source starts like one of these formats.
+  /// Detects a framed format by its first bytes, such as `__CURSOR=s=1` for a journal export.
   static func sniff(_ bytes: ByteText) -> ContainerFormat? {
     let size = bigEndian(bytes, 0)
     if size > 8, size <= sizeLimit, bytes.byte(4) == 0x0A, bytes.hasPrefix("std", at: 6) {
@@ -80,15 +80,15 @@ struct BinaryFrame {
     (0..<4).reduce(0) { $0 << 8 | Int(bytes.byte(start + $1)) }
   }
 
-  /// `u32 size · message · u32 size` with a protobuf message.
+  /// Parses a frame of the local driver: a 32-bit size, a protobuf message and the size again.
   private static func localDriver(_ bytes: ByteText, atEnd: Bool) -> Step {
     let size = bigEndian(bytes, 0)
-    let isSound = size > 0 && size <= sizeLimit
-    if isSound, bytes.count >= size + 8 {
+    let isValidSize = size > 0 && size <= sizeLimit
+    if isValidSize, bytes.count >= size + 8 {
       if bigEndian(bytes, size + 4) == size, let frame = message(bytes[4..<(size + 4)]) {
         return .frame(size + 8, frame)
       }
-    } else if isSound || bytes.count < 4, !atEnd {
+    } else if isValidSize || bytes.count < 4, !atEnd {
       return .more
     }
     // Look for the next start of a message: a size, then field 1 with the stream's name.
@@ -100,10 +100,11 @@ struct BinaryFrame {
       from = mark + 1
     }
     if !atEnd, bytes.count < sizeLimit { return .more }
-    return .damaged(bytes.count, isSound ? "frame cut off at the end" : "damaged frames at the end")
+    return .damaged(
+      bytes.count, isValidSize ? "frame cut off at the end" : "damaged frames at the end")
   }
 
-  /// The fields of moby's `api/types/plugins/logdriver/entry.proto`.
+  /// Parses a protobuf message (moby `api/types/plugins/logdriver/entry.proto`).
   private static func message(_ bytes: ByteText) -> BinaryFrame? {
     var frame = BinaryFrame(text: bytes[0..<0], hasEqualTimes: true)
     var at = 0
@@ -147,7 +148,7 @@ struct BinaryFrame {
     return nil
   }
 
-  /// `[stream][0][0][0][u32 size]` and the payload.
+  /// Parses a frame of the API stream: `[stream][0][0][0][u32 size]` and the payload.
   private static func engineStream(_ bytes: ByteText, atEnd: Bool) -> Step {
     guard bytes.count >= 8 else { return atEnd ? .damaged(bytes.count, "frame cut off") : .more }
     let size = bigEndian(bytes, 4)
@@ -159,12 +160,8 @@ struct BinaryFrame {
     guard bytes.count >= size + 8 else {
       return atEnd ? .damaged(bytes.count, "frame cut off at the end") : .more
     }
-    var text = bytes[8..<(size + 8)]
-    var isPartial = text.count >= EngineStamp.pieceSize
-    if text.byte(text.count - 1) == UInt8(ascii: "\n") {
-      text = text[0..<(text.count - 1)]
-      isPartial = false
-    }
+    let text = bytes[8..<(size + 8)].dropping(last: "\n")
+    let isPartial = text.count == size && size >= EngineStamp.pieceSize
     return .frame(
       size + 8,
       BinaryFrame(
@@ -174,7 +171,7 @@ struct BinaryFrame {
 }
 
 extension LineIntake {
-  /// Takes the message of a frame.
+  /// Accepts the message of a frame as a line or a piece of one.
   func acceptFrame(_ frame: BinaryFrame, _ line: FramedLine, _ body: (Record) -> Void) {
     let container = frame.container.map { directory.container(named: $0) } ?? directory.main
     var origin = origin(line)

@@ -3,10 +3,11 @@ struct CRILine {
   var time: Int64?
   var stream: Record.Stream
   var isPartial: Bool
+  /// The offset of the text.
   var payload: Int
 
   static func parse(_ line: ByteText) -> CRILine? {
-    // Most lines begin with a time, and show without reading it that no stream follows.
+    // Most lines begin with a time, so look for the stream before parsing it.
     guard let blank = line.firstIndex(of: UInt8(ascii: " "), from: 19),
       line.hasPrefix(" std", at: blank)
     else { return nil }

@@ -16,7 +16,7 @@ struct PrefixRule {
 package struct ComposePrefix {
   /// Range of the name without its padding.
   package var name: Range<Int>
-  /// Where the application's own bytes start.
+  /// The offset of the application's own text.
   package var payload: Int
   var format: ContainerFormat
 
@@ -49,6 +49,8 @@ package struct ComposePrefix {
     return ComposePrefix(name: start..<end, payload: at, format: format(line[start..<end]))
   }
 
+  /// Infers the writer from a name: `t2v_1` is compose v1, `t2v-1` v2, `shop_db.1.x7q1@node1`
+  /// Swarm.
   private static func format(_ name: ByteText) -> ContainerFormat {
     if name.firstIndex(of: UInt8(ascii: "@")) != nil { return .serviceLogs }
     var at = name.count

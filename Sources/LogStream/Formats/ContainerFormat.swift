@@ -25,12 +25,12 @@ package enum ContainerFormat: String, CaseIterable, Sendable, Codable, CodingKey
   case syslog
   case fluentd
   case gelf
-  case loki = "loki"
+  case loki
   case kubectlPrefix = "kubectl-prefix"
 
-  /// Whether each entry of a wrapped source names its container, so that one source may hold many.
+  /// Whether each entry names its container, so that one source may hold many.
   ///
-  /// Lines of syslog name a program, which is a container only where it is told to be one.
+  /// A syslog tag does not count: it names a program, which need not be a container.
   package var namesContainers: Bool {
     switch self {
     case .journaldJSON, .journaldExport, .fluentd, .gelf, .loki, .kubectlPrefix: true
@@ -38,7 +38,7 @@ package enum ContainerFormat: String, CaseIterable, Sendable, Codable, CodingKey
     }
   }
 
-  /// The index of the format among all cases.
+  /// The index in `allCases`, without a search: it is needed for each line.
   var index: Int {
     switch self {
     case .dockerLogsTimestamps: 0

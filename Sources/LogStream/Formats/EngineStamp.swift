@@ -1,4 +1,4 @@
-/// The stamp of `docker logs -t`: nine fraction digits, `Z`, one blank.
+/// The timestamp of `docker logs -t`: nine fraction digits, `Z`, one blank.
 package enum EngineStamp {
   /// The length of `2026-11-23T01:54:37.647139523Z`.
   static let length = 30
@@ -14,7 +14,7 @@ package enum EngineStamp {
     return instant.nanoseconds
   }
 
-  /// A cheap look at the separators only.
+  /// Checks only the separators, which is faster than parsing.
   private static func hasShape(_ text: ByteText, at start: Int) -> Bool {
     guard text.byte(start + 29) == UInt8(ascii: "Z"), text.byte(start + 19) == UInt8(ascii: "."),
       text.byte(start + 10) == UInt8(ascii: "T"), text.byte(start + 4) == UInt8(ascii: "-")
@@ -42,7 +42,8 @@ package enum EngineStamp {
     return nil
   }
 
-  /// Whether a timestamp follows punctuation or a word such as ` at `, and so is part of a message.
+  /// Whether a timestamp follows punctuation or a preposition, and so is part of a message:
+  /// `expires at 2027-11-22T00:00:02.000000001Z`.
   private static func isPartOfSentence(_ text: ByteText, at begin: Int) -> Bool {
     switch text.byte(begin - 1) {
     case UInt8(ascii: "\""), UInt8(ascii: "'"), UInt8(ascii: "="), UInt8(ascii: "("),

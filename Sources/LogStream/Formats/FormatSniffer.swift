@@ -1,18 +1,18 @@
 /// The format of a source, detected from its first bytes.
 package struct SniffedFormat {
-  /// Lines carry a compose prefix; without this a line that looks so is the application's own.
+  /// Whether lines have a compose prefix; if not, a similar text belongs to the application.
   package var hasComposePrefix = false
   /// The minimum number of blanks before the bar of a prefix.
   package var prefixBlanks = 2
   /// Whether each line starts with the attributes of `docker logs --details`.
   var hasDetails = false
-  /// A byte order mark to skip.
+  /// The length of the byte order mark, if any.
   var markLength = 0
-  /// Framed formats that are not made of lines.
+  /// The framed format, if the source is not made of lines.
   package var binary: ContainerFormat?
-  /// Lines that a log shipper wrapped.
+  /// The format of the log shipper that wrapped the lines, if any.
   package var wrapper: ContainerFormat?
-  /// Why nothing can be read.
+  /// Why the source is not a log, if it is none.
   package var refusal: String?
 
   var prefixRule: PrefixRule { PrefixRule(isExpected: hasComposePrefix, blanks: prefixBlanks) }
@@ -28,7 +28,7 @@ package enum FormatSniffer {
     if bytes.byte(0) == 0xEF, bytes.byte(1) == 0xBB, bytes.byte(2) == 0xBF { format.markLength = 3 }
     format.binary = BinaryFrame.sniff(bytes)
     if format.binary != nil { return format }
-    if let refusal = foreignContent(bytes) {
+    if let refusal = nonLogContent(bytes) {
       format.refusal = refusal
       return format
     }
@@ -46,11 +46,12 @@ package enum FormatSniffer {
     return format
   }
 
-  /// Detects content that is not a log by its first bytes.
-  private static func foreignContent(_ bytes: ByteText) -> String? {
+  /// Describes content that is not a log, by magic bytes such as `SQLite format 3` or by a tenth of
+  /// control characters.
+  private static func nonLogContent(_ bytes: ByteText) -> String? {
     // The evidence tree decompresses files, so this data was piped or compressed twice.
-    if let packing = Compression(bytes) {
-      return "packed with \(packing.rawValue): name the file, or unpack it first"
+    if let compression = Compression(bytes) {
+      return "packed with \(compression.rawValue): name the file, or unpack it first"
     }
     if TarHeader.isOne(bytes) { return "tar archive: name the file instead of piping it" }
     if bytes.byte(0) ^ bytes.byte(1) == 1, bytes.byte(0) >= 0xFE {
@@ -83,14 +84,14 @@ private struct LineTally {
   }
 
   private var wrappers: [ContainerFormat: Int] = [:]
-  private var hasComposeComment = false
+  private var hasComposeMessage = false
   private var detailed = 0
   private var attributes: [UInt8]?
 
   mutating func add(_ line: ByteText) {
     guard line.skippingBlanks(from: 0) < line.count else { return }
-    if isCommentOfCompose(line) {
-      hasComposeComment = true
+    if isComposeMessage(line) {
+      hasComposeMessage = true
       return
     }
     candidates += 1
@@ -102,21 +103,22 @@ private struct LineTally {
     if let wrapper = WrappedJSON.detect(line) { wrappers[wrapper, default: 0] += 1 }
   }
 
-  /// Most lines have the usual prefix, or nearly all have a bar after a name.
+  /// Whether most lines have a prefix such as `web-1  | `, or nearly all have one with a single
+  /// blank.
   var isCompose: Bool {
     guard narrow > 0 else { return false }
     return prefixed * 10 >= candidates * 6
       || (candidates >= 5 && narrow * 10 >= candidates * 9)
-      || (hasComposeComment && narrow * 10 >= candidates * 6)
+      || (hasComposeMessage && narrow * 10 >= candidates * 6)
   }
 
-  /// All lines start with the same attributes, and these are not the application's own fields.
+  /// Whether all lines start with the same attributes, such as `FOO=bar,tag=j1 `.
   var hasDetails: Bool {
     detailed >= 2 && detailed == candidates
   }
 
   /// Whether a line is compose's own, such as `Attaching to web-1`.
-  private func isCommentOfCompose(_ line: ByteText) -> Bool {
+  private func isComposeMessage(_ line: ByteText) -> Bool {
     line.hasPrefix("Attaching to ") || line.hasPrefix(" Network ") || line.hasPrefix(" Container ")
       || line.hasPrefix(" Volume ") || line.hasPrefix("\r") || line.contains(" exited with code ")
   }

@@ -15,10 +15,9 @@ package struct JSONFileLine {
     line.word(start) == 0x223A_2267_6F6C_227B
   }
 
-  /// Reads a line in the engine's own spelling, or any order of its keys; nil when it is damaged.
+  /// Parses an entry, fastest with the engine's own key order; nil if it is damaged.
   static func parse(_ line: ByteText) -> JSONFileLine? {
-    guard looksLikeOne(line) else { return nil }
-    guard let end = closingQuote(line) else { return nil }
+    guard looksLikeOne(line), let end = closingQuote(line) else { return nil }
     let log = line[opening..<end]
     var entry = JSONFileLine(log: log, isEscaped: log.firstIndex(of: UInt8(ascii: "\\")) != nil)
     if entry.readTail(line, at: end + 1) { return entry }
@@ -63,7 +62,7 @@ package struct JSONFileLine {
       || line.byte(instant.end + 2) == UInt8(ascii: "\r")
   }
 
-  /// The attributes are one flat object of strings.
+  /// The offset after the attributes, which are a flat object of strings.
   private func attributesEnd(_ line: ByteText, at start: Int) -> Int? {
     var at = start
     var ignored = false
@@ -88,11 +87,11 @@ package struct JSONFileLine {
     for field in fields where field.kind == .string {
       let name = field.name(in: line)
       let value = field.value(in: line)
-      if name.hasPrefix("log"), name.count == 3 {
+      if name.equals("log") {
         entry = JSONFileLine(log: value, isEscaped: field.valueIsEscaped)
-      } else if name.hasPrefix("stream"), name.count == 6 {
+      } else if name.equals("stream") {
         stream = value.hasPrefix("stderr") ? .standardError : .standardOutput
-      } else if name.hasPrefix("time"), name.count == 4 {
+      } else if name.equals("time") {
         time = InstantParser.dateTime(value, at: 0)?.nanoseconds
       }
     }
@@ -101,10 +100,5 @@ package struct JSONFileLine {
     entry?.stream = stream
     entry?.time = time
     return entry
-  }
-
-  /// Where the next intact entry may start after `start`, inside a damaged line.
-  static func resynchronise(_ line: ByteText, after start: Int) -> Int? {
-    line.firstIndex(of: "{\"log\":\"", from: start)
   }
 }

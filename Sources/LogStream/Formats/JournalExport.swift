@@ -23,7 +23,7 @@ enum JournalExport {
         value = line.dropping(equals + 1)
       } else {
         var size = 0
-        for index in 0..<8 { size |= Int(bytes.byte(at + index)) << (8 * min(index, 7)) }
+        for index in 0..<8 { size |= Int(bytes.byte(at + index)) << (8 * index) }
         guard bytes.count >= at + 8 else { return unfinished(bytes, atEnd: atEnd) }
         guard size >= 0, size < entryLimit else {
           return .damaged(at, "a field of \(size) bytes in the journal")
@@ -40,7 +40,7 @@ enum JournalExport {
         JournalField.apply(name, value, to: &frame)
       }
     }
-    JournalField.settle(&frame)
+    JournalField.finish(&frame)
     guard hasMessage else { return .damaged(at, "journal entry without a message") }
     return .frame(at, frame)
   }
@@ -77,11 +77,11 @@ enum JournalField {
   }
 
   /// Derives the values that depend on several fields, after all were applied.
-  static func settle(_ frame: inout BinaryFrame) {
+  static func finish(_ frame: inout BinaryFrame) {
     if let identifier = frame.identifier {
       if frame.container == nil { frame.container = identifier }
       if SyslogHeader.isContainerID(identifier) { frame.isFromEngine = true }
     }
-    frame.settleSeverity()
+    frame.applySeverity()
   }
 }

@@ -8,7 +8,7 @@ final class LineIntake {
   @exclusivity(unchecked) var hasDetails = false
   @exclusivity(unchecked) private var linesByFormat = [Int](
     repeating: 0, count: ContainerFormat.allCases.count)
-  /// Which of the files of a rotated set is read, 0-based.
+  /// The index of the current file in a rotated set.
   @exclusivity(unchecked) var file = 0
   /// Whether the first lines may continue records of an earlier part.
   @exclusivity(unchecked) var isLaterPart = false {
@@ -23,12 +23,12 @@ final class LineIntake {
   let fieldTable = FieldTable()
   var fields: RecordFields { fieldTable.fields }
 
-  init(container: String?, readsBothClocks: Bool = false) {
+  init(container: String?, readsBothClocks: Bool) {
     assembler = RecordAssembler(readsBothClocks: readsBothClocks)
     directory = ContainerDirectory(defaultName: container)
   }
 
-  /// What was read so far.
+  /// The counts of what was read so far.
   var statistics: SourceStatistics {
     var result = tally
     for (format, lines) in zip(ContainerFormat.allCases, linesByFormat) where lines > 0 {
@@ -41,7 +41,7 @@ final class LineIntake {
     return result
   }
 
-  /// The containers' first lines that did not surely begin a record, and what is open by now.
+  /// The first lines that may continue an earlier part, and the records that are still open.
   var edges: PartEdges {
     var edges = PartEdges()
     edges.starts = assembler.unsureStarts
@@ -49,14 +49,14 @@ final class LineIntake {
       let name = container.name ?? ""
       if container.hasBegun || container.hasPieces {
         edges.open[name] = .some(PartEdges.OpenRecord(container))
-      } else if container.beginsBehindBlank {
+      } else if container.startsAfterBlank {
         edges.blank.append(name)
       }
     }
     return edges
   }
 
-  /// Whether a container's first line did not surely begin a record.
+  /// Whether a container's first line may continue a record of an earlier part.
   var hasUnsureStart: Bool { !assembler.unsureStarts.isEmpty }
 
   func count(_ format: ContainerFormat) { linesByFormat[format.index] += 1 }
@@ -68,8 +68,7 @@ final class LineIntake {
   }
 
   func origin(_ line: FramedLine, at start: Int = 0) -> LineOrigin {
-    LineOrigin(
-      line: line.number, offset: line.offset + start, file: file)
+    LineOrigin(line: line.number, offset: line.offset + start, file: file)
   }
 
   /// Emits the records that wait for a next line.
@@ -86,7 +85,7 @@ final class LineIntake {
     }
   }
 
-  /// Takes a piece of a line; one without an end waits for the next of its stream and time.
+  /// Accepts a piece of a line, and buffers it until the last piece of the same stream arrives.
   func acceptPiece(
     _ text: ByteText, _ origin: LineOrigin, isLast: Bool, _ container: ContainerLines,
     sameTime: Bool = true, _ body: (Record) -> Void
@@ -117,7 +116,7 @@ final class LineIntake {
     pieces.removeAll()
   }
 
-  /// Takes a line from `start` on: with a stamp of the engine, several of them, or none.
+  /// Accepts a line from `start` on; it may have no engine timestamp, one, or several.
   func acceptStamped(
     _ line: FramedLine, from start: Int, _ container: ContainerLines,
     stampedFormat: ContainerFormat?, stream: Record.Stream? = nil, _ body: (Record) -> Void
@@ -131,8 +130,9 @@ final class LineIntake {
     }
   }
 
-  /// Takes one record of a line; returns where the next begins, if output without a newline was
-  /// followed by that of the next run.
+  /// Accepts the text after one timestamp, and returns the offset of the next one in the line.
+  ///
+  /// A line has several if a run's output ended without a newline.
   private func acceptStampedPart(
     _ line: ByteText, from start: Int, _ origin: inout LineOrigin, _ container: ContainerLines,
     _ body: (Record) -> Void
@@ -168,8 +168,9 @@ final class LineIntake {
     return inner
   }
 
-  /// The time that podman and others write before a JSON line, which would not be JSON with it.
-  func foreignStamp(_ line: ByteText, at start: Int) -> ParsedInstant? {
+  /// Parses a timestamp that podman and others write before a JSON line:
+  /// `2026-11-23T00:00:01+02:00 {"level":"info"}`.
+  private func foreignStamp(_ line: ByteText, at start: Int) -> ParsedInstant? {
     guard line.byte(line.count - 1) == UInt8(ascii: "}"), line.byte(start).isDigit,
       let instant = InstantParser.dateTime(line, at: start), line.hasPrefix(" {\"", at: instant.end)
     else { return nil }
@@ -183,12 +184,11 @@ final class LineIntake {
     return range.upperBound + 1
   }
 
-  /// Takes a whole line of the application: without a carriage return and terminal codes.
+  /// Accepts a whole line of the application, and strips a carriage return and terminal codes.
   func acceptLine(
     _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
   ) {
-    var text = text
-    if text.byte(text.count - 1) == UInt8(ascii: "\r") { text = text[0..<(text.count - 1)] }
+    var text = text.dropping(last: "\r")
     let isPlain = text.isPlainASCII
     if !isPlain, !text.isUTF8 { tally.invalidLines += 1 }
     if !isPlain, text.firstIndex(of: 0x1B) != nil {

@@ -6,9 +6,9 @@ import Basics
 struct LokiLine {
   /// Nanoseconds since 1970; logcli prints whole seconds.
   var time: Int64?
-  /// Between the braces.
+  /// The range between the braces.
   var labels: Range<Int>
-  /// Where the text starts.
+  /// The offset of the text.
   var text: Int
 
   private static let maxLabelsLength = 4096
@@ -39,9 +39,9 @@ struct LokiLine {
       time: instant.nanoseconds, labels: start..<at, text: line.skippingBlanks(from: at + 1))
   }
 
-  /// Whether the line is surely logcli's: labels that all lines share are not printed, and then
-  /// `{}` may be anything.
-  var namesLabels: Bool { !labels.isEmpty }
+  /// Whether the line has labels; logcli omits those that all lines share, but `{}` alone proves
+  /// nothing.
+  var hasLabels: Bool { !labels.isEmpty }
 
   /// The container named in the labels; `mark` separates a name from its value.
   static func container(_ labels: ByteText, mark: StaticString) -> ByteText? {

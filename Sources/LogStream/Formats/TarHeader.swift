@@ -1,9 +1,9 @@
 /// The first block of a member of a tar archive.
 package enum TarHeader {
-  /// In bytes.
+  /// The size of a block in bytes.
   package static let size = 512
 
-  /// Whether a block is a tar header: its check sum is right.
+  /// Whether a block is a tar header with a correct checksum.
   package static func isOne(_ block: ByteText) -> Bool {
     guard block.count >= size, let wanted = number(block, 148, 8) else { return false }
     var sum = 0

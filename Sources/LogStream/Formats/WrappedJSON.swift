@@ -2,7 +2,9 @@ import Basics
 
 /// Lines that a log shipper or the engine's API wrapped in JSON of its own.
 package enum WrappedJSON {
-  /// The wrapper of a source by one of its first lines.
+  /// Detects the wrapper of a line by its keys or its prefix.
+  ///
+  /// `{"Line":"one","Source":"stderr","Timestamp":"2026-11-23T00:00:01.5Z"}` is the engine's.
   package static func detect(_ line: ByteText) -> ContainerFormat? {
     if line.byte(0) == UInt8(ascii: "{") {
       if line.contains("\"__REALTIME_TIMESTAMP\"") { return .journaldJSON }
@@ -14,9 +16,11 @@ package enum WrappedJSON {
     if line.hasPrefix("[pod/") { return .kubectlPrefix }
     if line.contains("\t{"), isFluentd(line) { return .fluentd }
     if SyslogHeader.tag(line) != nil { return .syslog }
-    return LokiLine.parse(line)?.namesLabels == true ? .loki : nil
+    return LokiLine.parse(line)?.hasLabels == true ? .loki : nil
   }
 
+  /// Whether a line has the keys of the fluentd driver:
+  /// `{"log":"two","container_name":"/web","source":"stderr"}`.
   private static func isFluentd(_ line: ByteText) -> Bool {
     line.contains("\"container_name\":\"") && line.contains("\"log\":\"")
       && (line.contains("\"source\":\"std") || line.contains("\"container_id\":\""))
@@ -24,7 +28,7 @@ package enum WrappedJSON {
 }
 
 extension LineIntake {
-  /// Takes a line of a wrapped source; false when it is none of the format's.
+  /// Unwraps and accepts a line; false if it is not in the format.
   func acceptWrapped(
     _ line: FramedLine, _ format: ContainerFormat, _ body: (Record) -> Void
   ) -> Bool {
@@ -58,7 +62,7 @@ extension LineIntake {
     for index in 0..<fields.count {
       JournalField.apply(fields.name(at: index), fields.value(at: index), to: &frame)
     }
-    JournalField.settle(&frame)
+    JournalField.finish(&frame)
     guard let index = fields.index(of: "MESSAGE") else { return false }
     let value = fields.value(at: index)
     switch fields[range: index].kind {
@@ -87,16 +91,15 @@ extension LineIntake {
     frame.container = name ?? value("host")
     frame.severity = value("level").flatMap { SyslogSeverity.number($0) }
     frame.isFromEngine = name != nil || value("_container_id") != nil
-    frame.settleSeverity()
+    frame.applySeverity()
     return true
   }
 
   private func readEngine(_ frame: inout BinaryFrame) -> Bool {
     guard let text = value("Line") else { return false }
-    frame.text = text
-    if text.byte(text.count - 1) == UInt8(ascii: "\n") { frame.text = text[0..<(text.count - 1)] }
+    frame.text = text.dropping(last: "\n")
     frame.time = value("Timestamp").flatMap { InstantParser.dateTime($0, at: 0)?.nanoseconds }
-    if let source = value("Source") { setStream(source, &frame, error: "stderr", output: "stdout") }
+    frame.stream = value("Source").flatMap(Self.stream)
     frame.isPartial = value("MetaData").map { !$0.contains("\"Last\":true") } ?? false
     return true
   }
@@ -112,18 +115,13 @@ extension LineIntake {
 
   private func readFluentd(_ frame: inout BinaryFrame) -> Bool {
     guard let text = value("log") ?? value("message") else { return false }
-    frame.text = text
-    if text.byte(text.count - 1) == UInt8(ascii: "\n") { frame.text = text[0..<(text.count - 1)] }
+    frame.text = text.dropping(last: "\n")
     frame.container = value("container_name")
     let time = value("time") ?? value("@timestamp") ?? value("date")
     frame.time = frame.time ?? time.flatMap { FieldRole.instant($0) }
-    if let source = value("source") ?? value("stream") {
-      setStream(source, &frame, error: "stderr", output: "stdout")
-    }
+    frame.stream = (value("source") ?? value("stream")).flatMap(Self.stream)
     frame.isLastPiece = value("partial_last")?.equals("true") == true
-    frame.isPartial =
-      value("partial_message")?.equals("true") == true
-      && value("partial_last")?.equals("true") != true
+    frame.isPartial = value("partial_message")?.equals("true") == true && !frame.isLastPiece
     return true
   }
 
@@ -131,14 +129,12 @@ extension LineIntake {
     fields.index(of: name).map { fields.value(at: $0) }
   }
 
-  private func setStream(
-    _ value: ByteText, _ frame: inout BinaryFrame, error: StaticString, output: StaticString
-  ) {
-    if value.equals(error) { frame.stream = .standardError }
-    if value.equals(output) { frame.stream = .standardOutput }
+  private static func stream(named name: ByteText) -> Record.Stream? {
+    name.equals("stderr") ? .standardError : name.equals("stdout") ? .standardOutput : nil
   }
 
-  /// `[pod/name/container] ` before each line; both names together name it.
+  /// Accepts a line with the prefix `[pod/weaviate-0/web] `; pod and container together are its
+  /// name.
   private func acceptKubectl(_ line: FramedLine, _ body: (Record) -> Void) -> Bool {
     guard line.text.hasPrefix("[pod/"), let close = line.text.firstIndex(of: "] "), close < 512
     else { return false }
@@ -149,7 +145,7 @@ extension LineIntake {
     return true
   }
 
-  /// logcli's own form; the labels name the container.
+  /// Accepts a line in logcli's default format; the labels name the container.
   private func acceptLoki(_ line: FramedLine, _ body: (Record) -> Void) -> Bool {
     guard let found = LokiLine.parse(line.text) else { return false }
     count(.loki)
@@ -162,7 +158,7 @@ extension LineIntake {
     return true
   }
 
-  /// `<30>Nov 23 00:06:25 host tag[1]: text`; the tag names the container.
+  /// Accepts a line such as `<30>Nov 23 00:06:25 host tag[1]: text`; the tag names the container.
   private func acceptSyslog(_ line: FramedLine, _ body: (Record) -> Void) -> Bool {
     guard let tag = SyslogHeader.tag(line.text) else { return false }
     count(.syslog)
@@ -176,7 +172,8 @@ extension LineIntake {
   }
 }
 
-/// A journal value that is an array: of bytes that are not plain UTF-8, or of repeated values.
+/// Decodes a journal value that is an array: of bytes that are not plain UTF-8, or of repeated
+/// values.
 enum JournalBytes {
   static func append(_ array: ByteText, to store: ByteStore) {
     var at = 1

@@ -1,6 +1,6 @@
 /// Lines that an engine wrapped with their time and stream.
 extension LineIntake {
-  /// Takes a line of the json-file driver; intact entries behind damage are found again.
+  /// Accepts a line of the json-file driver, and recovers intact entries after damage.
   func acceptJSONFile(_ line: FramedLine, _ body: (Record) -> Void) {
     var start = 0
     while line.text.byte(start) == 0, start < line.text.count { start += 1 }
@@ -16,23 +16,18 @@ extension LineIntake {
         accept(entry, line, start, body)
         return
       }
-      guard let next = JSONFileLine.resynchronise(line.text, after: start + 1) else { break }
+      guard let next = line.text.firstIndex(of: "{\"log\":\"", from: start + 1) else { break }
       damage(line, start..<next, "half an entry of the json-file driver")
       start = next
     }
     let rest = line.text.dropping(start)
-    guard JSONFileLine.looksLikeOne(rest), !isWholeObject(rest) else {
+    guard JSONFileLine.looksLikeOne(rest), !JSONObjectScanner.isObject(rest) else {
       acceptStamped(line, from: start, directory.main, stampedFormat: .dockerLogsTimestamps, body)
       return
     }
     damage(
       line, start..<line.text.count,
       line.isTerminated ? "half an entry of the json-file driver" : "entry cut off at the end")
-  }
-
-  private func isWholeObject(_ text: ByteText) -> Bool {
-    var fields: [FieldRange] = []
-    return JSONObjectScanner.scan(text, into: &fields)
   }
 
   private func accept(
@@ -52,14 +47,13 @@ extension LineIntake {
       Unescaping.append(text, to: unescaped)
       text = unescaped.text
     }
-    let hasNewline = text.byte(text.count - 1) == UInt8(ascii: "\n")
-    // The engine cuts at its buffer's size only: a shorter piece was the end of a run's output.
-    let isLast = hasNewline || text.count < EngineStamp.pieceSize
-    acceptPiece(
-      hasNewline ? text[0..<(text.count - 1)] : text, origin, isLast: isLast, directory.main, body)
+    let piece = text.dropping(last: "\n")
+    // The engine splits only at its buffer size, so a shorter piece was the end of a run's output.
+    let isLast = piece.count < text.count || text.count < EngineStamp.pieceSize
+    acceptPiece(piece, origin, isLast: isLast, directory.main, body)
   }
 
-  /// Takes a line of the Kubernetes log format.
+  /// Accepts a line of the Kubernetes log format.
   func acceptCRI(_ line: FramedLine, _ cri: CRILine, _ body: (Record) -> Void) {
     count(.cri)
     var origin = origin(line)

@@ -1,6 +1,8 @@
 /// A line of malformed JSON, usually with an unescaped quote or newline.
 enum BrokenJSON {
-  /// What the fields before the fault say of the line; nil where they say neither level nor time.
+  /// The header from the fields before the error; nil if they have neither level nor time.
+  ///
+  /// `{"level":"info","msg":"GET "/health" 200","time":"2026-11-23T00:06:31Z"}` has a level.
   static func header(_ text: ByteText, _ table: FieldTable) -> TextHeader? {
     guard !table.read(json: text) else { return nil }
     let fields = table.fields

@@ -1,6 +1,6 @@
 import Basics
 
-/// Where one field of a structured text stands; offsets are 0-based within that text.
+/// The 0-based offsets of one field within a structured text.
 package struct FieldRange {
   package enum Kind: UInt8 {
     case string, number, literal, nested
@@ -11,8 +11,7 @@ package struct FieldRange {
   package var valueStart: Int32
   package var valueEnd: Int32
   package var kind: Kind
-  /// Whether the name or the value holds backslashes that have to be resolved.
-  var nameIsEscaped: Bool
+  /// Whether the value has backslash escapes.
   package var valueIsEscaped: Bool
 
   /// The raw name within `text`.
@@ -35,7 +34,10 @@ package enum JSONObjectScanner {
     scan(text) { if fields.count < maxFields { fields.append($0) } }
   }
 
-  /// Hands out the fields up to the end or a fault; false when the text is not one whole JSON object.
+  /// Whether the text is one whole JSON object.
+  static func isObject(_ text: ByteText) -> Bool { scan(text) { _ in } }
+
+  /// Passes each field before any error to `found`; false if the text is not one whole JSON object.
   @inline(__always)
   static func scan(_ text: ByteText, _ found: (FieldRange) -> Void) -> Bool {
     // Offsets stay within the text, so they neither overflow nor lose bits.
@@ -44,9 +46,9 @@ package enum JSONObjectScanner {
     at = skipSpace(text, at &+ 1)
     if text.byte(at) == UInt8(ascii: "}") { return skipSpace(text, at &+ 1) == text.count }
     while true {
-      var (isNameEscaped, isValueEscaped) = (false, false)
+      var (ignored, isValueEscaped) = (false, false)
       let name = at &+ 1
-      guard text.byte(at) == UInt8(ascii: "\""), let nameEnd = stringEnd(text, name, &isNameEscaped)
+      guard text.byte(at) == UInt8(ascii: "\""), let nameEnd = stringEnd(text, name, &ignored)
       else { return false }
       at = skipSpace(text, nameEnd &+ 1)
       guard text.byte(at) == UInt8(ascii: ":") else { return false }
@@ -64,7 +66,7 @@ package enum JSONObjectScanner {
           nameStart: Int32(truncatingIfNeeded: name), nameEnd: Int32(truncatingIfNeeded: nameEnd),
           valueStart: Int32(truncatingIfNeeded: value),
           valueEnd: Int32(truncatingIfNeeded: valueEnd),
-          kind: kind, nameIsEscaped: isNameEscaped, valueIsEscaped: isValueEscaped))
+          kind: kind, valueIsEscaped: isValueEscaped))
       at = skipSpace(text, at)
       guard text.byte(at) == UInt8(ascii: ",") else {
         return text.byte(at) == UInt8(ascii: "}") && skipSpace(text, at &+ 1) == text.count

@@ -1,10 +1,10 @@
 import Basics
 
-/// Which of a structured record's fields carry its time, its level and its message.
+/// The meaning of a field of a structured record.
 package enum FieldRole {
   case time, level, message
 
-  /// The role of a field by its name; nil for all others.
+  /// Finds the role of a name such as `msg`, `lvl` or `@timestamp`; nil for other fields.
   ///
   /// The names are those of logrus, zap, slog, pino, winston, bunyan, Python, Serilog and ECS.
   @inline(__always)

@@ -35,7 +35,7 @@ struct HeaderWalk {
     return nil
   }
 
-  /// Blanks and the marks that programs put between parts of a header.
+  /// Skips blanks and punctuation between the parts of a header.
   private mutating func skipSeparators() {
     while true {
       switch line.byte(at) {
@@ -64,7 +64,7 @@ struct HeaderWalk {
     messageStart = at
   }
 
-  /// A level word, or `I | ` of capnslog, at the current position.
+  /// Consumes a level at the current position: `[error]`, `INFO`, or capnslog's `W | `.
   private mutating func levelHere() -> Level? {
     let before = line.byte(at - 1)
     let open = line.byte(at)
@@ -108,8 +108,8 @@ struct HeaderWalk {
     return level
   }
 
-  /// `NETWORK  [conn1]`, which older MongoDB writes behind a letter for the level.
-  private mutating func isComponent(at start: Int) -> Bool {
+  /// Whether a component such as `NETWORK  [conn1]` follows, as after older MongoDB's level letter.
+  private func isComponent(at start: Int) -> Bool {
     var end = start
     while line.byte(end).isUpper { end += 1 }
     guard end > start + 1, line.hasPrefix(" ", at: end) else { return false }
@@ -117,7 +117,7 @@ struct HeaderWalk {
     return line.byte(next) == UInt8(ascii: "[")
   }
 
-  /// `app.ERROR:` of Monolog and `[core:error]` of Apache: a channel before the level.
+  /// Consumes a level that follows a channel: Monolog's `app.ERROR:`, Apache's `[core:error]`.
   private mutating func levelOfChannel(from start: Int, end: Int, isBracketed: Bool) -> Level? {
     let mark = isBracketed ? UInt8(ascii: ":") : UInt8(ascii: ".")
     guard end > start, line.byte(end) == mark else { return nil }
@@ -152,7 +152,7 @@ struct HeaderWalk {
   }
 
   /// The end of a logger's name before ` - `, of PostgreSQL's `user@database`, of `pid=1`.
-  private mutating func nameEnd() -> Int? {
+  private func nameEnd() -> Int? {
     var end = at
     var isAccount = false
     while line.byte(end).isAlphanumeric || [0x2E, 0x5F, 0x2D, 0x40, 0x3D].contains(line.byte(end)) {
@@ -166,25 +166,21 @@ struct HeaderWalk {
     return isAccount || isField || line.hasPrefix(" - ", at: end) ? end : nil
   }
 
-  /// Skips one part of a header that is no level; false when the message starts here.
+  /// Skips a part of a header that is not a level, such as `[main]`; false ends the walk.
   private mutating func skipToken() -> Bool {
     let byte = line.byte(at)
     let start = at
     switch byte {
     case UInt8(ascii: "["), UInt8(ascii: "<"), UInt8(ascii: "("):
       let close: UInt8 = byte == UInt8(ascii: "[") ? 0x5D : byte == UInt8(ascii: "<") ? 0x3E : 0x29
-      guard let end = line.firstIndex(of: close, from: at), end - at <= 64 else {
-        return false
-      }
+      guard let end = line.firstIndex(of: close, from: at), end - at <= 64 else { return false }
       at = end + 1
     case UInt8(ascii: "{"):
       // ClickHouse's query id, Airflow's source location.
       guard let end = line.firstIndex(of: UInt8(ascii: "}"), from: at), end - at <= 64,
         line.byte(end + 1) == UInt8(ascii: " "),
         (at..<end).allSatisfy({ line.byte($0) != 0x20 && line.byte($0) != 0x22 })
-      else {
-        return false
-      }
+      else { return false }
       at = end + 1
     default:
       if let end = nameEnd() {
@@ -193,26 +189,17 @@ struct HeaderWalk {
         // Ruby's process number, whose bracket the separators take.
         at += 1
         while line.byte(at).isDigit { at += 1 }
-        guard line.byte(at) == UInt8(ascii: "]") else {
-          at = start
-          return false
-        }
+        guard line.byte(at) == UInt8(ascii: "]") else { return false }
         at += 1
       } else if byte.isDigit {
         while line.byte(at).isDigit || line.byte(at) == UInt8(ascii: "#") { at += 1 }
       } else if byte.isUpper {
         while line.byte(at).isUpper { at += 1 }
-        guard at - start <= 5 else {
-          at = start
-          return false
-        }
+        guard at - start <= 5 else { return false }
       }
       // A zone name, an id: it ends at a blank.
       guard at > start, line.byte(at) == UInt8(ascii: " ") || line.byte(at) == UInt8(ascii: ":")
-      else {
-        at = start
-        return false
-      }
+      else { return false }
     }
     skipSeparators()
     return at < line.count

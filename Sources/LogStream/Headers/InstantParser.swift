@@ -6,21 +6,16 @@ package struct ParsedInstant {
   package var nanoseconds: Int64?
   /// The offset after the last byte of the instant.
   package var end: Int
-
-  package init(nanoseconds: Int64? = nil, end: Int) {
-    self.nanoseconds = nanoseconds
-    self.end = end
-  }
 }
 
-/// Reads the ways in which logs write a time; digits and ranges are checked.
+/// Parses and validates the time formats of logs.
 ///
-/// A time without a zone is taken as UTC, which is what containers run in.
+/// A time without a zone is taken as UTC, the default in containers.
 package enum InstantParser {
   /// `2026-11-23T00:06:25.123456789Z`, also with a blank for `T`, `,` for the point, `/` in the
   /// date, one-digit hours (MariaDB), `±hh:mm` and no zone at all.
   package static func dateTime(_ text: ByteText, at start: Int) -> ParsedInstant? {
-    if let usual = usualDateTime(text, at: start) { return usual }
+    if let common = commonDateTime(text, at: start) { return common }
     guard let year = number(text, start, 4) else { return nil }
     let mark = text.byte(start + 4)
     guard mark == UInt8(ascii: "-") || mark == UInt8(ascii: "/") || mark == UInt8(ascii: "."),
@@ -34,25 +29,25 @@ package enum InstantParser {
     at += 1
     if text.byte(at) == UInt8(ascii: " ") { at += 1 }
     guard let clock = clock(text, at: at) else { return nil }
-    return finish(text, (year, month, day), clock)
+    return makeInstant(text, (year, month, day), clock)
   }
 
   /// The common spelling: dashes, one separator, two digits of everything.
   @inline(__always)
-  private static func usualDateTime(_ text: ByteText, at start: Int) -> ParsedInstant? {
+  private static func commonDateTime(_ text: ByteText, at start: Int) -> ParsedInstant? {
     guard let front = text.word(start), let date = DigitWord.match(front, DigitWord.date),
       text.byte(start + 8).isDigit, text.byte(start + 9).isDigit,
       text.byte(start + 10) == UInt8(ascii: "T") || text.byte(start + 10) == UInt8(ascii: " "),
-      let clock = usualClock(text, at: start + 11)
+      let clock = commonClock(text, at: start + 11)
     else { return nil }
     let year = DigitWord.pair(date, 0) * 100 + DigitWord.pair(date, 2)
     let day = Int(text.byte(start + 8) & 0xF) * 10 + Int(text.byte(start + 9) & 0xF)
-    return finish(text, (year, DigitWord.pair(date, 5), day), clock)
+    return makeInstant(text, (year, DigitWord.pair(date, 5), day), clock)
   }
 
   /// `hh:mm:ss` with two digits each; nil also where the range of one is wrong.
   @inline(__always)
-  private static func usualClock(_ text: ByteText, at start: Int) -> Clock? {
+  private static func commonClock(_ text: ByteText, at start: Int) -> Clock? {
     guard let seconds = text.word(start).flatMap({ DigitWord.timeOfDay($0) }) else { return nil }
     var clock = Clock(seconds: seconds, fraction: 0, end: start + 8)
     let point = text.byte(clock.end)
@@ -67,7 +62,7 @@ package enum InstantParser {
     guard let day = number(text, start, 2), let month = month(text, start + 3),
       let year = number(text, start + 7, 4), let clock = clock(text, at: start + 12)
     else { return nil }
-    return finish(text, (year, month, day), clock)
+    return makeInstant(text, (year, month, day), clock)
   }
 
   /// `23/Nov/2026:00:36:47 +0000` (access logs; Python's http.server has a blank for the colon, PHP
@@ -78,7 +73,7 @@ package enum InstantParser {
       let month = month(text, start + 3), text.byte(start + 6) == mark,
       let year = number(text, start + 7, 4), let clock = clock(text, at: start + 12)
     else { return nil }
-    var instant = finish(text, (year, month, day), clock)
+    var instant = makeInstant(text, (year, month, day), clock)
     if let found = instant, text.byte(found.end) == UInt8(ascii: " "),
       let zone = zone(text, at: found.end + 1), zone.end > found.end + 1
     {
@@ -93,8 +88,8 @@ package enum InstantParser {
     guard isWeekday(text, at: start),
       text.byte(start + 3) == UInt8(ascii: " "), let month = month(text, start + 4)
     else { return nil }
-    let two = text.byte(start + 8) == UInt8(ascii: " ")
-    guard let day = number(text, start + (two ? 9 : 8), two ? 1 : 2),
+    let isPadded = text.byte(start + 8) == UInt8(ascii: " ")
+    guard let day = number(text, start + (isPadded ? 9 : 8), isPadded ? 1 : 2),
       let clock = clock(text, at: start + 11)
     else { return nil }
     var at = clock.end + 1
@@ -103,12 +98,13 @@ package enum InstantParser {
       at += 1
     }
     guard let year = number(text, at, 4) else { return nil }
-    var instant = finish(text, (year, month, day), clock)
+    var instant = makeInstant(text, (year, month, day), clock)
     instant?.end = at + 4
     return instant
   }
 
-  /// Parses a Unix time in seconds, milliseconds, microseconds or nanoseconds, by its magnitude.
+  /// Parses a Unix time in seconds, milliseconds, microseconds or nanoseconds, by its magnitude:
+  /// `1795392000.25`, `1795392000123`.
   package static func epoch(_ text: ByteText) -> Int64? {
     var whole: Int64 = 0
     var at = 0
@@ -149,7 +145,7 @@ package enum InstantParser {
 
   /// `hh:mm:ss` with an optional fraction after a point or a comma; the hour may have one digit.
   package static func clock(_ text: ByteText, at start: Int) -> Clock? {
-    if let usual = usualClock(text, at: start) { return usual }
+    if let common = commonClock(text, at: start) { return common }
     let hourDigits = text.byte(start + 1) == UInt8(ascii: ":") ? 1 : 2
     let at = start + hourDigits
     guard let hour = number(text, start, hourDigits), hour < 24,
@@ -203,7 +199,7 @@ package enum InstantParser {
     return (value, at)
   }
 
-  /// `count` digits as a number; nil when one of them is none.
+  /// Parses `count` digits; nil if any byte is not a digit.
   static func number(_ text: ByteText, _ start: Int, _ count: Int) -> Int? {
     var value = 0
     for at in start..<(start + count) {
@@ -231,7 +227,7 @@ package enum InstantParser {
     return (sign == UInt8(ascii: "-") ? -seconds : seconds, end)
   }
 
-  private static func finish(
+  private static func makeInstant(
     _ text: ByteText, _ date: (year: Int, month: Int, day: Int), _ clock: Clock
   ) -> ParsedInstant? {
     guard (1...12).contains(date.month), date.day >= 1,

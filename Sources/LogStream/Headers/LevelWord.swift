@@ -16,7 +16,7 @@ package enum LevelWord {
     return value.count == 1 ? level(letter: value.byte(0)) : level(value)
   }
 
-  /// The level of `level` numbers as pino, bunyan and Python write them.
+  /// The level of a number as pino and bunyan write it: `"level":50` is an error.
   static func level(number: Int) -> Level? {
     switch number {
     case 10: .trace
@@ -42,12 +42,13 @@ package enum LevelWord {
     }
   }
 
-  /// Whether a word in capitals is a level even without a mark after it.
-  static func isUsual(_ word: ByteText) -> Bool {
-    usual.contains { isSame(word, $0) }
+  /// Whether a word in capitals is a level even without punctuation after it: `ERROR`, but not
+  /// `LOG`.
+  static func isCommon(_ word: ByteText) -> Bool {
+    common.contains { isSame(word, $0) }
   }
 
-  private static let usual: [StaticString] = [
+  private static let common: [StaticString] = [
     "info", "error", "warning", "warn", "debug", "trace", "fatal", "critical", "severe", "panic",
     "notice",
   ]
@@ -60,8 +61,8 @@ package enum LevelWord {
 
   /// The level words in lower case, most frequent first.
   ///
-  /// `crit` and `alert` are one connection's or one file's trouble in nginx;
-  /// Python's `critical` is the end of the program.
+  /// nginx logs `crit` and `alert` for a single connection or file, while Python's `critical` ends
+  /// the program.
   private static let words: [(StaticString, Level)] = [
     ("info", .info), ("error", .error), ("warning", .warning), ("warn", .warning),
     ("debug", .debug), ("trace", .trace), ("fatal", .fatal), ("notice", .info), ("note", .info),

@@ -1,8 +1,9 @@
 import Basics
 
-/// `key=value` lines: logrus and slog text, logfmt, and logrus' form on a terminal.
+/// Parses `key=value` lines: logfmt, the text formats of logrus and slog, and logrus on a terminal.
 enum LogfmtHeader {
-  /// A line that starts with a pair and names a level, a message or a time.
+  /// Parses a line of pairs that has a level, a message or a time:
+  /// `ts=2026-11-23T00:00:00.123Z caller=main.go:1 level=info msg=ready`.
   static func parse(_ line: ByteText) -> TextHeader? {
     guard startsWithKnownName(line) else { return nil }
     var fields: [FieldRange] = []
@@ -39,7 +40,7 @@ enum LogfmtHeader {
     var tries = 0
     while let blank = line.firstIndex(of: UInt8(ascii: " "), from: from), tries < 64 {
       from = blank + 1
-      guard isNameStart(line.byte(from)) else { continue }
+      guard line.byte(from).isLetter || line.byte(from) == UInt8(ascii: "_") else { continue }
       var end = from
       while isNameByte(line.byte(end)) { end += 1 }
       guard line.byte(end) == UInt8(ascii: "=") else { continue }
@@ -49,8 +50,8 @@ enum LogfmtHeader {
     return nil
   }
 
-  /// Hands out the pairs from `start` on; false when something else stands between them.
-  package static func scan(
+  /// Passes each pair from `start` on to `found`; false if there is other text between them.
+  static func scan(
     _ line: ByteText, from start: Int, limit: Int, _ found: (FieldRange) -> Void
   ) -> Bool {
     var at = line.skippingBlanks(from: start)
@@ -63,7 +64,7 @@ enum LogfmtHeader {
       guard at > name, line.byte(at) == UInt8(ascii: "=") else { return false }
       var field = FieldRange(
         nameStart: Int32(name), nameEnd: Int32(at), valueStart: Int32(at + 1),
-        valueEnd: Int32(at + 1), kind: .literal, nameIsEscaped: false, valueIsEscaped: false)
+        valueEnd: Int32(at + 1), kind: .literal, valueIsEscaped: false)
       at += 1
       if line.byte(at) == UInt8(ascii: "\"") {
         guard let end = JSONObjectScanner.stringEnd(line, at + 1, &field.valueIsEscaped) else {
@@ -88,10 +89,6 @@ enum LogfmtHeader {
 
   private static func isSpace(_ byte: UInt8) -> Bool {
     byte == UInt8(ascii: " ") || byte == UInt8(ascii: "\t") || byte == UInt8(ascii: "\n")
-  }
-
-  private static func isNameStart(_ byte: UInt8) -> Bool {
-    byte.isLetter || byte == UInt8(ascii: "_")
   }
 
   private static func isNameByte(_ byte: UInt8) -> Bool {

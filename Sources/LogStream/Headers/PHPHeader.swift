@@ -1,6 +1,6 @@
 import Basics
 
-/// What PHP writes to its log: `[23-Nov-2026 00:00:00 UTC] PHP Warning:  text`, also without a time.
+/// Parses PHP's log headers: `[23-Nov-2026 00:00:00 UTC] PHP Warning:  text`, also without a time.
 enum PHPHeader {
   /// The header of a line whose time is read already; nil where no zone follows the time.
   static func parse(_ line: ByteText, _ instant: ParsedInstant) -> TextHeader? {

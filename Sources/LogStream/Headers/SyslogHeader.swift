@@ -1,7 +1,9 @@
 import Basics
 
-/// `<34>1 2026-11-23T00:00:00Z host app 1 - - text` and `<34>Nov 23 00:00:00 host app: text`: RFC
-/// 5424, RFC 3164, and what daemons make of both when they write files.
+/// Parses the headers of RFC 5424 and RFC 3164, and their variants in the files of syslog daemons.
+///
+/// `<34>1 2026-11-23T00:00:00Z host app 1 ID47 [x y="z"] lost` and
+/// `<11>Nov 23 00:00:01 vm web: again` are examples.
 package enum SyslogHeader {
   /// Reads the priority, the time and the tag of a line that begins with a priority.
   ///
@@ -9,7 +11,7 @@ package enum SyslogHeader {
   static func parse(_ line: ByteText) -> TextHeader? {
     guard let priority = priority(line) else { return nil }
     guard let tag = tag(line) else { return untagged(line, priority) }
-    var header = TextHeader.behind(line, at: tag.text)
+    var header = TextHeader.afterSyslog(line, at: tag.text)
     header.time = tag.time ?? header.time
     // A structured text has its own level.
     if line.byte(tag.text) != UInt8(ascii: "{") { header.level = header.level ?? tag.level }
@@ -22,11 +24,11 @@ package enum SyslogHeader {
   ) -> TextHeader? {
     var header: TextHeader
     if line.hasPrefix("1 ", at: priority.end) {
-      guard let parts = modernParts(line, at: priority.end + 2) else { return nil }
-      header = TextHeader.behind(line, at: parts.text)
+      guard let parts = rfc5424Parts(line, at: priority.end + 2) else { return nil }
+      header = TextHeader.afterSyslog(line, at: parts.text)
       header.time = InstantParser.dateTime(line, at: priority.end + 2)?.nanoseconds ?? header.time
     } else if let clock = dayClock(line, at: priority.end) {
-      header = TextHeader.behind(line, at: min(line.count, clock + 1))
+      header = TextHeader.afterSyslog(line, at: min(line.count, clock + 1))
     } else {
       return nil
     }
@@ -56,7 +58,7 @@ package enum SyslogHeader {
   /// The tag of a line that a syslog daemon or `journalctl` wrote, with or without a priority.
   package struct Tag {
     package var name: Range<Int>
-    /// Where the text starts.
+    /// The offset of the text.
     package var text: Int
     package var time: Int64?
     /// The leading priority, if any.
@@ -83,24 +85,24 @@ package enum SyslogHeader {
     let priority = priority(line)
     let start = priority?.end ?? 0
     if priority != nil, line.hasPrefix("1 ", at: start) {
-      return modernTag(line, at: start + 2, priority?.value)
+      return rfc5424Tag(line, at: start + 2, priority?.value)
     }
     let instant = InstantParser.dateTime(line, at: start)
     guard let end = instant?.end ?? dayClock(line, at: start), line.byte(end) == UInt8(ascii: " ")
     else { return nil }
     guard let word = tagStart(line, at: end + 1, mayMissHost: priority != nil) else { return nil }
-    let isOfEngine = line.hasPrefix("docker/", at: word)
-    let name = nameRange(line, at: isOfEngine ? word + 7 : word)
+    let hasEnginePrefix = line.hasPrefix("docker/", at: word)
+    let name = nameRange(line, at: hasEnginePrefix ? word + 7 : word)
     guard !name.isEmpty,
       // An application's `INFO worker[3]: text` has a level in the position of the host.
       word == end + 1 || LevelWord.level(line[(end + 1)..<(word - 1)]) == nil,
-      let text = textStart(line, name, isMarked: priority != nil, isModern: instant != nil),
+      let text = textStart(line, name, hasPriority: priority != nil, hasISOTime: instant != nil),
       // An application's own line may look alike (`… INFO main: text`), but has no process number.
       instant == nil || priority != nil || line.byte(name.upperBound) == UInt8(ascii: "[")
     else { return nil }
     return Tag(
       name: name, text: text, time: instant?.nanoseconds, priority: priority?.value,
-      isFromEngine: isOfEngine || isContainerID(line[name]))
+      isFromEngine: hasEnginePrefix || isContainerID(line[name]))
   }
 
   /// The start of the tag, after the host; `/dev/log` and the engine's default format have no host.
@@ -115,12 +117,12 @@ package enum SyslogHeader {
     return start..<end
   }
 
-  /// Where the text starts behind `tag[1]: `, or behind `tag: ` in a line with a priority, which
-  /// is syslog's without a process number, too.
+  /// The offset of the text after `tag[1]: ` or `tag: `.
   ///
-  /// rsyslog writes `tag[1] ` behind an ISO time for what came as RFC 5424.
+  /// For a message that came as RFC 5424, rsyslog writes an ISO time and `web[812] ` without a
+  /// colon.
   private static func textStart(
-    _ line: ByteText, _ name: Range<Int>, isMarked: Bool, isModern: Bool
+    _ line: ByteText, _ name: Range<Int>, hasPriority: Bool, hasISOTime: Bool
   ) -> Int? {
     var end = name.upperBound
     if line.byte(end) == UInt8(ascii: "[") {
@@ -128,34 +130,38 @@ package enum SyslogHeader {
         return nil
       }
       end = close + 1
-      if isModern, line.byte(end) == UInt8(ascii: " "), close > name.upperBound + 1,
+      if hasISOTime, line.byte(end) == UInt8(ascii: " "), close > name.upperBound + 1,
         ((name.upperBound + 1)..<close).allSatisfy({ line.byte($0).isDigit })
       {
         return end + 1
       }
     }
-    guard line.byte(end) == UInt8(ascii: ":"), end > name.upperBound || isMarked else { return nil }
+    guard line.byte(end) == UInt8(ascii: ":"), end > name.upperBound || hasPriority else {
+      return nil
+    }
     return min(line.count, end + 2)
   }
 
-  /// The engine's driver writes its tag twice, as name of the program and as kind of the message
-  /// (moby `daemon/logger/syslog`, `rfc5424formatterWithAppNameAsTag`).
-  private static func modernTag(_ line: ByteText, at start: Int, _ priority: Int?) -> Tag? {
+  /// Parses the tag of an RFC 5424 line.
+  ///
+  /// The engine's driver writes it as both APP-NAME and MSGID, as in `vm web 812 web - words` (moby
+  /// `daemon/logger/syslog`, `rfc5424formatterWithAppNameAsTag`).
+  private static func rfc5424Tag(_ line: ByteText, at start: Int, _ priority: Int?) -> Tag? {
     let time = InstantParser.dateTime(line, at: start)?.nanoseconds
     guard time != nil || line.hasPrefix("- ", at: start),
-      let parts = modernParts(line, at: start), !line[parts.name].equals("-")
+      let parts = rfc5424Parts(line, at: start), !line[parts.name].equals("-")
     else { return nil }
-    let isOfEngine = line.hasPrefix("docker/", at: parts.name.lowerBound)
-    let name = nameRange(line, at: parts.name.lowerBound + (isOfEngine ? 7 : 0))
+    let hasEnginePrefix = line.hasPrefix("docker/", at: parts.name.lowerBound)
+    let name = nameRange(line, at: parts.name.lowerBound + (hasEnginePrefix ? 7 : 0))
     guard !name.isEmpty else { return nil }
     return Tag(
       name: name, text: parts.text, time: time, priority: priority,
-      isFromEngine: isOfEngine || isContainerID(line[name])
+      isFromEngine: hasEnginePrefix || isContainerID(line[name])
         || line[parts.kind].equals(line[parts.name]))
   }
 
-  /// Time, host, program, process, kind of the message, structured data, text.
-  private static func modernParts(
+  /// Finds APP-NAME, MSGID and the text in an RFC 5424 line, from its time on.
+  private static func rfc5424Parts(
     _ line: ByteText, at start: Int
   ) -> (name: Range<Int>, kind: Range<Int>, text: Int)? {
     var at = start
@@ -191,8 +197,8 @@ package enum SyslogHeader {
       || byte == UInt8(ascii: ".") || byte == UInt8(ascii: "/")
   }
 
-  /// Whether a tag is a 12-digit container id, the engine's default (Docker's documentation,
-  /// "Customize log driver output").
+  /// Whether a tag is a container id such as `0123456789ab`, the engine's default (Docker's
+  /// documentation, "Customize log driver output").
   static func isContainerID(_ name: ByteText) -> Bool {
     guard name.count == 12 || name.count == 64 else { return false }
     return (0..<name.count).allSatisfy {

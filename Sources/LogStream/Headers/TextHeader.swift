@@ -11,9 +11,10 @@ package struct TextHeader {
   /// The offset of trailing `key=value` pairs, if any.
   var pairs: Int?
 
-  /// Reads the header of a line by its first byte; without one the whole line is the message.
+  /// Parses the header of a line, chosen by its first byte; without one the whole line is the
+  /// message.
   ///
-  /// A text that stands behind syslog's header has no second one of its kind.
+  /// `isWithinSyslog` rules out a second syslog header.
   package static func parse(_ line: ByteText, isWithinSyslog: Bool = false) -> TextHeader {
     let first = line.byte(0)
     let found: TextHeader?
@@ -36,7 +37,7 @@ package struct TextHeader {
   }
 
   /// Parses the header after a syslog header, once, which bounds nesting.
-  static func behind(_ line: ByteText, at start: Int) -> TextHeader {
+  static func afterSyslog(_ line: ByteText, at start: Int) -> TextHeader {
     let text = line.dropping(start)
     let first = text.byte(0)
     var header =
@@ -48,7 +49,7 @@ package struct TextHeader {
     return header
   }
 
-  /// `2026-…`, `2026/…`, `1:M 23 Nov 2026 …`, `172.18.0.1 - - […]`.
+  /// Parses a header that starts with a digit: `2026/11/23 00:28:56 [error]`, `172.18.0.1 - - […]`.
   private static func digits(_ line: ByteText) -> TextHeader? {
     if let instant = InstantParser.dateTime(line, at: 0) {
       return afterTime(line, instant)
@@ -63,7 +64,7 @@ package struct TextHeader {
     return YearlessHeader.digits(line) ?? redis(line) ?? accessLog(line)
   }
 
-  /// What follows a time: a zone, ids in brackets, and perhaps a level.
+  /// Parses the rest of a header after its time: a zone, ids in brackets, and perhaps a level.
   static func afterTime(_ line: ByteText, _ instant: ParsedInstant) -> TextHeader {
     var header = TextHeader(time: instant.nanoseconds, isPresent: true)
     var walk = HeaderWalk(line: line, at: instant.end)
@@ -72,7 +73,8 @@ package struct TextHeader {
     return header
   }
 
-  /// Parses a PostgreSQL header after the dots that pg_ctl prints while it waits.
+  /// Parses a PostgreSQL header after the dots that pg_ctl prints while it waits:
+  /// `waiting for server to start....2026-11-23 00:43:16.265 UTC [47] LOG:  starting`.
   private static func afterDots(_ line: ByteText) -> TextHeader? {
     guard var at = line.firstIndex(of: UInt8(ascii: ".")) else { return nil }
     while line.byte(at) == UInt8(ascii: ".") { at += 1 }
@@ -100,7 +102,9 @@ package struct TextHeader {
     return header
   }
 
-  /// A web server's access line; the message is the whole line.
+  /// Parses the time of an access log line,
+  /// `::1 - - [23/Nov/2026:00:36:47 +0000] "GET /error HTTP/1.1" 200 5`; the message is the whole
+  /// line.
   private static func accessLog(_ line: ByteText) -> TextHeader? {
     guard let open = line.firstIndex(of: UInt8(ascii: "[")), open < 300,
       let instant = InstantParser.accessLog(line, at: open + 1),
@@ -109,7 +113,7 @@ package struct TextHeader {
     return TextHeader(time: instant.nanoseconds, isPresent: true)
   }
 
-  /// `[2026-11-23 00:43:09,585: INFO/MainProcess] …`, `[error] …`, `[1] …`.
+  /// Parses a header in brackets: `[2026-11-23 00:43:09,585: ERROR/MainProcess]`, `[WARNING]`.
   private static func bracket(_ line: ByteText) -> TextHeader? {
     if let instant = InstantParser.dateTime(line, at: 1) {
       return afterTime(line, instant)
@@ -137,7 +141,8 @@ package struct TextHeader {
     return TextHeader(level: level, message: message, isPresent: true)
   }
 
-  /// `time=…`, `ERROR: …`, `WARN[0012] …`, `E1123 00:21:28.1 …`, `Mon Nov 23 …`, host names.
+  /// Parses a header that starts with a letter: `time=…`, `WARN[0012] …`, `Mon Nov 23 …`, a host
+  /// name.
   private static func letters(_ line: ByteText) -> TextHeader? {
     if let header = LogfmtHeader.parse(line) { return header }
     if let instant = InstantParser.weekday(line, at: 0) { return afterTime(line, instant) }
@@ -197,7 +202,7 @@ package struct TextHeader {
     return TextHeader(level: level, message: message, isPresent: true)
   }
 
-  /// A level as the first word: all capitals and followed by a mark that belongs to a header.
+  /// Parses a header whose first word is a level in capitals: `ERROR:root:no route`.
   private static func leadingLevel(_ line: ByteText, _ level: Level, end: Int) -> TextHeader? {
     let next = line.byte(end)
     guard line.byte(0).isUpper, line.byte(1).isUpper else {
@@ -217,7 +222,7 @@ package struct TextHeader {
     }
     // "LOG IN" or "NOTE that" are sentences; a lone blank is enough for the usual words only.
     if next == UInt8(ascii: " "), line.byte(end + 1) != UInt8(ascii: " "),
-      line.byte(end + 1) != UInt8(ascii: "["), !LevelWord.isUsual(line[0..<end])
+      line.byte(end + 1) != UInt8(ascii: "["), !LevelWord.isCommon(line[0..<end])
     {
       return nil
     }

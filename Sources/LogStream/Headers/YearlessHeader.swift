@@ -17,7 +17,7 @@ enum YearlessHeader {
     guard let start = textStart(line, at: clock.end + 1) else {
       return TextHeader.afterTime(line, ParsedInstant(nanoseconds: nil, end: clock.end))
     }
-    return TextHeader.behind(line, at: start)
+    return TextHeader.afterSyslog(line, at: start)
   }
 
   /// The offset after `host prog[1]: `; nil if the line has no such tag.
@@ -59,8 +59,7 @@ enum YearlessHeader {
     guard line.byte(at + 1) == UInt8(ascii: " "), let level = logcatLevel(line.byte(at)) else {
       return nil
     }
-    return TextHeader(
-      level: level, message: min(line.count, at + 2), isPresent: true)
+    return TextHeader(level: level, message: min(line.count, at + 2), isPresent: true)
   }
 
   private static func logcatLevel(_ letter: UInt8) -> Level? {

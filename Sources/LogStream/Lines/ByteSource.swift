@@ -29,8 +29,15 @@ package protocol RewrittenText: AnyObject {
 package enum LogStreamError: Error, Equatable {
   /// A failed open or read, with the system's error message.
   case unreadable(path: String, reason: String)
-  /// Refused on purpose: a bomb, a path outside the root, a device.
+  /// Input that is rejected on purpose: a decompression bomb, a path outside the root, a device.
   case refused(path: String, reason: String)
+
+  /// The message of the error, without its path.
+  package var reason: String {
+    switch self {
+    case .unreadable(_, let reason), .refused(_, let reason): reason
+    }
+  }
 
   /// Runs a system call on a path, and turns its error into `unreadable`.
   package static func reading<Value>(

@@ -9,7 +9,7 @@ package final class ByteStore {
 
   deinit { storage.deallocate() }
 
-  /// The bytes, lent until the next change.
+  /// The bytes, valid until the next change.
   package var text: ByteText {
     ByteText(UnsafeRawBufferPointer(rebasing: UnsafeRawBufferPointer(storage)[0..<count]))
   }
@@ -22,11 +22,7 @@ package final class ByteStore {
   /// Releases most of the unused capacity.
   func shrink() {
     let wanted = max(count, 256)
-    guard storage.count > 2 * wanted else { return }
-    let smaller = UnsafeMutableRawBufferPointer.allocate(byteCount: wanted, alignment: 16)
-    if count > 0 { smaller.copyMemory(from: UnsafeRawBufferPointer(rebasing: storage[0..<count])) }
-    storage.deallocate()
-    storage = smaller
+    if storage.count > 2 * wanted { reallocate(capacity: wanted) }
   }
 
   package func removeAll() { count = 0 }
@@ -34,15 +30,17 @@ package final class ByteStore {
   /// Shortens to `length` bytes.
   func truncate(to length: Int) { count = min(count, max(0, length)) }
 
-  /// Makes room for `extra` more bytes; texts lent before may move.
+  /// Makes room for `extra` more bytes, which may invalidate `text`.
   func reserve(_ extra: Int) {
     let wanted = count + extra
-    guard wanted > storage.count else { return }
-    let larger = UnsafeMutableRawBufferPointer.allocate(
-      byteCount: max(wanted, storage.count * 2), alignment: 16)
-    if count > 0 { larger.copyMemory(from: UnsafeRawBufferPointer(rebasing: storage[0..<count])) }
+    if wanted > storage.count { reallocate(capacity: max(wanted, storage.count * 2)) }
+  }
+
+  private func reallocate(capacity: Int) {
+    let new = UnsafeMutableRawBufferPointer.allocate(byteCount: capacity, alignment: 16)
+    if count > 0 { new.copyMemory(from: UnsafeRawBufferPointer(rebasing: storage[0..<count])) }
     storage.deallocate()
-    storage = larger
+    storage = new
   }
 
   package func append(_ text: ByteText) {

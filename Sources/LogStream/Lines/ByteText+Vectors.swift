@@ -9,7 +9,7 @@ extension ByteText {
   /// - Parameters:
   ///   - start: The first offset that is tried.
   ///   - reach: How many bytes must follow an offset; `mayPass` reads no further.
-  ///   - mayPass: Given the address of an offset, tells which of the sixteen from there may pass.
+  ///   - mayPass: Given the address of an offset, returns which of the next sixteen may pass.
   ///   - passes: The whole test of one offset.
   /// - Returns: The offset, or nil if none passes.
   @inlinable @inline(__always)
@@ -41,7 +41,7 @@ extension ByteText {
     return nil
   }
 
-  /// The first offset at or after `start` where another text stands; an empty one is at `start`.
+  /// The first offset at or after `start` where another text occurs; an empty one is at `start`.
   @inlinable @inline(__always)
   package func firstIndex(of needle: ByteText, from start: Int = 0) -> Int? {
     guard !needle.isEmpty else { return start <= count ? start : nil }

@@ -1,16 +1,16 @@
 import Platform
 
-/// Bytes of the input, lent for the duration of one call.
+/// Bytes of the input, borrowed for the duration of one call.
 ///
-/// The one place that wraps an unsafe buffer: every access is bounds-checked, and nothing may keep
-/// a `ByteText` after the call that lent it. Copy with `string` what has to stay.
+/// Every access is bounds-checked, but the lifetime is not: nothing may keep a `ByteText` after the
+/// call that passed it. `string` makes a copy.
 @usableFromInline
 package struct ByteText {
-  /// No buffer pointer, which would check for nil and subtract at each access.
+  /// The first byte; a buffer pointer would cost a nil check and a subtraction at each access.
   @usableFromInline let start: UnsafeRawPointer
   @usableFromInline package let count: Int
 
-  /// Lends a buffer; the caller keeps it alive for as long as the text is used.
+  /// Borrows a buffer; the caller keeps it alive while the text is used.
   @inlinable
   package init(_ bytes: UnsafeRawBufferPointer) {
     self.init(bytes.baseAddress ?? UnsafeRawPointer(("" as StaticString).utf8Start), bytes.count)
@@ -36,7 +36,7 @@ package struct ByteText {
     return ByteText(start + first, end &- first)
   }
 
-  /// Where a part of the text that was made of it stands in it; nil for any other text.
+  /// The range of a slice of this text; nil for any other text.
   package func range(of part: ByteText) -> Range<Int>? {
     let offset = part.start - start
     guard offset >= 0, offset <= count - part.count else { return nil }
@@ -87,12 +87,12 @@ extension ByteText {
   package func hasPrefix(_ prefix: StaticString, at offset: Int = 0) -> Bool {
     let length = prefix.utf8CodeUnitCount
     guard offset >= 0, count &- offset >= length else { return false }
-    // Most differ at once, which is seen without a call.
+    // Comparing the first byte avoids most calls.
     if length > 0, byte(offset) != prefix.utf8Start.pointee { return false }
     return bytesEqual(start + offset, prefix.utf8Start, count: length)
   }
 
-  /// The first offset at or after `start` where `needle` (ASCII, not empty) stands.
+  /// The first offset of `needle` (ASCII, not empty) at or after `start`.
   package func firstIndex(of needle: StaticString, from start: Int = 0) -> Int? {
     firstIndex(of: ByteText(needle.utf8Start, needle.utf8CodeUnitCount), from: start)
   }
@@ -105,7 +105,7 @@ extension ByteText {
     hasPrefix(suffix, at: count - suffix.utf8CodeUnitCount)
   }
 
-  /// Whether another text stands at an offset.
+  /// Whether another text occurs at an offset.
   @usableFromInline
   package func holds(_ other: ByteText, at offset: Int) -> Bool {
     offset >= 0 && count &- offset >= other.count
@@ -132,6 +132,12 @@ extension ByteText {
   /// The text after its first `length` bytes.
   package func dropping(_ length: Int) -> ByteText {
     self[min(max(0, length), count)..<count]
+  }
+
+  /// The text without its last byte, if that is `last`.
+  @inline(__always)
+  func dropping(last: Unicode.Scalar) -> ByteText {
+    count > 0 && byte(count &- 1) == UInt8(ascii: last) ? ByteText(start, count &- 1) : self
   }
 
   /// The first offset at or after `start` that is neither a blank nor a tab.

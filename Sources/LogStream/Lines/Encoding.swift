@@ -1,5 +1,4 @@
 extension ByteText {
-  /// Whether no byte belongs to another character than those of ASCII.
   package var isASCII: Bool { withBytes { $0.reduce(0, |) < 0x80 } }
 
   /// Whether it is ASCII without a terminal's escape character, as nearly all lines are.
@@ -30,7 +29,7 @@ extension ByteText {
           continue
         }
         let length = Self.sequenceLength(byte)
-        guard length > 0, at + length <= count, Self.isSound(bytes, at, length) else {
+        guard length > 0, at + length <= count, Self.isValidSequence(bytes, at, length) else {
           return false
         }
         at += length
@@ -50,7 +49,9 @@ extension ByteText {
   }
 
   /// Whether the bytes after the lead byte fit it (Unicode, table 3-7).
-  private static func isSound(_ bytes: UnsafeRawBufferPointer, _ at: Int, _ length: Int) -> Bool {
+  private static func isValidSequence(_ bytes: UnsafeRawBufferPointer, _ at: Int, _ length: Int)
+    -> Bool
+  {
     let second = bytes[at + 1]
     let range: ClosedRange<UInt8> =
       switch bytes[at] {

@@ -1,9 +1,9 @@
-/// One line of an input, lent; without its newline.
+/// One line of an input, borrowed and without its newline.
 package struct FramedLine {
   package var text: ByteText
   /// 0-based offset of its first byte in the input.
   var offset: Int
-  /// 1-based.
+  /// The 1-based line number.
   package var number: Int
   /// False for a last line without a newline.
   var isTerminated: Bool
@@ -21,10 +21,11 @@ package struct LineFramer {
   /// Start of the unread part, and how far it has been searched for a newline.
   private var start = 0
   private var searched = 0
-  private var offset = 0
+  /// The offset of the first unread byte in the input.
+  private(set) var offset = 0
   private var number = 1
-  /// Bytes of the present over-long line that were dropped so far; nil while there is none.
-  private var dropped: Int?
+  /// Bytes of the present over-long line that were dropped so far.
+  private var dropped = 0
   private let limit: Int
 
   package init(lineLimit: Int = LineFramer.lineLimit) {
@@ -33,17 +34,15 @@ package struct LineFramer {
 
   /// The bytes not yet returned as lines.
   package var unread: ByteText { buffer.text.dropping(start) }
-  /// The offset of the first unread byte in the input.
-  var position: Int { offset }
 
-  /// Skips `length` bytes that are no part of any line (a byte order mark).
+  /// Skips bytes that are not read as lines: a byte order mark, a binary frame.
   mutating func skip(_ length: Int) {
     start += length
     searched = max(searched, start)
     offset += length
   }
 
-  /// Makes room for the next chunk by forgetting what was read.
+  /// Discards the bytes that were read, to make room for the next chunk.
   package mutating func compact() {
     guard start > 0 else { return }
     buffer.removeFirst(start)
@@ -57,44 +56,24 @@ package struct LineFramer {
     let newline = text.firstIndex(of: UInt8(ascii: "\n"), from: searched)
     guard let end = newline ?? (atEnd && start < text.count ? text.count : nil) else {
       searched = text.count
-      if atEnd { return finishDropping(terminated: false, text: text, end: text.count) }
       if text.count - start > limit { dropExcess() }
       return nil
     }
-    if dropped != nil { return finishDropping(terminated: newline != nil, text: text, end: end) }
     let kept = min(end - start, limit)
     let line = FramedLine(
       text: text[start..<(start + kept)], offset: offset, number: number,
-      isTerminated: newline != nil, cut: end - start - kept)
-    advance(to: newline == nil ? end : end + 1)
-    return line
-  }
-
-  private mutating func advance(to end: Int) {
-    offset += end - start
-    start = end
-    searched = end
+      isTerminated: newline != nil, cut: dropped + end - start - kept)
+    let next = newline == nil ? end : end + 1
+    offset += dropped + next - start
+    (start, searched, dropped) = (next, next, 0)
     number += 1
+    return line
   }
 
   /// Keeps the first `limit` bytes of an unfinished line and counts the rest.
   private mutating func dropExcess() {
-    let excess = buffer.count - start - limit
-    dropped = (dropped ?? 0) + excess
+    dropped += buffer.count - start - limit
     buffer.truncate(to: start + limit)
     searched = buffer.count
-  }
-
-  private mutating func finishDropping(terminated: Bool, text: ByteText, end: Int) -> FramedLine? {
-    guard let before = dropped else { return nil }
-    let kept = min(limit, end - start)
-    let more = end - start - kept
-    let line = FramedLine(
-      text: text[start..<(start + kept)], offset: offset, number: number,
-      isTerminated: terminated, cut: before + more)
-    offset += before
-    dropped = nil
-    advance(to: terminated ? end + 1 : end)
-    return line
   }
 }

@@ -22,7 +22,7 @@ package enum Unescaping {
           if text[at] == backslash {
             at += 1 + escape(text, at: at + 1, to: &output)
           } else {
-            output.put(text[at])
+            output.append(text[at])
             at += 1
           }
         }
@@ -59,33 +59,38 @@ package enum Unescaping {
     var count = 0
 
     @inline(__always)
-    mutating func put(_ byte: UInt8) {
+    mutating func append(_ byte: UInt8) {
       guard count < free.count else { return }
       free[count] = byte
       count += 1
     }
+
+    /// Writes a code point as UTF-8; a surrogate becomes U+FFFD.
+    mutating func append(scalar: UInt32) {
+      UTF8.encode(Unicode.Scalar(scalar) ?? "\u{FFFD}") { append($0) }
+    }
   }
 
-  /// Writes what the escape at `at` (after the backslash) means; returns its length.
+  /// Decodes the escape at `at`, after the backslash, and returns its length.
   private static func escape(_ text: ByteText, at: Int, to output: inout Output) -> Int {
     let byte = text.byte(at)
     switch byte {
-    case UInt8(ascii: "n"): output.put(0x0A)
-    case UInt8(ascii: "t"): output.put(0x09)
-    case UInt8(ascii: "r"): output.put(0x0D)
-    case UInt8(ascii: "b"): output.put(0x08)
-    case UInt8(ascii: "f"): output.put(0x0C)
-    case UInt8(ascii: "a"): output.put(0x07)
-    case UInt8(ascii: "v"): output.put(0x0B)
+    case UInt8(ascii: "n"): output.append(0x0A)
+    case UInt8(ascii: "t"): output.append(0x09)
+    case UInt8(ascii: "r"): output.append(0x0D)
+    case UInt8(ascii: "b"): output.append(0x08)
+    case UInt8(ascii: "f"): output.append(0x0C)
+    case UInt8(ascii: "a"): output.append(0x07)
+    case UInt8(ascii: "v"): output.append(0x0B)
     case UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: "/"), UInt8(ascii: "'"):
-      output.put(byte)
+      output.append(byte)
     case UInt8(ascii: "x"):
       guard let value = hex(text, at + 1, 2) else { return keep(byte, &output) }
-      output.put(UInt8(truncatingIfNeeded: value))
+      output.append(UInt8(truncatingIfNeeded: value))
       return 3
     case UInt8(ascii: "u"): return unicode(text, at: at, to: &output)
     case 0 where at >= text.count:
-      output.put(UInt8(ascii: "\\"))
+      output.append(UInt8(ascii: "\\"))
       return 0
     default: return keep(byte, &output)
     }
@@ -93,8 +98,8 @@ package enum Unescaping {
   }
 
   private static func keep(_ byte: UInt8, _ output: inout Output) -> Int {
-    output.put(UInt8(ascii: "\\"))
-    output.put(byte)
+    output.append(UInt8(ascii: "\\"))
+    output.append(byte)
     return 1
   }
 
@@ -104,10 +109,10 @@ package enum Unescaping {
       text.byte(at + 6) == UInt8(ascii: "u"), let second = hex(text, at + 7, 4),
       (0xDC00..<0xE000).contains(second)
     {
-      put(scalar: 0x10000 + ((first - 0xD800) << 10) + (second - 0xDC00), to: &output)
+      output.append(scalar: 0x10000 + ((first - 0xD800) << 10) + (second - 0xDC00))
       return 11
     }
-    put(scalar: (0xD800..<0xE000).contains(first) ? 0xFFFD : first, to: &output)
+    output.append(scalar: first)
     return 5
   }
 
@@ -125,25 +130,5 @@ package enum Unescaping {
       value = value << 4 | UInt32(digit)
     }
     return value
-  }
-
-  /// Writes a scalar as UTF-8.
-  private static func put(scalar: UInt32, to output: inout Output) {
-    func tail(_ shift: UInt32) -> UInt8 { UInt8(truncatingIfNeeded: scalar >> shift & 0x3F | 0x80) }
-    switch scalar {
-    case ..<0x80: output.put(UInt8(truncatingIfNeeded: scalar))
-    case ..<0x800:
-      output.put(UInt8(truncatingIfNeeded: scalar >> 6 | 0xC0))
-      output.put(tail(0))
-    case ..<0x10000:
-      output.put(UInt8(truncatingIfNeeded: scalar >> 12 | 0xE0))
-      output.put(tail(6))
-      output.put(tail(0))
-    default:
-      output.put(UInt8(truncatingIfNeeded: scalar >> 18 | 0xF0))
-      output.put(tail(12))
-      output.put(tail(6))
-      output.put(tail(0))
-    }
   }
 }

@@ -1,12 +1,12 @@
 /// The state at the boundaries of a log part, used to detect records that span two parts.
 package struct PartEdges: Sendable {
-  /// The first line of a container, where it has no header of its own.
+  /// The first line of a container in the part, if it has no header.
   struct Start: Sendable {
     /// Empty for lines without a name.
     var container: String
     /// Nil for one that is too long to be kept.
     var line: [UInt8]?
-    var isBehindBlank: Bool
+    var isAfterBlank: Bool
   }
 
   /// The record that a container's next line may continue.
@@ -23,7 +23,7 @@ package struct PartEdges: Sendable {
     var isTorn: Bool
   }
 
-  /// In the order of the lines.
+  /// The first lines that may continue a record, in input order.
   var starts: [Start] = []
   /// The open record of each container that wrote anything; nil if none was open.
   var open: [String: OpenRecord?] = [:]
@@ -38,15 +38,14 @@ package struct PartEdges: Sendable {
   /// Creates the edges of an empty part.
   package init() {}
 
-  /// The first container of the part whose first line may continue a record; empty for lines without
-  /// a name, nil where there is none.
+  /// The first container whose first line may continue a record; empty if it has no name.
   package var unsureStart: String? { starts.first?.container }
 
   /// Appends the edges of the next part.
   ///
-  /// - Returns: Whether all records of that part begin in it; where not, the two have to be read as one.
+  /// - Returns: Whether all records of that part begin in it; if not, both must be read as one.
   package mutating func append(_ next: PartEdges) -> Bool {
-    let isSound =
+    let isSeparate =
       next.starts.count < Self.maxStarts && !next.starts.contains { mayContinue($0) }
       && !next.open.keys.contains { (open[$0] ?? nil)?.isTorn == true }
     for container in next.blank {
@@ -59,20 +58,24 @@ package struct PartEdges: Sendable {
       }
     }
     open.merge(next.open) { _, later in later }
-    return isSound
+    return isSeparate
   }
 
   private func mayContinue(_ start: Start) -> Bool {
     guard let before = open[start.container] ?? nil else { return false }
     guard !before.isTorn, let line = start.line, let first = before.firstLine else { return true }
-    if start.isBehindBlank { return before.state != .none }
+    if start.isAfterBlank { return before.state != .none }
     return first.withUnsafeBytes { first in
       let context = TraceContext(
         state: before.state, indent: before.indent, hasHeader: before.hasHeader,
         level: before.level, lineCount: before.lineCount, heldLines: before.heldLines,
         holdsText: false, firstLine: ByteText(first))
       return line.withUnsafeBytes { line in
-        if case .starts = TraceRules.judge(ByteText(line), after: context) { false } else { true }
+        if case .starts = TraceRules.classify(ByteText(line), after: context) {
+          false
+        } else {
+          true
+        }
       }
     }
   }

@@ -6,7 +6,7 @@ package struct LineDivision: Sendable {
   /// span a boundary.
   package var namesContainers: Bool { rule.isExpected }
 
-  /// Whether a line begins a record for sure, and the one before it ends one.
+  /// Whether the log can be split between two lines.
   func isBetween(_ before: ByteText, _ line: ByteText) -> Bool {
     guard rule.isExpected else { return RecordStart.isBetween(before, line) }
     guard let prefix = ComposePrefix.parse(line, blanks: rule.blanks) else { return false }
@@ -16,8 +16,8 @@ package struct LineDivision: Sendable {
 
 /// Finds the lines at which a single-container log may be split.
 enum RecordStart {
-  /// Whether a line surely begins a record and the one before it ends one, so that neither a trace
-  /// nor the pieces of a long line go over the edge between them.
+  /// Whether a line certainly begins a record, so that no trace and no long line spans the boundary
+  /// before it.
   static func isBetween(_ before: ByteText, _ line: ByteText) -> Bool {
     if JSONFileLine.looksLikeOne(line) {
       guard JSONFileLine.parse(before)?.log.hasSuffix("\\n") == true,
@@ -34,10 +34,8 @@ enum RecordStart {
 
   /// Whether a text is a whole JSON object, or has a header.
   private static func isStart(_ payload: ByteText) -> Bool {
-    var text = payload
-    if text.byte(text.count - 1) == UInt8(ascii: "\r") { text = text[0..<(text.count - 1)] }
+    let text = payload.dropping(last: "\r")
     guard text.byte(0) == UInt8(ascii: "{") else { return TextHeader.parse(text).isPresent }
-    var fields: [FieldRange] = []
-    return JSONObjectScanner.scan(text, into: &fields)
+    return JSONObjectScanner.isObject(text)
   }
 }

@@ -8,32 +8,30 @@ package final class SharedRange: Sendable {
   private struct State {
     /// The end offsets of the bytes read, of those reserved, and of the range.
     var read: Int
-    var begun: Int
+    var reserved: Int
     var end: Int
   }
 
   private let state: Mutex<State>
 
-  /// All bytes of a range of 0-based offsets.
   package init(_ range: Range<Int>) {
     start = range.lowerBound
-    state = Mutex(
-      State(read: range.lowerBound, begun: range.lowerBound, end: range.upperBound))
+    state = Mutex(State(read: range.lowerBound, reserved: range.lowerBound, end: range.upperBound))
   }
 
-  /// The 0-based offsets of its bytes, without those that were given up.
+  /// The 0-based offsets of its bytes, without those that were split off.
   package var range: Range<Int> { start..<state.withLock { $0.end } }
 
   /// The bytes not yet reserved for reading.
-  package var rest: Range<Int> { state.withLock { $0.begun..<$0.end } }
+  package var rest: Range<Int> { state.withLock { $0.reserved..<$0.end } }
 
   /// Reserves up to `maxCount` bytes for reading.
   ///
-  /// - Returns: How many of them there are; 0 at the end.
+  /// - Returns: The number of reserved bytes; 0 at the end.
   func begin(_ maxCount: Int) -> Int {
     state.withLock { state in
-      state.begun = min(state.end, state.read + maxCount)
-      return state.begun - state.read
+      state.reserved = min(state.end, state.read + maxCount)
+      return state.reserved - state.read
     }
   }
 
@@ -41,16 +39,16 @@ package final class SharedRange: Sendable {
   func end(_ count: Int) {
     state.withLock { state in
       state.read += count
-      state.begun = state.read
+      state.reserved = state.read
     }
   }
 
-  /// Gives up all bytes from an offset on.
+  /// Removes the bytes from an offset on, for another reader.
   ///
-  /// - Returns: Those bytes; nil, and nothing is given up, where none are left there or some were begun.
-  package func giveUp(from offset: Int) -> SharedRange? {
+  /// - Returns: The removed bytes; nil if there are none, or if some are reserved already.
+  package func split(at offset: Int) -> SharedRange? {
     state.withLock { state in
-      guard offset > state.begun, offset < state.end else { return nil }
+      guard offset > state.reserved, offset < state.end else { return nil }
       defer { state.end = offset }
       return SharedRange(offset..<state.end)
     }

@@ -1,27 +1,18 @@
-/// How far an application's clock is from the engine's, by the lines that carry both times.
+/// The offset between an application's clock and the engine's, from lines that have both times.
 ///
-/// An application that writes its time without a zone is taken to mean UTC, so an offset of whole
-/// hours is a zone rather than a clock.
+/// A time without a zone is read as UTC, so an offset of whole hours indicates a zone.
 package struct ClockOffset: Sendable, Equatable {
-  /// The engine's time minus the application's, the median of all lines; above zero where the
-  /// application's clock is behind.
+  /// The median of engine time minus application time; positive if the application is behind.
   package var nanoseconds: Int64
   /// How many lines carried both times.
   package var lines: Int
 
-  package init(nanoseconds: Int64, lines: Int) {
-    self.nanoseconds = nanoseconds
-    self.lines = lines
-  }
-
   /// The number of bytes examined.
-  package static let window = 1 << 18
+  private static let window = 1 << 18
   /// The minimum of lines for an estimate.
   private static let minLines = 3
 
-  /// Looks at the first part of a source; nil where too few lines carry both times.
-  ///
-  /// - Throws: What the source throws.
+  /// Measures the offset at the start of a source; nil if too few lines have both times.
   package static func measure(_ source: any ByteSource) throws(LogStreamError) -> ClockOffset? {
     let head = MemorySource(try source.bytes(limit: window))
     var options = LogReader.Options()

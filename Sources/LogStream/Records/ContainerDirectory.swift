@@ -1,14 +1,13 @@
 /// The containers of one source, found by the bytes of their name.
 final class ContainerDirectory {
-  /// The maximum of container names; more than any real stack has.
+  /// The maximum number of container names; further ones share the unnamed container.
   ///
-  /// Further ones share the unnamed container. What is kept of each on the way to a report is some
-  /// 20 KiB.
+  /// Each container costs about 20 KiB until the report is written.
   private static let limit = 2048
 
-  /// Lines of a source that names no container belong to this one.
+  /// The container of a source whose lines name none.
   let main: ContainerLines
-  /// Lines between the prefixed ones of compose, which are compose's own.
+  /// The container for compose's own lines between the prefixed ones.
   let unnamed = ContainerLines(name: nil)
   private var named: [ContainerLines] = []
   private var byName: [[UInt8]: ContainerLines] = [:]
@@ -18,7 +17,7 @@ final class ContainerDirectory {
     main = ContainerLines(name: defaultName)
   }
 
-  /// All of them in the order of their appearance.
+  /// All containers, in order of appearance.
   var all: [ContainerLines] { [main, unnamed] + named }
 
   func container(named name: ByteText) -> ContainerLines {

@@ -1,4 +1,4 @@
-/// Where one line or piece of a container comes from.
+/// The position of a line or piece in its input, and what its wrapper recorded about it.
 struct LineOrigin {
   var time: Int64?
   var stream: Record.Stream?
@@ -9,8 +9,8 @@ struct LineOrigin {
   var file = 0
 }
 
-/// Pieces of one over-long line of one stream, until its last piece is there.
-final class PieceJoin {
+/// The buffered pieces of one over-long line of one stream.
+final class PartialLine {
   let bytes = ByteStore()
   var origin: LineOrigin?
   var pieceCount = 0
@@ -24,19 +24,19 @@ final class PieceJoin {
 
 /// The parser state of one container.
 final class ContainerLines {
-  /// A line that is held back: its text lies behind the record's in `bytes`.
+  /// A line whose record is undecided; its text follows the record's in `bytes`.
   struct HeldLine {
     var range: Range<Int>
     var origin: LineOrigin
     var isBlank: Bool
   }
 
-  /// As the input names it; nil for a source without names.
+  /// The name in the input; nil for a source without names.
   let name: String?
   let nameBytes: [UInt8]
 
-  let outputPieces = PieceJoin()
-  let errorPieces = PieceJoin()
+  let outputPieces = PartialLine()
+  let errorPieces = PartialLine()
 
   /// The record that the next line may continue: its text, then that of the held lines.
   let bytes = ByteStore(capacity: 1024)
@@ -52,21 +52,22 @@ final class ContainerLines {
   @exclusivity(unchecked) private var lineOffsets: [Int] = []
   /// The last lines of a record that has outgrown `bytes`.
   @exclusivity(unchecked) var tail = RecordTail()
-  /// Whether any of its lines was parsed.
+  /// Whether the container has had a line that is not blank.
   @exclusivity(unchecked) var hasBegun = false
-  @exclusivity(unchecked) var beginsBehindBlank = false
+  /// Whether a blank line came before that one.
+  @exclusivity(unchecked) var startsAfterBlank = false
 
   init(name: String?) {
     self.name = name
     nameBytes = name.map { Array($0.utf8) } ?? []
   }
 
-  func pieces(_ stream: Record.Stream?) -> PieceJoin {
+  func pieces(_ stream: Record.Stream?) -> PartialLine {
     stream == .standardError ? errorPieces : outputPieces
   }
 
   /// The size of the buffered text.
-  var keptBytes: Int {
+  var bufferedBytes: Int {
     bytes.capacity + outputPieces.bytes.capacity + errorPieces.bytes.capacity
       + lineOffsets.capacity * MemoryLayout<Int>.size + tail.lines.reduce(0) { $0 + $1.count }
   }
@@ -137,7 +138,7 @@ final class ContainerLines {
     return 0
   }
 
-  /// A line in the next file of a rotated set has no distance, and counts as the record's first.
+  /// The distance of a line from the record's first; 0 if it is in the next file of a rotated set.
   private func lineOffset(of line: LineOrigin) -> Int {
     guard let origin, origin.file == line.file else { return 0 }
     return max(0, line.line - origin.line)
@@ -146,7 +147,7 @@ final class ContainerLines {
   /// The offsets of all lines of the record, until its text is taken.
   var recordLineOffsets: [Int] { tail.isEmpty ? lineOffsets : lineOffsets + tail.lineOffsets }
 
-  /// The text of the record; one with a tail is put together in `store`, and the tail is emptied.
+  /// Returns the text of the record; a tail is joined to it in `store` and then cleared.
   func takeText(joinedIn store: ByteStore) -> ByteText {
     guard !tail.isEmpty else { return bytes.text[0..<textEnd] }
     store.removeAll()

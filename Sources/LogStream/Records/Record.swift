@@ -1,4 +1,4 @@
-/// How severe a record is; unknown levels are nil where a record is described.
+/// The severity of a record.
 package enum Level: String, CaseIterable, Comparable, Sendable {
   case trace, debug, info, warning, error, fatal
 
@@ -19,10 +19,10 @@ package enum Level: String, CaseIterable, Comparable, Sendable {
   }
 }
 
-/// One log entry of one container, lent to the caller for one call.
+/// One log entry of one container, valid only during the callback that receives it.
 package struct Record {
-  /// Whose clock `time` comes from; the engine's stamp wins where both are there, because it is
-  /// the one clock that all containers of a host share.
+  /// The source of `time`; the engine's timestamp wins, because all containers of a host share its
+  /// clock.
   package enum Clock: Sendable {
     case engine, application
   }
@@ -64,7 +64,7 @@ package struct Record {
 
   init(
     line: Int, offset: Int, text: ByteText, message: ByteText,
-    fields: RecordFields = RecordFields(), time: Int64? = nil, clock: Clock? = nil,
+    fields: RecordFields = RecordFields(), time: Int64? = nil,
     level: Level? = nil, stream: Stream? = nil, of container: ContainerLines
   ) {
     self.line = line
@@ -73,7 +73,6 @@ package struct Record {
     self.message = message
     self.fields = fields
     self.time = time
-    self.clock = clock
     self.level = level
     self.stream = stream
     lines = .passUnretained(container)

@@ -5,7 +5,7 @@ import Basics
 /// A JSON line is emitted at once. A text line waits for its container's next line, which may
 /// continue it, so records keep their order only within a container.
 final class RecordAssembler {
-  /// Bounds of the start of a record of several lines; of the rest, a `RecordTail` is kept.
+  /// The limits on the start of a multi-line record; of the rest, a `RecordTail` is kept.
   static let lineLimit = 1000
   static let byteLimit = 1 << 18
 
@@ -27,7 +27,7 @@ final class RecordAssembler {
     self.readsBothClocks = readsBothClocks
   }
 
-  /// Takes one line of a container; prefixes, stamps and colours are gone already.
+  /// Accepts one line of a container, already without prefix, engine timestamp and colours.
   func accept(
     _ text: ByteText, _ origin: LineOrigin, of container: ContainerLines,
     _ body: (Record) -> Void
@@ -40,7 +40,7 @@ final class RecordAssembler {
     let isBlank = text.skippingBlanks(from: 0) >= text.count
     if isBlank {
       blankLines += 1
-      if !container.hasBegun { container.beginsBehindBlank = true }
+      if !container.hasBegun { container.startsAfterBlank = true }
       if container.origin != nil { acceptBlank(text, origin, container, body) }
       return
     }
@@ -61,10 +61,10 @@ final class RecordAssembler {
       container.begin(text, origin, header)
       return
     }
-    let verdict =
+    let decision =
       header.isPresent
-      ? TraceRules.Verdict.starts : TraceRules.judge(text, after: container.context)
-    switch verdict {
+      ? TraceRules.Decision.starts : TraceRules.classify(text, after: container.context)
+    switch decision {
     case .continues(let state): cutRecordBytes += container.extend(text, origin, state)
     case .held(let state): container.hold(text, origin, state, isBlank: false)
     case .starts:
@@ -78,7 +78,8 @@ final class RecordAssembler {
     }
   }
 
-  /// Some programs indent their whole log: a line with a date and a level continues nothing.
+  /// The unindented line, if it has a date and a level and so starts a record:
+  /// `    2026-01-01T10:00:00.000Z [INFO]  second`.
   private static func indentedRecord(_ text: ByteText) -> ByteText? {
     let line = text.dropping(text.skippingBlanks(from: 0))
     guard line.byte(0).isDigit else { return nil }
@@ -92,7 +93,7 @@ final class RecordAssembler {
       PartEdges.Start(
         container: container.name ?? "",
         line: text.count <= PartEdges.maxLineLength ? text.withBytes { Array($0) } : nil,
-        isBehindBlank: container.beginsBehindBlank))
+        isAfterBlank: container.startsAfterBlank))
   }
 
   private func acceptBlank(

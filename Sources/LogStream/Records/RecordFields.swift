@@ -1,38 +1,32 @@
-/// The fields of one structured record, lent with it.
+/// The fields of one structured record, valid as long as the record.
 ///
-/// Values are decoded (JSON escapes resolved) when they are asked for; nested objects and arrays
-/// stay as their JSON text. Names are those of the record; a lookup is linear, which is fastest for
-/// the dozen fields that log records have.
+/// Values are unescaped on access; nested objects and arrays stay JSON text. A lookup is linear,
+/// which is fastest for the dozen fields of a log record.
 package struct RecordFields {
-  /// One field; both texts are lent.
+  /// One field; both texts are borrowed.
   package struct Field {
     package var name: ByteText
     package var value: ByteText
-
-    package init(name: ByteText, value: ByteText) {
-      self.name = name
-      self.value = value
-    }
   }
 
-  /// Nothing here has a reference count: a record is copied several times on its way.
+  // No property is reference-counted, because each record is copied several times.
   let text: ByteText
   private let ranges: UnsafeMutableBufferPointer<FieldRange>
   private let table: Unmanaged<FieldTable>?
   private(set) var count = 0
-  /// A bit for the first letter and length of each name: most lookups are for fields that are not there.
+  /// A Bloom filter of each name's first byte and length; most lookups are for absent fields.
   private var initials: UInt64 = 0
 
-  /// None, as plain text has.
-  package init() {
+  /// Creates the empty fields of a plain text.
+  init() {
     (text, ranges, table) = (
       ByteText(.init(start: nil, count: 0)), .init(start: nil, count: 0), nil
     )
   }
 
-  /// None yet, with room for them; the table decodes escapes.
-  init(of text: ByteText, in room: UnsafeMutableBufferPointer<FieldRange>, _ table: FieldTable) {
-    (self.text, ranges, self.table) = (text, room, .passUnretained(table))
+  /// Creates empty fields that grow into `storage`; the table decodes escapes.
+  init(of text: ByteText, in storage: UnsafeMutableBufferPointer<FieldRange>, _ table: FieldTable) {
+    (self.text, ranges, self.table) = (text, storage, .passUnretained(table))
   }
 
   @inline(__always)
@@ -51,7 +45,7 @@ package struct RecordFields {
   /// The value of a field, or nil; of a name that is repeated, the first.
   package subscript(name: ByteText) -> ByteText? { index(of: name).map(value(at:)) }
 
-  /// The value of a field that is known beforehand, or nil.
+  /// The value of a field with a literal name, or nil.
   package subscript(name: StaticString) -> ByteText? { index(of: name).map(value(at:)) }
 
   /// The value of a field, or nil.

@@ -12,34 +12,34 @@ package struct SourceStatistics: Sendable, Equatable, Codable {
 
   /// All bytes of the input.
   package var bytes = 0
-  /// Bytes of lines that were understood, newlines included.
+  /// Bytes of parsed lines, newlines included.
   package var readBytes = 0
   package var damagedBytes = 0
   /// Bytes of over-long lines beyond the cap.
   package var cutBytes = 0
-  /// Byte order marks and the like.
+  /// Bytes of a byte order mark, or of a source that is not a log.
   package var skippedBytes = 0
 
   package var lines = 0
   package var blankLines = 0
   package var records = 0
-  /// Pieces of 16 KiB that were put together again.
+  /// The number of 16 KiB pieces that were joined into lines.
   package var joinedPieces = 0
   package var cutLines = 0
   /// Bytes of over-long records (many lines, many pieces) that are not in their text.
   package var cutRecordBytes = 0
-  /// Lines that are not UTF-8; their records are there, with U+FFFD where text is made of them.
+  /// Lines that are not UTF-8; they are parsed, and their invalid bytes become U+FFFD in strings.
   package var invalidLines = 0
   package var nulBytes = 0
   package var damageCount = 0
-  /// The first damaged parts; `damageCount` says how many there are.
+  /// The first of the `damageCount` damaged parts.
   package var damage: [Damage] = []
   /// Earliest and latest time of a record, nanoseconds since 1970.
   package var firstTime: Int64?
   package var lastTime: Int64?
   /// Lines by the format that wrapped them.
   package var formats: [ContainerFormat: Int] = [:]
-  /// Why nothing was read, for content that is no text.
+  /// Why nothing was read, if the source is not a log.
   package var refusal: String?
 
   package init() {}
@@ -61,7 +61,7 @@ package struct SourceStatistics: Sendable, Equatable, Codable {
     readBytes += more
   }
 
-  /// Adds what was read of the part of the same input that follows.
+  /// Adds the counts of the next part of the same input.
   package mutating func append(_ next: SourceStatistics) {
     for var damage in next.damage where self.damage.count < Self.damageLimit {
       damage.offset += bytes

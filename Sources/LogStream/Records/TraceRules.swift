@@ -18,39 +18,39 @@ struct TraceContext {
   var state: TraceState
   /// Leading blanks and tabs of the record's first line.
   var indent: Int
-  /// The record's first line has a header, and this level in it.
+  /// Whether the record's first line has a header.
   var hasHeader: Bool
   var level: Level?
   var lineCount: Int
   /// The number of lines held until a later line decides their record.
   var heldLines: Int
-  /// Whether one of them is more than a blank line.
+  /// Whether any held line is not blank.
   var holdsText: Bool
-  /// The first line, lent.
+  /// The first line, borrowed.
   var firstLine: ByteText
 }
 
 /// Decides which lines belong to one stack trace or multi-line message.
 package enum TraceRules {
-  enum Verdict {
+  enum Decision {
     case continues(TraceState)
     /// Undecided: hold the line until the next one.
     case held(TraceState)
     case starts
   }
 
-  private static let heldLimit = 8
+  private static let maxHeldLines = 8
 
-  /// Where a line without a header of its own belongs; `line` is not blank.
-  static func judge(_ line: ByteText, after record: TraceContext) -> Verdict {
+  /// Decides whether a line continues a record; the line is not blank and has no header.
+  static func classify(_ line: ByteText, after record: TraceContext) -> Decision {
     let indent = line.skippingBlanks(from: 0)
-    if indent > record.indent { return judgeIndented(line, indent, after: record) }
+    if indent > record.indent { return classifyIndented(line, indent, after: record) }
     if isGroupBar(line, indent), record.state == .python { return .continues(.python) }
-    if record.heldLines == 0, isNativeFrame(line, indent), isNative(record) {
+    if record.heldLines == 0, isNativeFrame(line, indent), isNativeAbort(record) {
       return .continues(record.state)
     }
     switch record.state {
-    case .none: return judgePlain(line, after: record)
+    case .none: return classifyAfterPlain(line, after: record)
     case .python:
       if isPythonJoiner(line) { return .continues(.pythonJoined) }
       // An exception group is indented as a whole, its last line too.
@@ -65,7 +65,7 @@ package enum TraceRules {
       if isClosing(line), record.lineCount > 1 { return .continues(.frames) }
       if opening(line) != .none { return .starts }
       if line.hasPrefix("Node.js v") { return .continues(.node) }
-      return record.heldLines < heldLimit ? .held(.exception) : .starts
+      return record.heldLines < maxHeldLines ? .held(.exception) : .starts
     case .frames:
       if isCause(line) { return .continues(.exception) }
       if isClosing(line) || line.hasPrefix("Node.js v") { return .continues(.frames) }
@@ -82,16 +82,18 @@ package enum TraceRules {
     }
   }
 
-  private static func judgeIndented(
+  /// Classifies a line that is indented further than the record's first:
+  /// `  File "a.py", line 1, in f`.
+  private static func classifyIndented(
     _ line: ByteText, _ indent: Int, after record: TraceContext
-  ) -> Verdict {
+  ) -> Decision {
     let rest = line.dropping(indent)
     let isFrame = rest.hasPrefix("at ") || rest.hasPrefix("... ")
     if record.holdsText { return isFrame ? .continues(.frames) : .starts }
     if record.heldLines > 0, record.state == .none || record.state == .pythonEnd { return .starts }
     // A single blank is how pg_ctl, Flask and RabbitMQ start lines of their own.
     if record.state == .none, indent == 1, line.byte(0) == UInt8(ascii: " "), record.lineCount == 1,
-      !rest.hasPrefix("---> "), !(isNativeFrame(line, indent) && isNative(record))
+      !rest.hasPrefix("---> "), !(isNativeFrame(line, indent) && isNativeAbort(record))
     {
       return .starts
     }
@@ -107,7 +109,7 @@ package enum TraceRules {
   }
 
   /// Classifies a line after a record that is not a trace.
-  private static func judgePlain(_ line: ByteText, after record: TraceContext) -> Verdict {
+  private static func classifyAfterPlain(_ line: ByteText, after record: TraceContext) -> Decision {
     guard record.heldLines == 0 else { return .starts }
     if isCause(line) { return .continues(.exception) }
     if record.lineCount > 1, isClosing(line) { return .continues(.none) }
@@ -130,7 +132,7 @@ package enum TraceRules {
     record.hasHeader && (record.level.map { $0 >= .warning } ?? true)
   }
 
-  /// The trace that a record's first line (or its message) opens.
+  /// The trace that a record's first line or message opens: `fatal error: concurrent map writes`.
   package static func opening(_ line: ByteText) -> TraceState {
     if isTraceback(line) { return .python }
     if line.hasPrefix("panic: ") || line.hasPrefix("fatal error: ") || line.hasPrefix("goroutine ")
@@ -151,13 +153,15 @@ package enum TraceRules {
       && line.hasSuffix("Traceback (most recent call last):")
   }
 
-  /// `  | ` and `  + ` of Python's exception groups.
+  /// Whether a line is part of a Python exception group:
+  /// `| ExceptionGroup: many (1 sub-exception)`.
   private static func isGroupBar(_ line: ByteText, _ indent: Int) -> Bool {
     let mark = line.byte(indent)
     return indent > 0 && (mark == UInt8(ascii: "|") || mark == UInt8(ascii: "+"))
   }
 
-  /// `Name: text` or a bare dotted name, the last line of a Python traceback.
+  /// Whether a line can end a Python traceback: `KeyError: 'x'`, or a bare name such as
+  /// `SystemExit`.
   private static func isExceptionLine(_ line: ByteText) -> Bool {
     var at = 0
     while isNameByte(line.byte(at)) { at += 1 }
@@ -170,33 +174,34 @@ package enum TraceRules {
       || line.hasPrefix("The above exception was the direct cause of the following exception:")
   }
 
-  /// V8's report of an abort: ` 1: 0x7f57a981c938 node::Abort() […]`.
+  /// Whether a line is a frame of V8's abort report: ` 1: 0x7f57a981c938 node::Abort()`.
   private static func isNativeFrame(_ line: ByteText, _ indent: Int) -> Bool {
     var at = indent
     while line.byte(at).isDigit { at += 1 }
     return at > indent && line.hasPrefix(": 0x", at: at)
   }
 
-  private static func isNative(_ record: TraceContext) -> Bool {
-    record.state == .none && isAbort(record.firstLine)
+  /// Whether a record starts V8's abort report: `FATAL ERROR: Reached heap limit`.
+  private static func isNativeAbort(_ record: TraceContext) -> Bool {
+    record.state == .none && record.firstLine.hasPrefix("FATAL ERROR: ")
   }
 
-  private static func isAbort(_ line: ByteText) -> Bool { line.hasPrefix("FATAL ERROR: ") }
-
-  /// Lines that drivers add to a message (SQLAlchemy, psycopg).
+  /// Whether SQLAlchemy or psycopg added a line to an exception:
+  /// `(Background on this error at: …)`.
   private static func isPythonDetail(_ line: ByteText) -> Bool {
     line.hasPrefix("[SQL: ") || line.hasPrefix("[parameters: ")
       || line.hasPrefix("(Background on this error at: ") || line.hasPrefix("DETAIL:")
       || line.hasPrefix("HINT:") || line.hasPrefix("LINE ") || line.hasPrefix("CONTEXT:")
   }
 
+  /// Whether a line chains an exception:
+  /// `Caused by: java.net.ConnectException: Connection refused`.
   private static func isCause(_ line: ByteText) -> Bool {
     line.hasPrefix("Caused by: ") || line.hasPrefix("Suppressed: ")
-      || line.hasPrefix("Wrapped by: ")
-      || line.hasPrefix("--- End of ")
+      || line.hasPrefix("Wrapped by: ") || line.hasPrefix("--- End of ")
   }
 
-  /// A line of closing brackets only.
+  /// Whether a line has only closing brackets: `});`.
   private static func isClosing(_ line: ByteText) -> Bool {
     guard line.count <= 4 else { return false }
     for at in 0..<line.count {
@@ -210,11 +215,13 @@ package enum TraceRules {
     return !line.isEmpty
   }
 
+  /// Whether a line continues a PHP trace: `#1 {main}`.
   private static func isPHP(_ line: ByteText) -> Bool {
     if line.hasPrefix("Stack trace:") || line.hasPrefix("Next ") { return true }
     return line.byte(0) == UInt8(ascii: "#") && line.byte(1).isDigit
   }
 
+  /// Whether an unindented line continues a Go trace: `goroutine 7 [running]:`.
   private static func isGo(_ line: ByteText) -> Bool {
     if line.hasPrefix("goroutine ") || line.hasPrefix("created by ") || line.hasPrefix("[signal ")
       || line.hasPrefix("exit status ") || line.hasPrefix("runtime stack:")
@@ -227,7 +234,7 @@ package enum TraceRules {
     return isGoFrame(line) || isRegister(line)
   }
 
-  /// `net/http.(*conn).serve(0xc000, {0x1, 0x2})`, generic `f[...](…)` too.
+  /// Whether a line is a Go call: `net/http.(*conn).serve(0xc0001, {0x1, 0x2})`.
   private static func isGoFrame(_ line: ByteText) -> Bool {
     guard line.byte(line.count - 1) == UInt8(ascii: ")"),
       let open = line.firstIndex(of: UInt8(ascii: "(")), open > 0
@@ -237,7 +244,7 @@ package enum TraceRules {
       && name.firstIndex(of: UInt8(ascii: ".")) != nil
   }
 
-  /// `rax    0x0` of a register dump.
+  /// Whether a line is part of a register dump: `rax    0x0`.
   private static func isRegister(_ line: ByteText) -> Bool {
     var at = 0
     while line.byte(at).isAlphanumeric, at < 8 { at += 1 }
@@ -245,7 +252,7 @@ package enum TraceRules {
     return line.hasPrefix("0x", at: line.skippingBlanks(from: at))
   }
 
-  /// `node:internal/x:12`, `/app/server.js:3`, `file:///app/x.mjs:7` and nothing more.
+  /// Whether a line is only a Node source location: `node:internal/deps/undici/undici:16289`.
   private static func isNodeSource(_ line: ByteText) -> Bool {
     guard
       line.hasPrefix("node:") || line.hasPrefix("file://")
@@ -257,7 +264,7 @@ package enum TraceRules {
       && line.firstIndex(of: UInt8(ascii: " ")) == nil
   }
 
-  /// `java.lang.IllegalStateException: text`, `TypeError: text`, `Exception in thread "x" …`.
+  /// Whether a line starts with the name of an exception: `TypeError: fetch failed`.
   private static func isExceptionOpening(_ line: ByteText) -> Bool {
     if line.hasPrefix("Exception in thread ") || line.hasPrefix("Unhandled exception") {
       return true
@@ -273,8 +280,9 @@ package enum TraceRules {
       return false
     }
     return name.hasSuffix("Exception") || name.hasSuffix("Throwable")
-      || (name.hasSuffix("Error") && (name.count > 5 || next != UInt8(ascii: ":") || start > 0))
-      || (name.hasSuffix("Error") && line.hasPrefix(": ", at: at))
+      || name.hasSuffix("Error")
+        && (name.count > 5 || start > 0 || next != UInt8(ascii: ":")
+          || line.hasPrefix(": ", at: at))
   }
 
   private static func isNameByte(_ byte: UInt8) -> Bool {

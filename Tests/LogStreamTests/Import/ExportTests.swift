@@ -61,7 +61,7 @@ import Testing
     #expect(SavedFormTests.isPlain("id,name\n1,a\n2,b\n"))
   }
 
-  @Test func whatWasCutOffIsToldBehindTheRest() throws {
+  @Test func aTruncatedExportThrowsAfterItsLines() throws {
     let export = Array(
       #"[{"line":"a","timestamp":"1795393288668000000"},{"line":"b","timest"#.utf8)
     let form = try #require(SavedForm(head: export, size: export.count))

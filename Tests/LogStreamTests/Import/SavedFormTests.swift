@@ -14,7 +14,7 @@ import Testing
     #"{"action":"raft","leader":{},"level":"info","msg":"pre-vote campaign failed","refused":2,"time":"2026-11-23T00:09:48Z"}"#,
   ]
 
-  /// The lines that are read of a text, and the lines of the file that they are said to stand in.
+  /// The lines that are read of a text, and their line numbers in the file.
   static func read(_ saved: String) throws -> (lines: [String], numbers: [Int]) {
     let bytes = Array(saved.utf8)
     let form = try #require(SavedForm(head: bytes, size: bytes.count), "taken as it is")

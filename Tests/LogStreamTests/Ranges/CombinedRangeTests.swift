@@ -54,7 +54,7 @@ struct CombinedRangeTests {
   }
 
   @Test(
-    "a first line that may continue a record is told",
+    "a first line that may continue a record is reported",
     arguments: [
       ("worker-1  |   File \"a.py\", line 1, in f", "worker-1"),
       ("db-1      | Traceback (most recent call last):", "db-1"),

@@ -4,29 +4,28 @@ import Testing
 
 /// Parts of a compose log whose first lines have no header: what stood before decides.
 @Suite struct PartEdgesTests {
-  /// Reads both halves as parts; says whether the second begins with records of its own, and what
-  /// both said.
+  /// Reads both halves as parts; returns whether no record spans them, and their records.
   private static func read(
     _ halves: [String]
-  ) throws -> (isSound: Bool, records: [String]) {
+  ) throws -> (isSeparate: Bool, records: [String]) {
     var joined = PartEdges()
-    var isSound = true
+    var isSeparate = true
     var records: [String] = []
-    for (place, half) in halves.enumerated() {
+    for (index, half) in halves.enumerated() {
       var options = LogReader.Options()
       options.head = Array("a-1  | x\nb-1  | y\nc-1  | z\na-1  | x\nb-1  | y\n".utf8)
       options.isPart = true
-      options.isLaterPart = place > 0
+      options.isLaterPart = index > 0
       let reader = LogReader(options: options)
       var own: [String] = []
       try reader.read(from: MemorySource(Array(half.utf8))) {
         own.append(($0.container ?? "-") + ": " + $0.text.string)
       }
       let fits = joined.append(reader.edges)
-      isSound = isSound && (place == 0 || fits)
+      isSeparate = isSeparate && (index == 0 || fits)
       records += own
     }
-    return (isSound, records)
+    return (isSeparate, records)
   }
 
   private static let header = "2026-11-23 00:00:01 ERROR "
@@ -48,7 +47,7 @@ import Testing
     ])
   func sound(before: String, after: String) throws {
     let found = try Self.read([before, after])
-    #expect(found.isSound)
+    #expect(found.isSeparate)
     #expect(
       found.records.sorted() == (try Self.read([before + after])).records.sorted())
   }
@@ -70,14 +69,14 @@ import Testing
       ("a-1  | x\n", "a-1  |   \(String(repeating: "y", count: 5000))\n"),
     ])
   func torn(before: String, after: String) throws {
-    #expect(try Self.read([before, after]).isSound == false)
+    #expect(try Self.read([before, after]).isSeparate == false)
   }
 
   @Test("what a container was left with is known behind parts in which it is silent")
   func silence() throws {
     let parts = ["a-1  | TypeError: x\n", "b-1  | x\n", "a-1  |     at f (x.js:1)\n"]
-    #expect(try !Self.read(parts).isSound)
-    #expect(try Self.read([parts[1], parts[1], parts[2]]).isSound)
+    #expect(try !Self.read(parts).isSeparate)
+    #expect(try Self.read([parts[1], parts[1], parts[2]]).isSeparate)
   }
 
   /// Lines of three services, of which some are traces that go on while others write.
@@ -115,7 +114,7 @@ import Testing
       let parts = [lines[..<cut], lines[cut..<second], lines[second...]]
         .map { $0.joined() }.filter { !$0.isEmpty }
       let found = try Self.read(parts)
-      guard found.isSound else { continue }
+      guard found.isSeparate else { continue }
       sound += 1
       #expect(
         found.records.sorted() == whole.records.sorted(), "\(parts.joined(separator: "=====\n"))")

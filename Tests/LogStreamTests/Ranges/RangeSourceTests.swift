@@ -7,7 +7,7 @@ import Testing
   private static let division = LineDivision(rule: PrefixRule(isExpected: false, blanks: 2))
 
   private static let stamped = (0..<200).map { number in
-    let stamp = "2026-11-23T00:00:00.\(String(100_000_000 + number).dropFirst(0))Z "
+    let stamp = "2026-11-23T00:00:00.\(String(100_000_000 + number))Z "
     return number % 5 == 3
       ? stamp + "  File \"a.py\", line \(number), in f\n"
       : stamp + "2026-11-23 00:00:01.000 UTC [1] LOG:  line \(number)\n"

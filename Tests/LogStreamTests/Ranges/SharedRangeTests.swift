@@ -1,7 +1,7 @@
 @testable import LogStream
 import Testing
 
-/// A stretch of a file whose rear is given up while it is read.
+/// A range of a file whose end is split off while it is read.
 @Suite struct SharedRangeTests {
   @Test("Read in steps, it is all there")
   func steps() {
@@ -29,19 +29,19 @@ import Testing
   func rear() throws {
     let range = SharedRange(0..<100)
     range.end(range.begin(10))
-    let rear = try #require(range.giveUp(from: 60))
+    let rear = try #require(range.split(at: 60))
     #expect(rear.range == 60..<100)
     #expect(rear.rest == 60..<100)
     #expect(range.range == 0..<60)
     #expect(range.begin(1000) == 50)
   }
 
-  @Test("Nothing is given up that was begun, or is not there", arguments: [0, 20, 40, 100, 101])
-  func refused(place: Int) {
+  @Test("Reserved or absent bytes are not split off", arguments: [0, 20, 40, 100, 101])
+  func refused(offset: Int) {
     let range = SharedRange(0..<100)
     range.end(range.begin(20))
     #expect(range.begin(20) == 20)
-    #expect(range.giveUp(from: place) == nil)
+    #expect(range.split(at: offset) == nil)
     #expect(range.range == 0..<100)
   }
 }

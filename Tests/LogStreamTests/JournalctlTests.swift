@@ -3,13 +3,12 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The journal's own programs as judges: what they make of a real journal file is read, and gives
-/// what was put into it.
-@Suite("H10: journald's forms, as journalctl itself prints them")
-struct JournalJudgeTests {
+/// Entries go through a real journal file and `journalctl`, and are read back unchanged.
+@Suite("journald's forms, as journalctl itself prints them")
+struct JournalctlTests {
   private static let remote = "/lib/systemd/systemd-journal-remote"
 
-  /// What is put into the journal, and what a reader should say of it.
+  /// What is put into the journal, and the expected record.
   private struct Entry {
     var fields: [(String, String)]
     var record: (container: String, text: String, stream: Record.Stream?, level: Level?)
@@ -91,7 +90,7 @@ struct JournalJudgeTests {
   }
 
   private func expect(_ found: [ReadRecord], of wanted: [Entry]) {
-    // Those of different containers may change places.
+    // Those of different containers may be reordered.
     let sorted = found.sorted { ($0.line, $0.text) < ($1.line, $1.text) }
     #expect(sorted.map(\.container) == wanted.map(\.record.container))
     #expect(sorted.map(\.text) == wanted.map(\.record.text))
@@ -107,10 +106,10 @@ struct JournalJudgeTests {
     #expect(statistics.damageCount == 0)
   }
 
-  @Test("H10: each form gives what went in", arguments: ["-o export", "-o json --all"])
+  @Test("each form gives what went in", arguments: ["-o export", "-o json --all"])
   func forms(_ options: String) throws {
     guard let bytes = try printed(options) else {
-      print("H10 \(options): skipped, no journal programs on this machine")
+      print("journalctl \(options): skipped, no journal programs on this machine")
       return
     }
     let (found, statistics) = records(bytes)
@@ -122,10 +121,10 @@ struct JournalJudgeTests {
     #expect(statistics.bytes == bytes.count)
   }
 
-  @Test("H10: what journalctl leaves out without --all is told of, with the way to get it")
+  @Test("what journalctl leaves out without --all is reported, with the option to get it")
   func leftOut() throws {
     guard let bytes = try printed("-o json") else {
-      print("H10 -o json: skipped, no journal programs on this machine")
+      print("journalctl -o json: skipped, no journal programs on this machine")
       return
     }
     let (found, statistics) = records(bytes)
@@ -134,10 +133,10 @@ struct JournalJudgeTests {
     #expect(statistics.damage.first?.reason.contains("--all") == true)
   }
 
-  @Test("H10: the short forms name the same containers", arguments: ["short", "short-iso"])
+  @Test("the short forms name the same containers", arguments: ["short", "short-iso"])
   func short(_ form: String) throws {
     guard let bytes = try printed("-o \(form) --utc") else {
-      print("H10 \(form): skipped, no journal programs on this machine")
+      print("journalctl \(form): skipped, no journal programs on this machine")
       return
     }
     let (found, _) = records(bytes)
