@@ -11,7 +11,7 @@ struct PrefixRule {
 /// The container prefix that `docker-compose logs` and `docker compose logs` write.
 ///
 /// The name is padded to the longest name plus one, then follow a blank, a bar and a blank: so two
-/// blanks or more stand before the bar, which keeps most lines with a bar of their own apart. Only
+/// blanks or more come before the bar, which keeps most lines with a bar of their own apart. Only
 /// v1 with a `container_name` writes a single one.
 package struct ComposePrefix {
   /// Range of the name without its padding.
@@ -22,7 +22,7 @@ package struct ComposePrefix {
 
   /// Reads a prefix, with or without colour; nil when the line has none.
   ///
-  /// At least `blanks` blanks stand before the bar.
+  /// At least `blanks` blanks must precede the bar.
   package static func parse(_ line: ByteText, blanks: Int) -> ComposePrefix? {
     // `2026-01-01T10:` is no name, and is the start of most lines without one.
     if line.byte(13) == UInt8(ascii: ":"), let word = line.word(0),

@@ -1,6 +1,6 @@
 /// Reads digits eight bytes at a time.
 ///
-/// Times stand on nearly every line of a log, so reading them is a large part of reading it.
+/// Nearly every line of a log has a time, so parsing times is a large part of the work.
 enum DigitWord {
   /// A byte mask for a time or date: `0` matches any digit, other bytes match themselves.
   ///

@@ -48,7 +48,7 @@ package struct Record {
   package var line: Int
   /// For each line of `text`, its distance from `line` in the input; empty for one input line.
   ///
-  /// The lines of other containers may stand between them, and a long record loses its middle.
+  /// The lines of other containers may come between them, and a long record loses its middle.
   package var lineOffsets: [Int] { lentLineOffsets.isEmpty ? [] : Array(lentLineOffsets) }
   var lentLineOffsets = UnsafeBufferPointer<Int>(start: nil, count: 0)
   /// The 0-based byte offset of the record's first line in its input.
