@@ -3,7 +3,7 @@ import Testing
 
 @testable import Failures
 
-/// What the status of an end tells where the program itself said nothing.
+/// The meaning of an exit status if the program logged no reason.
 @Suite struct EndStatusTests {
   private static func log(_ lines: [String], status: Int) -> AnalysedLog {
     var tally = SampleLog.tally(lines)
@@ -17,7 +17,7 @@ import Testing
     (132, "failure/wrong-platform"), (137, "failure/perhaps/out-of-memory"),
     (139, "failure/perhaps/program-bug"), (127, "failure/perhaps/start-command-broken"),
   ])
-  func aTellingStatusIsTheReason(status: Int, finding: String) {
+  func aKnownStatusIsTheReason(status: Int, finding: String) {
     let log = Self.log(["opening the shop"], status: status)
     #expect(log.decisive?.evidence.line == 9)
     #expect(log.findings == [finding])

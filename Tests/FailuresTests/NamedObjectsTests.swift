@@ -24,7 +24,7 @@ import Testing
     #expect(NamedObjects.name(in: value) == name)
   }
 
-  @Test func aPlaceInTheCodeIsNoAddress() {
+  @Test func aSourceLocationIsNoAddress() {
     #expect(NamedObjects.all(in: "main.go:80 cannot reach db:80") == ["db:80"])
   }
 }

@@ -30,12 +30,12 @@ import YAML
     #expect(line?.also.isEmpty == true)
   }
 
-  @Test func placesInTheCodeAreNeverChosen() {
+  @Test func framesAreNeverChosen() {
     let line = Self.first("cannot open the till\n\t/shop/error.go:7", "  at shop.open(fatal.js:7)")
     #expect(line?.evidence.line == 1 && line?.evidence.text == "cannot open the till")
   }
 
-  @Test func whatIsOnlyAReportBehindItDoesNot() {
+  @Test func aSummaryAfterTheReasonIsNotChosen() {
     let line = Self.first("error: dial tcp db:5: connection refused", "error: exiting")
     #expect(line?.failureClass == .connectionRefused)
   }
@@ -49,9 +49,7 @@ import YAML
     let line = Self.first("error: the widget frobnicated badly")
     #expect(line != nil && line?.failureClass == nil)
   }
-}
 
-extension ReasonChoiceTests {
   @Test func ofErrorsInARowTheFirstIsTheReason() {
     let line = Self.first(
       "error: open /x: permission denied", "error: open /y: permission denied for the whole setup")
@@ -68,7 +66,7 @@ extension ReasonChoiceTests {
     #expect(line?.evidence.line == 2)
   }
 
-  @Test func placesInTheCodeBetweenTheLinesOfAChainDoNotBreakIt() {
+  @Test func framesWithinAChainDoNotBreakIt() {
     let line = Self.first(
       "ERROR cannot make the shop\n\t/shop/main.go:7:\ncannot make the door:\nopen /x: permission denied"
     )

@@ -61,7 +61,7 @@ import Testing
     #expect(Self.kinds(lines) == (isScanner ? [] : [.refusedRequests]))
   }
 
-  @Test func failuresBeforeSkippedLinesAreForgotten() {
+  @Test func failuresBeforeFilteredRecordsAreForgotten() {
     var tally = SampleLog.tally(["GET /a 500", "GET /a 500"])
     tally.skipRecord()
     #expect(RequestSymptoms(tally.requests).symptoms.isEmpty)

@@ -32,7 +32,7 @@ import Testing
   ]
 
   @Test(arguments: [(4, true), (2, false)])
-  func aSupervisorTellsOfTheLoopOfOneProgram(times: Int, isLoop: Bool) {
+  func aSupervisorReportsTheLoopOfOneProgram(times: Int, isLoop: Bool) {
     let lines = ["shop opens", "shop is swept"] + (0..<times).flatMap { _ in Self.rounds }
     #expect((AnalysedLog(lines).findings == ["container/restart-loop"]) == isLoop)
   }

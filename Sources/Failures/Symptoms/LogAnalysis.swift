@@ -8,7 +8,7 @@ package struct LogAnalysis: Sendable {
   package struct Service: Sendable {
     package var name: String
     package var images: [String]
-    /// Nil where the engine was not asked.
+    /// Nil if the engine's state is unknown.
     package var isRunning: Bool?
     /// Whether the engine reports a crash or a failing health check.
     package var hasFailed: Bool
@@ -26,7 +26,7 @@ package struct LogAnalysis: Sendable {
   /// A symptom with the lines that it stands for.
   struct Entry: Sendable {
     var symptom: Symptom
-    /// The lines of its record, the most telling first; empty for requests.
+    /// The lines of its record, the best first; empty for requests.
     var lines: [ClassifiedLine] = []
     /// The last line of a symptom of requests.
     var request: Evidence?
@@ -36,14 +36,14 @@ package struct LogAnalysis: Sendable {
 
   let service: Service
   let classifier: LineClassifier
-  /// The most telling first.
+  /// The symptoms, the most relevant first.
   private(set) var entries: [Entry] = []
-  /// The first line of each start, if the log shows that the program starts again and again.
+  /// The line that begins each run, if the log shows a restart loop.
   let loop: CandidateLine?
-  /// Without the times of its start and end, which the caller knows.
+  /// The log's part of the timeline, without its start and end times, which the caller adds.
   package private(set) var log: ServiceTimeline.Log
   /// Whether the log has a ready line, or any line that is no known noise of its product.
-  let saysMoreThanNoise: Bool
+  let hasMoreThanNoise: Bool
 
   init(_ service: Service, _ tally: FailureTally, _ classifier: LineClassifier) {
     (self.service, self.classifier) = (service, classifier)
@@ -57,13 +57,13 @@ package struct LogAnalysis: Sendable {
     log.successes = requests.successes
     log.exitCode = EndStatus.errorStatus(of: tally)
     log.loopStarts = loop?.count
-    saysMoreThanNoise =
+    hasMoreThanNoise =
       !tally.readyLines.isEmpty
       || suspects.contains { !classifier.isNoise($0.messageText) }
 
-    let choice = LineChoice(records: tally.records, ready: ready?.last ?? 0, hasEnded: hasEnded)
+    let choice = LineRanking(records: tally.records, ready: ready?.last ?? 0, hasEnded: hasEnded)
     let ranked = choice.ranked(
-      suspects.flatMap(classifier.lines) + classifier.onLoopback(tally)
+      suspects.flatMap(classifier.lines) + classifier.loopbackListeners(tally)
         + [EndStatus.line(of: tally)].compactMap { $0 })
     var indexOfRecord: [String: Int] = [:]
     for line in ranked {
@@ -83,13 +83,14 @@ package struct LogAnalysis: Sendable {
       accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
         && entry.lines.first?.recordLevel ?? .error < .error
     }
-    let worthy = entries.prefix { $0.lines.first?.score ?? 0 >= LineChoice.minScore }.count
+    let shownCount = entries.prefix { $0.lines.first?.score ?? 0 >= LineRanking.minScore }.count
     entries.insert(
-      contentsOf: requests.symptoms.map { Entry(symptom: $0.symptom, request: $0.line) }, at: worthy
+      contentsOf: requests.symptoms.map { Entry(symptom: $0.symptom, request: $0.line) },
+      at: shownCount
     )
   }
 
-  /// The most telling first.
+  /// The symptoms, the most relevant first.
   package var symptoms: [Symptom] { entries.map(\.symptom) }
 
   /// The indexes of the symptoms whose lines a signature matches.
@@ -119,28 +120,29 @@ package struct LogAnalysis: Sendable {
 
   private func level(of line: ClassifiedLine) -> Symptom.Level {
     // A start script that cannot go on without such a command exits.
-    if line.isPlain || service.isRunning == true && Self.isOfStartScript(line) { return .note }
+    if line.isPlain || service.isRunning == true && Self.isShellToolError(line) { return .note }
     let isKnown = line.quality >= .knownMessage || LineForm(line.messageText[...]).isReason
     // PostgreSQL calls each refused login fatal.
-    let isOfOneClient = line.candidate.isHarmless || line.failureClass?.isAboutClient == true
-    if line.isFatal { return isOfOneClient && log.ready != nil ? .error : .fatal }
+    let isAboutOneClient = line.candidate.isHarmless || line.failureClass?.isAboutClient == true
+    if line.isFatal { return isAboutOneClient && log.ready != nil ? .error : .fatal }
     if line.isError { return .error }
     // A line without a level is an error by its words, or as the last of a program that never served.
     let isLast =
-      log.ready == nil && line.last == log.end.record && line.score >= LineChoice.minScore
+      log.ready == nil && line.last == log.end.record && line.score >= LineRanking.minScore
     if line.recordLevel == .unknown, line.level == 0, isKnown || isLast { return .error }
-    let isAlarming = line.score >= LineChoice.minScore && (isKnown || line.recordLevel != .quiet)
+    let isAlarming = line.score >= LineRanking.minScore && (isKnown || line.recordLevel != .quiet)
     return isAlarming ? .warning : .note
   }
 
+  /// Whether a shell tool wrote a line:
   /// `chown: changing ownership of '/data': Operation not permitted`.
-  private static func isOfStartScript(_ line: ClassifiedLine) -> Bool {
+  private static func isShellToolError(_ line: ClassifiedLine) -> Bool {
     line.messageText.firstRange(of: ": ").map {
-      commands.contains(line.messageText[..<$0.lowerBound])
+      shellTools.contains(line.messageText[..<$0.lowerBound])
     } ?? false
   }
 
-  private static let commands: Set<Substring> = [
+  private static let shellTools: Set<Substring> = [
     "rm", "rmdir", "mkdir", "ln", "mv", "cp", "touch", "chown", "chmod", "chgrp", "cat", "ls",
     "grep", "find", "sed", "useradd", "usermod", "groupadd", "adduser", "addgroup", "sysctl",
   ]

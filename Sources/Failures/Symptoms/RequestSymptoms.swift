@@ -3,29 +3,29 @@ import Health
 
 /// The requests of a log that have not succeeded since they failed.
 struct RequestSymptoms {
-  /// At most one for server errors and one for refusals, each with its last line.
+  /// At most one for server errors and one for client errors, each with its last line.
   private(set) var symptoms: [(symptom: Symptom, line: Evidence?)] = []
   let successes: [Moment]
 
   init(_ tally: RequestTally) {
     let all = tally.requests.items
     successes = all.filter(\.isSuccess).map(\.moment)
-    var unanswered: [UInt64: [RequestTally.Request]] = [:]
+    var unresolved: [UInt64: [RequestTally.Request]] = [:]
     for request in all {
       if request.isSuccess {
-        unanswered[request.kind] = nil
+        unresolved[request.kind] = nil
       } else {
-        unanswered[request.kind, default: []].append(request)
+        unresolved[request.kind, default: []].append(request)
       }
     }
-    let failed = unanswered.values.map { $0.filter(\.isServerError) }.filter { !$0.isEmpty }
+    let failed = unresolved.values.map { $0.filter(\.isServerError) }.filter { !$0.isEmpty }
     let start = failed.joined().map(\.record).min() ?? 0
     // A busy site fails single requests all day. Where others succeed, the same one must fail again.
     let othersSucceed = successes.contains { $0.record > start }
     let repeated = failed.filter { !othersSucceed || $0.count >= HealthPolicy.minRequestFailures }
     add(.failedRequests, repeated, tally.lastFailure)
-    // A scanner asks for each address once.
-    let refused = unanswered.values.map { $0.filter { !$0.isServerError } }
+    // A scanner requests each path once.
+    let refused = unresolved.values.map { $0.filter { !$0.isServerError } }
       .filter { $0.count >= HealthPolicy.minRepeats }
     add(.refusedRequests, refused, tally.lastRefusal)
   }

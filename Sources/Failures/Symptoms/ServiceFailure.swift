@@ -2,24 +2,22 @@ package import Findings
 package import Health
 import Rules
 
-/// The line of a service's log that says best what is wrong now, and the findings made of it.
+/// The decisive line of a service's log, and the finding made of it.
 package struct ServiceFailure: Sendable {
-  /// The ids of findings begin with this; the class follows.
+  /// The prefix of finding ids; the class follows.
   package static let findingPrefix = "failure/"
-  /// For classes that the words only hint at.
+  /// The prefix for classes that are uncertain.
   package static let hintPrefix = "failure/perhaps/"
 
   private let analysis: LogAnalysis
   private let line: ClassifiedLine
-  /// The lines that come near it.
+  /// The runners-up.
   private let others: [ClassifiedLine]
   private let status: SymptomStatus
 
-  /// Chooses among the lines that the health table lets count; nil where there is none.
+  /// Chooses among the lines whose symptoms count; nil if there is none.
   ///
-  /// - Parameters:
-  ///   - analysis: The log.
-  ///   - statuses: The status of each of its symptoms.
+  /// `statuses` has the status of each symptom of the analysis.
   package init?(_ analysis: LogAnalysis, statuses: [SymptomStatus]) {
     let entries = Array(zip(analysis.entries, statuses))
     func lines(_ isWanted: (SymptomStatus) -> Bool) -> [(
@@ -28,30 +26,31 @@ package struct ServiceFailure: Sendable {
       entries.filter { isWanted($1) }.flatMap { entry, status in entry.lines.map { ($0, status) } }
         .sorted { ($1.0.score, $0.0.first, $0.0.offset) < ($0.0.score, $1.0.first, $1.0.offset) }
     }
-    let isWorthy = { (line: ClassifiedLine) in
+    let isWorthShowing = { (line: ClassifiedLine) in
       analysis.hasEnded
-        || !line.isPlain && (analysis.log.ready == nil || line.score >= LineChoice.minScore)
+        || !line.isPlain && (analysis.log.ready == nil || line.score >= LineRanking.minScore)
     }
     let all = lines(\.isEvidence)
     // A service that is known to run has written many lines that do not matter.
     let current = analysis.service.isRunning == true ? lines { $0 == .current }.first : nil
     let unresolved = lines { $0 == .current || $0 == .unconfirmed }.first
-    guard let best = current ?? all.first(where: { isWorthy($0.line) }) ?? unresolved else {
+    guard let best = current ?? all.first(where: { isWorthShowing($0.line) }) ?? unresolved else {
       return nil
     }
     var line = analysis.classifier.classified(best.line)
     let ranked = all.map(\.line)
-    let naming = line.objects.isEmpty ? LineChoice.naming(before: best.line, in: ranked) : nil
-    line.objects += naming?.objects ?? []
+    let earlier =
+      line.objects.isEmpty ? LineRanking.lineWithObjects(before: best.line, in: ranked) : nil
+    line.objects += earlier?.objects ?? []
     // A bare number is a pid or a count, unless the fault is about a port.
     if line.failureClass != .portTaken, line.failureClass?.isAboutPeer != true {
       line.objects.removeAll { $0.allSatisfy(\.isNumber) }
     }
     (self.analysis, self.line, status) = (analysis, line, best.status)
-    others = LineChoice.near([best.line] + ranked, first: naming)
+    others = LineRanking.runnersUp([best.line] + ranked, first: earlier)
   }
 
-  /// Whether a rule knows the line, and it says more than that a peer does not answer.
+  /// Whether the line is a known message that is not merely about an unreachable peer.
   package var namesOwnFault: Bool {
     line.quality >= .knownMessage && line.failureClass?.isAboutPeer == false
   }
@@ -64,7 +63,8 @@ package struct ServiceFailure: Sendable {
     return decisive
   }
 
-  /// What the diagnosis weighs: `failure/CLASS`, `failure/perhaps/CLASS` or `failure/unexplained`.
+  /// The finding for the diagnosis: `failure/CLASS`, `failure/perhaps/CLASS` or
+  /// `failure/unexplained`.
   package var finding: Finding? {
     let subject = Subject.service(analysis.service.name)
     guard let known = line.failureClass else {
@@ -97,7 +97,7 @@ package struct ServiceFailure: Sendable {
       && status == .current
   }
 
-  /// What the steps of a remedy can name.
+  /// The values for a remedy, with objects sorted by shape: `/data/x`, `DB_PASSWORD`, `db:5432`.
   private var values: [String: [String]] {
     let objects = line.objects
     var values = ["object": objects]
@@ -119,12 +119,10 @@ package struct ServiceFailure: Sendable {
       addresses.compactMap { $0.split(separator: ":").last.map(String.init) }
       + objects.filter { Int($0).map { (1...65_535).contains($0) } ?? false }
     values["host"] = addresses.compactMap { $0.split(separator: ":").first.map(String.init) }
-    // Only of the product's own data is it known whom it must belong to.
+    // The required owner is known only for the product's own data folders.
     let classifier = analysis.classifier
     let folder = classifier.library.products.filter { classifier.products.contains($0.name) }
-      .flatMap(\.data)
-      .first {
-        folder in
+      .flatMap(\.data).first { folder in
         (values["path"] ?? []).contains { $0 == folder.path || $0.hasPrefix(folder.path + "/") }
       }
     values["data"] = folder.map { [$0.path] }
@@ -142,7 +140,8 @@ package struct ServiceFailure: Sendable {
     return "\(kind): \(object)"
   }
 
-  /// Whether an object can stand in a title: a short name, path or address, and no piece of code.
+  /// Whether an object fits a title: a short name, path or address, and not code such as
+  /// `Shop::Till`.
   private static func isName(_ object: String) -> Bool {
     object.count <= 60 && !object.contains("::") && object.first != "_"
       && object.allSatisfy { $0.isLetter || $0.isNumber || "/._-:@+".contains($0) }
@@ -157,7 +156,7 @@ extension LogAnalysis {
     }
   }
 
-  /// What the log shows beside its decisive line: a restart loop, and requests that keep failing.
+  /// The findings beside the decisive line: a restart loop, and requests that keep failing.
   package func findings(statuses: [SymptomStatus]) -> [Finding] {
     let subject = Subject.service(service.name)
     let restarts = loop.map { line in

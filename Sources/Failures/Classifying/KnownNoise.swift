@@ -4,8 +4,8 @@ import Rules
 extension LogAnalysis {
   /// Whether a finding rests only on lines that the service's own product writes while it is well.
   package func isNoise(_ finding: Finding) -> Bool {
-    // Where a log says nothing else, its noise may be the very reason why somebody asks.
-    saysMoreThanNoise && finding.kind == .log && finding.severity >= .warning
+    // If a log has nothing else, its noise may be what the user is asking about.
+    hasMoreThanNoise && finding.kind == .log && finding.severity >= .warning
       && !finding.samples.isEmpty
       && finding.samples.allSatisfy { classifier.isNoise($0.text) }
   }

@@ -1,7 +1,7 @@
 import Basics
 import Matching
 
-/// What stands around a match in a line.
+/// Tests of the text around a match.
 extension FoldedText {
   private static let maxLead = 24
 
@@ -13,14 +13,14 @@ extension FoldedText {
   /// Whether an index is the last letter of a word in a name like `PageNotFound`.
   func endsCamelWord(at index: Int) -> Bool {
     guard index + 1 < original.count, !beginsWord(at: index) else { return false }
-    let isSmall = { (at: Int) in original[at] == folded[at] }
-    return isSmall(index) && folded[index + 1].isLetter && !isSmall(index + 1)
+    let isLowercase = { (at: Int) in original[at] == folded[at] }
+    return isLowercase(index) && folded[index + 1].isLetter && !isLowercase(index + 1)
   }
 
   /// Whether no word follows an index.
   func endsWords(at index: Int) -> Bool { !folded[index...].contains(where: \.isLetter) }
 
-  /// Where the reason begins in a line that names it as one; 0 in any other.
+  /// The offset of `caused by: ` or `reason: `; 0 if the line has neither.
   var startOfReason: Int {
     let marks: [[UInt8]] = [Array("reason: ".utf8), Array("caused by: ".utf8)]
     return folded.withUnsafeBytes { text in
@@ -29,7 +29,7 @@ extension FoldedText {
   }
 
   /// Whether a colon and some words follow an index: `ended with error: no such table`.
-  func hasReason(behind index: Int) -> Bool {
+  func hasReason(after index: Int) -> Bool {
     let rest = folded[min(index, folded.count)...]
     let lead = rest.prefix { $0.isBlank || $0.isLetter }
     guard lead.count <= Self.maxLead, rest[lead.endIndex...].first == UInt8(ascii: ":") else {

@@ -2,8 +2,10 @@ import Findings
 import Rules
 
 extension LineClassifier {
-  /// The lines by which a program serves its own container only, where none says more.
-  func onLoopback(_ tally: FailureTally) -> [ClassifiedLine] {
+  /// The ready lines of a program that listens only on loopback.
+  ///
+  /// There are none if any ready line has a wildcard: `Uvicorn running on http://0.0.0.0:8000`.
+  func loopbackListeners(_ tally: FailureTally) -> [ClassifiedLine] {
     let open = ["0.0.0.0", "[::]", "*:", ":::"]
     guard
       !tally.readyLines.contains(where: { line in open.contains(where: line.messageText.contains) })
@@ -12,14 +14,14 @@ extension LineClassifier {
       $0.failureClass == .listensElsewhere && $0.quality >= .knownMessage
     }.map { line in
       var line = line
-      // It is a fault without any word of one.
+      // The line is a fault although it has no failure keyword.
       line.score = max(line.score, 3)
       line.recordLevel = .unknown
       return line
     }
   }
 
-  /// The last record that shows the program to serve.
+  /// The last line that shows the program to be ready.
   func lastReady(of tally: FailureTally) -> CandidateLine? {
     tally.readyLines.filter { line in
       let rules = library.index.messageRules(matching: line.messageText)

@@ -3,12 +3,12 @@ import Findings
 import Matching
 import Platform
 
-/// Tells the class of an unknown message by the known ones that are most like it.
+/// Guesses the class of an unknown message from its nearest known ones.
 ///
-/// Words are compared by their stems, alone and in pairs; rare ones count more. What comes of it is a
-/// guess, and says what the line is like.
+/// Messages are compared by the cosine of their word stems and pairs of stems; rare ones weigh
+/// more.
 struct SimilarityClassifier: Sendable {
-  /// What a line is like.
+  /// A class, with the most similar known message of it.
   struct Guess {
     var failureClass: FailureClass
     var example: String
@@ -17,11 +17,11 @@ struct SimilarityClassifier: Sendable {
   private struct Example {
     var failureClass: FailureClass
     var text: String
-    /// Each once, sorted.
+    /// Distinct and sorted.
     var terms: [Term]
   }
 
-  /// A word or a pair of words by a hash, which is made and compared much faster than a text.
+  /// The hash of a word or a pair of words, which is faster to compare than text.
   private struct Term: Hashable, Comparable {
     var hash: UInt64
     var isPair: Bool
@@ -32,10 +32,10 @@ struct SimilarityClassifier: Sendable {
   }
 
   private var examples: [Example] = []
-  /// In how many examples a term stands.
+  /// The number of examples that contain each term.
   private var frequency: [Term: Int] = [:]
 
-  /// So many of the most similar examples decide together.
+  /// The number of nearest examples that vote.
   private static let neighbours = 7
   private static let pairWeight = 0.7
 
@@ -46,14 +46,14 @@ struct SimilarityClassifier: Sendable {
     for example in examples { for term in example.terms { frequency[term, default: 0] += 1 } }
   }
 
-  /// Below it, a line has little more than a common word with any known one.
+  /// Below this, a line shares little more than a common word with any example:
+  /// `error: the widget frobnicated badly`.
   private static let minSimilarity = 0.25
 
-  /// What the likeness of a line counts beside the letters of known words in it.
-  private static let besideWords = 6.0
+  /// The weight of similarity relative to the letters of matched hints.
+  private static let similarityWeight = 6.0
 
-  /// The class of the nearest examples together, with what else speaks for each; nil where no word
-  /// is known.
+  /// The class with the highest sum of votes and `known` weights; nil if no example is similar.
   func guess(
     _ line: String, adding known: [(failureClass: FailureClass, weight: Double)] = []
   ) -> Guess? {
@@ -69,7 +69,7 @@ struct SimilarityClassifier: Sendable {
       .prefix(Self.neighbours)
     var sums: [FailureClass: Double] = [:]
     for (example, value) in nearest {
-      sums[examples[example].failureClass, default: 0] += value * value * Self.besideWords
+      sums[examples[example].failureClass, default: 0] += value * value * Self.similarityWeight
     }
     for (failureClass, weight) in known { sums[failureClass, default: 0] += weight }
     guard let best = sums.max(by: { ($0.value, $1.key.rawValue) < ($1.value, $0.key.rawValue) }),
@@ -78,7 +78,7 @@ struct SimilarityClassifier: Sendable {
     return Guess(failureClass: best.key, example: examples[example.key].text)
   }
 
-  /// What each known term is worth, so that their squares add up to one.
+  /// The weight of each known term, normalised to a unit vector.
   private func weights(of terms: [Term]) -> [(Term, Double)] {
     let known = terms.compactMap { term in
       frequency[term].map { count in
@@ -107,7 +107,7 @@ struct SimilarityClassifier: Sendable {
       } else if isPlaceholder || !byte.isLetter {
         end()
       } else {
-        // A capital behind a small letter begins a word.
+        // A capital after a lower-case letter begins a word.
         if byte < 0x60, last >= 0x60, last.isLetter { end() }
         word.append(byte.folded)
       }
@@ -120,7 +120,7 @@ struct SimilarityClassifier: Sendable {
     return Set(words.map { Term(hash: $0, isPair: false) } + pairs).sorted()
   }
 
-  /// They stand before any kind of fault.
+  /// Level words, which precede failures of every class.
   private static let levels = ["error", "fatal", "warning", "warn", "info"].map { Array($0.utf8) }
 
   private static let endings = ["ing", "ed", "es", "s"].map { Array($0.utf8) }

@@ -1,11 +1,11 @@
-/// What the form of a line tells, whatever its words mean.
+/// The shape of a line, independent of any rule.
 struct LineForm {
-  /// A place in the code, as traces list them.
+  /// Whether it is a stack frame: `at shop.open(fatal.js:7)`.
   var isFrame: Bool
-  /// The reason at the end of a chain: `Caused by: …`, or an exception by its name.
+  /// Whether it names an exception or a cause: `KeyError: 'x'`, `Caused by: x`.
   var isReason: Bool
-  /// Whether the next line goes on with it: `Cannot create the folder:`.
-  var leadsOn: Bool
+  /// Whether the next line continues it: `error: cannot make /x:`.
+  var endsWithColon: Bool
 
   init(_ line: Substring) {
     let rest = line.drop(while: \.isWhitespace)
@@ -16,19 +16,19 @@ struct LineForm {
       || rest.hasPrefix("goroutine ") || rest.contains(".go:") && rest.contains(" +0x")
       || rest.hasPrefix("#") && rest.dropFirst().first?.isNumber == true
       || rest.last == ")" && rest.contains("(0x")
-      || Self.isPlace(rest)
-    leadsOn = rest.last { !$0.isWhitespace } == ":"
+      || Self.isSourceLocation(rest)
+    endsWithColon = rest.last { !$0.isWhitespace } == ":"
     let name = rest.prefix { $0.isLetter || $0.isNumber || "._$".contains($0) }
     let next = rest[name.endIndex...].first
     isReason =
       (name.hasSuffix("Error") || name.hasSuffix("Exception")) && (next == ":" || next == "(")
-      || Self.isOfRuby(rest)
+      || Self.isRubyException(rest)
       || rest.hasPrefix("--->")
       || ["caused by", "reason:", "because", "[cause]"].contains { lower.contains($0) }
   }
 
-  /// `/shop/main.go:7:`, or ``/shop/till:7:in `open'``, and nothing else.
-  private static func isPlace(_ rest: Substring) -> Bool {
+  /// Whether a line is only a source location: `/shop/main.go:7:`, or Ruby's form with `:in`.
+  private static func isSourceLocation(_ rest: Substring) -> Bool {
     let position = rest.prefix { !$0.isWhitespace }
     let parts = position.split(separator: ":")
     guard position.contains("/"), parts.count > 1, parts[1].allSatisfy(\.isNumber) else {
@@ -40,8 +40,9 @@ struct LineForm {
         && !more.contains("': ")
   }
 
-  /// `Shop::TillMissing: no till`, or `shop.rb:7:in `open': no till (TillMissing)`.
-  private static func isOfRuby(_ rest: Substring) -> Bool {
+  /// Whether a line is a Ruby exception: `Shop::TillMissing: no till here`, or one that ends with
+  /// `(TillMissing)`.
+  private static func isRubyException(_ rest: Substring) -> Bool {
     if rest.contains(".rb:"), rest.contains(":in "), rest.last == ")" { return rest.contains(" (") }
     guard let position = rest.firstRange(of: "::") else { return false }
     let names = rest.prefix { !$0.isWhitespace }
@@ -50,6 +51,7 @@ struct LineForm {
       && names.dropLast().allSatisfy { $0.isLetter || $0.isNumber || $0 == ":" }
   }
 
+  /// Whether an indented line is a frame or quoted source: `File "a.py", line 1, in f`, `g()`.
   private static func isFrame(_ rest: Substring) -> Bool {
     let starts = ["at ", "File \"", "from /", "raise ", "return ", "await ", "^", "~"]
     if starts.contains(where: rest.hasPrefix) { return true }

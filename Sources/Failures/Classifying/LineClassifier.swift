@@ -5,29 +5,29 @@ import Matching
 import Rules
 import YAML
 
-/// Classifies the lines of one container by the rules that are known.
+/// Classifies the lines of one container by the rules without an id.
 struct LineClassifier {
   let library: RuleLibrary
   let similarity: Lazy<SimilarityClassifier>
   /// The products that the container runs.
   let products: Set<String>
-  /// The images of the service, whose tags tell the versions of the products.
+  /// The images of the service, whose tags give the versions of the products.
   var images: [String] = []
 
-  /// How much the parts of a judgement count; what each means stands in the module's page.
+  /// The weight of one matched letter, by the kind of match.
   private enum Weight {
     static let knownMessage = 1.2
     static let hint = 0.8
-    static let leadsUp = 0.4
+    static let withoutReason = 0.4
     static let ownKnownError = 2.0
   }
 
-  /// Shorter known errors of other products say nothing here.
+  /// The minimum length at which a known error of another product counts.
   private static let minForeignLetters = 18
-  /// A class is clear where it has this many times the weight of the next.
-  private static let clear = 1.3
+  /// A class is clear if it has this many times the weight of the next.
+  private static let minClearRatio = 1.3
 
-  /// What each line of a record says.
+  /// Classifies each line of a record.
   func lines(of candidate: CandidateLine) -> [ClassifiedLine] {
     let lines = candidate.messageText.split(separator: "\n", omittingEmptySubsequences: false)
       .enumerated()
@@ -39,13 +39,15 @@ struct LineClassifier {
     return result[0].isHarmless ? result.filter { !Self.isDetail($0.messageText[...]) } : result
   }
 
+  /// Whether PostgreSQL added a line to the one before: `DETAIL:  Connection matched`.
   private static func isDetail(_ line: Substring) -> Bool {
     line.hasPrefix("DETAIL:") || line.hasPrefix("HINT:")
   }
 
-  /// Adds to the chosen line what the rest of its record tells.
+  /// Adds details and objects from the rest of its record to the chosen line.
   private func completed(_ line: ClassifiedLine) -> ClassifiedLine {
-    var (result, candidate) = (line, line.candidate)
+    var result = line
+    let candidate = line.candidate
     let details = candidate.messageText.split(separator: "\n").filter(Self.isDetail)
     if !details.isEmpty {
       if result.quality < .knownMessage,
@@ -75,54 +77,40 @@ struct LineClassifier {
   {
     let form = LineForm(text)
     let line = String(text)
-    let findings = Findings(in: line, library: library, products: products, images: images)
+    let matches = Matches(in: line, library: library, products: products, images: images)
     let names = NamedObjects.all(in: line)
     let level = Self.level(of: candidate.recordLevel, text)
-    let isPlain = findings.mark != .failure && findings.known == 0 && level == 0
-    let signs = LineFeatures(
-      level: level, hasMark: findings.mark == .failure,
-      classWeight: findings.classes.first?.weight ?? 0,
-      known: findings.known, hasNames: !names.isEmpty, isPointer: findings.isPointer,
-      isQuiet: candidate.recordLevel == .quiet, isKnownNoTrouble: candidate.isHarmless,
+    let isPlain = matches.mark != .failure && matches.knownLetters == 0 && level == 0
+    let features = LineFeatures(
+      level: level, hasFailureKeyword: matches.mark == .failure,
+      classWeight: matches.classes.first?.weight ?? 0,
+      knownLetters: matches.knownLetters, hasNames: !names.isEmpty, isPointer: matches.isPointer,
+      isQuiet: candidate.recordLevel == .quiet, isKnownHarmless: candidate.isHarmless,
       isPlain: isPlain,
-      givesReason: line.dropFirst(10).contains(": "), form: form)
+      givesReason: line.dropFirst(10).contains(": "), endsWithColon: form.endsWithColon)
 
-    var result = ClassifiedLine(
+    let (top, next) = (matches.classes.first, matches.classes.dropFirst().first)
+    return ClassifiedLine(
       evidence: Evidence(
         source: candidate.source, line: candidate.lineNumber(at: offset), time: candidate.time,
-        text: Self.shortened(offset == 0 ? candidate.written : line, around: findings.focus)),
-      messageText: line, candidate: candidate, offset: offset, score: signs.score,
-      failureClass: nil,
-      quality: .none, isClear: false,
-      knownError: findings.knownError,
-      example: nil, objects: Self.distinct(findings.objects + names),
-      isHarmless: findings.isHarmless, count: candidate.count, first: candidate.first,
-      last: candidate.last,
-      recordLevel: candidate.recordLevel, reportsFailure: !isPlain || findings.mark == nil,
-      isPlain: isPlain,
-      level: level,
-      isAside: findings.isAside, isFrame: form.isFrame, leadsOn: form.leadsOn,
-      lastTime: candidate.lastTime,
-      lastLine: candidate.lastLine)
-    result.isGivenUp = findings.isGivenUp
-    if let top = findings.classes.first {
-      result.failureClass = top.failureClass
-      result.quality = top.quality
-      result.isClear =
-        findings.classes.dropFirst().first.map {
-          top.weight >= Self.clear * $0.weight
-        } ?? true
-      result.weights = findings.classes.map { ($0.failureClass, $0.weight) }
-    }
-    return result
+        text: Self.shortened(offset == 0 ? candidate.written : line, around: matches.focus)),
+      messageText: line, candidate: candidate, offset: offset, score: features.score,
+      failureClass: top?.failureClass, quality: top?.quality ?? .none,
+      weights: matches.classes.map { ($0.failureClass, $0.weight) },
+      isClear: top.map { $0.weight >= Self.minClearRatio * (next?.weight ?? 0) } ?? false,
+      knownError: matches.knownError, objects: Self.distinct(matches.objects + names),
+      isHarmless: matches.isHarmless, recordLevel: candidate.recordLevel,
+      reportsFailure: !isPlain || matches.mark == nil, isPlain: isPlain, level: level,
+      isSummary: matches.isSummary, isGivenUp: matches.isGivenUp, isFrame: form.isFrame,
+      endsWithColon: form.endsWithColon)
   }
 
-  /// Of a long line the part around what is known of it; else its front and its end, where the
-  /// reason of a chain stands.
+  /// Shortens a long line to the part around its match, else to its start and its end, where the
+  /// innermost reason is.
   private static func shortened(_ text: String, around focus: String) -> String {
     guard text.count > Evidence.maxTextLength else { return text }
     if !focus.isEmpty, let index = text.firstRange(of: focus)?.lowerBound {
-      // The front gives way where the end, with the reason, then fits.
+      // Drop more of the start if the end, with the reason, then fits.
       let room = Evidence.maxTextLength - 4 - text[index...].count
       let before = text[..<index].suffix(room >= 0 ? room : Evidence.maxTextLength / 4)
       let rest = text[index...].prefix(Evidence.maxTextLength - before.count - 4)
@@ -135,11 +123,11 @@ struct LineClassifier {
       + SecretCut.text(text.suffix(Evidence.maxTextLength - front - 4))
   }
 
-  /// The class of a line by all that is known: its words, what it is like, and what it names.
+  /// The chosen line with its final class, from its matches, its similarity and its objects.
   func classified(_ chosen: ClassifiedLine) -> ClassifiedLine {
     var line = completed(chosen)
     guard line.reportsFailure, !line.isPlain || line.quality == .hint else {
-      // Last words such as "starting version 3" are shown, and mean nothing.
+      // A last line such as "starting version 3" is shown, but has no class.
       (line.failureClass, line.quality) = (nil, .none)
       return line
     }
@@ -150,7 +138,7 @@ struct LineClassifier {
     return line
   }
 
-  /// Where the words only hint at a class, or at none, the known lines that are most like it help.
+  /// Uses the most similar known messages if the words give only a hint, or no class.
   private func guess(_ line: ClassifiedLine) -> ClassifiedLine {
     guard line.quality <= .hint,
       let guess = similarity.value.guess(line.messageText, adding: line.weights),
@@ -163,7 +151,8 @@ struct LineClassifier {
     return line
   }
 
-  /// What is missing below `/dev` was not passed to the container; a few names are in each.
+  /// Whether a path is a device that must be passed to a container: `/dev/ttyUSB0`, but not
+  /// `/dev/shm/x`.
   private static func isDevice(_ object: String) -> Bool {
     object.hasPrefix("/dev/")
       && !["/dev/std", "/dev/null", "/dev/shm", "/dev/fd"].contains(where: object.hasPrefix)
@@ -177,7 +166,7 @@ struct LineClassifier {
     return Array(result.prefix(NamedObjects.maxCount))
   }
 
-  /// By the record's own level, else by a word for one near the front.
+  /// The severity by the record's level, else by a level word near the start: `fatal error:`.
   private static func level(of recordLevel: LineLevel, _ text: Substring) -> Double {
     switch recordLevel {
     case .fatal: return 5
@@ -212,8 +201,8 @@ struct LineClassifier {
 }
 
 extension LineClassifier {
-  /// The known messages in a line, put together.
-  private struct Findings {
+  /// The combined matches of all rules in a line.
+  private struct Matches {
     struct ClassWeight {
       var failureClass: FailureClass
       var weight: Double
@@ -222,36 +211,35 @@ extension LineClassifier {
 
     var classes: [ClassWeight] = []
     /// The letters of the longest known message.
-    var known = 0
+    var knownLetters = 0
     var knownError: Rule?
     var objects: [String] = []
     var isPointer = false
-    var isAside = false
+    var isSummary = false
     var isGivenUp = false
     var isHarmless = false
     var mark: Keywords.Mark?
-    /// What the heaviest of them matched, as written.
+    /// The text of the heaviest match.
     var focus = ""
 
     private typealias Hit = (
       weight: Double, match: LooseMatch, failureClass: FailureClass,
-      quality: ClassifiedLine.MatchQuality,
-      letters: Int, knownError: Rule?, leavesReason: Bool
+      quality: ClassifiedLine.MatchQuality, letters: Int, knownError: Rule?, leavesReason: Bool
     )
 
     init(in line: String, library: RuleLibrary, products: Set<String>, images: [String]) {
       mark = Array(line.utf8).withUnsafeBytes { Keywords.mark(in: $0) }
       var hits: [Hit] = []
-      var harmless = 0
+      var noiseLetters = 0
       let text = FoldedText(line)
-      let matches = library.index.messageHits(in: text)
+      let found = library.index.messageHits(in: text)
       let reason = text.startOfReason
       // Products that name different things for it may log the same words.
-      let knownErrors = matches.filter { $0.rule.role == .failure && !$0.rule.product.isEmpty }
+      let knownErrors = found.filter { $0.rule.role == .failure && !$0.rule.product.isEmpty }
       let isShared = Set(knownErrors.map { $0.rule.object ?? "" }).count > 1
-      for hit in matches {
+      for hit in found {
         let (rule, template, match) = (hit.rule, hit.template, hit.match)
-        // `ENOTFOUND` does not stand in `NamespaceNotFound`.
+        // `ENOTFOUND` must not match within `NamespaceNotFound`.
         if text.endsCamelWord(at: match.range.lowerBound) { continue }
         let letters = template.letterCount
         let isOwn = products.contains(rule.product)
@@ -259,7 +247,7 @@ extension LineClassifier {
         var leavesReason = template.leavesReason || match.range.upperBound <= reason
         func add(_ factor: Double, _ quality: ClassifiedLine.MatchQuality) {
           guard let failureClass = rule.failureClass else { return }
-          let weight = Double(letters) * (leavesReason ? Weight.leadsUp : factor)
+          let weight = Double(letters) * (leavesReason ? Weight.withoutReason : factor)
           let advice = quality == .knownError ? rule : nil
           hits.append((weight, match, failureClass, quality, letters, advice, leavesReason))
         }
@@ -270,8 +258,8 @@ extension LineClassifier {
             add(Weight.knownMessage, template.leavesReason ? .hint : .knownMessage)
           }
           guard !rule.product.isEmpty, isSpecific else { continue }
-          leavesReason = leavesReason || text.hasReason(behind: match.range.upperBound)
-          // `Failed to start server: …` is what any program says before its own reason.
+          leavesReason = leavesReason || text.hasReason(after: match.range.upperBound)
+          // Any program may log `Failed to start server: …` before its own reason.
           if !isOwn, template.leavesReason {
             add(Weight.hint, .hint)
             continue
@@ -282,49 +270,52 @@ extension LineClassifier {
           add(isOwn ? Weight.ownKnownError : 1, applies ? .knownError : .knownMessage)
         case .noise:
           if rule.isGeneral || isSpecific, text.beginsWord(at: match.range.lowerBound) {
-            harmless = max(harmless, letters)
+            noiseLetters = max(noiseLetters, letters)
           }
-        case .pointer where rule.isGeneral || isOwn: (isAside, isPointer) = (true, true)
+        case .pointer where rule.isGeneral || isOwn: (isSummary, isPointer) = (true, true)
         case .summary where rule.isGeneral || isOwn:
-          // `Unhandled exception: no such table` says why behind the colon.
-          if !text.hasReason(behind: match.range.upperBound) { isAside = true }
+          // `Unhandled exception: no such table` has its reason after the colon.
+          if !text.hasReason(after: match.range.upperBound) { isSummary = true }
         case .givenUp where rule.isGeneral || isOwn: isGivenUp = true
         default: break
         }
       }
       hits = Self.withLastReason(hits, in: text)
       hits.sort { ($1.weight, $0.match.range.lowerBound) < ($0.weight, $1.match.range.lowerBound) }
-      take(hits)
+      sum(hits)
       // Advice for another kind of fault does harm.
       if knownError?.failureClass != classes.first?.failureClass { knownError = nil }
       focus =
         hits.first.map { String(text.text($0.match.range).prefix(40).prefix { $0 != "\"" }) } ?? ""
-      isHarmless = harmless > 0 && harmless >= known
+      isHarmless = noiseLetters > 0 && noiseLetters >= knownLetters
     }
 
-    /// In `cannot load the settings: open x: permission denied` the system's answer at the end decides.
+    /// Lets a system error at the end outweigh earlier matches:
+    /// `cannot load the settings: open x: permission denied`.
     private static func withLastReason(_ hits: [Hit], in text: FoldedText) -> [Hit] {
       let ending = hits.filter { text.endsWords(at: $0.match.range.upperBound) && !$0.leavesReason }
       guard let reason = ending.max(by: { $0.letters < $1.letters }),
-        unmistakable.contains(reason.failureClass)
+        unambiguous.contains(reason.failureClass)
       else { return hits }
       return hits.map { hit in
         guard hit.failureClass != reason.failureClass,
           hit.failureClass == .settingInvalid || hit.leavesReason
         else { return hit }
         var hit = hit
-        (hit.weight, hit.leavesReason) = (min(hit.weight, reason.weight * Weight.leadsUp), true)
+        (hit.weight, hit.leavesReason) = (
+          min(hit.weight, reason.weight * Weight.withoutReason), true
+        )
         return hit
       }
     }
 
-    /// Answers that mean the same whatever was tried; `no such file` does not.
-    private static let unmistakable: Set<FailureClass> = [
+    /// The classes of system errors that mean the same for any operation; `no such file` does not.
+    private static let unambiguous: Set<FailureClass> = [
       .pathNotPermitted, .diskFull, .portTaken, .connectionRefused, .nameNotResolved, .outOfMemory,
     ]
 
-    /// Adds up the classes; what stands within a longer message says nothing of its own.
-    private mutating func take(_ hits: [Hit]) {
+    /// Sums the weights by class, ignoring a match that lies within a heavier one.
+    private mutating func sum(_ hits: [Hit]) {
       var taken: [Range<Int>] = []
       for hit in hits {
         let range = hit.match.range
@@ -335,11 +326,11 @@ extension LineClassifier {
             continue
           }
           taken.append(range)
-          if hit.quality > .hint { known = max(known, hit.letters) }
+          if hit.quality > .hint { knownLetters = max(knownLetters, hit.letters) }
         }
-        if knownError == nil, let found = hit.knownError {
-          knownError = found.filled(with: hit.match.values)
-          objects += Self.object(of: found, hit.match)
+        if knownError == nil, let rule = hit.knownError {
+          knownError = rule.filled(with: hit.match.values)
+          objects += Self.object(of: rule, hit.match)
         }
         objects += hit.match.values.filter { $0.name != "cause" }.map {
           NamedObjects.name(in: $0.text)
@@ -357,10 +348,8 @@ extension LineClassifier {
       }
     }
 
-    /// The object that a known error names: a literal, or what stands in a placeholder.
-    private static func object(
-      of knownError: Rule, _ match: LooseMatch
-    ) -> [String] {
+    /// The object that a known error names: a literal, or the value of a placeholder.
+    private static func object(of knownError: Rule, _ match: LooseMatch) -> [String] {
       guard var object = knownError.object else { return [] }
       for value in match.values { object = object.replacing("{\(value.name)}", with: value.text) }
       guard !object.contains("{") else { return [] }

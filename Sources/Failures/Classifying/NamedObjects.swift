@@ -1,15 +1,15 @@
 import Basics
 
-/// The things that a line names: quoted words, paths, addresses with a port, variables, versions.
+/// Extracts the objects that a line names: quoted words, paths, addresses, variables, versions.
 enum NamedObjects {
-  /// So many of a line are kept.
+  /// The maximum number of objects of a line.
   static let maxCount = 6
 
-  /// In the order of the line, without repetition.
+  /// The objects without duplicates, quoted ones first.
   static func all(in text: String) -> [String] {
     var objects: [String] = []
     func add(_ object: some StringProtocol) {
-      let name = String(object.trimming(while: isEdge))
+      let name = String(object.trimming(while: isPunctuation))
       if name.count > 1, name.count <= 120, isObject(name), !objects.contains(name) {
         objects.append(name)
       }
@@ -37,7 +37,7 @@ enum NamedObjects {
     return !isTime && name.contains { $0.isLetter || $0.isNumber }
   }
 
-  private static func isEdge(_ character: Character) -> Bool { ".,:;!?".contains(character) }
+  private static func isPunctuation(_ character: Character) -> Bool { ".,:;!?".contains(character) }
 
   /// The texts between two equal quotes.
   private static func quoted(in text: String) -> [Substring] {
@@ -46,7 +46,7 @@ enum NamedObjects {
     while found.count < maxCount, let open = rest.firstIndex(where: { "\"'`".contains($0) }) {
       let mark = rest[open]
       let inner = rest[rest.index(after: open)...]
-      // An apostrophe stands behind a letter.
+      // An apostrophe follows a letter.
       let isApostrophe =
         mark == "'" && open > rest.startIndex && rest[rest.index(before: open)].isLetter
       guard !isApostrophe, let close = inner.firstIndex(of: mark) else {
@@ -60,19 +60,20 @@ enum NamedObjects {
     return found
   }
 
-  /// One word, or a short name with blanks that is no request line.
+  /// Whether a quoted text is a short name such as `"orders"`, and not JSON or a request line.
   private static func isName(_ text: Substring) -> Bool {
     !text.isEmpty && text.count <= 80 && !text.contains { "{}[]=".contains($0) }
       && text.count(where: \.isWhitespace) <= 2 && !text.contains(" HTTP/")
       && text.contains { $0.isLetter || $0.isNumber }
   }
 
+  /// Whether a word is a path or a URL: `/etc/app/a.conf`.
   private static func isPath(_ word: Substring) -> Bool {
     word.count > 2 && (word.hasPrefix("/") || word.hasPrefix("./") || word.contains("://"))
       && word.contains(where: \.isLetter)
   }
 
-  /// `db:5432`, `10.0.0.3:80`, and a port behind a colon alone.
+  /// Whether a word is a host with a port: `db:5432`, but not `12:30`.
   private static func isAddress(_ word: Substring) -> Bool {
     guard let colon = word.lastIndex(of: ":") else { return false }
     let port = word[word.index(after: colon)...].prefix(while: \.isNumber)
@@ -80,20 +81,22 @@ enum NamedObjects {
     return (2...5).contains(port.count) && !host.isEmpty && !host.contains(":")
       && host.allSatisfy { $0.isLetter || $0.isNumber || "._-".contains($0) }
       && !(host.count <= 2 && host.allSatisfy(\.isNumber))
-      && !sourceEndings.contains(where: host.hasSuffix)
+      && !sourceExtensions.contains(where: host.hasSuffix)
   }
 
-  /// `main.go:80` is a place in the code.
-  private static let sourceEndings = [
+  /// The extensions of source files: `main.go:80` is not an address.
+  private static let sourceExtensions = [
     ".go", ".py", ".js", ".ts", ".rb", ".rs", ".c", ".cc", ".cpp", ".java", ".php", ".lua", ".ex",
   ]
 
+  /// Whether a word is an environment variable: `DB_PASSWORD`.
   private static func isVariable(_ word: Substring) -> Bool {
     let name = word.drop { $0 == "$" }
     return name.count > 3 && name.contains("_") && name.first?.isLetter == true
       && name.allSatisfy { $0.isUppercase || $0.isNumber || $0 == "_" }
   }
 
+  /// Whether a word is a version of three numbers: `1.25.0`.
   private static func isVersion(_ word: Substring) -> Bool {
     let name = word.drop { "vV".contains($0) }
     let parts = name.split(separator: ".", omittingEmptySubsequences: false)
@@ -101,7 +104,7 @@ enum NamedObjects {
       && parts.allSatisfy { !$0.isEmpty && $0.count < 4 && $0.allSatisfy(\.isNumber) }
   }
 
-  /// A name of three parts or more in small letters; packages of Java begin like domains end.
+  /// Whether a word is a host name such as `telemetry.weaviate.io`, and not a Java package.
   private static func isHost(_ word: Substring) -> Bool {
     let parts = word.split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count > 2, let last = parts.last, (2...6).contains(last.count),
@@ -111,6 +114,7 @@ enum NamedObjects {
       && word.allSatisfy { $0.isLowercase || $0.isNumber || ".-".contains($0) }
   }
 
+  /// Whether a word is a long option: `--fast`.
   private static func isOption(_ word: Substring) -> Bool {
     word.hasPrefix("--") && word.count > 4 && word.dropFirst(2).first?.isLetter == true
   }

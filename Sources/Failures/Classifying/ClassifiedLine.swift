@@ -1,0 +1,69 @@
+import Findings
+import Rules
+
+/// One line of a record, with its failure class, score and objects.
+struct ClassifiedLine: Sendable {
+  /// The kind of match that gave the class, the weakest first.
+  enum MatchQuality: Int, Comparable, Sendable {
+    case none
+    /// The line resembles known ones.
+    case similarity
+    /// Single words suggest the class.
+    case hint
+    /// A known message of any program.
+    case knownMessage
+    /// A known error of the container's own product.
+    case knownError
+
+    static func < (left: MatchQuality, right: MatchQuality) -> Bool {
+      left.rawValue < right.rawValue
+    }
+  }
+
+  /// The location and the text, as logged.
+  var evidence: Evidence
+  /// The text after the header.
+  var messageText: String
+  /// The record that contains the line.
+  var candidate: CandidateLine
+  /// The index of the line within that record.
+  var offset: Int
+  /// How likely the line is the reason; comparable within a stack.
+  var score: Double
+  var failureClass: FailureClass?
+  var quality = MatchQuality.none
+  /// The weight of each class that matched.
+  var weights: [(failureClass: FailureClass, weight: Double)] = []
+  /// Whether its class outweighs all others clearly.
+  var isClear = false
+  /// The product's rule that matched, if its advice applies.
+  var knownError: Rule?
+  /// The most similar known message, if the class is a guess.
+  var example: String?
+  /// The hosts, ports, paths and settings that it names, the most relevant first.
+  var objects: [String] = []
+  var isHarmless = false
+  var recordLevel: LineLevel
+  /// Whether anything in it indicates a failure.
+  var reportsFailure = true
+  /// Whether it has no failure keyword, no known message and no level.
+  var isPlain = false
+  /// The severity from the record's level or a level word: 0, 1 (warning), 3 (error) or 5 (fatal).
+  var level = 0.0
+  var isError: Bool { level >= 3 }
+  var isFatal: Bool { level >= 5 }
+  /// Whether it reports an exit or a failure without the reason.
+  var isSummary = false
+  /// Whether a supervisor or runtime reports that the program is dead.
+  var isGivenUp = false
+  /// Whether it is a stack frame.
+  var isFrame = false
+  /// Whether it introduces a reason in the next line.
+  var endsWithColon = false
+
+  var count: Int { candidate.count }
+  /// The numbers of the first and last such record in the container's log.
+  var first: Int { candidate.first }
+  var last: Int { candidate.last }
+  var lastTime: Timestamp? { candidate.lastTime }
+}

@@ -1,0 +1,155 @@
+import Findings
+
+/// Ranks the lines of one service by how well they explain its failure.
+///
+/// A line's score is that of its words (`LineFeatures`) plus that of its position.
+struct LineRanking {
+  /// The number of the service's last record, and of its last ready line (0 for none).
+  let records: Int
+  let ready: Int
+  let hasEnded: Bool
+
+  private enum Weight {
+    /// The first of consecutive errors is the reason; the others are its consequences.
+    static let firstInRun = 0.87
+    /// A line such as `error: cannot make /x:` introduces the reason.
+    static let afterColon = 0.55
+    static let amongLast = 0.63
+    static let beforeExit = 0.46
+    static let beforeReady = -0.62
+    static let afterReady = 0.28
+  }
+
+  /// The minimum score of a line that is worth showing.
+  static let minScore = 2.0
+  /// The maximum distance between consecutive errors, in records.
+  private static let maxRunGap = 4
+  /// The number of records that count as the end of the log.
+  private static let lastRecords = 3
+
+  /// How much less than the best line a runner-up may score.
+  private static let maxScoreGap = 2.0
+  /// The maximum number of runners-up.
+  private static let maxRunnersUp = 2
+
+  /// The lines that score nearly as well as the best one; `first` is always included.
+  static func runnersUp(_ ranked: [ClassifiedLine], first: ClassifiedLine? = nil)
+    -> [ClassifiedLine]
+  {
+    guard let best = ranked.first else { return [] }
+    var shown = [best] + [first].compactMap { $0 }
+    for line in ranked.dropFirst() {
+      guard line.score > best.score - maxScoreGap, shown.count <= maxRunnersUp
+      else { break }
+      if !line.isPlain, !shown.contains(where: { startAlike($0, line) }) { shown.append(line) }
+    }
+    return Array(shown.dropFirst())
+  }
+
+  /// The failure just before a line that supplies its missing object, such as a host or a path.
+  static func lineWithObjects(before line: ClassifiedLine, in ranked: [ClassifiedLine])
+    -> ClassifiedLine?
+  {
+    ranked.first { other in
+      (1...maxRunGap).contains(line.first - other.first) && !other.isPlain
+        && other.recordLevel != .quiet
+        && !other.objects.isEmpty
+    }
+  }
+
+  /// Whether two lines begin with the same letters, ignoring numbers and punctuation.
+  private static func startAlike(_ one: ClassifiedLine, _ other: ClassifiedLine) -> Bool {
+    func words(_ line: ClassifiedLine) -> String {
+      String(line.messageText.filter(\.isLetter).prefix(30))
+    }
+    return words(one) == words(other)
+  }
+
+  /// The lines with their final scores, the best first; ties keep the order of the log.
+  func ranked(_ lines: [ClassifiedLine]) -> [ClassifiedLine] {
+    let lines = promotingFinalNoise(lines)
+    let errorRecords = Set(
+      lines.filter { $0.isError && $0.offset == 0 && !$0.isHarmless && !$0.isSummary }.map(\.first))
+    var colonOffsets: [Int: [Int]] = [:]
+    for line in lines where line.endsWithColon {
+      colonOffsets[line.first, default: []].append(line.offset)
+    }
+    // Stack frames count only if there is nothing else.
+    let hasMessage = lines.contains { !$0.isHarmless && !$0.isFrame }
+    return lines.filter { !$0.isHarmless && !($0.isFrame && hasMessage) }.map { line in
+      var line = line
+      if line.isError,
+        !(line.first - Self.maxRunGap..<line.first).contains(where: errorRecords.contains)
+      {
+        line.score += Weight.firstInRun
+      }
+      let followsColon =
+        colonOffsets[line.first]?.contains { (1...2).contains(line.offset - $0) } ?? false
+        || line.offset == 0 && colonOffsets[line.first - 1] != nil
+      if followsColon { line.score += Weight.afterColon }
+      if records - line.last < Self.lastRecords {
+        line.score += Weight.amongLast + (hasEnded ? Weight.beforeExit : 0)
+      }
+      if ready > 0, line.last != ready {
+        line.score += line.last < ready ? Weight.beforeReady : Weight.afterReady
+      }
+      return line
+    }.sorted {
+      ($1.score, $0.first, $0.offset) < ($0.score, $1.first, $1.offset)
+    }
+  }
+
+  /// Counts fatal noise as a failure if it is the last record of a program that was never ready,
+  /// and no other line reports one.
+  private func promotingFinalNoise(_ lines: [ClassifiedLine]) -> [ClassifiedLine] {
+    guard ready == 0, lines.allSatisfy({ $0.isHarmless || $0.isPlain }) else { return lines }
+    return lines.map { line in
+      var line = line
+      if line.isHarmless, line.isFatal, line.last == records {
+        (line.isHarmless, line.isClear) = (false, false)
+      }
+      return line
+    }
+  }
+}
+
+/// The features of a line's text, and their weighted sum.
+///
+/// The weights were fitted to public reports of broken containers; the module's page says how.
+struct LineFeatures {
+  var level: Double
+  var hasFailureKeyword: Bool
+  /// The weight of its best class.
+  var classWeight: Double
+  /// The number of letters of the longest known message.
+  var knownLetters: Int
+  var hasNames: Bool
+  var isPointer: Bool
+  /// Whether the record's own level is below `warning`.
+  var isQuiet: Bool
+  /// Whether a signature knows the line as harmless.
+  var isKnownHarmless: Bool
+  /// Whether it has no failure keyword, no known message and no level.
+  var isPlain: Bool
+  /// Whether it gives a reason after a colon: `error: open /x: permission denied`.
+  var givesReason: Bool
+  var endsWithColon: Bool
+
+  /// The number of letters from which a known message is unambiguous.
+  private static let longMessage = 18
+
+  var score: Double {
+    var score = level >= 5 ? 0.32 : level >= 3 ? 0.13 : 0
+    if hasFailureKeyword { score += 0.86 }
+    score += 1.12 * min(3, classWeight / 10) + 0.32 * min(4, Double(knownLetters) / 10)
+    if knownLetters >= Self.longMessage { score -= 0.77 }
+    if hasNames { score += 0.6 }
+    if endsWithColon { score -= 0.55 }
+    if isPointer { score -= 0.33 }
+    if isQuiet { score -= 0.46 }
+    if isKnownHarmless { score -= 0.32 }
+    if isPlain { score -= 1.02 }
+    if givesReason { score += 0.62 }
+    return score
+  }
+}
