@@ -2,20 +2,20 @@ package import YAML
 
 /// The files of `Patterns/` as they were when the program was built.
 ///
-/// The texts themselves stand in a source that the build makes with `pattern-pack`.
+/// Their contents are in a source file that `pattern-pack` generates during the build.
 package enum BuiltInPatterns {
   /// One file.
   package struct File: Sendable {
     /// Its path below `Patterns/` without `.yaml`.
     package let id: String
-    /// What it holds, byte for byte.
+    /// The original text.
     package var bytes: [UInt8] { BuiltInPatterns.sources[index].withScalar { Array($0) } }
     fileprivate let index: Int
-    /// The same, parsed.
+    /// The parsed text.
     package let document: PackedYAML
   }
 
-  /// Most runs need none of them, and then their pages are not even loaded.
+  /// The original texts; most runs need none, so they are stored apart from the documents.
   fileprivate static let sources = PackedYAML(packedSources).members.map(\.value)
 
   /// The rows of a file in `Patterns/tables`, which no folder of a user replaces.
