@@ -1,24 +1,23 @@
 import Basics
 import Matching
 
-/// Holds the files of a library against each other and against their own examples.
+/// Checks the rules of a library against each other and against their own examples.
 package struct RuleCheck: Sendable {
-  /// All that is wrong, sorted by file and line; empty when the library is sound.
+  /// All problems, sorted by file and line.
   package let problems: [PatternProblem]
 
-  /// Below this a literal is in so much text that the line should be recognised by more.
+  /// Literals that occur in too many lines to identify one.
   private static let generalLiterals: Set<String> = [
     "error", "warning", "failed", "failure", "fatal", "panic", "timeout", "exception", "refused",
     "connection", "connect", "denied", "killed", "started", "stopped", "ready", "unable",
-    "could not",
-    "cannot", "invalid", "not found", "connection refused", "permission denied", "no such file",
+    "could not", "cannot", "invalid", "not found", "connection refused", "permission denied",
+    "no such file",
   ]
-  /// Literals shorter than this are too general on their own.
-  private static let specificLiteral = 8  // bytes
-  /// So much text beside a general literal makes a template specific (`open /{path}: permission denied`).
-  private static let otherText = 6  // bytes
+  /// The minimum length of all literals of a template.
+  private static let minLiteralBytes = 8
+  /// The text needed beside a general literal, as in `open /{path}: permission denied`.
+  private static let minOtherBytes = 6
 
-  /// Checks a library; takes well under a second for a thousand files.
   package init(_ library: RuleLibrary) {
     var problems = library.problems
     if problems.isEmpty, library.rules.isEmpty, library.products.isEmpty {
@@ -57,8 +56,8 @@ package struct RuleCheck: Sendable {
       let literal = String(decoding: template.longestLiteral, as: UTF8.self)
       let plain = String(literal.lowercased().trimming { !$0.isLetter })
       let total = template.literals.reduce(0) { $0 + $1.count }
-      guard total < specificLiteral || generalLiterals.contains(plain),
-        total < plain.utf8.count + otherText
+      guard total < minLiteralBytes || generalLiterals.contains(plain),
+        total < plain.utf8.count + minOtherBytes
       else { return nil }
       let help = "add text, or restrict it with where or services"
       return signature.problem("match: \"\(plain)\" alone is too general; \(help)", at: line)

@@ -16,7 +16,7 @@ package enum BaselineFile {
     do throws(LogStreamError) {
       bytes = try DescriptorSource(path: path).bytes(limit: maxBytes + 1)
     } catch {
-      throw Unreadable(reason: "\(path): \(EvidenceIntake.message(error))")
+      throw Unreadable(reason: "\(path): \(error.reason)")
     }
     guard bytes.count <= maxBytes else { throw Unreadable(reason: "\(path): too large") }
     do throws(TemplateBaselineError) {

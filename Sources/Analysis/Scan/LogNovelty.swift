@@ -18,8 +18,7 @@ package struct LogNovelty {
   private static let maxLines = 100
 
   init(_ pass: LogPass, against baseline: TemplateBaseline) {
-    var all = MinedLines()
-    for lines in pass.mined.values { all.merge(lines) }
+    let all = pass.allMined
     let novelty = TemplateNovelty(of: all.messages.miner, against: baseline)
     let others = ContentNovelty(of: all, against: baseline).all
     let ranked =
@@ -28,8 +27,8 @@ package struct LogNovelty {
     func lines(_ rank: Rank) -> [NovelLine] {
       ranked.filter { $0.rank == rank }.map(\.line).sorted { $0.sample < $1.sample }
     }
-    let telling = Self.inTurns(lines(.loud), lines(.otherContents))
-    new = Array((telling + lines(.quiet)).prefix(Self.maxLines))
+    let leading = Self.interleaved(lines(.problem), lines(.otherContents))
+    new = Array((leading + lines(.quiet)).prefix(Self.maxLines))
     func changes(_ list: [TemplateNovelty.Change]) -> [TriageReport.Novelty.Change] {
       list.prefix(Self.maxLines).map { change in
         TriageReport.Novelty.Change(
@@ -37,17 +36,17 @@ package struct LogNovelty {
           rateBefore: change.rateBefore, rateNow: change.rateNow)
       }
     }
-    // What is rare in the baseline is missing from a shorter run by chance.
+    // A template that is rare in the baseline may be missing from a shorter run by chance.
     let expected = Double(all.messages.miner.messages) / 1000
     let gone = novelty.gone.filter { $0.rateBefore * expected >= 3 }
     summary = TriageReport.Novelty(
       messages: all.messages.miner.messages, baseline: baseline.messages, new: new,
       newInAll: novelty.new.count, otherContentsInAll: others.count, gone: changes(gone),
-      changed: changes(novelty.changed.sorted(by: Self.roseMore)))
+      changed: changes(novelty.changed.sorted(by: Self.hasLargerIncrease)))
   }
 
   /// Sorts by the increase in rate over the baseline, largest first.
-  private static func roseMore(
+  private static func hasLargerIncrease(
     _ left: TemplateNovelty.Change, _ right: TemplateNovelty.Change
   ) -> Bool {
     let (one, other) = (left.rateNow / left.rateBefore, right.rateNow / right.rateBefore)
@@ -55,16 +54,16 @@ package struct LogNovelty {
   }
 
   /// Interleaves two lists.
-  private static func inTurns(_ left: [NovelLine], _ right: [NovelLine]) -> [NovelLine] {
+  private static func interleaved(_ left: [NovelLine], _ right: [NovelLine]) -> [NovelLine] {
     (0..<max(left.count, right.count)).flatMap { index in
       [left, right].compactMap { $0.indices.contains(index) ? $0[index] : nil }
     }
   }
 
   private enum Rank {
-    case loud, otherContents, quiet
+    case problem, otherContents, quiet
 
-    init(_ line: NovelLine) { self = line.severity >= .warning ? .loud : .quiet }
+    init(_ line: NovelLine) { self = line.severity >= .warning ? .problem : .quiet }
   }
 
   private typealias Ranked = (rank: Rank, line: NovelLine)
@@ -76,21 +75,21 @@ package struct LogNovelty {
     _ change: TemplateNovelty.Change, _ all: MinedLines, _ pass: LogPass
   ) -> Ranked? {
     guard let (own, sample) = all.messages.summary(of: change.shapes) else { return nil }
-    let writers = pass.mined.filter { $0.value.messages.contains(anyOf: change.shapes) }
+    let services = pass.mined.filter { $0.value.messages.contains(anyOf: change.shapes) }
     let isUnexplained = pass.unmatched.contains(anyOf: change.shapes)
-    let known = writers.compactMap { service, lines in
+    let known = services.compactMap { service, lines in
       pass.matcher.severity(by: lines.signatures(of: change.shapes), in: service)
     }
     let severity = isUnexplained ? own : known.max() ?? own
     let line = NovelLine(
       template: change.template, count: change.countNow, severity: severity,
-      services: writers.keys.sorted(), sample: sample, isUnexplained: isUnexplained)
+      services: services.keys.sorted(), sample: sample, isUnexplained: isUnexplained)
     return (Rank(line), line)
   }
 
   /// Ranks a known template with new field values.
   ///
-  /// Only an error text is a fault in itself; what else differs is for signatures to judge.
+  /// Only an error text is a fault in itself; other differences are left to signatures.
   private static func ranked(
     _ change: ContentNovelty.Change, _ all: MinedLines, _ pass: LogPass
   ) -> Ranked? {
@@ -103,6 +102,6 @@ package struct LogNovelty {
       contents: change.fields.map {
         NovelLine.Content(field: $0.name, now: $0.now, before: $0.before)
       })
-    return (change.hasNewError && Rank(line) == .loud ? .loud : .otherContents, line)
+    return (change.hasNewError && Rank(line) == .problem ? .problem : .otherContents, line)
   }
 }

@@ -4,7 +4,7 @@ package import LogStream
 import Rules
 
 extension LogPart {
-  /// Keeps what a record may tell of why its container is broken.
+  /// Passes a record to its container's `FailureTally`.
   mutating func keepFailure(_ record: Record, path: String, container: String) {
     let isOneOfMany = failureTallies.count >= Self.manyContainers
     record.text.withBytes { text in
@@ -23,7 +23,8 @@ extension LogPart {
     }
   }
 
-  /// The fields in which structured records give their reason.
+  /// The fields in which structured records give their reason, such as
+  /// `"reason":"disk usage too high…"`.
   private static let reasonFields: [StaticString] = [
     "error", "err", "exception", "reason", "cause", "errors", "attr", "details",
   ]
@@ -40,7 +41,7 @@ extension LogPart {
     }
   }
 
-  /// From so many containers on, each keeps only little.
+  /// The number of containers beyond which each further one keeps only a few lines.
   private static let manyContainers = 64
 
   private static func lineLevel(_ level: Level?) -> LineLevel {
@@ -53,7 +54,7 @@ extension LogPart {
     }
   }
 
-  /// Takes a line that compose itself wrote between those of the containers; false for any other.
+  /// Records an exit that compose reported between the containers' lines; false for any other line.
   mutating func takeEnd(_ record: Record, path: String) -> Bool {
     guard let (container, end) = Self.end(in: record, path: path) else { return false }
     failureTallies.update(container, default: FailureTally()) { $0.end(end) }

@@ -24,7 +24,7 @@ extension LogPart {
           source, reader, isLast: number == set.files.count - 1, endsRun: number < earlierRuns,
           choice: &choice)
       } catch {
-        part.files[number].failure = EvidenceIntake.message(error)
+        part.files[number].failure = error.reason
       }
       let after = reader.statistics
       part.files[number].statistics = after.since(before)
@@ -44,7 +44,7 @@ extension LogPart {
     files[0].statistics = reader.statistics
   }
 
-  /// A streamed log as the part of a set; nil where reading that would give something else.
+  /// A streamed log as the part for a set; nil if reading the set would give another result.
   func adopted(by set: LogSet, _ index: RuleIndex) -> LogPart? {
     guard set.name.paths == name.paths, !set.isCombined, matcher.index === index,
       let entry = set.files.first?.entry, !entry.isRewritten,
@@ -55,12 +55,10 @@ extension LogPart {
     return part
   }
 
-  /// Reads a range of a log of one file; it begins and ends where records do.
+  /// Reads an aligned range of a single-file log, except what another thread takes over meanwhile.
   ///
-  /// What of it is given up meanwhile is not read.
-  ///
-  /// In a log of several containers, records may go over the range's start; the edges tell. With
-  /// `stopsWhereUnsure`, nothing is read behind a line that may be part of such a record.
+  /// In a log of several containers, a record may span the start of the range, which the edges show.
+  /// With `stopsWhereUnsure`, reading stops at a line that may be part of such a record.
   static func read(
     _ set: LogSet, _ range: SharedRange, _ index: RuleIndex, progress: ReadingProgress? = nil,
     isMining: Bool = false, stopsWhereUnsure: Bool = false
@@ -87,7 +85,7 @@ extension LogPart {
       var all: RecordChoice?
       try part.read(source, reader, isLast: true, choice: &all)
     } catch {
-      part.files[0].failure = EvidenceIntake.message(error)
+      part.files[0].failure = error.reason
     }
     return (part, edges)
   }

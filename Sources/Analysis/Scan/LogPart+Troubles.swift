@@ -3,7 +3,8 @@ import LogStream
 import Rules
 
 extension LogPart {
-  /// Warning or error by what the record says of itself and what is known of it; nil for all others.
+  /// The severity of a warning or error, by its level, its signatures or its shape; nil for other
+  /// records.
   func troubleSeverity(of record: Record) -> Severity? {
     if matcher.isKnownHarmless { return nil }
     if let level = record.level, level >= .warning { return level >= .error ? .error : .warning }

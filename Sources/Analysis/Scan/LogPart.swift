@@ -26,7 +26,7 @@ package struct LogPart {
     var lines = UnmatchedLines()
   }
 
-  /// What one container's log covers, with a counter for each of `Level.allCases`.
+  /// The time span and counts of one container's log, with a counter for each `Level`.
   private struct Coverage {
     var log: ServiceLog
     var levels = SIMD8<Int>()
@@ -44,7 +44,7 @@ package struct LogPart {
   var chosen: [String: Int] = [:]
   var leftOut: [String: Int] = [:]
   var failureTallies = ByContainer<FailureTally>()
-  /// All records, by container; nil unless it was asked for.
+  /// The templates of all records, by container; nil unless the log is mined.
   private(set) var mined: [String: MinedLines]?
 
   /// More combinations of restricted signatures in one log count as no match.
@@ -64,7 +64,7 @@ package struct LogPart {
   /// The container that lines without a name of their own belong to.
   static let unnamed = ""
 
-  /// What the containers' logs cover, the container's name for the service's.
+  /// The time span and counts of each container's log; `service` is the container's name.
   package var spans: [ServiceLog] {
     coverage.values.map { coverage in
       var log = coverage.log
@@ -81,7 +81,7 @@ package struct LogPart {
     set { unmatchedLines.dictionary = newValue }
   }
 
-  /// What may tell why a container is broken, by container.
+  /// The candidate failure lines, by container.
   package var failures: [String: FailureTally] {
     get { failureTallies.dictionary }
     set { failureTallies.dictionary = newValue }
@@ -98,12 +98,12 @@ package struct LogPart {
     keepFailure(record, path: path, container: container)
     let isError = record.level.map { $0 >= .warning } ?? false
     guard isError else { return explanation != .none }
-    return keep(record, explanation, path, container)
+    return keepUnexplained(record, explanation, path, container)
   }
 
-  /// Keeps a warning or error that no signature explains, or only some that may speak of some services;
-  /// false for a warning that none matches.
-  private mutating func keep(
+  /// Keeps a warning or error that matches no signature, or only restricted ones; false for an
+  /// unmatched warning.
+  private mutating func keepUnexplained(
     _ record: Record, _ explanation: RecordExplanation, _ path: String, _ container: String
   ) -> Bool {
     guard explanation != .explained, let level = record.level else { return true }
@@ -162,7 +162,7 @@ package struct LogPart {
     }
   }
 
-  /// Counts a record that `--grep` left out.
+  /// Counts a record that `--grep` left out, so that distances between records stay right.
   mutating func skipRecord(_ path: String, container: String) {
     withCoverage(container, path) { $0.log.records += 1 }
     failureTallies.update(container, default: FailureTally()) { $0.skipRecord() }
@@ -179,7 +179,7 @@ package struct LogPart {
 
   // MARK: Merging
 
-  /// Appends the stretch of the same log that follows.
+  /// Appends the next range of the same log.
   mutating func append(_ next: LogPart) {
     var next = next
     let lines = files.first?.statistics.lines ?? 0
@@ -196,13 +196,12 @@ package struct LogPart {
     for (key, later) in next.failures {
       failureTallies.update(key, default: FailureTally()) { $0.append(later, lines: lines) }
     }
-    for one in next.restricted {
-      guard let index = indexOfRestricted(one.container, one.signatures) else { continue }
-      var later = one
+    for var later in next.restricted {
+      guard let index = indexOfRestricted(later.container, later.signatures) else { continue }
       later.lines.shift(lines: lines)
       restricted[index].lines.merge(later.lines)
     }
-    for span in next.spans { append(span) }
+    add(next.spans)
     for (index, file) in next.files.enumerated() where files.indices.contains(index) {
       files[index].statistics.append(file.statistics)
       files[index].failure = files[index].failure ?? file.failure
@@ -211,12 +210,10 @@ package struct LogPart {
 
   /// Adds the time spans of the containers' logs.
   mutating func add(_ spans: [ServiceLog]) {
-    for span in spans { append(span) }
-  }
-
-  private mutating func append(_ span: ServiceLog) {
-    guard let path = span.sources.first else { return }
-    withCoverage(span.service, path) { $0.log.append(span) }
+    for span in spans {
+      guard let path = span.sources.first else { continue }
+      withCoverage(span.service, path) { $0.log.append(span) }
+    }
   }
 }
 
@@ -227,7 +224,7 @@ extension ServiceLog {
     last = max(last ?? end, end)
   }
 
-  /// Adds what the later part of the same log, or another log of the service, covers.
+  /// Adds a later part of the same log, or another log of the service.
   mutating func append(_ next: ServiceLog) {
     for source in next.sources where !sources.contains(source) { sources.append(source) }
     records += next.records

@@ -12,7 +12,7 @@ package struct LogPass {
   private(set) var inputs: [TriageReport.Input] = []
   private(set) var problems: [String] = []
   private(set) var unmatched = UnmatchedLines()
-  /// All records by service, where they were mined.
+  /// The templates of all records by service; empty unless the logs were mined.
   private(set) var mined: [String: MinedLines] = [:]
   private var spans: [String: ServiceLog] = [:]
   /// The candidate failure lines, by service.
@@ -21,7 +21,7 @@ package struct LogPass {
   private(set) var earlierRunEnds: [String: Int] = [:]
   /// All services that have a log, wanted or not.
   private(set) var services: Set<String> = []
-  /// Records of the wanted services that a selection chose and left out; 0 without one.
+  /// The numbers of records that a selection chose and left out, in the wanted services.
   private(set) var chosen = 0
   private(set) var leftOut = 0
 
@@ -45,8 +45,8 @@ package struct LogPass {
 
   /// Merges parts; the result does not depend on their order or on how a log was split.
   ///
-  /// Stretches of one log must be there from its start, without a gap. `doubled` are files that were
-  /// not read because the same lies there unpacked. Of a selection only the logs of its services count.
+  /// The ranges of one log must cover it from its start, without a gap. `doubled` are compressed
+  /// files that were skipped for an unpacked copy. A selection keeps only the logs of its services.
   package init(
     _ parts: [LogPart], _ index: RuleIndex, names: Names = Names(),
     doubled: [EvidenceFile] = [], selection: ChosenLogs? = nil
@@ -91,7 +91,11 @@ package struct LogPass {
     }
     // With a word filter, an expected line may be missing only because it was filtered out.
     if selection?.selection.words.isEmpty ?? true { matcher.finish() }
-    settle(restricted)
+    // An error is unexplained if its only signatures do not apply to the service.
+    for (service, errors) in restricted
+    where !matcher.isExplained(by: errors.signatures, in: service) {
+      unmatched.merge(errors.lines)
+    }
     let sizes = Dictionary(
       whole.flatMap(\.files).map { ($0.path, $0.statistics.bytes) }
     ) { first, _ in first }
@@ -104,7 +108,7 @@ package struct LogPass {
     }
   }
 
-  /// The stretches of each log as one part, in the order of their names.
+  /// The ranges of each log as one part, in the order of their names.
   private static func joined(_ parts: [LogPart]) -> [LogPart] {
     var byName: [LogName: LogPart] = [:]
     let sorted = parts.sorted { $0.offset < $1.offset }
@@ -121,19 +125,19 @@ package struct LogPass {
     }.sorted { $0.service < $1.service }
   }
 
+  /// The mined records of all services together.
+  var allMined: MinedLines { mined.values.reduce(into: MinedLines()) { $0.merge($1) } }
+
   private mutating func add(
     _ part: LogPart, covered: Set<String> = [],
     _ restricted: inout [(service: String, LogPart.Restricted)], service: (String) -> String?
   ) {
     matcher.merge(part.matcher.renamed(service))
     for errors in part.restricted {
-      guard let name = service(errors.container) else { continue }
-      restricted.append((name, errors))
+      if let name = service(errors.container) { restricted.append((name, errors)) }
     }
     for (container, tally) in part.failures.sorted(by: { $0.key < $1.key }) {
-      if let name = service(container) {
-        failures[name, default: FailureTally()].append(tally)
-      }
+      if let name = service(container) { failures[name, default: FailureTally()].append(tally) }
     }
     for (container, records) in part.leftOut where service(container) != nil { leftOut += records }
     var used = 0
@@ -150,18 +154,10 @@ package struct LogPass {
     for (container, lines) in part.unmatched where service(container) != nil {
       unmatched.merge(lines)
     }
-    for file in part.files { note(file, isUsed: used > 0, covered: covered) }
+    for file in part.files { addInput(file, isUsed: used > 0, covered: covered) }
   }
 
-  /// Counts errors as unexplained if their only signatures do not apply to the service.
-  private mutating func settle(_ restricted: [(service: String, LogPart.Restricted)]) {
-    for (service, errors) in restricted
-    where !matcher.isExplained(by: errors.signatures, in: service) {
-      unmatched.merge(errors.lines)
-    }
-  }
-
-  private mutating func note(_ file: LogPart.File, isUsed: Bool, covered: Set<String>) {
+  private mutating func addInput(_ file: LogPart.File, isUsed: Bool, covered: Set<String>) {
     let statistics = file.statistics
     let format = statistics.formatNames.joined(separator: "+")
     var input = TriageReport.Input(

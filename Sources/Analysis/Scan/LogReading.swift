@@ -18,9 +18,9 @@ package struct LogReading: Sendable {
   /// Logs that were read while they arrived.
   var streamed: [LogPart] = []
 
-  private typealias Found = (part: LogPart, edges: PartEdges)
-  private typealias Queue = ReadingQueue<Found>
-  private typealias Result = (piece: Queue.Piece, found: Found)
+  private typealias Output = (part: LogPart, edges: PartEdges)
+  private typealias Queue = ReadingQueue<Output>
+  private typealias Result = (piece: Queue.Piece, found: Output)
 
   /// The minimum size of a range; a shorter one costs more than it saves.
   var minPieceBytes = 16 << 20
@@ -38,50 +38,51 @@ package struct LogReading: Sendable {
     // A record that spans a boundary is rare, and shows only after both sides are read.
     var isFirst = true
     while true {
-      let torn = torn(results)
-      guard !torn.isEmpty else { return results.map(\.found.part) }
+      let spanning = spanning(results)
+      guard !spanning.isEmpty else { return results.map(\.found.part) }
       // The second time, logs are read as a whole.
-      let logs = Set(torn.map { results[$0].piece.logIndex })
-      results = united(results, of: sets) { number in
-        isFirst ? torn.contains(number) : logs.contains(results[number].piece.logIndex)
+      let logs = Set(spanning.map { results[$0].piece.logIndex })
+      results = reread(results, of: sets) { number in
+        isFirst ? spanning.contains(number) : logs.contains(results[number].piece.logIndex)
       }
       isFirst = false
     }
   }
 
-  /// The pieces that begin within records of the piece before.
-  private func torn(_ results: [Result]) -> Set<Int> {
-    var torn: Set<Int> = []
+  /// The indexes of the pieces that begin within a record of the previous piece.
+  private func spanning(_ results: [Result]) -> Set<Int> {
+    var spanning: Set<Int> = []
     var before = PartEdges()
     for number in results.indices {
       let isSameLog =
         number > 0 && results[number - 1].piece.logIndex == results[number].piece.logIndex
       if !isSameLog { before = PartEdges() }
-      if !before.append(results[number].found.edges), isSameLog { torn.insert(number) }
+      if !before.append(results[number].found.edges), isSameLog { spanning.insert(number) }
     }
-    return torn
+    return spanning
   }
 
-  /// Reads some pieces again, each with the one before it.
-  private func united(
-    _ results: [Result], of sets: [LogSet], where isTorn: (Int) -> Bool
+  /// Reads some pieces again, each joined to the previous one.
+  private func reread(
+    _ results: [Result], of sets: [LogSet], where isSpanning: (Int) -> Bool
   ) -> [Result] {
-    var united: [(piece: Queue.Piece, found: Found?)] = []
+    var merged: [(piece: Queue.Piece, found: Output?)] = []
     for (number, result) in results.enumerated() {
-      guard isTorn(number), let last = united.last?.piece, last.logIndex == result.piece.logIndex,
+      guard isSpanning(number), let last = merged.last?.piece,
+        last.logIndex == result.piece.logIndex,
         let start = last.range?.start, let end = result.piece.range?.range.upperBound
       else {
-        united.append(result)
+        merged.append(result)
         continue
       }
       // Not to be divided again.
       let whole = Queue.Piece(logIndex: last.logIndex, range: SharedRange(start..<end))
-      united[united.count - 1] = (whole, nil)
+      merged[merged.count - 1] = (whole, nil)
     }
-    let again = read(united.filter { $0.found == nil }.map(\.piece), of: sets)
+    let fresh = read(merged.filter { $0.found == nil }.map(\.piece), of: sets)
     let queue = Queue([], minShared: minShared)
-    for (piece, found) in united { if let found { queue.finish(piece, found) } }
-    for (piece, found) in again { queue.finish(piece, found) }
+    for (piece, found) in merged { if let found { queue.finish(piece, found) } }
+    for (piece, found) in fresh { queue.finish(piece, found) }
     return queue.results
   }
 
@@ -120,16 +121,11 @@ package struct LogReading: Sendable {
     return ranges.map { Queue.Piece(logIndex: logIndex, range: SharedRange($0), file: divided) }
   }
 
-  private func read(_ set: LogSet, _ range: SharedRange?) -> Found {
-    if range == nil, let part = streamed.lazy.compactMap({ $0.adopted(by: set, index) }).first {
-      return (part, PartEdges())
-    }
-    guard let range else {
-      let part = LogPart.read(
-        set, index, progress: progress, isMining: isMining, choice: choice(set.name))
-      return (part, PartEdges())
-    }
-    return LogPart.read(
-      set, range, index, progress: progress, isMining: isMining)
+  private func read(_ set: LogSet, _ range: SharedRange?) -> Output {
+    if let range { return LogPart.read(set, range, index, progress: progress, isMining: isMining) }
+    let part =
+      streamed.lazy.compactMap { $0.adopted(by: set, index) }.first
+      ?? LogPart.read(set, index, progress: progress, isMining: isMining, choice: choice(set.name))
+    return (part, PartEdges())
   }
 }

@@ -6,8 +6,8 @@ package import Templates
 package struct MinedLogs {
   package let lines: MinedLines
   package let problems: [String]
-  /// Knows the secrets of settings that lie beside the logs.
-  private(set) var redactor: Redactor
+  /// A redactor that knows the secrets in the settings beside the logs.
+  private var redactor = Redactor()
 
   /// Reads all logs at some paths; read errors go to `problems`.
   package init(_ paths: [String]) {
@@ -20,13 +20,10 @@ package struct MinedLogs {
       LogPart.read($0, index, isMining: true)
     }
     let pass = LogPass(parts, index)
-    var all = MinedLines()
-    for lines in pass.mined.values { all.merge(lines) }
-    lines = all
+    lines = pass.allMined
     var problems = intake.problems + pass.problems
     if parts.isEmpty { problems.append("\(paths.joined(separator: ", ")): no logs found") }
     self.problems = problems
-    redactor = Redactor()
     intake.learn(into: &redactor)
   }
 

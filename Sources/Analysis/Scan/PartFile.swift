@@ -80,8 +80,7 @@ package struct PartFile: Codable {
 
   /// The parts as values that merge.
   package func logs(_ index: RuleIndex) -> [LogPart] {
-    let numbers = Dictionary(
-      uniqueKeysWithValues: index.ids.enumerated().map { ($1, $0) })
+    let numbers = Dictionary(uniqueKeysWithValues: index.ids.enumerated().map { ($1, $0) })
     return parts.map { coded in
       var part = LogPart(coded.name, offset: coded.offset, index)
       part.files = coded.files
@@ -109,7 +108,7 @@ package struct PartFile: Codable {
     return ["scanned with other patterns: what only newer ones know is not found in it"] + lines
   }
 
-  // MARK: Bytes
+  // MARK: Encoding
 
   /// Why a file is no part file.
   package struct Unreadable: Error {

@@ -3,7 +3,7 @@ import Synchronization
 
 /// Counts the bytes of logs that all threads have read, and ends the reading once it is cancelled.
 package final class ReadingProgress: Sendable {
-  /// How far the reading is.
+  /// The progress after one read.
   package struct Step: Sendable {
     package var read: Int
     /// The sum of the files' sizes; compressed files unpack to more.

@@ -8,7 +8,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
     /// The index of the log.
     var logIndex: Int
     var range: SharedRange?
-    /// Where the range lies; nil where it is not to be divided.
+    /// The file of the range; nil if the piece must not be split.
     var file: DividedFile?
   }
 
@@ -24,7 +24,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
     /// The index of the first piece that is not started.
     var next = 0
     /// Pieces that are being read.
-    var begun: [Piece] = []
+    var running: [Piece] = []
     var done: [(piece: Piece, found: Found)] = []
   }
 
@@ -43,20 +43,20 @@ final class ReadingQueue<Found: Sendable>: Sendable {
     let waiting = state.withLock { state -> Piece? in
       guard state.next < pieces.count else { return nil }
       state.next += 1
-      state.begun.append(pieces[state.next - 1])
+      state.running.append(pieces[state.next - 1])
       return pieces[state.next - 1]
     }
     if let waiting { return waiting }
     let longest = state.withLock { state in
-      state.begun.filter { $0.file != nil }.max { Self.rest($0) < Self.rest($1) }
+      state.running.filter { $0.file != nil }.max { Self.rest($0) < Self.rest($1) }
     }
     guard let longest, let shared = longest.range, let file = longest.file,
       shared.rest.count >= minShared,
-      let rear = try? RangeSource.splitOff(
+      let split = try? RangeSource.splitOff(
         of: shared, path: file.path, size: file.size, file.division)
     else { return nil }
-    let piece = Piece(logIndex: longest.logIndex, range: rear, file: file)
-    state.withLock { $0.begun.append(piece) }
+    let piece = Piece(logIndex: longest.logIndex, range: split, file: file)
+    state.withLock { $0.running.append(piece) }
     return piece
   }
 
@@ -65,7 +65,7 @@ final class ReadingQueue<Found: Sendable>: Sendable {
   /// Stores the result of a piece; bytes left unread after a failure are not reassigned.
   func finish(_ piece: Piece, _ found: Found) {
     state.withLock { state in
-      state.begun.removeAll { $0.range === piece.range }
+      state.running.removeAll { $0.range === piece.range }
       state.done.append((piece, found))
     }
   }

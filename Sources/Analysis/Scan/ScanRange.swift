@@ -10,11 +10,11 @@ package struct ScanRange {
   }
 
   private let file: EvidenceFile
-  /// Where the file lies.
+  /// The path on disk.
   private let path: String
   private let bounds: Range<Int>
 
-  /// Reads `START-END`, 0-based bytes, the end not included; without an end to the last byte.
+  /// Parses `START-END` as 0-based byte offsets; END is exclusive and defaults to the file's size.
   package init(_ text: String, _ intake: EvidenceIntake) throws(Refusal) {
     let logs = intake.files.filter { $0.kind == .log || $0.kind == .composeLog }
     guard logs.count == 1, let file = logs.first else {
@@ -47,15 +47,14 @@ package struct ScanRange {
       }
       let range = try RangeSource(path: path, bounds, size: file.entry.size, division).range
       let set = LogSet(files: [file], isCombined: file.kind == .composeLog)
-      let (part, edges) = LogPart.read(
-        set, SharedRange(range), index, stopsWhereUnsure: true)
+      let (part, edges) = LogPart.read(set, SharedRange(range), index, stopsWhereUnsure: true)
       guard let unsure = edges.unsureStart else { return part }
       throw .refused(
         path: file.path,
         reason: "a record of \(unsure.isEmpty ? "a line without a service" : unsure) may go over "
           + "byte \(range.lowerBound); read it in one range with what stands before")
     } catch {
-      throw Refusal(reason: "\(file.path): \(EvidenceIntake.message(error))")
+      throw Refusal(reason: "\(file.path): \(error.reason)")
     }
   }
 }

@@ -7,33 +7,34 @@ import ReportModel
 /// Rereads the quoted logs, as far as needed, to add context lines around each quote.
 package struct SurroundingLines {
   let files: [EvidenceFile]
-  /// Lines before, and as many after.
+  /// The number of lines before a quote, and after it.
   let count: Int
 
+  /// The maximum of `count`.
   package static let most = 50
   /// The limit for all quotes together; failing services come first, then findings.
   private static let maxLines = 3000
 
   func add(to report: inout TriageReport) {
-    var places: [Place] = report.decisive.compactMap { Place($0.evidence) }
     let findings = report.findings.filter { $0.kind == .log }.sorted { $0.severity > $1.severity }
-    places += findings.flatMap(\.samples).compactMap(Place.init)
-    places += report.unexplained.compactMap { Place($0.sample) }
-    var seen: Set<Place> = []
-    places = places.filter { seen.insert($0).inserted }
-    var found: [Place: LinesAround] = [:]
-    for (source, places) in Dictionary(
-      grouping: places.prefix(Self.maxLines / (2 * count)), by: \.source)
+    let quotes =
+      report.decisive.map(\.evidence) + findings.flatMap(\.samples)
+      + report.unexplained.map(\.sample)
+    var seen: Set<Location> = []
+    let locations = quotes.compactMap(Self.location).filter { seen.insert($0).inserted }
+    var found: [Location: LinesAround] = [:]
+    for (source, locations) in Dictionary(
+      grouping: locations.prefix(Self.maxLines / (2 * count)), by: \.source)
     {
       // The logs of a paste share its path.
       for file in files where file.path == source && file.kind.isLog {
-        for (line, around) in lines(of: file, around: places.map(\.line).sorted()) {
-          found[Place(source: source, line: line)] = around
+        for (line, around) in lines(of: file, around: locations.map(\.line).sorted()) {
+          found[Location(source: source, line: line)] = around
         }
       }
     }
     func add(to evidence: inout Evidence) {
-      evidence.around = Place(evidence).flatMap { found[$0] }
+      evidence.around = Self.location(of: evidence).flatMap { found[$0] }
     }
     for index in report.decisive.indices { add(to: &report.decisive[index].evidence) }
     for index in report.unexplained.indices { add(to: &report.unexplained[index].sample) }
@@ -44,19 +45,13 @@ package struct SurroundingLines {
     }
   }
 
-  private struct Place: Hashable {
+  private struct Location: Hashable {
     var source: String
     var line: Int
+  }
 
-    init(source: String, line: Int) {
-      self.source = source
-      self.line = line
-    }
-
-    init?(_ evidence: Evidence) {
-      guard let line = evidence.line else { return nil }
-      self.init(source: evidence.source, line: line)
-    }
+  private static func location(of evidence: Evidence) -> Location? {
+    evidence.line.map { Location(source: evidence.source, line: $0) }
   }
 
   private func lines(of file: EvidenceFile, around wanted: [Int]) -> [Int: LinesAround] {
@@ -66,48 +61,48 @@ package struct SurroundingLines {
     var options = LogReader.Options(container: file.kind == .composeLog ? nil : LogPart.unnamed)
     options.keepsLinesApart = true
     let isRewritten = opened.rewritten != nil
-    var walk = LineWalk(wanted, count)
+    var collector = ContextCollector(wanted, count)
     try? LogReader(options: options).read(from: source) { record in
-      guard !source.isEnded, isRewritten || walk.isNear(record.line) else { return }
+      guard !source.isEnded, isRewritten || collector.isNear(record.line) else { return }
       let name = record.container.map { $0.isEmpty ? "" : $0 + " | " } ?? ""
-      walk.take(
+      collector.add(
         LinesAround.Line(
           number: record.line,
           text: name
             + record.text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.maxTextLength) }))
-      source.isEnded = walk.isOver
+      source.isEnded = collector.isDone
     }
-    return walk.found
+    return collector.found
   }
 }
 
 /// Iterates over a log and keeps the context of the wanted lines.
-private struct LineWalk {
+private struct ContextCollector {
   private var wanted: ArraySlice<Int>
   private let count: Int
   private(set) var found: [Int: LinesAround] = [:]
   private var before: [LinesAround.Line] = []
   /// The wanted lines whose trailing context is incomplete.
   private var open: [Int] = []
-  /// How many lines of a key may still come.
+  /// The number of lines that may still belong to a private key.
   private var keyLines = 0
 
-  private static let maxKeyLength = 200
+  private static let maxKeyLines = 200
 
   init(_ wanted: [Int], _ count: Int) {
     self.wanted = wanted[...]
     self.count = count
   }
 
-  var isOver: Bool { wanted.isEmpty && open.isEmpty }
+  var isDone: Bool { wanted.isEmpty && open.isEmpty }
 
   /// Whether a line may be context of a wanted line.
   func isNear(_ line: Int) -> Bool {
-    !open.isEmpty || wanted.first.map { line + count + Self.maxKeyLength >= $0 } ?? false
+    !open.isEmpty || wanted.first.map { line + count + Self.maxKeyLines >= $0 } ?? false
   }
 
-  mutating func take(_ line: LinesAround.Line) {
-    let line = withoutKey(line)
+  mutating func add(_ line: LinesAround.Line) {
+    let line = hidingKey(line)
     for target in open { found[target]?.after.append(line) }
     open.removeAll { (found[$0]?.after.count ?? count) >= count }
     while let next = wanted.first, next <= line.number {
@@ -120,13 +115,13 @@ private struct LineWalk {
     if before.count > count { before.removeFirst() }
   }
 
-  /// Hides a private key, whose first line may be above the shown context.
-  private mutating func withoutKey(_ line: LinesAround.Line) -> LinesAround.Line {
+  /// Hides a private key, whose `-----BEGIN ` line may be above the shown context.
+  private mutating func hidingKey(_ line: LinesAround.Line) -> LinesAround.Line {
     let isEnd = line.text.contains("-----END ")
     defer {
       if isEnd { keyLines = 0 } else if keyLines > 0 { keyLines -= 1 }
       if !isEnd, line.text.contains("-----BEGIN "), line.text.contains("PRIVATE KEY") {
-        keyLines = Self.maxKeyLength
+        keyLines = Self.maxKeyLines
       }
     }
     return keyLines > 0 && !isEnd ? LinesAround.Line(number: line.number, text: "(a key)") : line

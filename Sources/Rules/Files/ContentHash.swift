@@ -1,7 +1,8 @@
 import Matching
 
-/// A multiplying hash over ids, lengths and contents, eight bytes at a time; it tells libraries
-/// apart and protects nothing.
+/// A non-cryptographic hash of pattern files that identifies a library.
+///
+/// Part files store it, so it must not change.
 struct ContentHash {
   private var state: UInt64 = 0xcbf2_9ce4_8422_2325
 
@@ -29,11 +30,9 @@ struct ContentHash {
   }
 
   private mutating func add(_ bytes: [UInt8]) {
-    bytes.withUnsafeBytes { add($0) }
-  }
-
-  private mutating func add(_ bytes: UnsafeRawBufferPointer) {
     add(UInt64(bytes.count))
-    for index in stride(from: 0, to: bytes.count, by: 8) { add(ByteSearch.word(bytes, index)) }
+    bytes.withUnsafeBytes { bytes in
+      for index in stride(from: 0, to: bytes.count, by: 8) { add(ByteSearch.word(bytes, index)) }
+    }
   }
 }

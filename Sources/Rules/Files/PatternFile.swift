@@ -11,7 +11,7 @@ package struct PatternFile: Sendable {
   /// The same text, parsed when the program was built.
   private var packed: PackedYAML?
 
-  /// Larger files are refused.
+  /// The maximum size of a file.
   static let maxBytes = 1 << 20
 
   private static let builtInByID = Dictionary(BuiltInPatterns.files.map { ($0.id, $0) }) { $1 }
@@ -28,7 +28,7 @@ package struct PatternFile: Sendable {
 
   package var bytes: [UInt8] { source.value }
 
-  /// Its one document.
+  /// Parses the file, which must have exactly one document.
   package func root() throws(PatternProblem) -> YAMLNode {
     if let packed { return packed.node }
     var limits = YAMLStream.Limits()

@@ -8,11 +8,11 @@ import Foundation
 
 /// The files of one folder of patterns.
 package struct PatternFolder: Sendable {
-  /// The files that hold rules, read.
+  /// The parsed rule files.
   package private(set) var ruleFiles: [RuleFile] = []
   /// The files below `causes/`; their ids lack that prefix.
   package private(set) var causes: [PatternFile] = []
-  /// What could not be read, and files with names that nothing reads.
+  /// The files that could not be read or have a wrong extension.
   package private(set) var problems: [PatternProblem] = []
   /// Whether it is a `.logtriage` folder, which comes with the input and is not trusted.
   package let isOfProject: Bool
@@ -24,7 +24,7 @@ package struct PatternFolder: Sendable {
   /// The patterns that are a part of the program, read once for each process.
   package static let builtIn = PatternFolder(BuiltInPatterns.files.map(PatternFile.init))
 
-  /// Takes files that come from elsewhere.
+  /// Creates a folder of files that are in memory.
   package init(_ files: [PatternFile], isOfProject: Bool = false) {
     self.isOfProject = isOfProject
     bytesLeft = isOfProject ? PatternFile.maxBytes : 64 << 20

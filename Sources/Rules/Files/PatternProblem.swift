@@ -1,16 +1,10 @@
-/// Something wrong with a file of `Patterns/`.
+/// An error in a pattern file.
 package struct PatternProblem: Error, Hashable, Sendable {
   /// The path of the file as the user named its folder.
   package var path: String
-  /// 1-based.
+  /// The 1-based line number.
   package var line: Int
   package var message: String
-
-  package init(path: String, line: Int, message: String) {
-    self.path = path
-    self.line = line
-    self.message = message
-  }
 }
 
 extension PatternProblem: CustomStringConvertible {

@@ -1,10 +1,10 @@
 import Platform
 
-/// Where patterns come from: those that are built in or a folder in their place, and folders on top.
+/// The sources of patterns: the built-in ones or their replacement, and added folders.
 package struct PatternSources: Sendable {
-  /// The folder in place of the built-in patterns; nil for these.
+  /// The folder that replaces the built-in patterns, if any.
   package let replacement: String?
-  /// Folders whose files come on top, in turn; later ones win.
+  /// The added folders; later ones override earlier ones.
   package let added: [String]
   /// The `.logtriage` folders that come with the input.
   package private(set) var ofProject: [String] = []
@@ -12,12 +12,12 @@ package struct PatternSources: Sendable {
   /// The name of the folder in which a project keeps its own rules.
   package static let projectFolder = ".logtriage"
 
-  /// `LOGTRIAGE_PATTERNS` names something that is no folder.
+  /// The error if `LOGTRIAGE_PATTERNS` does not name a folder.
   package struct Missing: Error {
     package let message: String
   }
 
-  /// Takes what the user set.
+  /// Resolves the sources from the user's settings.
   ///
   /// - Parameters:
   ///   - named: The value of `LOGTRIAGE_PATTERNS`.
@@ -60,7 +60,7 @@ package struct PatternSources: Sendable {
   /// Whether these are the built-in patterns and nothing else.
   package var isBuiltIn: Bool { replacement == nil && added.isEmpty && ofProject.isEmpty }
 
-  /// All of them, read.
+  /// Reads all folders, in order of increasing precedence.
   package var folders: [PatternFolder] {
     [replacement.map { PatternFolder($0) } ?? .builtIn] + added.map { PatternFolder($0) }
       + ofProject.map { PatternFolder($0, isOfProject: true) }

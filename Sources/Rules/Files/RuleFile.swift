@@ -1,7 +1,7 @@
 import Findings
 import YAML
 
-/// What one file says: a list of `rules` with the facts of their product, or a single signature.
+/// A parsed rule file: a list of `rules` with the facts of their product, or a single signature.
 package struct RuleFile: Sendable {
   package let file: PatternFile
   /// The id under which it replaces a file of an earlier folder.

@@ -27,16 +27,16 @@ extension RuleReader {
     if let node = root["ready"] { add(formerRule(.ready, node, at: node)) }
   }
 
-  /// Reads `says` and `words`, whose roles depend on `class`.
+  /// Reads `templates` and `words`, whose roles depend on `class`.
   mutating func readFormerWording(_ root: YAMLNode) {
     let name = root["class"]?.text ?? ""
-    let special: [String: (says: Rule.Role, words: Rule.Role)] = [
+    let special: [String: (message: Rule.Role, words: Rule.Role)] = [
       "harmless": (.noise, .noise), "ready": (.ready, .ready), "aside": (.pointer, .summary),
       "given-up": (.givenUp, .givenUp), "side-port": (.sidePort, .sidePort),
     ]
     let known = special[name] == nil ? failureClass(root["class"] ?? root) : nil
     guard let roles = special[name] ?? known.map({ _ in (.failure, .hint) }) else { return }
-    for (key, role) in [("says", roles.says), ("words", roles.words)] {
+    for (key, role) in [("says", roles.message), ("words", roles.words)] {
       guard let node = root[key], !node.items.isEmpty || node.text != nil && !node.isNull else {
         continue
       }
@@ -47,17 +47,18 @@ extension RuleReader {
   }
 
   private mutating func formerRule(
-    _ role: Rule.Role, _ says: YAMLNode?, at node: YAMLNode, isLiteral: Bool = false
+    _ role: Rule.Role, _ templates: YAMLNode?, at node: YAMLNode, isLiteral: Bool = false
   ) -> Rule {
     var rule = newRule(role, at: node.line)
-    for (text, line) in strings(says ?? node, "says") {
+    for (text, line) in strings(templates ?? node, "says") {
       let escaped = isLiteral ? text.replacing("{", with: "{{").replacing("}", with: "}}") : text
       addTemplate(Self.template(ofWording: escaped), at: line, to: &rule)
     }
     return rule
   }
 
-  /// A wording had no anchors and no kinds, and any names, also twice or side by side.
+  /// Converts a wording to a template; wordings had no anchors or kinds, and allowed any
+  /// placeholder names, even repeated or adjacent ones.
   private static func template(ofWording text: String) -> String {
     var names: Set<Substring> = []
     let body = text.replacing(#/\{\{|\}\}|(?:\{([^{}]*)\})+/#) { match in

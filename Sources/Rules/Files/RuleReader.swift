@@ -3,7 +3,7 @@ import LogStream
 import Matching
 import YAML
 
-/// Turns the YAML of a file's rules into values, and collects everything that is wrong.
+/// Parses the rules of a file, and collects all problems.
 struct RuleReader {
   private enum Key: String, CaseIterable {
     case match, `class`, object, meaning, fix, versions, source, examples
@@ -21,7 +21,7 @@ struct RuleReader {
   private(set) var messageRules: [Rule] = []
   private(set) var problems: [PatternProblem] = []
 
-  /// A shorter literal of a signature is found in too many lines.
+  /// The minimum length of a signature's longest literal; a shorter one occurs in too many lines.
   private static let minLiteralLength = 4
   private static let maxTitleLength = 120
   private static let maxRate = 10_000
@@ -122,7 +122,7 @@ struct RuleReader {
     case .anyProgram: rule.isGeneral = flag(node, key.rawValue) || product.isEmpty
     case .role:
       let roles = Rule.Role.allCases.filter { $0 != .signature }
-      rule.role = word(node, "role", of: roles) ?? .failure
+      rule.role = choice(node, "role", of: roles) ?? .failure
     default: report(node.line, "\(key.rawValue): only a rule with an id has it")
     }
   }
@@ -146,8 +146,8 @@ struct RuleReader {
     case .id: if node.text != rule.id { report(node.line, "id: a file of one rule has its path") }
     case .title: rule.title = title(node)
     case .severity:
-      rule.severity = word(node, name, of: [.error, .warning, .info, .neutral]) ?? .warning
-    case .in: rule.scope = word(node, name, of: Rule.Scope.allCases) ?? .message
+      rule.severity = choice(node, name, of: [.error, .warning, .info, .neutral]) ?? .warning
+    case .in: rule.scope = choice(node, name, of: Rule.Scope.allCases) ?? .message
     case .where: readConditions(node, into: &rule)
     case .unless: rule.unless = templates(node, name, minLiteral: Self.minLiteralLength)
     case .captures: rule.captures = Set(list(node, name))
@@ -187,7 +187,7 @@ struct RuleReader {
       if rule.title.isEmpty { rule.title = rule.meaning ?? "" }
       return rule.meaning != nil
     }
-    // Without a meaning it is evidence for causes, and must say what it is and where it is from.
+    // Without a meaning it is only evidence for causes, and needs a title, a source and examples.
     for key in [Key.title, .severity, .source, .examples] where !seen.contains(key) {
       report(node.line, "\(key) is missing")
     }
@@ -202,7 +202,7 @@ struct RuleReader {
     let title = text(node, "title") ?? ""
     if title.isEmpty || title.utf8.contains(0x0A) { report(node.line, "title: one line") }
     if title.utf8.last == 0x2E { report(node.line, "title: no full stop at the end") }
-    if title.utf8.count > Self.maxTitleLength, title.count > Self.maxTitleLength {
+    if title.count > Self.maxTitleLength {
       report(node.line, "title: more than \(Self.maxTitleLength) characters")
     }
     return title
@@ -214,7 +214,7 @@ struct RuleReader {
       guard let field = entry.key.text else { continue }
       if field == "level" {
         let items = entry.value.items.isEmpty ? [entry.value] : entry.value.items
-        rule.levels = Set(items.compactMap { word($0, field, of: Level.allCases) })
+        rule.levels = Set(items.compactMap { choice($0, field, of: Level.allCases) })
       } else {
         let alternatives = templates(entry.value, field)
         rule.fields.append(Rule.FieldCondition(field: field, alternatives: alternatives))
@@ -246,7 +246,7 @@ struct RuleReader {
   }
 
   private mutating func window(_ node: YAMLNode) -> Int64? {
-    let nanoseconds = node["within"]?.text.flatMap(WrittenSpan.nanoseconds)
+    let nanoseconds = node["within"]?.text.flatMap(RuleDuration.nanoseconds)
     if nanoseconds == nil { report(node.line, "within: a time such as 30s, 5m or 500ms") }
     return nanoseconds
   }
@@ -273,14 +273,14 @@ struct RuleReader {
   }
 
   mutating func failureClass(_ node: YAMLNode) -> FailureClass? {
-    word(node, "class", of: FailureClass.allCases)
+    choice(node, "class", of: FailureClass.allCases)
   }
 
-  private mutating func word<Word: RawRepresentable<String> & Equatable>(
-    _ node: YAMLNode, _ key: String, of words: @autoclosure () -> [Word]
-  ) -> Word? {
-    if let word = node.text.flatMap(Word.init), words().contains(word) { return word }
-    let names = words().map(\.rawValue).joined(separator: ", ")
+  private mutating func choice<Value: RawRepresentable<String> & Equatable>(
+    _ node: YAMLNode, _ key: String, of values: [Value]
+  ) -> Value? {
+    if let value = node.text.flatMap(Value.init), values.contains(value) { return value }
+    let names = values.map(\.rawValue).joined(separator: ", ")
     report(node.line, "\(key): \"\(node.text ?? "")\" is none of \(names)")
     return nil
   }

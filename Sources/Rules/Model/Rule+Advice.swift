@@ -1,10 +1,10 @@
-package import Findings
+import Findings
 
 extension Rule {
-  /// The rule with the values that its template took from a line put into `meaning` and `fix`.
+  /// The rule with captured values substituted into `meaning` and `fix`.
   ///
-  /// Only plain words are put in, because a log is untrusted and `fix` may hold a command. Any other
-  /// name stays in braces, and the report describes it instead.
+  /// Only plain words are substituted, because a log is untrusted and `fix` may hold a command. Any
+  /// other placeholder stays in braces, and the report describes it instead.
   package func filled(with values: [(name: String, text: String)]) -> Rule {
     var rule = self
     for (name, text) in values where name != "service" && name != "compose-file" {
@@ -22,7 +22,7 @@ extension Rule {
   }
 
   /// A finding of this signature with its meaning as the title, and its fix among the values.
-  package func advising(_ finding: Finding) -> Finding {
+  func advising(_ finding: Finding) -> Finding {
     guard meaning != nil else { return finding }
     // Of several values, none is known to be the one that the fix needs.
     let single = finding.values.filter { $0.value.count == 1 }.map { ($0.key, $0.value[0]) }
@@ -40,6 +40,7 @@ extension Rule {
     character == "'" || character == "\""
   }
 
+  /// Whether a value is safe in a command: `shop.test:80`, but not `$(id)`.
   private static func isPlain(_ word: String) -> Bool {
     (1...120).contains(word.utf8.count)
       && word.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-:/".contains($0)) }

@@ -4,7 +4,7 @@ package import Matching
 
 /// Recognises a log line and says what it means: one entry of a file in `Patterns/`.
 package struct Rule: Sendable {
-  /// What a line that the rule matches is.
+  /// The meaning of a line that a rule matches.
   package enum Role: String, CaseIterable, Sendable {
     /// A finding: the rule has an `id`, is compared with every record, and its matches are counted.
     case signature
@@ -12,7 +12,7 @@ package struct Rule: Sendable {
     case failure
     /// A few words that suggest a class of failure: `not writable`.
     case hint
-    /// The program serves from here on.
+    /// The program is ready from here on.
     case ready
     /// An error or warning of a healthy program.
     case noise
@@ -61,7 +61,7 @@ package struct Rule: Sendable {
   /// A pasted line that the rule must, or must not, match.
   package struct Example: Equatable, Sendable {
     package var text: String
-    /// The 1-based line of the file on which it stands.
+    /// The 1-based line in the file.
     package var line: Int
   }
 
@@ -78,8 +78,8 @@ package struct Rule: Sendable {
   package var isGeneral = false
   /// Exact templates for a signature, and loose ones for any other role.
   package var match: [Template] = []
-  /// The 1-based line on which each template of `match` stands.
-  package var matchLines: [Int] = []
+  /// The 1-based line of each template of `match`.
+  var matchLines: [Int] = []
   package var versions: VersionRange?
 
   package var failureClass: FailureClass?
@@ -119,7 +119,7 @@ package struct Rule: Sendable {
 }
 
 extension Rule {
-  /// What its finding says under `proves`: both sides in one text.
+  /// The `proves` text of its finding, including what it does not prove.
   package var claim: String {
     [proves, provesNot.isEmpty ? "" : "It does not prove: \(provesNot)"]
       .filter { !$0.isEmpty }.joined(separator: " ")

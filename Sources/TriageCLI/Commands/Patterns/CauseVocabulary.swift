@@ -31,7 +31,7 @@ struct CauseVocabulary {
     }
   }
 
-  /// One message for each reference of a file that leads nowhere.
+  /// One message for each unknown reference in a file.
   func problems(of file: PatternFile) -> [String] {
     CauseReference.all(in: file.bytes).compactMap { reference in
       problem(of: reference).map { "\(file.path):\(reference.line): \($0)" }
@@ -55,7 +55,7 @@ struct CauseVocabulary {
     return "unknown finding `\(text)`" + (hint.isEmpty ? "; see logtriage patterns list" : hint)
   }
 
-  /// `exec` of `peer.exec`: every name can be asked of another service.
+  /// Removes the role from a name: `peer.exec` is `exec` of another service.
   private static func withoutRole(_ name: String) -> String {
     let parts = name.split(separator: ".", maxSplits: 1).map(String.init)
     let isRole = parts.count == 2 && (["peer", "client"] + products).contains(parts[0])

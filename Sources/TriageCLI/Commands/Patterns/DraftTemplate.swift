@@ -18,6 +18,7 @@ enum DraftTemplate {
     return words.joined(separator: " ")
   }
 
+  /// Splits the punctuation off both ends of a word.
   private static func parts(of word: Substring) -> (Substring, Substring, Substring) {
     let front = word.prefix { "([<,;".contains($0) }
     let rest = word.dropFirst(front.count)
@@ -38,6 +39,7 @@ enum DraftTemplate {
     return word.wholeMatch(of: #/[A-Z]{1,8}[-_]?[0-9]{2,6}[A-Z]?/#) != nil
   }
 
+  /// The placeholder kind for a variable word, such as `ip` for `172.18.0.1`; nil for a fixed word.
   private static func kind(of word: Substring) -> String? {
     guard let first = word.first, let last = word.last else { return nil }
     if word.count > 2, first == last, "\"'`".contains(first) { return "quoted" }

@@ -11,10 +11,10 @@ import YAML
 /// Everything that has an ID: causes, signatures, compose checks and the checks that are code.
 struct IDCatalog {
   private let causes: CauseLibrary
-  private let signatures: RuleLibrary
-  private let rules = CheckList.all.rules
+  private let library: RuleLibrary
+  private let checks = CheckList.all.rules
 
-  /// What the findings that are made in code are about, by the beginning of their IDs.
+  /// The titles of findings that code creates, by ID prefix.
   private static let families: [(prefix: String, title: String)] = [
     ("container/", "A container's state or history, from docker inspect, events or its log"),
     ("weaviate/api/", "A response of the Weaviate API, or a comparison of the nodes' responses"),
@@ -24,11 +24,11 @@ struct IDCatalog {
 
   init(_ environment: [String: String], adding added: [String]) throws(PatternSources.Missing) {
     let knowledge = try TriageKnowledge(environment, adding: added, inputs: [])
-    (causes, signatures) = (knowledge.causes, knowledge.library)
+    (causes, library) = (knowledge.causes, knowledge.library)
   }
 
   var ids: [String] {
-    Set(causes.causes.map(\.id) + signatures.signatures.map(\.id) + rules.map(\.id)).sorted()
+    Set(causes.causes.map(\.id) + library.signatures.map(\.id) + checks.map(\.id)).sorted()
   }
 
   /// The page of a cause, or else of a finding; nil for an ID that nothing has.
@@ -42,7 +42,7 @@ struct IDCatalog {
     let fallback = supported.isEmpty && !isCited ? nil : "A finding that sums up several log lines"
     guard let title = title(of: id) ?? family ?? fallback else { return nil }
     var page = ExplanationPage(id: id, title: title)
-    if let rule = signatures.signature(id) {
+    if let rule = library.signature(id) {
       page.paragraphs = [
         rule.proves, rule.provesNot.isEmpty ? "" : "It does not prove: \(rule.provesNot)",
       ]
@@ -56,7 +56,7 @@ struct IDCatalog {
     var page = ExplanationPage(id: cause.id, title: Self.withoutPlaceholders(cause.title))
     page.paragraphs = cause.explanation.compactMap(Self.general)
     if cause.isOfRule {
-      page.add("Matches", signatures.signature(cause.id)?.match.map(\.text) ?? [])
+      page.add("Matches", library.signature(cause.id)?.match.map(\.text) ?? [])
     } else {
       page.add("Evidence", cause.evidence.map { described($0.finding) })
     }
@@ -77,7 +77,7 @@ struct IDCatalog {
   }
 
   private func title(of finding: String) -> String? {
-    signatures.signature(finding)?.title ?? rules.first { $0.id == finding }?.summary
+    library.signature(finding)?.title ?? checks.first { $0.id == finding }?.summary
   }
 
   private func described(_ finding: String) -> String {

@@ -25,17 +25,6 @@ struct PatternFolders {
     }
   }
 
-  /// The folders, or why there are none.
-  var listing: CommandLineProgram.Outcome {
-    use { sources in
-      (
-        ([sources.replacement ?? "(built in)"] + sources.added + sources.ofProject).joined(
-          separator: "\n") + "\n", "",
-        0
-      )
-    }
-  }
-
   /// Reads all folders and lets `body` work on them; problems in files become warnings.
   func withLibrary(
     _ body: (RuleLibrary) -> CommandLineProgram.Outcome
@@ -49,7 +38,7 @@ struct PatternFolders {
     }
   }
 
-  /// Lets `body` work on what is to be read, or says why there is nothing.
+  /// Runs `body` on the sources, or returns a usage error if they are missing.
   func use(
     _ body: (PatternSources) -> CommandLineProgram.Outcome
   ) -> CommandLineProgram.Outcome {
@@ -64,7 +53,7 @@ extension Rule {
   /// The severity of a signature, or the role of any other rule.
   var label: String { role == .signature ? severity.rawValue : role.rawValue }
 
-  /// What it says, in one line.
+  /// A description in one line.
   var summary: String {
     guard role != .signature else { return title }
     let what = meaning ?? match.map(\.text).joined(separator: " | ")
@@ -73,7 +62,7 @@ extension Rule {
 }
 
 extension String {
-  /// Filled with blanks to a width.
+  /// The text, padded with blanks to a width.
   func padded(to width: Int) -> String {
     self + String(repeating: " ", count: max(0, width - count))
   }

@@ -2,14 +2,14 @@ import Analysis
 import Failures
 import Rules
 
-/// `logtriage patterns check`.
+/// The checks of `logtriage patterns check`.
 enum PatternsCheck {
   /// Checks a folder, or one file or subfolder of it beside all others.
   ///
   /// - Parameters:
   ///   - path: What to check; of a file below a folder named `Patterns` all of that folder is read,
-  ///     and only its own problems are told. Without one the built-in patterns are checked.
-  ///   - added: Folders whose files come on top.
+  ///     and only its own problems are reported. Without one the built-in patterns are checked.
+  ///   - added: Folders whose files override those of `path`.
   /// - Returns: The problems as text; status 1 when there are any.
   static func run(_ path: String?, _ added: [String]) -> CommandLineProgram.Outcome {
     let root = path.map(root)

@@ -1,6 +1,6 @@
 import Rules
 
-/// `logtriage patterns check`: rules and causes held against their examples.
+/// `logtriage patterns check`: validates rules and causes, and runs their examples.
 package enum PatternsCheckCommand: Command {
   package static let redactsItself = true
 

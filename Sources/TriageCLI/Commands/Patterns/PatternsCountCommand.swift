@@ -3,7 +3,7 @@ import LogStream
 import Matching
 import Rules
 
-/// `logtriage patterns count`: how many lines hold each literal by which signatures are found.
+/// `logtriage patterns count`: counts the lines that contain each signature literal.
 package enum PatternsCountCommand: Command {
   package static let redactsItself = true
 
@@ -34,7 +34,7 @@ package enum PatternsCountCommand: Command {
         let counts = try lineCounts(of: literals, in: words.operands)
         return (zip(counts, texts).map { "\($0)\t\($1)" }.joined(), "", 0)
       } catch {
-        return ("", "error: \(EvidenceIntake.message(error))\n", ExitStatus.incomplete.rawValue)
+        return ("", "error: \(error.reason)\n", ExitStatus.incomplete.rawValue)
       }
     }
   }

@@ -8,9 +8,8 @@ package enum PatternsExplainCommand: Command {
     "patterns", "explain", summary: "show which rules match a line and explain near misses",
     operands: .words("LINE", 1...Int.max),
     options: [PatternFolders.option],
-    examples: [
-      "logtriage patterns explain 'FATAL:  sorry, too many clients already'"
-    ], statuses: PatternFolders.statuses)
+    examples: ["logtriage patterns explain 'FATAL:  sorry, too many clients already'"],
+    statuses: PatternFolders.statuses)
 
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext

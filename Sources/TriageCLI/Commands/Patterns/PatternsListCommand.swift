@@ -13,18 +13,13 @@ package enum PatternsListCommand: Command {
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    PatternFolders(words, commandContext).withLibrary { list($0, words.operands) }
-  }
-
-  private static func list(_ library: RuleLibrary, _ words: [String])
-    -> CommandLineProgram.Outcome
-  {
-    let words = words.map { $0.lowercased() }
-    let rows = library.rules.filter { rule in
-      let text = "\(rule.id) \(rule.summary)".lowercased()
-      return words.allSatisfy { text.contains($0) }
+    PatternFolders(words, commandContext).withLibrary { library in
+      let terms = words.operands.map { $0.lowercased() }
+      let rules = library.rules.filter { rule in
+        let text = "\(rule.id) \(rule.summary)".lowercased()
+        return terms.allSatisfy { text.contains($0) }
+      }
+      return (rules.map { "\($0.label.padded(to: 8)) \($0.id)  \($0.summary)\n" }.joined(), "", 0)
     }
-    let lines = rows.map { "\($0.label.padded(to: 8)) \($0.id)  \($0.summary)\n" }
-    return (lines.joined(), "", 0)
   }
 }

@@ -1,3 +1,5 @@
+import Rules
+
 /// `logtriage patterns path`: the folders in use.
 package enum PatternsPathCommand: Command {
   package static let redactsItself = true
@@ -11,6 +13,9 @@ package enum PatternsPathCommand: Command {
   package static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    PatternFolders(words, commandContext).listing
+    PatternFolders(words, commandContext).use { sources in
+      let folders = [sources.replacement ?? "(built in)"] + sources.added + sources.ofProject
+      return (folders.map { $0 + "\n" }.joined(), "", 0)
+    }
   }
 }

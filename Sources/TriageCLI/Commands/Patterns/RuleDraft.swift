@@ -7,7 +7,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// `logtriage patterns new`: the file of a rule, made of a line of a log.
+/// Drafts a rule file from a log line, for `logtriage patterns new`.
 enum RuleDraft {
   private static let maxBytes = 64 << 20
 

@@ -1,5 +1,5 @@
-/// Lengths of time as they are written in rules.
-enum WrittenSpan {
+/// Parses the durations in rules.
+enum RuleDuration {
   private static let units: [(suffix: String, nanoseconds: Int64)] = [
     ("ms", 1_000_000), ("s", 1_000_000_000), ("m", 60_000_000_000), ("h", 3_600_000_000_000),
     ("d", 86_400_000_000_000),
