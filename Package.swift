@@ -47,11 +47,11 @@ let package = Package(
     module("Findings", ["Basics", "Redaction"]),
     module("LogStream", ["Basics", "Platform"]),
     module("LogImport", ["Basics", "BuiltInPatterns", "LogStream", "Matching", "YAML"]),
-    module("EvidenceFiles", ["LogImport", "LogStream", "Platform"]),
+    module("EvidenceFiles", ["Basics", "LogImport", "LogStream", "Platform"]),
     module("YAML", ["Basics", "JSON"]),
     module("JSON"),
     module("Matching", ["Basics", "LogStream"]),
-    module("Health", ["Findings"]),
+    module("Health", ["Basics", "Findings"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.
@@ -91,8 +91,10 @@ let package = Package(
     module("Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),
 
     module("Diagnosis", ["Basics", "Findings", "Health", "Platform", "YAML"]),
-    module("Remedies", ["ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings"]),
-    module("ReportModel", ["Diagnosis", "Findings", "Redaction"]),
+    module(
+      "Remedies",
+      ["Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings"]),
+    module("ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
     module(
       "Rendering", ["Basics", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
       resources: [.embedInCode("Schema/report.schema.json")]),
@@ -106,7 +108,7 @@ let package = Package(
     module(
       "WeaviateTriage",
       [
-        "Analysis", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
+        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
         "Findings", "JSON", "Rendering", "ReportModel", "Weaviate", "WeaviateAdmin",
       ]),
     module(
@@ -126,7 +128,7 @@ let package = Package(
     module(
       "TriageCLI",
       [
-        "Analysis", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
+        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures", "Findings", "JSON", "Live", "LogStream", "Matching",
         "Monitoring", "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules",
         "Templates", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",

@@ -9,8 +9,20 @@ extension UInt8 {
   /// A space or a tab.
   @inlinable package var isBlank: Bool { self == 0x20 || self == 0x09 }
 
+  /// Whether it is a letter, a digit or one of some marks.
+  package func isAlphanumeric(or marks: String) -> Bool {
+    isAlphanumeric || marks.utf8.contains(self)
+  }
+
   /// The lower-case letter for a capital, and a space for what joins words: `not-found`.
   @inlinable package var folded: UInt8 {
     isUpper ? self | 0x20 : self == 0x2D || self == 0x5F ? 0x20 : self
+  }
+}
+
+extension Character {
+  /// Whether it is an ASCII letter, an ASCII digit or one of some marks.
+  package func isAlphanumeric(or marks: String) -> Bool {
+    asciiValue?.isAlphanumeric(or: marks) == true
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 
 /// Tries edits one after another and keeps those that change nothing but what is wanted.
@@ -42,7 +43,7 @@ struct PatchTrial {
       if outcome.satisfied == pending { break }
     }
     guard let best else {
-      let distinct = reasons.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
+      let distinct = reasons.distinct()
       throw .notEditable(
         service: setting.service, path: setting.path,
         reason: distinct.isEmpty ? "no place for it was found" : distinct.joined(separator: "; "))

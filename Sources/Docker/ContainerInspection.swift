@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 
 /// The configuration and state of one container, from `docker inspect`.
@@ -83,7 +84,7 @@ package struct ContainerInspection: Equatable, Sendable {
 
   /// The innermost mount that holds a path of the container; nil when it lies in the image.
   package func mount(holding path: String) -> ContainerMount? {
-    mounts.filter { path == $0.destination || path.hasPrefix($0.destination + "/") }
+    mounts.filter { path.isWithin($0.destination) }
       .max { $0.destination.utf8.count < $1.destination.utf8.count }
   }
 }

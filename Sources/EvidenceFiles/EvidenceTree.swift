@@ -1,3 +1,4 @@
+import Basics
 package import LogStream
 import Platform
 
@@ -40,7 +41,7 @@ package struct EvidenceTree: Sendable {
     if status.kind == .folder {
       list(path, relative: "", depth: 0)
     } else {
-      let name = path.split(separator: "/").last.map(String.init) ?? path
+      let name = path.lastPathPart ?? path
       add(path, status, relative: name, isNamed: true)
     }
     entries.sort { $0.path < $1.path }
@@ -249,7 +250,6 @@ package struct EvidenceTree: Sendable {
   private static func lastOfEach<Member>(
     _ members: [Member], by path: KeyPath<Member, String>
   ) -> [Member] {
-    var seen: Set<String> = []
-    return members.reversed().filter { seen.insert($0[keyPath: path]).inserted }.reversed()
+    members.reversed().distinct { $0[keyPath: path] }.reversed()
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Platform
 
 /// Writes a tar archive, member by member (POSIX.1-2017 ustar; pax headers for long names).
@@ -73,8 +74,7 @@ package struct TarWriter {
       for (index, byte) in zip(offset..., text.utf8.prefix(length)) { block[index] = byte }
     }
     func octal(_ value: Int, _ digits: Int) -> String {
-      let text = String(max(0, value), radix: 8)
-      return String(repeating: "0", count: max(0, digits - text.count)) + text
+      max(0, value).zeroPadded(to: digits, radix: 8)
     }
     set(name, 0, 100)
     set(octal(0o600, 7), 100, 7)

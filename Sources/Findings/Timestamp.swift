@@ -28,16 +28,17 @@ extension Timestamp: CustomStringConvertible {
     let date = CivilDate(daysSince1970: days)
     let seconds = nanosOfDay / 1_000_000_000
     let fraction = nanosOfDay % 1_000_000_000
-    let clock = [seconds / 3600, seconds / 60 % 60, seconds % 60].map { padded($0, 2) }
-    let day = "\(padded(date.year, 4))-\(padded(date.month, 2))-\(padded(date.day, 2))"
+    let clock = [seconds / 3600, seconds / 60 % 60, seconds % 60].map { $0.zeroPadded(to: 2) }
+    let monthAndDay = [date.month, date.day].map { $0.zeroPadded(to: 2) }.joined(separator: "-")
+    let day = "\(date.year.zeroPadded(to: 4))-\(monthAndDay)"
     return "\(day)T\(clock.joined(separator: ":"))\(Self.fractionText(fraction))Z"
   }
 
   private static func fractionText(_ fraction: Int64) -> String {
     if fraction == 0 { return "" }
-    if fraction % 1_000_000 == 0 { return "." + padded(fraction / 1_000_000, 3) }
-    if fraction % 1000 == 0 { return "." + padded(fraction / 1000, 6) }
-    return "." + padded(fraction, 9)
+    if fraction % 1_000_000 == 0 { return "." + (fraction / 1_000_000).zeroPadded(to: 3) }
+    if fraction % 1000 == 0 { return "." + (fraction / 1000).zeroPadded(to: 6) }
+    return "." + fraction.zeroPadded(to: 9)
   }
 
   /// Reads RFC 3339 text such as `2026-11-23T01:00:30.061082869Z` or with an offset `+02:00`.
@@ -62,7 +63,6 @@ extension Timestamp: CustomStringConvertible {
 
 /// Reads fixed-width numbers from the front of a text.
 private struct DigitReader {
-  private static var digits: ClosedRange<UInt8> { UInt8(ascii: "0")...UInt8(ascii: "9") }
   private var rest: Substring.UTF8View
 
   init(_ text: String) {
@@ -79,14 +79,14 @@ private struct DigitReader {
 
   mutating func number(_ count: Int) -> Int64? {
     let front = rest.prefix(count)
-    guard front.count == count, front.allSatisfy(Self.digits.contains) else { return nil }
+    guard front.count == count, front.allSatisfy(\.isDigit) else { return nil }
     rest = rest.dropFirst(count)
     return Self.value(of: front)
   }
 
   /// The digits of a fraction of a second, as nanoseconds.
   mutating func fraction() -> Int64 {
-    let front = rest.prefix(while: Self.digits.contains)
+    let front = rest.prefix(while: \.isDigit)
     rest = rest[front.endIndex...]
     let nanoseconds = front.prefix(9)
     return (nanoseconds.count..<9).reduce(Self.value(of: nanoseconds)) { value, _ in value * 10 }
@@ -105,9 +105,4 @@ private struct DigitReader {
     guard let minutes = number(2) else { return nil }
     return (hours * 3600 + minutes * 60) * (negative ? -1 : 1)
   }
-}
-
-private func padded(_ value: Int64, _ width: Int) -> String {
-  let text = String(value)
-  return String(repeating: "0", count: max(0, width - text.count)) + text
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// A set of product versions: `>=1.25.0 <1.31.17`, `<1.24, >=1.30`.
 ///
 /// A space means "and", a comma "or". A bare version or `=1.27` matches by prefix (1.27.0, 1.27.3).
@@ -51,22 +53,13 @@ package struct VersionRange: Hashable, Sendable {
   private static func condition(_ word: Substring.UTF8View) -> Condition? {
     let relation = Relation.allCases.first { word.starts(with: $0.rawValue.utf8) }
     let rest = word.dropFirst(relation?.rawValue.utf8.count ?? 0)
-    guard rest.allSatisfy(isPlain), let version = SoftwareVersion(String(Substring(rest)))
+    guard rest.allSatisfy({ $0.isAlphanumeric(or: ".-") }),
+      let version = SoftwareVersion(String(Substring(rest)))
     else { return nil }
     let numbers = rest.prefix { $0 != UInt8(ascii: "-") }
     return Condition(
       relation: relation ?? .within, version: version,
       precision: numbers.split(separator: UInt8(ascii: ".")).count)
-  }
-
-  /// Whether a byte is an ASCII letter, digit, dot or hyphen.
-  private static func isPlain(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "a")...UInt8(ascii: "z"),
-      UInt8(ascii: "A")...UInt8(ascii: "Z"), UInt8(ascii: "."), UInt8(ascii: "-"):
-      true
-    default: false
-    }
   }
 
   private static func holds(_ condition: Condition, _ version: SoftwareVersion) -> Bool {

@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 
 /// The status of one symptom, with the name of the row that decided.
@@ -140,12 +141,11 @@ package struct StackHealth: Equatable, Sendable {
   private static let maxNotes = 2
 
   private static func notes(_ facts: ServiceFacts) -> [String] {
-    var seen: Set<Int> = []
     let tail = facts.symptoms(.minor).filter { symptom in
       !symptom.isRoutine && facts.timeline.log.end.record - symptom.last.record < 2
     }
     return (facts.symptoms(.background).filter { $0.count >= HealthPolicy.minRepeats } + tail)
-      .filter { $0.kind == .line && $0.level >= .error && seen.insert($0.last.record).inserted }
+      .filter { $0.kind == .line && $0.level >= .error }.distinct(by: \.last.record)
       .prefix(maxNotes).map(Reason.note)
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 #if canImport(FoundationEssentials)
 import FoundationEssentials
 #else
@@ -67,7 +69,7 @@ package enum EngineLocation: Equatable, Sendable {
 
   private static func isHost(_ text: String) -> Bool {
     !text.isEmpty && !text.hasPrefix("-")
-      && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-:".contains($0)) }
+      && text.allSatisfy { $0.isAlphanumeric(or: "._-:") }
   }
 
   // MARK: Settings

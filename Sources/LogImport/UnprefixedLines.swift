@@ -16,7 +16,7 @@ struct UnprefixedLines: LineRewriter {
     switch prefix {
     case .same, .number: break
     case .file:
-      let file = name.split(separator: "/").last.map(String.init) ?? name
+      let file = name.lastPathPart ?? name
       ComposePrefix.write(ContainerName.service(from: file), to: output.bytes)
     case .name: ComposePrefix.write(name, to: output.bytes)
     case .pod:

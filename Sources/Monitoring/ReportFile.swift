@@ -6,8 +6,6 @@ extension String {
   package func writeDefused(to path: String, _ scope: WorkflowCommands.Scope = .all)
     throws(SystemError)
   {
-    let file = try NewFile(path: path, isPrivate: true)
-    try file.write(WorkflowCommands.defused(self, scope).utf8)
-    try file.finish()
+    try NewFile.write(WorkflowCommands.defused(self, scope).utf8, to: path, isPrivate: true)
   }
 }

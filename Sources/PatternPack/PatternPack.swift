@@ -66,9 +66,7 @@ import YAML
 
   private static func write(_ text: String, to path: String) {
     do {
-      let file = try NewFile(path: path, isPrivate: false)
-      try file.write(text.utf8)
-      try file.finish()
+      try NewFile.write(text.utf8, to: path, isPrivate: false)
     } catch {
       stop("\(path): error: cannot be written: \(error.reason)")
     }

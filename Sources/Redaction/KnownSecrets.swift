@@ -1,3 +1,5 @@
+import Basics
+
 /// An index of recognised secrets, to find them again where nothing marks them.
 struct KnownSecrets: Sendable {
   /// One encoding of a secret.

@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -18,8 +19,7 @@ struct Fault {
   /// The services that the cause is about, the one at fault first.
   var services: [ComposeService] {
     let names = [cause.service].compactMap { $0 } + cause.subjects.map(\.name) + values("service")
-    var seen: Set<String> = []
-    return names.filter { seen.insert($0).inserted }.compactMap { project[service: $0] }
+    return names.distinct().compactMap { project[service: $0] }
   }
 
   func isOf(_ classes: FailureClass...) -> Bool {

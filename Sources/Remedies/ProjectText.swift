@@ -1,3 +1,4 @@
+import Basics
 package import ComposeFile
 
 /// The files of a compose project as text, with the lines that configure each service.
@@ -20,18 +21,15 @@ package struct ProjectText {
   }
 
   /// The folder of the compose file within the input, with its slash.
-  var folder: String {
-    let file = project.mainFiles.first ?? ""
-    return file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
-  }
+  var folder: String { project.mainFiles.first?.folderPrefix ?? "" }
 
   func bytes(_ path: String) -> [UInt8]? { readFile(path) }
 
   /// A path of the input as seen from the folder of the compose file.
   func projectPath(_ path: String) -> String {
-    let relative = path.hasPrefix(folder) ? String(path.dropFirst(folder.count)) : path
+    let relative = String(path.trimmingPrefix(folder))
     let isMounted = project.services.flatMap(\.volumes).contains { mount in
-      source(of: mount).map { path == $0 || path.hasPrefix($0 + "/") } ?? false
+      source(of: mount).map { path.isWithin($0) } ?? false
     }
     let isCopy = relative.hasPrefix("files/") && !isMounted && !project.files.contains(path)
     return isCopy ? String(relative.dropFirst("files/".count)) : relative
@@ -111,7 +109,7 @@ package struct ProjectText {
   /// The likely intended source of a bind mount whose source is missing or empty.
   func intendedSource(of mount: VolumeMount) -> (wrong: String, right: String)? {
     guard let source = source(of: mount), !source.isEmpty, source.hasPrefix(folder),
-      !paths.contains(where: { $0 == source || $0.hasPrefix(source + "/") })
+      !paths.contains(where: { $0.isWithin(source) })
     else { return nil }
     let used = project.services.flatMap(\.volumes).compactMap(self.source(of:)) + project.files
     var unused: Set<String> = []

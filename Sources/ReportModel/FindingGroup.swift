@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 
 /// All findings of one id, shown as one observation about several subjects.
@@ -16,10 +17,7 @@ package struct FindingGroup: Equatable, Sendable {
   package var subjects: [Subject] { Set(findings.compactMap(\.subject)).sorted() }
 
   /// The evidence without duplicates, grouped by subject.
-  package var samples: [Evidence] {
-    var seen: Set<Evidence> = []
-    return findings.flatMap(\.samples).filter { seen.insert($0).inserted }
-  }
+  package var samples: [Evidence] { findings.flatMap(\.samples).distinct() }
 
   /// Captured values of all subjects by placeholder name.
   package var values: [String: [String]] {

@@ -1,3 +1,5 @@
+import Basics
+
 /// Escapes control and format characters, so that untrusted text cannot control a terminal.
 package enum SanitizedText {
   /// The maximum number of combining marks per character; more would overlap other lines.
@@ -36,7 +38,7 @@ package enum SanitizedText {
       if scalar == "\n" || scalar == "\t" || visible(scalar) == nil {
         result.unicodeScalars.append(scalar)
       } else {
-        for unit in String(scalar).utf16 { result += "\\u" + hex(UInt32(unit), digits: 4) }
+        for unit in String(scalar).utf16 { result += "\\u" + unit.zeroPadded(to: 4, radix: 16) }
       }
     }
     return result
@@ -60,21 +62,16 @@ package enum SanitizedText {
   /// The escape sequence for an unsafe scalar; nil for a safe one.
   private static func visible(_ scalar: Unicode.Scalar) -> String? {
     switch scalar.value {
-    case 0..<0x20, 0x7f: return "\\x" + hex(scalar.value, digits: 2)
-    case 0x80..<0xa0: return "\\u{" + hex(scalar.value, digits: 2) + "}"
+    case 0..<0x20, 0x7f: return "\\x" + scalar.value.zeroPadded(to: 2, radix: 16)
+    case 0x80..<0xa0: return "\\u{" + scalar.value.zeroPadded(to: 2, radix: 16) + "}"
     case 0x200c, 0x200d: return nil
     case 0..<0xad: return nil
     default: break
     }
     switch scalar.properties.generalCategory {
     case .format, .lineSeparator, .paragraphSeparator, .control:
-      return "\\u{" + hex(scalar.value, digits: 4) + "}"
+      return "\\u{" + scalar.value.zeroPadded(to: 4, radix: 16) + "}"
     default: return nil
     }
-  }
-
-  private static func hex(_ value: UInt32, digits: Int) -> String {
-    let text = String(value, radix: 16)
-    return String(repeating: "0", count: max(0, digits - text.count)) + text
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// The bytes that mean something in YAML.
 extension UInt8 {
   static let tab: UInt8 = 0x09
@@ -47,12 +49,7 @@ extension UInt8 {
     }
   }
 
-  var isDecimalDigit: Bool { self >= 0x30 && self <= 0x39 }
-
-  var isWordByte: Bool {
-    isDecimalDigit || self == .dash || (self >= 0x41 && self <= 0x5A)
-      || (self >= 0x61 && self <= 0x7A)
-  }
+  var isWordByte: Bool { isAlphanumeric || self == .dash }
 
   /// The value of a hexadecimal digit.
   var hexValue: UInt32? {

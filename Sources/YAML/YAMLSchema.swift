@@ -1,3 +1,5 @@
+import Basics
+
 /// The rules that resolve an untagged plain scalar to a value.
 package enum YAMLSchema: Sendable {
   /// The core schema of YAML 1.2.2 (10.3).
@@ -15,7 +17,7 @@ package enum YAMLSchema: Sendable {
     default: break
     }
     guard let first = text.utf8.first,
-      first.isDecimalDigit || first == UInt8(ascii: "+") || first == .dash || first == .dot
+      first.isDigit || first == UInt8(ascii: "+") || first == .dash || first == .dot
     else { return .string(text) }
     if let number = integer(text) { return number }
     if let float = float(text) { return .float(float) }
@@ -32,7 +34,7 @@ extension YAMLSchema {
     let isSigned = isNegative || digits.first == "+"
     if isSigned { digits.removeFirst() }
     if self == .compose { digits.removeAll { $0 == "_" } }
-    guard digits.utf8.first?.isDecimalDigit == true else { return nil }
+    guard digits.utf8.first?.isDigit == true else { return nil }
     let (radix, prefix) = radix(of: digits, isSigned: isSigned)
     return Self.number(digits.dropFirst(prefix), radix: radix, isNegative: isNegative)
   }
@@ -77,18 +79,18 @@ extension YAMLSchema {
   private func isFloat(_ text: String) -> Bool {
     var rest = Substring(text)
     if rest.first == "-" || rest.first == "+" { rest.removeFirst() }
-    let whole = rest.prefix { $0.utf8.allSatisfy(\.isDecimalDigit) }
+    let whole = rest.prefix { $0.utf8.allSatisfy(\.isDigit) }
     rest.removeFirst(whole.count)
     var fraction: Substring = ""
     if rest.first == "." {
       rest.removeFirst()
-      fraction = rest.prefix { $0.utf8.allSatisfy(\.isDecimalDigit) }
+      fraction = rest.prefix { $0.utf8.allSatisfy(\.isDigit) }
       rest.removeFirst(fraction.count)
     }
     guard !whole.isEmpty || !fraction.isEmpty else { return false }
     guard rest.first == "e" || rest.first == "E" else { return rest.isEmpty }
     rest.removeFirst()
     if rest.first == "-" || rest.first == "+" { rest.removeFirst() }
-    return !rest.isEmpty && rest.utf8.allSatisfy(\.isDecimalDigit)
+    return !rest.isEmpty && rest.utf8.allSatisfy(\.isDigit)
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 extension YAMLStream {
   /// Requires UTF-8 without control characters (5.1, 5.2), before anything is parsed.
   ///
@@ -21,7 +23,8 @@ extension YAMLStream {
         throw failure(
           at: offset, of: source,
           byte < 0x80
-            ? "a control character; write it as \\x\(hex(byte)) in double quotes"
+            ? "a control character; write it as \\x\(byte.zeroPadded(to: 2, radix: 16)) "
+              + "in double quotes"
             : "the text is not UTF-8 here; save it as UTF-8")
       }
       offset += length
@@ -78,10 +81,6 @@ extension YAMLStream {
     case 0xEF: return source[offset + 1] == 0xBF && source[offset + 2] >= 0xBE
     default: return false
     }
-  }
-
-  private static func hex(_ byte: UInt8) -> String {
-    (byte < 16 ? "0" : "") + String(byte, radix: 16)
   }
 
   /// The bytes of the character at an offset; 0 when it is not UTF-8 (RFC 3629, 4).

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Diagnosis
 import Failures
@@ -78,7 +79,7 @@ struct IgnoreList {
   func note(findings: Int, lines: Int) -> String? {
     guard !written.isEmpty else { return nil }
     let counts = [(findings, "finding"), (lines, "log line")].filter { $0.0 > 0 }
-      .map { "\($0) \($1)\($0 == 1 ? "" : "s")" }
+      .map { $0.counting($1) }
     let what = counts.isEmpty ? "nothing" : counts.joined(separator: " and ")
     return "Ignored on request: \(what) (\(written.joined(separator: ", ")))."
   }

@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Docker
 import Failures
@@ -144,13 +145,12 @@ struct JudgedFindings {
       let timeline = timelines.timelines.first(where: { $0.name == name })
     else { return nil }
     let decisions = health.services[name]?.symptoms ?? []
-    var seen: Set<String> = []
     let lines = zip(timeline.symptoms, decisions).filter { $0.0.level > .note }.map {
       symptom, decision in
       "  \(decision.status.rawValue) [\(decision.rule)] \(symptom.level), \(symptom.count) x: "
         + symptom.text
     }
     return ["\(name): \(status.state.rawValue) [\(status.rule)] \(status.reason)"]
-      + lines.filter { seen.insert($0).inserted }
+      + lines.distinct()
   }
 }

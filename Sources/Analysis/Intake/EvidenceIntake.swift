@@ -1,3 +1,4 @@
+import Basics
 import EvidenceFiles
 import LogImport
 package import LogStream
@@ -57,9 +58,8 @@ package struct EvidenceIntake {
     files.sort { $0.path < $1.path }
     markEnvironmentFiles()
     let empty = files(.empty)
-    if !hasEvidence, problems.isEmpty, let first = empty.first {
-      let rest = empty.count > 1 ? " and \(empty.count - 1) more" : ""
-      problems.append("\(first.path)\(rest): \(Self.empty)")
+    if !hasEvidence, problems.isEmpty, !empty.isEmpty {
+      problems.append("\(empty.map(\.path).listed(max: 1)): \(Self.empty)")
     }
   }
 

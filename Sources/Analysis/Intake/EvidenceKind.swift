@@ -1,3 +1,4 @@
+import Basics
 import Docker
 import LogStream
 
@@ -48,7 +49,7 @@ package enum EvidenceKind: Equatable {
       self = known
       return
     }
-    let name = path.split(separator: "/").last.map(String.init) ?? path
+    let name = path.lastPathPart ?? path
     let folders = path.split(separator: "/").dropLast().map(String.init)
     if Self.isResponse(name, folders) {
       self = .apiResponse

@@ -1,3 +1,4 @@
+import Basics
 package import ComposeFile
 import Diagnosis
 package import Docker
@@ -161,11 +162,11 @@ package struct EvidenceReader {
     let files = intake.files(.composeFile)
     guard !files.isEmpty else { return nil }
     let chosen = Self.projectFiles(files.map(\.path))
-    let folder = chosen.first?.lastIndex(of: "/").map { String(chosen[0][...$0]) } ?? ""
+    let folder = chosen.first?.folderPrefix ?? ""
     let project = ComposeProject(
       files: chosen,
       environmentFiles: labels.environmentFiles(in: folder) { fileReader($0) != nil },
-      folder: labels.name ?? folder.split(separator: "/").last.map(String.init),
+      folder: labels.name ?? folder.lastPathPart,
       readFile: fileReader)
     for file in files {
       let isUsed = project.files.contains(file.path)
@@ -186,7 +187,7 @@ package struct EvidenceReader {
     let shallow = paths.sorted {
       ($0.split(separator: "/").count, $0) < ($1.split(separator: "/").count, $1)
     }
-    func name(_ path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
+    func name(_ path: String) -> String { path.lastPathPart ?? path }
     let base = shallow.first { KnownStack.standardFiles.contains(name($0)) } ?? shallow.first
     guard let base else { return [] }
     let folder = base.dropLast(name(base).count)

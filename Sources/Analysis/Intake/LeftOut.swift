@@ -1,3 +1,4 @@
+import Basics
 import EvidenceFiles
 
 /// Unreadable parts of an input that may contain the fault.
@@ -14,9 +15,7 @@ struct LeftOut {
   var problems: [String] {
     Dictionary(grouping: skipped, by: \.reason).sorted { $0.key < $1.key }.map { reason, group in
       let names = group.map(\.path).sorted()
-      let more = names.count - Self.maxNames
-      let list =
-        names.prefix(Self.maxNames).joined(separator: ", ") + (more > 0 ? " and \(more) more" : "")
+      let list = names.listed(max: Self.maxNames)
       return names.count == 1
         ? "\(list): not read (\(reason)); the rest is analysed without it"
         : "\(names.count) files or folders were not read (\(reason)): \(list); the rest is analysed "

@@ -1,3 +1,4 @@
+import Basics
 import EvidenceFiles
 
 /// One log of the evidence: a file, or the parts of a rotated set, oldest first.
@@ -51,7 +52,7 @@ package struct LogName: Hashable, Comparable, Codable {
   /// The path of its oldest part, which represents the log.
   var first: String { paths.first ?? "" }
   /// The name of its newest file, after which its service is called.
-  var fileName: String { paths.last?.split(separator: "/").last.map(String.init) ?? "" }
+  var fileName: String { paths.last?.lastPathPart ?? "" }
 
   package static func < (left: LogName, right: LogName) -> Bool {
     (left.first, left.piece ?? 0) < (right.first, right.piece ?? 0)

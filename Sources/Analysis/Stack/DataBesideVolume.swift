@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Docker
@@ -15,8 +16,7 @@ enum DataBesideVolume {
     in project: ComposeProject, _ library: RuleLibrary,
     inspections: [ContainerInspection] = [], readFile: ComposeProject.FileReader = { _ in nil }
   ) -> [Finding] {
-    let file = project.mainFiles.first ?? ""
-    let folder = file.lastIndex(of: "/").map { String(file[...$0]) } ?? ""
+    let folder = project.mainFiles.first?.folderPrefix ?? ""
     return project.services.compactMap { service in
       let container = inspections.first { $0.service == service.name }
       let paths =

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Findings
 
@@ -34,7 +35,7 @@ struct FailureContext {
       sentences.append("The image is \(image.value), \(image.origin).")
     }
     let mounts = service.volumes.filter { mount in
-      words.contains { $0 == mount.target || $0.hasPrefix(mount.target + "/") }
+      words.contains { $0.isWithin(mount.target) }
     }
     let isOfFiles = line.failureClass.map(Self.ofFiles.contains) ?? false
     sentences += (mounts.isEmpty && isOfFiles ? service.volumes : mounts).map { mount in

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Docker
 import Findings
@@ -47,7 +48,7 @@ struct ServiceOwner {
 
   private static func isUnprivileged(_ user: String) -> Bool {
     user.first.map { $0.isLetter || $0.isNumber } == true
-      && user.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "_-:".contains($0)) }
+      && user.allSatisfy { $0.isAlphanumeric(or: "_-:") }
       && !["0", "root"].contains(user.prefix { $0 != ":" })
   }
 }

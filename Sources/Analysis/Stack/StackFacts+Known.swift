@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -23,9 +24,7 @@ extension StackFacts {
         if let endpoint = identity.endpoint { service.names["endpoint"] = [endpoint] }
         return service
       })
-    stack.composeFile = project?.mainFiles.first.map { path in
-      path.split(separator: "/").last.map(String.init) ?? path
-    }
+    stack.composeFile = project?.mainFiles.first.map { $0.lastPathPart ?? $0 }
     let labels = ProjectLabels(inspections.filter { !$0.service.contains("/") })
     stack.project = labels.name ?? project?.name?.value
     stack.composeOptions = labels.composeOptions

@@ -1,3 +1,4 @@
+import Basics
 package import ComposeFile
 package import Docker
 package import Findings
@@ -47,7 +48,7 @@ package struct StackFacts {
       names[container.service] = container.service
       // As a bundle of several projects names its files.
       if let project = container.project {
-        let own = container.service.split(separator: "/").last.map(String.init) ?? ""
+        let own = container.service.lastPathPart ?? ""
         names["\(project)-\(own)"] = container.service
       }
       // Files are named after ids, whole or as `docker ps` shows them.

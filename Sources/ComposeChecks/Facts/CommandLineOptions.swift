@@ -1,11 +1,6 @@
 import ComposeFile
 
 extension ComposeService {
-  /// The words of the entrypoint and the command, as far as the file sets them.
-  var commandWords: [String] {
-    (entrypoint?.value ?? []) + (command?.value ?? [])
-  }
-
   /// The value of a command line option, given as `--name value`, `--name=value` or `-n value`.
   ///
   /// The last one wins, as in nearly all programs; values of a repeated list option are joined

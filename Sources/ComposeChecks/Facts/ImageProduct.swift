@@ -1,3 +1,5 @@
+import Basics
+
 /// Recognizes products and versions by the names of images.
 package enum ImageProduct {
   /// The product of an image, such as `postgres` for `postgres:18.1-alpine`; nil if it is not
@@ -29,6 +31,6 @@ package enum ImageProduct {
   /// An image without its registry, path and digest.
   private static func nameAndTag(_ image: String) -> String {
     let path = image.split(separator: "@").first.map(String.init) ?? image
-    return path.split(separator: "/").last.map(String.init) ?? path
+    return path.lastPathPart ?? path
   }
 }

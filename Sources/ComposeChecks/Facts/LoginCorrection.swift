@@ -1,3 +1,4 @@
+import Basics
 package import ComposeFile
 package import Findings
 
@@ -41,8 +42,8 @@ extension CheckedStack {
     guard variable.name == connection.host.variable else {
       return named != nil || accounts.kind == "redis" ? correction : nil
     }
-    let user = accounts.kind == "redis" ? endpoint.user ?? "" : Self.encoded(account.name)
-    let encoded = Self.encoded(password.value)
+    let user = accounts.kind == "redis" ? endpoint.user ?? "" : account.name.percentEncoded
+    let encoded = password.value.percentEncoded
     let login = "\(user):\(encoded == password.value ? reference : encoded)"
     guard let value = Self.url(variable.value, login: "\(user):\(encoded)") else { return nil }
     correction.value = value
@@ -58,14 +59,5 @@ extension CheckedStack {
     let at = rest.prefix { $0 != "?" }.lastIndex(of: "@")
     let host = at.map { rest[rest.index(after: $0)...] } ?? rest
     return "\(text[..<marks[0].upperBound])\(login)@\(host)"
-  }
-
-  private static func encoded(_ text: String) -> String {
-    text.utf8.map { byte in
-      let character = Character(Unicode.Scalar(byte))
-      let isPlain = character.isLetter || character.isNumber || "-._~".contains(character)
-      if byte < 0x80, isPlain { return String(character) }
-      return (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
-    }.joined()
   }
 }

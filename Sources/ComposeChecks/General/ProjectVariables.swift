@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Findings
 
@@ -78,11 +79,7 @@ struct ProjectVariables: ComposeCheck {
     ]
   }
 
-  private static func listed(_ names: [String]) -> String {
-    let distinct = names.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }
-    let shown = distinct.prefix(3).joined(separator: ", ")
-    return distinct.count > 3 ? shown + " and \(distinct.count - 3) more" : shown
-  }
+  private static func listed(_ names: [String]) -> String { names.distinct().listed(max: 3) }
 
   private func passThrough(_ service: ComposeService) -> [Finding] {
     guard let first = service.unsetPassThroughs.first else { return [] }
@@ -138,7 +135,7 @@ struct ProjectVariables: ComposeCheck {
 extension ResolvedSetting {
   /// The variable's name, or the path of any other setting.
   fileprivate var shortName: String {
-    path.hasPrefix("environment.") ? String(path.dropFirst("environment.".count)) : path
+    String(path.trimmingPrefix("environment."))
   }
 
   /// The value as written; hidden for a secret that does not start with `${`.

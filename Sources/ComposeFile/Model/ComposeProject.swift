@@ -1,3 +1,5 @@
+import Basics
+
 /// The compose files of one project, resolved the way compose resolves them.
 package struct ComposeProject: Sendable {
   /// Reads a file of the project; the path is relative to the project, nil means there is none.
@@ -41,7 +43,7 @@ package struct ComposeProject: Sendable {
     self = withoutActuallyEscaping(readFile) {
       ComposeProject(
         files, scope, environmentFiles ?? dotEnv, profiles: profiles,
-        folder: folder ?? beside.split(separator: "/").last.map(String.init), readFile: $0)
+        folder: folder ?? beside.lastPathPart, readFile: $0)
     }
   }
 

@@ -130,13 +130,6 @@ struct Interpolation {
     guard let first = text.first, !first.isDigit else {
       return text.prefix(0)
     }
-    return text.prefix { byte in
-      switch byte {
-      case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-        UInt8(ascii: "_"), UInt8(ascii: "0")...UInt8(ascii: "9"):
-        true
-      default: false
-      }
-    }
+    return text.prefix { $0.isAlphanumeric(or: "_") }
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// The name of a project, which compose gives to every file as `COMPOSE_PROJECT_NAME`.
 ///
 /// The shell's variable wins, then the top-level `name`, then the folder's name
@@ -42,9 +44,7 @@ enum ProjectName {
 
   /// Lower case without what container names may not have.
   private static func normalized(_ name: String) -> String {
-    let kept = name.lowercased().filter { character in
-      character.isASCII && (character.isLetter || character.isNumber || "_-".contains(character))
-    }
+    let kept = name.lowercased().filter { $0.isAlphanumeric(or: "_-") }
     return String(kept.drop { "_-".contains($0) })
   }
 }

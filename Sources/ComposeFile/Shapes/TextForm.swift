@@ -1,3 +1,5 @@
+import Basics
+
 /// A required syntax for a string value.
 package enum TextForm: Sendable {
   case wholeNumber, duration, size, flag
@@ -18,8 +20,7 @@ package enum TextForm: Sendable {
 
   /// Whether a text may name a service, a volume or a network.
   static func isName(_ text: String) -> Bool {
-    !text.isEmpty
-      && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "_.-".contains($0)) }
+    !text.isEmpty && text.allSatisfy { $0.isAlphanumeric(or: "_.-") }
   }
 
   /// What a value without quotes may be.

@@ -145,8 +145,7 @@ struct ScalarText {
       case "\r": output += "\\r"
       case "\t": output += "\\t"
       case _ where scalar.value < 0x20 || scalar.value == 0x7F:
-        let digits = String(scalar.value, radix: 16)
-        output += "\\x" + (digits.count < 2 ? "0" : "") + digits
+        output += "\\x" + scalar.value.zeroPadded(to: 2, radix: 16)
       default: output.unicodeScalars.append(scalar)
       }
     }

@@ -1,3 +1,5 @@
+import Basics
+
 /// The facts about one service that commands need; unknown ones are nil or empty.
 package struct KnownService: Equatable, Sendable {
   /// The compose service, or the name of its log.
@@ -42,7 +44,7 @@ package struct KnownService: Equatable, Sendable {
   /// The mount that holds a path; without one the first that is read-only.
   func mount(holding path: String?) -> Mount? {
     guard let path else { return mounts.first(where: \.isReadOnly) }
-    return mounts.filter { path == $0.target || path.hasPrefix($0.target + "/") }
+    return mounts.filter { path.isWithin($0.target) }
       .max { $0.target.utf8.count < $1.target.utf8.count }
   }
 }

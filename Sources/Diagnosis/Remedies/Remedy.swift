@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 
 /// The steps that repair one cause, in an order that loses no data.
@@ -112,6 +113,6 @@ extension Remedy.Step {
   }
 
   private static func lines(_ texts: [String]) -> String? {
-    texts.isEmpty ? nil : texts.distinct(by: \.self).joined(separator: "\n")
+    texts.isEmpty ? nil : texts.distinct().joined(separator: "\n")
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// Writes the remedy of a cause for the stack at hand.

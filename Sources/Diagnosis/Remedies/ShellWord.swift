@@ -1,3 +1,5 @@
+import Basics
+
 /// Quotes untrusted text as one shell argument.
 package enum ShellWord {
   /// Returns the quoted argument; nil if the text is unsafe in a command.
@@ -24,15 +26,7 @@ package enum ShellWord {
 
   /// Whether the text needs no escaping in a shell, SQL or JSON.
   static func isPlain(_ text: String) -> Bool {
-    !text.isEmpty
-      && text.utf8.allSatisfy { byte in
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-          UInt8(ascii: "0")...UInt8(ascii: "9"):
-          true
-        default: "_-./:@%+,".utf8.contains(byte)
-        }
-      }
+    !text.isEmpty && text.utf8.allSatisfy { $0.isAlphanumeric(or: "_-./:@%+,") }
   }
 }
 

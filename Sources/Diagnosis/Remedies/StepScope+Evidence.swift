@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import Health
 
@@ -9,7 +10,7 @@ extension StepScope {
     let findings = text.observations.findings(supporting)
     let named = findings.compactMap(\.subject) + subjects
     var services = named.filter { [.service, .container, .node].contains($0.kind) }
-      .map { text.base.stack[$0.name]?.service ?? $0.name }.distinct(by: \.self)
+      .map { text.base.stack[$0.name]?.service ?? $0.name }.distinct()
     var found: [String: [String]] = [:]
     for (name, values) in findings.flatMap(\.values) {
       let known = found[name] ?? []

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// Adds backup steps before a container is recreated whose data is on no volume.

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// Describes the missing inputs that would decide about a cause, and what each would show.
@@ -51,13 +52,12 @@ struct UnseenEvidence {
       let (one, other) = (Self.rank(left), Self.rank(right))
       return one == other ? left.finding < right.finding : one < other
     }
-    let signs = ranked.map { "\"\(Self.label($0.finding))\"" }.distinct(by: \.self)
-    let shown = signs.prefix(Self.maxSigns).joined(separator: ", ")
-    let more = signs.count > Self.maxSigns ? " and \(signs.count - Self.maxSigns) more" : ""
+    let signs = ranked.map { "\"\(Self.label($0.finding))\"" }.distinct()
+    let shown = signs.listed(max: Self.maxSigns)
     let opposite =
       ranked.contains { $0.strength == .always }
       ? ". If that is missing, this cause is unlikely" : ""
-    return "\(input), to look for \(shown)\(more)\(opposite)"
+    return "\(input), to look for \(shown)\(opposite)"
   }
 
   private func name(_ kind: InputKind) -> String {
@@ -77,7 +77,7 @@ struct UnseenEvidence {
 
   /// The name of an absent finding: `weaviate/api/several-leaders` as `several leaders`.
   private static func label(_ finding: String) -> String {
-    let last = finding.split(separator: "/").last.map(String.init) ?? finding
+    let last = finding.lastPathPart ?? finding
     return String(last.map { $0 == "-" ? " " : $0 })
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// The paths that checks look at. All of them come from the engine, none from a log.
 extension ContainerInspection {
   private static let maxCheckedMounts = 16
@@ -7,7 +9,7 @@ extension ContainerInspection {
     let system = ["/proc", "/sys", "/dev", "/run", "/var/run"]
     let own = mounts.filter { mount in
       mount.destination.hasPrefix("/") && mount.source != "/"
-        && !system.contains { mount.source == $0 || mount.source.hasPrefix($0 + "/") }
+        && !system.contains { mount.source.isWithin($0) }
     }
     return Array(own.sorted { $0.destination < $1.destination }.prefix(Self.maxCheckedMounts))
   }

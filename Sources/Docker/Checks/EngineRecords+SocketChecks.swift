@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 extension EngineRecords {
@@ -75,9 +76,6 @@ extension EngineRecords {
   }
 
   private static func describe(_ service: String, _ sockets: [ListeningSocket]) -> String {
-    var texts: [String] = []
-    for socket in sockets where !texts.contains(socket.text) { texts.append(socket.text) }
-    return "\(service) listens only on \(texts.prefix(12).joined(separator: ", "))"
-      + (texts.count > 12 ? " and \(texts.count - 12) more" : "")
+    "\(service) listens only on \(sockets.map(\.text).distinct().listed(max: 12))"
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 
 extension EngineRecords {
@@ -61,7 +62,7 @@ enum PathErrorKind: String {
   case denied, missing, folder
 
   init?(_ id: String) {
-    let name = id.split(separator: "/").last.map(String.init) ?? ""
+    let name = id.lastPathPart ?? ""
     let denied = [
       "not-writable", "not-permitted", "cannot-write", "cannot-create", "chown-failed",
       "not-readable",

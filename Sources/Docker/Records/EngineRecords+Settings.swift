@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 extension EngineRecords {
@@ -139,7 +140,7 @@ extension EngineRecords {
     if mount.destination == "/data", container.image.contains("redis") { return true }
     return Self.dataVariables.contains { name in
       guard let path = container.variable(name), !path.isEmpty else { return false }
-      return path == mount.destination || path.hasPrefix(mount.destination + "/")
+      return path.isWithin(mount.destination)
     }
   }
 

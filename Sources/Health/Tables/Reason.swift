@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// The reason for a service's state, as a phrase that follows its name.
@@ -32,7 +33,7 @@ struct Reason {
     // A restarted container reports exit status 0.
     let isKnown = !crashes.isEmpty || facts.container?.phase == .restarting
     let details =
-      [restarts > 0 ? count(restarts, "restart") : nil, isKnown ? ending(status, facts) : nil]
+      [restarts > 0 ? restarts.counting("restart") : nil, isKnown ? ending(status, facts) : nil]
       .compactMap { $0 }.joined(separator: ", ")
     let verb = isKnown && status == 0 ? "keeps exiting" : "keeps crashing"
     return Reason(
@@ -138,9 +139,5 @@ struct Reason {
   private static func duration(_ seconds: Double) -> String {
     let whole = max(1, Int(seconds.rounded()))
     return whole < 120 ? "\(whole) s" : whole < 7200 ? "\(whole / 60) min" : "\(whole / 3600) h"
-  }
-
-  private static func count(_ number: Int, _ noun: String) -> String {
-    "\(number) \(noun)\(number == 1 ? "" : "s")"
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Remedies
 
@@ -24,8 +25,7 @@ struct EditableFiles {
     let sources = Set(project.services.flatMap(\.volumes).compactMap(Self.source))
     var unused: Set<String>?
     return project.services.flatMap { service in
-      let start = (service.entrypoint?.value ?? []) + (service.command?.value ?? [])
-      let named = Set(start.compactMap { $0.split(separator: "/").last.map(String.init) })
+      let named = Set(service.commandWords.compactMap(\.lastPathPart))
       return service.volumes.flatMap { mount -> [(path: String, target: String)] in
         guard var source = Self.source(of: mount) else { return [] }
         let isVacant = self.isVacant(source)

@@ -1,4 +1,5 @@
 import Analysis
+import Basics
 import ComposeChecks
 import ComposeFile
 import Docker
@@ -101,8 +102,8 @@ package struct LiveEvidence {
   ) {
     let files = composeFiles.isEmpty ? Self.composeFiles(inspections) : composeFiles
     guard let first = files.first else { return }
-    let folder = first.lastIndex(of: "/").map { String(first[...$0]) } ?? ""
-    let names = files.map { $0.hasPrefix(folder) ? String($0.dropFirst(folder.count)) : $0 }
+    let folder = first.folderPrefix
+    let names = files.map { String($0.trimmingPrefix(folder)) }
     let read: ComposeProject.FileReader = { path in
       let fullPath = path.hasPrefix("/") ? path : folder + path
       return (try? DescriptorSource(path: fullPath).bytes(limit: 4 << 20)).map(PlainText.utf8)
@@ -110,7 +111,7 @@ package struct LiveEvidence {
     let labels = ProjectLabels(inspections)
     let project = ComposeProject(
       files: names, environment: environment, environmentFiles: labels.environmentFiles,
-      folder: labels.name ?? folder.split(separator: "/").last.map(String.init), readFile: read)
+      folder: labels.name ?? folder.lastPathPart, readFile: read)
     evidence.notices += project.warnings.prefix(20).map { "\($0)" }
     guard !project.services.isEmpty else { return }
     evidence.project = project

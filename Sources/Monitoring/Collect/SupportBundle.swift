@@ -1,4 +1,5 @@
 import Analysis
+import Basics
 import Docker
 import Findings
 package import Live
@@ -270,9 +271,7 @@ package struct SupportBundle {
 
   /// A file name that cannot escape its folder.
   private static func fileName(_ text: String) -> String {
-    let safe = text.map {
-      $0.isASCII && ($0.isLetter || $0.isNumber || "_.-".contains($0)) ? $0 : "-"
-    }
+    let safe = text.map { $0.isAlphanumeric(or: "_.-") ? $0 : "-" }
     let name = String(safe.prefix(120))
     return name.allSatisfy { $0 == "." } ? "-" : name
   }

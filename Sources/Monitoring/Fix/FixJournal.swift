@@ -57,9 +57,7 @@ package struct FixJournal {
     let path = "\(folder)/\(Int64(Date().timeIntervalSince1970 * 1e6)).json"
     do {
       try FileSystem.makeFolders(folder)
-      let file = try NewFile(path: path, isPrivate: true)
-      try file.write(try JSONEncoder().encode(entry))
-      try file.finish()
+      try NewFile.write(JSONEncoder().encode(entry), to: path, isPrivate: true)
     } catch {
       throw FixFailure(reason: "no copy can be kept in \(folder); nothing was changed")
     }

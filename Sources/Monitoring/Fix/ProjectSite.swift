@@ -1,4 +1,5 @@
 import Analysis
+import Basics
 package import Docker
 package import Live
 
@@ -96,7 +97,7 @@ struct ContainerChanges {
     let parents = Set(paths.map { $0[..<($0.lastIndex(of: "/") ?? $0.startIndex)] })
     return paths.filter { path in
       !parents.contains(path[...])
-        && !(Self.scratch + mounts).contains { path == $0 || path.hasPrefix($0 + "/") }
+        && !(Self.scratch + mounts).contains { path.isWithin($0) }
         && !mounts.contains { $0.hasPrefix(path + "/") }
         && Self.scratchNames.isDisjoint(with: path.split(separator: "/"))
         && !Self.scratchEndings.contains(where: path.hasSuffix)

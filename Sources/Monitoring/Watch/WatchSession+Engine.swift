@@ -1,4 +1,5 @@
 import Analysis
+import Basics
 import ComposeFile
 import Diagnosis
 import Docker
@@ -23,9 +24,8 @@ extension WatchSession {
     let unknown = follower.unknownNames(listed)
     if !unknown.isEmpty {
       let existing = Set(listed.map { $0.service.isEmpty ? $0.name : $0.service }).sorted()
-      let names = existing.prefix(20).joined(separator: ", ")
-      let rest = existing.count > 20 ? " and \(existing.count - 20) more" : ""
-      let found = existing.isEmpty ? "there are no containers" : "available: \(names)\(rest)"
+      let names = existing.listed(max: 20)
+      let found = existing.isEmpty ? "there are no containers" : "available: \(names)"
       let text = "no container or service is called \(unknown.joined(separator: ", ")); \(found)"
       // Without names, containers that are created later are followed too.
       guard unknown.count < options.names.count else { return text }

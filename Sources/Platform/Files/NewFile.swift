@@ -70,6 +70,15 @@ package final class NewFile {
     return nil
   }
 
+  /// Writes a whole file and puts it in place.
+  package static func write(_ bytes: some Collection<UInt8>, to path: String, isPrivate: Bool)
+    throws(SystemError)
+  {
+    let file = try NewFile(path: path, isPrivate: isPrivate)
+    try file.write(bytes)
+    try file.finish()
+  }
+
   /// Writes all of the bytes.
   package func write(_ bytes: some Collection<UInt8>) throws(SystemError) { try file.write(bytes) }
 

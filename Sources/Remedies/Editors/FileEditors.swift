@@ -11,7 +11,7 @@ enum LineEndEditor: Editor {
     guard fault.isOf(.startCommandBroken, .fileMissing) else { return nil }
     let named = fault.values("file", "path", "entrypoint")
     for service in fault.services {
-      let start = named + (service.entrypoint?.value ?? []) + (service.command?.value ?? [])
+      let start = named + service.commandWords
       let names = Set(start.compactMap { $0.split(separator: "/").last })
       let mounted = fault.text.mountedFiles(of: service).filter {
         names.contains($0.target.split(separator: "/").last ?? "")

@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -30,7 +31,7 @@ enum HealthCheckEditor: Editor {
       ["http://", "localhost", "127.0.0.1"].contains { word.hasPrefix($0) }
     }
     guard urls.count == 1,
-      urls[0].allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || ":/._-?=".contains($0)) })
+      urls[0].allSatisfy({ $0.isAlphanumeric(or: ":/._-?=") })
     else { return nil }
     return urls[0].hasPrefix("http://") ? urls[0] : "http://" + urls[0]
   }
@@ -44,7 +45,7 @@ enum HealthCheckEditor: Editor {
       let url = url(in: words)
     else { return nil }
     let container = fault.evidence.containers(of: service.name).first
-    let start = (service.entrypoint?.value ?? []) + (service.command?.value ?? [])
+    let start = service.commandWords
     let texts = [service.image?.value ?? ""] + start + (container?.command ?? [])
     let hints = Set(texts.flatMap { $0.split { !$0.isLetter } })
     func has(_ variable: String, _ names: Substring...) -> Bool {
@@ -141,7 +142,7 @@ struct AccessLog {
       let words = line.split { " \"".contains($0) }
       guard let verb = words.firstIndex(where: { ["GET", "HEAD", "OPTIONS"].contains($0) }),
         let path = words.dropFirst(verb + 1).first, path.hasPrefix("/"), path.count < 64,
-        path.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "/_-.".contains($0)) })
+        path.allSatisfy({ $0.isAlphanumeric(or: "/_-.") })
       else { continue }
       let status = words.dropFirst(verb + 2).prefix(2).compactMap { Int($0) }.first
       if status == 200 || status == 204 { succeeded.insert(String(path)) }

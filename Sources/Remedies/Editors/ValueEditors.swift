@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -164,9 +165,7 @@ enum SpellingEditor: Editor {
 
   /// The plain words of a line; text of a log must not bring syntax into a file.
   private static func words(_ line: String) -> [String] {
-    let all = line.prefix(2000).split {
-      !$0.isASCII || !($0.isLetter || $0.isNumber || "_-".contains($0))
-    }
+    let all = line.prefix(2000).split { !$0.isAlphanumeric(or: "_-") }
     return Set(all.filter { $0.count >= 4 && $0.first?.isLetter == true }).map(String.init).sorted()
   }
 }

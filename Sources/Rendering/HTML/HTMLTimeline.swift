@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import ReportModel
 
@@ -45,9 +46,7 @@ extension HTMLPage {
   }
 
   private func drawing(_ events: [Event]) -> String {
-    var lanes: [String] = []
-    for event in events where !lanes.contains(event.lane) { lanes.append(event.lane) }
-    lanes = Array(lanes.prefix(Self.maxLanes))
+    let lanes = events.map(\.lane).distinct().prefix(Self.maxLanes)
     guard let start = events.map(\.first).min(), let end = events.map(\.last).max() else {
       return ""
     }

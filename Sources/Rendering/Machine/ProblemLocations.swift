@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import ReportModel
 
@@ -10,8 +11,7 @@ struct ProblemLocations {
 
   init(_ report: TriageReport) {
     all = report.problems
-    var seen: Set<String> = []
-    rules = all.filter { seen.insert($0.id).inserted }
+    rules = all.distinct(by: \.id)
     byID = report.groups.byID
   }
 

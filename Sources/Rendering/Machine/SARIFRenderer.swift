@@ -57,10 +57,8 @@ package struct SARIFRenderer: Sendable {
     let locations = results.locations(of: problem)
     let primary = locations.first { $0.isCompose }?.evidence ?? locations.first?.evidence
     // SARIF 2.1.0 section 3.27.22: no two related locations are alike.
-    var seen: Set<String> = []
-    let related = locations.map(\.evidence).filter { evidence in
-      evidence != primary && seen.insert("\(evidence.location)\n\(evidence.text)").inserted
-    }.prefix(Self.maxLocations)
+    let related = locations.map(\.evidence).filter { $0 != primary }
+      .distinct { "\($0.location)\n\($0.text)" }.prefix(Self.maxLocations)
     let index = results.rules.firstIndex { $0.id == problem.id } ?? 0
     let identity = [problem.id, primary?.source ?? ""] + problem.subjects.map(\.name)
     let fingerprint = FNV.hash(identity.joined(separator: "\u{0}").utf8)

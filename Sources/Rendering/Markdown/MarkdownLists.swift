@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import ReportModel
@@ -50,10 +51,8 @@ extension MarkdownDocument {
     for group in supporting.prefix(maxCount) {
       text += observation(group)
       guard quotes else { continue }
-      var seen: Set<String> = []
-      let samples = group.samples.filter {
-        !$0.text.isEmpty && $0.line != nil && seen.insert(Prose.letters($0.text)).inserted
-      }
+      let samples = group.samples.filter { !$0.text.isEmpty && $0.line != nil }
+        .distinct { Prose.letters($0.text) }
       let keywords = cause.objects + Prose.words([group.title])
       for sample in samples.prefix(2) {
         text += block(Fault.Quote(evidence: sample, keywords: keywords), indent: 2)
@@ -192,10 +191,7 @@ extension MarkdownDocument {
       text += "; " + Phrase.count(seen.damaged.count, "input") + " partly read"
     }
     if !seen.unseen.isEmpty {
-      let names = seen.unseen.prefix(6).map { MarkdownText.code($0.what) }.joined(separator: ", ")
-      text +=
-        "; not there: \(names)"
-        + (seen.unseen.count > 6 ? " and \(seen.unseen.count - 6) more" : "")
+      text += "; not there: " + seen.unseen.map { MarkdownText.code($0.what) }.listed(max: 6)
     }
     let tail =
       MarkdownText.inline(report.redactionPhrase) + ". "

@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import ReportModel
@@ -31,7 +32,7 @@ struct TerminalBrief {
 
   private func evidence(of fault: Fault, on page: inout TerminalPage) {
     func write(_ location: String, _ text: (_ width: Int) -> String) {
-      let name = location.split(separator: "/").last.map(String.init) ?? location
+      let name = location.lastPathPart ?? location
       let label = Wrapping.cut(name, width: page.columns / 2) + " | "
       page.line(
         [(label, .faint), (text(page.columns - 2 - DisplayWidth.of(label)), .plain)], indent: 2)

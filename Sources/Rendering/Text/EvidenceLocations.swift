@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// Abbreviates evidence locations: `logs/node1.log:58`, `node2:57`, `compose.yaml:11, 28`.
@@ -38,8 +39,7 @@ enum EvidenceLocations {
   }
 
   private static func sources(of samples: [Evidence]) -> [String] {
-    var seen: Set<String> = []
-    return samples.map(\.source).filter { seen.insert($0).inserted }
+    samples.map(\.source).distinct()
   }
 
   private static func location(_ name: String, _ lines: [Int]) -> String {

@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import ReportModel
@@ -24,9 +25,7 @@ struct NoveltyText {
   /// The prefix of a new line: its severity, count, first time and services.
   func head(_ line: NovelLine) -> String {
     let since = line.sample.time.map { " since \(Phrase.clock($0))" } ?? ""
-    let services = line.services.prefix(3).joined(separator: ", ")
-    let more = line.services.count > 3 ? " and \(line.services.count - 3) more" : ""
-    let scope = line.services.isEmpty ? "" : " in \(services)\(more)"
+    let scope = line.services.isEmpty ? "" : " in \(line.services.listed(max: 3))"
     return "\(line.severity.rawValue), \(Phrase.number(line.count))x\(since)\(scope): "
   }
 

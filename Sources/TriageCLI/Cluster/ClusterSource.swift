@@ -1,4 +1,5 @@
 import Analysis
+import Basics
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -60,10 +61,6 @@ struct ClusterSource {
 
   // MARK: Live nodes
 
-  private static let defaultFiles = [
-    "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml",
-  ]
-
   /// Finds the nodes of a compose file by their published ports, and adds those that were named.
   ///
   /// Without options it uses the compose file in the current folder; nil if there is none.
@@ -71,8 +68,8 @@ struct ClusterSource {
     endpoints = arguments.endpoints
     var files = arguments.composeFiles
     if files.isEmpty, endpoints.isEmpty {
-      guard let file = Self.defaultFiles.first(where: { (try? commandContext.readFile($0)) != nil })
-      else { return nil }
+      let found = KnownStack.standardFiles.first { (try? commandContext.readFile($0)) != nil }
+      guard let file = found else { return nil }
       files = [file]
     }
     if !files.isEmpty { readCompose(files, commandContext.environment, commandContext.readFile) }
@@ -84,8 +81,8 @@ struct ClusterSource {
   private mutating func readCompose(
     _ files: [String], _ environment: [String: String], _ readFile: (String) throws -> [UInt8]
   ) {
-    let folder = files[0].lastIndex(of: "/").map { String(files[0][...$0]) } ?? ""
-    let names = files.map { $0.hasPrefix(folder) ? String($0.dropFirst(folder.count)) : $0 }
+    let folder = files[0].folderPrefix
+    let names = files.map { String($0.trimmingPrefix(folder)) }
     let project = ComposeProject(files: names, environment: environment) { path in
       (try? readFile(folder + path)).map(PlainText.utf8)
     }

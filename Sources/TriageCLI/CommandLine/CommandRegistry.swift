@@ -1,3 +1,5 @@
+import Basics
+
 /// All commands, in the order of the overview.
 package enum CommandRegistry {
   package static let commands: [any Command.Type] = general + repairs
@@ -39,10 +41,7 @@ package enum CommandRegistry {
   ]
 
   /// The first words of commands, each once.
-  static var firstWords: [String] {
-    var seen: Set<String> = []
-    return commands.map { $0.syntax.name[0] }.filter { seen.insert($0).inserted }
-  }
+  static var firstWords: [String] { commands.map { $0.syntax.name[0] }.distinct() }
 
   /// The commands whose name starts with a word.
   static func group(_ word: String) -> [any Command.Type] {

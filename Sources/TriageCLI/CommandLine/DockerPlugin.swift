@@ -1,4 +1,5 @@
 import Analysis
+import JSON
 
 /// The protocol of Docker CLI plugins, for when the program is started as `docker-triage`.
 enum DockerPlugin {
@@ -27,9 +28,9 @@ enum DockerPlugin {
     return .outcome(ExitStatus.usage.error(message))
   }
 
-  private static let metadata = """
-    {"SchemaVersion":"0.1.0","Vendor":"logtriage","Version":"\(Release.version)",\
-    "ShortDescription":"Find what is broken in a stack, why, and how to fix it"}
-
-    """
+  private static let metadata =
+    JSONOutput.members([
+      "SchemaVersion": "0.1.0", "Vendor": "logtriage", "Version": .string(Release.version),
+      "ShortDescription": "Find what is broken in a stack, why, and how to fix it",
+    ]).line + "\n"
 }

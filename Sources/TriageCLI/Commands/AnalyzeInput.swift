@@ -1,3 +1,4 @@
+import Basics
 import Docker
 import Live
 import Monitoring
@@ -62,6 +63,6 @@ enum AnalyzeInput {
   /// Whether a word may be the name of a container: it is no file, and no path.
   static func mayBeName(_ word: String) -> Bool {
     word != "-" && !word.contains("/") && !FileManager.default.fileExists(atPath: word)
-      && word.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "_.-".contains($0)) }
+      && word.allSatisfy { $0.isAlphanumeric(or: "_.-") }
   }
 }

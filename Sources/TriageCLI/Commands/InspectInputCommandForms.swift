@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import JSON
 import LogStream
@@ -107,9 +108,8 @@ extension InspectInputCommand {
   /// Seconds with three digits behind the point.
   private static func seconds(_ nanoseconds: Int64) -> String {
     let milliseconds = (nanoseconds.magnitude + 500_000) / 1_000_000
-    let rest = String(milliseconds % 1000)
     return (nanoseconds < 0 && milliseconds > 0 ? "-" : "") + "\(milliseconds / 1000)."
-      + String(repeating: "0", count: 3 - rest.count) + rest
+      + (milliseconds % 1000).zeroPadded(to: 3)
   }
 
   // MARK: JSON

@@ -36,9 +36,7 @@ package enum InstallDocsCommand: Command {
       do throws(SystemError) {
         try FileSystem.makeFolders(
           String(file.prefix(upTo: file.lastIndex(of: "/") ?? file.endIndex)))
-        let output = try NewFile(path: file, isPrivate: false)
-        try output.write(text.utf8)
-        try output.finish()
+        try NewFile.write(text.utf8, to: file, isPrivate: false)
         written += file + "\n"
       } catch {
         return (

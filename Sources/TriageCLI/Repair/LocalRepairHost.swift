@@ -57,9 +57,7 @@ struct LocalRepairHost: RepairHost {
   private func write(_ bytes: [UInt8], to path: String) throws {
     let mode = (try? FileManager.default.attributesOfItem(atPath: path))?[.posixPermissions]
     do {
-      let file = try NewFile(path: path, isPrivate: true)
-      try file.write(bytes)
-      try file.finish()
+      try NewFile.write(bytes, to: path, isPrivate: true)
     } catch {
       throw RepairError.failed("\(path) cannot be written: \(error.reason)")
     }

@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 
 /// Finds the modules, endpoints, models and vectors in the schema that explain logged errors.
@@ -80,7 +81,7 @@ package struct CollectionNeeds {
         "collection-vectors",
         collection.vectorNames.isEmpty
           ? "\(collection.name) has no named vectors"
-          : "\(collection.name) has the named vectors \(Self.list(collection.vectorNames))",
+          : "\(collection.name) has the named vectors \(collection.vectorNames.listed(max: 8))",
         ["collection": [collection.name]])
     }
   }
@@ -90,12 +91,7 @@ package struct CollectionNeeds {
       "collection-names",
       collections.isEmpty
         ? "The schema has no collection"
-        : "The schema has \(Self.list(collections.map(\.name).sorted()))", [:])
-  }
-
-  private static func list(_ names: [String]) -> String {
-    names.prefix(8).joined(separator: ", ")
-      + (names.count > 8 ? " and \(names.count - 8) more" : "")
+        : "The schema has \(collections.map(\.name).sorted().listed(max: 8))", [:])
   }
 
   private func finding(_ name: String, _ title: String, _ values: [String: [String]]) -> Finding {

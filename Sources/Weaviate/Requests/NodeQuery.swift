@@ -166,10 +166,7 @@ package struct NodeQuery: Sendable {
 
   /// Whether a name is valid for a collection, and so needs no escaping in a path or in GraphQL.
   package static func isPlain(_ name: String) -> Bool {
-    !name.isEmpty && name.utf8.count <= 255
-      && name.utf8.allSatisfy { byte in
-        byte.isAlphanumeric || byte == 0x5f
-      }
+    !name.isEmpty && name.utf8.count <= 255 && name.utf8.allSatisfy { $0.isAlphanumeric(or: "_") }
   }
 
   /// Whether listing shards in this version loads all that are lazy

@@ -1,3 +1,4 @@
+import Basics
 import JSON
 import Weaviate
 
@@ -25,7 +26,7 @@ extension ProbeRecord {
   /// The request for the copy that one node holds.
   func read(from node: String, through base: String, _ settings: ProbeSettings) -> HTTPRequest {
     let query =
-      node == Self.unknownHolder ? "consistency_level=ONE" : "node_name=\(Self.escaped(node))"
+      node == Self.unknownHolder ? "consistency_level=ONE" : "node_name=\(node.percentEncoded)"
     return HTTPRequest(
       .get, path(base, query), bearer: settings.bearer,
       timeout: settings.timeout, maxResponseBytes: Self.maxResponseBytes)
@@ -39,19 +40,7 @@ extension ProbeRecord {
   }
 
   private func path(_ base: String, _ query: String) -> String {
-    let tenantField = tenant.map { "&tenant=\(Self.escaped($0))" } ?? ""
+    let tenantField = tenant.map { "&tenant=\($0.percentEncoded)" } ?? ""
     return "\(base)/v1/objects/\(collection)/\(id)?\(query)\(tenantField)"
-  }
-
-  /// Percent-encodes all but unreserved characters (RFC 3986).
-  private static func escaped(_ text: String) -> String {
-    text.utf8.map { byte in
-      let character = Character(UnicodeScalar(byte))
-      if byte < 0x80, character.isLetter || character.isNumber || "-._~".contains(character) {
-        return String(character)
-      }
-      let hex = String(byte, radix: 16, uppercase: true)
-      return "%" + (hex.count < 2 ? "0" : "") + hex
-    }.joined()
   }
 }

@@ -30,8 +30,7 @@ package struct ProbeRecord: Equatable, Sendable {
   /// A UUID of the shape of version 4 whose first group is `ltri` in ASCII.
   private static func id(_ collection: String, _ tenant: String?) -> String {
     let hash = FNV.hash(Array(collection.utf8) + [0] + Array((tenant ?? "").utf8))
-    let hex = String(hash, radix: 16)
-    let digits = Array(String(repeating: "0", count: 16 - hex.count) + hex)
+    let digits = Array(hash.zeroPadded(to: 16, radix: 16))
     return "6c747269-\(String(digits[0..<4]))-4\(String(digits[4..<7]))-"
       + "8\(String(digits[7..<10]))-\(String(digits[10..<16]))000001"
   }

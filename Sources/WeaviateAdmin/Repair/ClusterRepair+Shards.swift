@@ -1,3 +1,4 @@
+import Basics
 import JSON
 import Weaviate
 
@@ -162,7 +163,7 @@ extension ClusterRepair {
     guard isPanic || line.contains("restore hnsw index"),
       !otherCauses.contains(where: { line.contains($0) })
     else { return nil }
-    let words = line.split { !($0.isASCII && ($0.isLetter || $0.isNumber)) && $0 != "_" }
+    let words = line.split { !$0.isAlphanumeric(or: "_") }
     for index in words.indices.dropLast(4) where words[index] == "shard" {
       let next = words[(index + 1)...(index + 4)].map(String.init)
       if next[1] == "of", next[2] == "index" { return (next[3], next[0]) }

@@ -1,3 +1,4 @@
+import Analysis
 import Findings
 package import Weaviate
 
@@ -82,7 +83,7 @@ package struct ClusterDocument: Encodable {
     notObservable = tables.unobserved
   }
 
-  package var text: String { PageFormat.jsonText(self) }
+  package var text: String { prettyJSON ?? "{}\n" }
 }
 
 extension ClusterDocument.Collection {

@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import Weaviate
@@ -126,9 +127,7 @@ struct ClusterTables {
   var collectionIssues: [String] {
     let affected = survey.collections.filter { !$0.issues.isEmpty }
     return Self.grouped(affected) { $0.issues == $1.issues }.map { first, all in
-      let names = all.prefix(8).map(\.name).joined(separator: ", ")
-      let more = all.count > 8 ? " and \(all.count - 8) more" : ""
-      return "\(names)\(more): \(first.issues.joined(separator: "; "))"
+      "\(all.map(\.name).listed(max: 8)): \(first.issues.joined(separator: "; "))"
     }
   }
 

@@ -1,3 +1,4 @@
+import Analysis
 import Rendering
 import ReportModel
 package import WeaviateAdmin
@@ -17,7 +18,7 @@ package struct ProbePage {
     case .terminal:
       lines.flatMap { Wrapping.lines($0, width: width) }.joined(separator: "\n") + "\n"
     case .markdown: lines.map { "- \(SanitizedText.line($0))\n" }.joined()
-    case .json: PageFormat.jsonText(ProbeDocument(report))
+    case .json: ProbeDocument(report).prettyJSON ?? "{}\n"
     }
   }
 

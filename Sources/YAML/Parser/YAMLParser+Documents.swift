@@ -124,7 +124,7 @@ extension YAMLParser {
     let parts = readDirectiveWord().split(separator: ".", omittingEmptySubsequences: false)
     let isVersion =
       parts.count == 2
-      && parts.allSatisfy { !$0.isEmpty && $0.utf8.allSatisfy(\.isDecimalDigit) }
+      && parts.allSatisfy { !$0.isEmpty && $0.utf8.allSatisfy(\.isDigit) }
     guard isVersion else { throw failure("%YAML needs a version such as 1.2", at: start) }
     guard parts[0] == "1" else {
       throw failure("YAML \(parts.joined(separator: ".")) is not known; use 1.2", at: start)

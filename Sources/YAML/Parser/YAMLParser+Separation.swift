@@ -44,7 +44,7 @@ extension YAMLParser {
   }
 
   /// Returns a count with its noun.
-  static func spaces(_ count: Int) -> String { count == 1 ? "1 space" : "\(count) spaces" }
+  static func spaces(_ count: Int) -> String { count.counting("space") }
 
   private var isCommentAllowedHere: Bool {
     position == lineStart || source[position - 1].isBlank || dialect == .lenient

@@ -119,10 +119,7 @@ extension Endpoint {
 
   private static func isHost(_ text: Substring) -> Bool {
     !text.isEmpty && text.utf8.count <= 253
-      && text.utf8.allSatisfy { byte in
-        byte.isAlphanumeric
-          || byte == 45 || byte == 46 || byte == 95
-      }
+      && text.utf8.allSatisfy { $0.isAlphanumeric(or: "-._") }
   }
 
   private static func percentDecoded(_ text: Substring) -> String {

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Findings
 
@@ -67,7 +68,7 @@ extension ComposeService {
   var mountsConfiguration: Bool {
     !configs.isEmpty
       || volumes.contains { mount in
-        let last = mount.target.split(separator: "/").last.map(String.init) ?? ""
+        let last = mount.target.lastPathPart ?? ""
         return mount.kind == .bind && mount.target != officialProduct?.dataPath
           && (last.contains(".") || mount.target.hasPrefix("/etc") || last.contains("conf"))
           && !mount.target.contains("initdb")

@@ -71,6 +71,9 @@ package struct ComposeService: Sendable {
   /// The location of the service's key.
   package var origin: SettingOrigin { node.origin }
 
+  /// The words of the entrypoint and the command, as far as the file sets them.
+  package var commandWords: [String] { (entrypoint?.value ?? []) + (command?.value ?? []) }
+
   /// The value of an environment variable that the container gets; nil when it has none.
   package subscript(environment name: String) -> EnvironmentVariable? {
     environment.first { $0.name == name }

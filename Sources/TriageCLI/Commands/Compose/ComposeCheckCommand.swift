@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Findings
@@ -52,7 +53,7 @@ package struct ComposeCheckCommand: Command {
     }.map(\.element)
     let shown = ordered.filter { showsAll || $0.severity != .neutral }
     let hidden = ordered.count - shown.count
-    let note = hidden == 0 ? "" : "\(hidden) neutral \(hidden == 1 ? "note" : "notes") (--all)\n"
+    let note = hidden == 0 ? "" : "\(hidden.counting("neutral note")) (--all)\n"
     if shown.isEmpty { return "nothing to report\n" + note }
     return shown.map { entry($0, project) }.joined(separator: "\n")
       + (note.isEmpty ? "" : "\n" + note)

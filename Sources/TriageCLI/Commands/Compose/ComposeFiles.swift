@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import EvidenceFiles
 
@@ -15,22 +16,18 @@ struct ComposeFiles {
   }
 
   /// The folder of the first file, with `/` at its end; empty for the current one.
-  var folder: String {
-    files.first?.lastIndex(of: "/").map { String(files[0][...$0]) } ?? ""
-  }
+  var folder: String { files.first?.folderPrefix ?? "" }
 
   /// The paths relative to that folder.
   var names: [String] { files.map(relative) }
 
   /// The path of any file relative to that folder.
-  private func relative(_ file: String) -> String {
-    file.hasPrefix(folder) ? String(file.dropFirst(folder.count)) : file
-  }
+  private func relative(_ file: String) -> String { String(file.trimmingPrefix(folder)) }
 
   /// The name of the project's folder; nil where the files are in a folder without a known name.
   private func folderName(_ environment: [String: String]) -> String? {
     let path = folder.isEmpty || folder == "./" ? environment["PWD"] ?? "" : folder
-    return path.split(separator: "/").last.map(String.init)
+    return path.lastPathPart
   }
 
   /// Reads the project; texts may be UTF-8 or UTF-16.

@@ -1,3 +1,4 @@
+import Basics
 import Weaviate
 
 extension CollectionCopy {
@@ -88,9 +89,8 @@ extension CollectionCopy {
       (sources + [target]).contains { $0.knownTenants(of: name)?.states[tenant] == .inactive }
     }
     guard !inactive.isEmpty else { return nil }
-    let more = inactive.count > 20 ? " and \(inactive.count - 20) more" : ""
     return "inactive tenants are active while they are copied, and stay so if the copy is killed "
-      + "(\(inactive.prefix(20).joined(separator: ", "))\(more))"
+      + "(\(inactive.listed(max: 20)))"
   }
 
   private var vectorizerNote: String? {

@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import Findings
 
@@ -64,7 +65,7 @@ struct RaftBootstrapExpect: WeaviateCheck {
       ] : [node.change("RAFT_BOOTSTRAP_EXPECT", to: node.raftJoin == nil ? nil : String(listed))]
     return Self.aboveList.finding(
       .error, node.service,
-      "RAFT_BOOTSTRAP_EXPECT is \(expect), RAFT_JOIN has \(listed) name\(listed == 1 ? "" : "s")",
+      "RAFT_BOOTSTRAP_EXPECT is \(expect), RAFT_JOIN has \(listed.counting("name"))",
       proves: "The server refuses to start: it must be less than or equal to the length of "
         + "RAFT_JOIN, which is the node itself when it is unset.",
       at: [node.setting("RAFT_BOOTSTRAP_EXPECT")?.evidence, node.setting("RAFT_JOIN")?.evidence],

@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Findings
@@ -104,7 +105,7 @@ struct RaftJoinContent: WeaviateCheck {
         isIntended ? .info : .warning, node.service,
         "\(node.hostname ?? node.service.name) is not in RAFT_JOIN, so it is no voter",
         proves: "A non-voter holds schema and data, but does not count for quorum: the "
-          + "\(voters) voter\(voters == 1 ? "" : "s") tolerate \((max(1, voters) - 1) / 2) failures.",
+          + "\(voters.counting("voter")) tolerate \((max(1, voters) - 1) / 2) failures.",
         at: [node.setting("RAFT_JOIN")?.evidence, node.hostnameEvidence],
         values: ["missing": [node.hostname ?? ""], "wanted": [cluster.wanted.raftJoin]],
         // All lists have to change; the first finding carries all the changes.

@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Findings
@@ -87,9 +88,7 @@ extension [Finding] {
   /// The names captured under a key, without the quotes and brackets that clients add:
   /// `MISTRAL_APIKEY"}]}`.
   func names(_ key: String) -> [String] {
-    func isInName(_ character: Character) -> Bool {
-      character.isASCII && (character.isLetter || character.isNumber || "_-".contains(character))
-    }
+    func isInName(_ character: Character) -> Bool { character.isAlphanumeric(or: "_-") }
     let names = flatMap { $0.values[key] ?? [] }.map {
       String($0.drop { !isInName($0) }.prefix(while: isInName).prefix(128))
     }

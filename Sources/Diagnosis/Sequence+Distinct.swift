@@ -1,7 +1,0 @@
-extension Sequence {
-  /// The first element for each key, in their order.
-  func distinct<Key: Hashable>(by key: (Element) -> Key) -> [Element] {
-    var seen: Set<Key> = []
-    return filter { seen.insert(key($0)).inserted }
-  }
-}
