@@ -11,21 +11,21 @@ package struct Assessment: Equatable, Sendable {
   /// The verdict in one or two sentences.
   package var summary: String
   /// Present causes, the most probable first.
-  package var causes: [CauseScore]
-  package var ruledOut: [RuledOutCause]
-  package var risks: [Risk]
-  package var recovered: [RecoveredEpisode]
+  package var causes: [CauseScore] = []
+  package var ruledOut: [RuledOutCause] = []
+  package var risks: [Risk] = []
+  package var recovered: [RecoveredEpisode] = []
   /// One per accepted cause at most, in the order of the causes.
-  package var remedies: [Remedy]
+  package var remedies: [Remedy] = []
   package var nextCheck: NextCheck?
   /// The impact of the faults on users of the stack.
-  package var effects: [Effect]
+  package var effects: [Effect] = []
   /// The dated findings in time order.
-  package var timeline: [TimelineEntry]
+  package var timeline: [TimelineEntry] = []
   /// How the first error or warning relates to the causes.
   package var onset: Onset?
   /// Whether there is any sign of a fault; an unknown stack may only lack signs that it works.
-  package var isFaultSeen: Bool
+  package var isFaultSeen: Bool = true
   /// The state of each service, sorted by name.
   package var services: [ServiceStatus] = []
   /// The ongoing faults, the most important first.
@@ -37,26 +37,6 @@ package struct Assessment: Equatable, Sendable {
 
   /// Whether something is broken or unexplained.
   package var isBroken: Bool { verdict == .faulty || verdict == .unknown && isFaultSeen }
-
-  package init(
-    verdict: Verdict, summary: String, causes: [CauseScore] = [],
-    ruledOut: [RuledOutCause] = [], risks: [Risk] = [], recovered: [RecoveredEpisode] = [],
-    remedies: [Remedy] = [], nextCheck: NextCheck? = nil, effects: [Effect] = [],
-    timeline: [TimelineEntry] = [], onset: Onset? = nil, isFaultSeen: Bool = true
-  ) {
-    self.isFaultSeen = isFaultSeen
-    self.verdict = verdict
-    self.summary = summary
-    self.causes = causes
-    self.ruledOut = ruledOut
-    self.risks = risks
-    self.recovered = recovered
-    self.remedies = remedies
-    self.nextCheck = nextCheck
-    self.effects = effects
-    self.timeline = timeline
-    self.onset = onset
-  }
 }
 
 /// The certainty of a cause.
@@ -75,13 +55,7 @@ package struct CauseScore: Equatable, Sendable {
     package var id: String
     package var separatedBy: String
     /// Between 0 and 1.
-    package var probability: Double
-
-    package init(id: String, separatedBy: String, probability: Double = 0) {
-      self.id = id
-      self.separatedBy = separatedBy
-      self.probability = probability
-    }
+    package var probability: Double = 0
   }
 
   /// The cause's id (`weaviate/raft-not-joined`).
@@ -92,22 +66,22 @@ package struct CauseScore: Equatable, Sendable {
   package var title: String
   /// A paragraph: what happens and why, for the versions at hand.
   package var explanation: String
-  package var subjects: [Subject]
+  package var subjects: [Subject] = []
   package var first: Timestamp?
   package var last: Timestamp?
   /// Ids of the supporting findings, strongest first.
-  package var supporting: [String]
+  package var supporting: [String] = []
   /// Ids of the opposing findings.
-  package var opposing: [String]
+  package var opposing: [String] = []
   /// Descriptions of missing evidence that would decide.
-  package var missing: [String]
+  package var missing: [String] = []
   /// Causes and findings that follow from it here.
-  package var leadsTo: [String]
-  package var rivals: [Rival]
+  package var leadsTo: [String] = []
+  package var rivals: [Rival] = []
   /// What kind of fault it is, where that is known.
   package var failureClass: FailureClass?
   /// The hosts, ports, paths, settings and so on that it is about.
-  package var objects: [String]
+  package var objects: [String] = []
   /// The service where the change is to be made; nil where the cause names none.
   package var service: String?
   /// The root of the incident that the cause explains.
@@ -115,30 +89,6 @@ package struct CauseScore: Equatable, Sendable {
 
   /// Whether it is likely or confirmed.
   var isAccepted: Bool { confidence > .possible }
-
-  package init(
-    id: String, confidence: Confidence, probability: Double, title: String, explanation: String,
-    subjects: [Subject] = [], first: Timestamp? = nil, last: Timestamp? = nil,
-    supporting: [String] = [], opposing: [String] = [], missing: [String] = [],
-    leadsTo: [String] = [], rivals: [Rival] = [], failureClass: FailureClass? = nil,
-    objects: [String] = []
-  ) {
-    self.failureClass = failureClass
-    self.objects = objects
-    self.id = id
-    self.confidence = confidence
-    self.probability = probability
-    self.title = title
-    self.explanation = explanation
-    self.subjects = subjects
-    self.first = first
-    self.last = last
-    self.supporting = supporting
-    self.opposing = opposing
-    self.missing = missing
-    self.leadsTo = leadsTo
-    self.rivals = rivals
-  }
 }
 
 /// A plausible cause that the evidence excludes, with the reason.
@@ -147,27 +97,14 @@ package struct RuledOutCause: Equatable, Sendable {
   package var title: String
   package var because: String
   /// Ids of the findings that rule it out.
-  package var evidence: [String]
-
-  package init(id: String, title: String, because: String, evidence: [String] = []) {
-    self.id = id
-    self.title = title
-    self.because = because
-    self.evidence = evidence
-  }
+  package var evidence: [String] = []
 }
 
 /// A wrong or fragile setting that causes no failure now.
 package struct Risk: Equatable, Sendable {
   package var id: String
   package var explanation: String
-  package var evidence: [String]
-
-  package init(id: String, explanation: String, evidence: [String] = []) {
-    self.id = id
-    self.explanation = explanation
-    self.evidence = evidence
-  }
+  package var evidence: [String] = []
 }
 
 /// A fault that ended before the evidence does.
@@ -176,18 +113,7 @@ package struct RecoveredEpisode: Equatable, Sendable {
   package var explanation: String
   package var first: Timestamp?
   package var last: Timestamp?
-  package var evidence: [String]
-
-  package init(
-    id: String, explanation: String, first: Timestamp? = nil, last: Timestamp? = nil,
-    evidence: [String] = []
-  ) {
-    self.id = id
-    self.explanation = explanation
-    self.first = first
-    self.last = last
-    self.evidence = evidence
-  }
+  package var evidence: [String] = []
 }
 
 /// The read-only command that best separates the undecided causes.
@@ -196,12 +122,6 @@ package struct NextCheck: Equatable, Sendable {
   /// The ids of the causes that its output separates.
   package var separates: [String]
   package var why: String
-
-  package init(command: String, separates: [String], why: String) {
-    self.command = command
-    self.separates = separates
-    self.why = why
-  }
 }
 
 /// One impact of the faults on users of the stack.

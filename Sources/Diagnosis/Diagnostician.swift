@@ -1,5 +1,4 @@
 import Findings
-import Health
 
 /// Finds the cause of each incident, with a confidence.
 package struct Diagnostician {

@@ -14,9 +14,9 @@ package struct EvidenceBase: Sendable {
   /// Texts for the placeholders of causes, such as `weaviate.endpoints`.
   package var facts: [String: String]
   /// The ids of all log signatures, matched or not.
-  package var lineIDs: Set<String>
+  var lineIDs: Set<String>
   /// The lowest log level of each log finding's line.
-  package var lineLevels: LineLevels
+  var lineLevels: LineLevels
   /// The lines that the baseline lacks, in order of first occurrence; empty without a baseline.
   package var novel: [NovelLine] = []
   /// Whether the logs are unfiltered, so that the absence of a line counts as evidence.

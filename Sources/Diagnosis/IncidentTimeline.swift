@@ -23,20 +23,6 @@ package struct TimelineEntry: Equatable, Sendable {
   package var severity: Severity
   package var count: Int
   package var role: Role
-
-  package init(
-    first: Timestamp, last: Timestamp, finding: String, title: String, subject: Subject? = nil,
-    severity: Severity, count: Int, role: Role
-  ) {
-    self.first = first
-    self.last = last
-    self.finding = finding
-    self.title = title
-    self.subject = subject
-    self.severity = severity
-    self.count = count
-    self.role = role
-  }
 }
 
 /// The first error or warning of an incident, and how it relates to the cause.
@@ -46,12 +32,6 @@ package struct Onset: Equatable, Sendable {
   package var role: TimelineEntry.Role
   /// One or two sentences.
   package var text: String
-
-  package init(firstError: String, role: TimelineEntry.Role, text: String) {
-    self.firstError = firstError
-    self.role = role
-    self.text = text
-  }
 }
 
 /// Sorts the findings of a diagnosis by time and gives each a role.

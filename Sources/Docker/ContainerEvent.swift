@@ -24,7 +24,7 @@ package struct ContainerEvent: Equatable, Sendable {
   package var name = ""
   package var image = ""
   /// The network's name, of network events.
-  package var network = ""
+  var network = ""
   package var exitCode: Int?
   package var signal: Int?
   /// The 1-based line in its input.

@@ -27,8 +27,8 @@ package struct ContainerInspection: Equatable, Sendable {
   package var user = ""
   /// The folder that the process starts in; empty for the root.
   package var workingDirectory = ""
-  package var exposedPorts: [String] = []
-  package var healthcheck: [String] = []
+  var exposedPorts: [String] = []
+  var healthcheck: [String] = []
   package var labels: [String: String] = [:]
 
   package var state = ContainerState()
@@ -47,9 +47,9 @@ package struct ContainerInspection: Equatable, Sendable {
   package var publishedPorts: [PublishedPort] = []
   /// The ports as the engine bound them; empty unless the container runs.
   var boundPorts: [PublishedPort] = []
-  package var droppedCapabilities: [String] = []
+  var droppedCapabilities: [String] = []
   package var hasReadOnlyRoot = false
-  package var extraHosts: [String] = []
+  var extraHosts: [String] = []
   package var logDriver = ""
   var logOptions: [String: String] = [:]
 

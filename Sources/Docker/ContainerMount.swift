@@ -9,16 +9,6 @@ package struct ContainerMount: Hashable, Sendable {
   package var destination: String
   package var isWritable: Bool
 
-  package init(
-    type: String, name: String? = nil, source: String, destination: String, isWritable: Bool
-  ) {
-    self.type = type
-    self.name = name
-    self.source = source
-    self.destination = destination
-    self.isWritable = isWritable
-  }
-
   /// The key that detects a shared mount: the volume's name, or else the host path.
   package var identity: String { name ?? source }
 }

@@ -6,13 +6,13 @@ import YAML
 /// An error or warning of `docker compose up` (v1 or v2) or of the engine.
 package struct EngineMessage: Equatable, Sendable {
   /// The kind of message.
-  package enum Meaning: Equatable, Sendable {
+  enum Meaning: Equatable, Sendable {
     case failure(StartFailure)
     /// A variable of the compose file has no value, so compose uses an empty string.
     case variableNotSet(String)
   }
 
-  package var meaning: Meaning
+  var meaning: Meaning
   /// The service or container that the line names; empty when it names none.
   package var name: String
   package var text: String

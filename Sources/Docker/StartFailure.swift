@@ -3,7 +3,7 @@ import Matching
 import YAML
 
 /// The reason why the engine or compose could not start a container, classified by its error text.
-package enum StartFailure: String, CaseIterable, Sendable {
+package enum StartFailure: String, Sendable {
   case portTaken = "start-port-taken"
   case mountNotDirectory = "start-mount-not-directory"
   case bindSourceMissing = "start-bind-source-missing"

@@ -9,7 +9,7 @@ import Platform
 package struct EvidenceTree: Sendable {
   /// Bounds against hostile or careless input.
   package struct Limits: Sendable {
-    package var depth = 16
+    var depth = 16
     package var entries = 20_000
     /// The maximum decompressed size of one file.
     package var unpackedBytes = 64 << 30

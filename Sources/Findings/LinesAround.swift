@@ -13,10 +13,9 @@ package struct LinesAround: Hashable, Sendable, Codable {
   }
 
   package var before: [Line]
-  package var after: [Line]
+  package var after: [Line] = []
 
-  package init(before: [Line] = [], after: [Line] = []) {
+  package init(before: [Line]) {
     self.before = before
-    self.after = after
   }
 }

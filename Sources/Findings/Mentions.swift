@@ -7,7 +7,7 @@ package struct Mentions: Codable, Equatable, Sendable {
   /// Nil above `maxNames`, so that the result does not depend on the merge order.
   package private(set) var last: [String: Int64]? = [:]
 
-  package static let maxNames = 4096
+  static let maxNames = 4096
 
   package init() {}
 

@@ -8,16 +8,9 @@ package struct ServiceIdentity: Equatable, Sendable {
   /// The base URL of its API.
   package var endpoint: String?
   /// The sources of this mapping, sorted: `api`, `compose`, `inspect`, `log`.
-  package var knownBy: [String]
+  package var knownBy: [String] = []
 
-  package init(
-    service: String, container: String? = nil, node: String? = nil, endpoint: String? = nil,
-    knownBy: [String] = []
-  ) {
+  package init(service: String) {
     self.service = service
-    self.container = container
-    self.node = node
-    self.endpoint = endpoint
-    self.knownBy = knownBy
   }
 }

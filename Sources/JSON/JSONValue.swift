@@ -8,7 +8,7 @@ package enum JSONValue: Equatable, Sendable {
   case object([String: JSONValue])
 
   /// The maximum length of a text, in bytes.
-  package static let maxTextLength = 64 << 20
+  static let maxTextLength = 64 << 20
 
   /// Parses a text; nil if it is invalid or longer than `maxTextLength`.
   ///

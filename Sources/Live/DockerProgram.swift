@@ -44,17 +44,17 @@ package struct DockerProgram: Sendable {
   /// - Parameters:
   ///   - invocation: The command.
   ///   - seconds: The timeout, after which the program is killed.
-  ///   - limit: The maximum size of the response in bytes.
-  /// - Returns: What it printed on standard output.
+  /// - Returns: What it printed on standard output, which may have 64 MB.
   /// - Throws: The reason for the failure, with the program's message if it has one.
   package func query(
-    _ invocation: DockerInvocation, seconds: Double = 20, limit: Int = 64 << 20
+    _ invocation: DockerInvocation, seconds: Double = 20
   ) throws(Failure) -> [UInt8] {
     guard let arguments = invocation.arguments else {
       throw Failure(reason: "this is no name of a container or project")
     }
     return try output(
-      of: arguments, seconds: seconds, limit: limit, joinsErrors: invocation.includesStandardError)
+      of: arguments, seconds: seconds, limit: 64 << 20,
+      joinsErrors: invocation.includesStandardError)
   }
 
   /// Runs the program with the environment of an invocation, and waits for its output.

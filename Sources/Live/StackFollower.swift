@@ -64,7 +64,7 @@ package final class StackFollower {
   /// The containers that are followed, whether they run or not.
   package var containers: [String] { followers.keys.sorted() }
   /// How many of them are read at the moment.
-  package var active: Int { followers.values.count { $0.child != nil } }
+  var active: Int { followers.values.count { $0.child != nil } }
 
   /// Starts following the existing containers, without missing events from before the listing.
   ///

@@ -24,7 +24,7 @@ package struct RemedyEvidence {
   package var findings: FindingSet
   package var containers: [Container]
   /// The last lines of a service's log.
-  package var logTail: (_ service: String) -> [String]
+  var logTail: (_ service: String) -> [String]
 
   /// `docker compose` with the options that select the project.
   var composeCommand: String? { StepScope(stack: stack, services: []).command("{compose}") }

@@ -26,7 +26,7 @@ package struct TriageReport: Sendable {
     package var bytes: Int
     package var lines: Int
     package var records: Int
-    package var skipped: [Region]
+    package var skipped: [Region] = []
     package var damaged: [Region]
     package var used: Bool
     /// Why it was not used, or what else is worth knowing about it.
@@ -34,14 +34,13 @@ package struct TriageReport: Sendable {
 
     package init(
       path: String, format: String, bytes: Int, lines: Int = 0, records: Int = 0,
-      skipped: [Region] = [], damaged: [Region] = [], used: Bool = true, note: String? = nil
+      damaged: [Region] = [], used: Bool = true, note: String? = nil
     ) {
       self.path = path
       self.format = format
       self.bytes = bytes
       self.lines = lines
       self.records = records
-      self.skipped = skipped
       self.damaged = damaged
       self.used = used
       self.note = note
@@ -148,7 +147,7 @@ package struct TriageReport: Sendable {
   package var redacted: [String: Int]
   package var isRedacted: Bool
   /// Caveats about the report itself, such as a diff that redaction left out.
-  package var notes: [String]
+  package var notes: [String] = []
   /// The cluster as its nodes describe it; nil without API responses.
   package var cluster: ClusterMap?
   /// When it was made, RFC 3339 in UTC; nil in a report that must come out the same every time.
@@ -165,7 +164,7 @@ package struct TriageReport: Sendable {
     assessment: Assessment, findings: [Finding],
     unexplained: [Unexplained] = [], topology: [ServiceIdentity] = [], coverage: [Coverage] = [],
     inputs: [Input] = [], redacted: [String: Int] = [:], isRedacted: Bool = false,
-    notes: [String] = [], cluster: ClusterMap? = nil
+    cluster: ClusterMap? = nil
   ) {
     self.cluster = cluster
     self.toolVersion = toolVersion
@@ -178,6 +177,5 @@ package struct TriageReport: Sendable {
     self.inputs = inputs
     self.redacted = redacted
     self.isRedacted = isRedacted
-    self.notes = notes
   }
 }

@@ -45,7 +45,7 @@ package enum CommandLineProgram {
   }
 
   /// Runs one command line without printing or exiting.
-  package static func dispatch(
+  static func dispatch(
     _ arguments: [String], terminal: Terminal,
     readFile: @escaping @Sendable (String) throws -> [UInt8] = Self.readFile,
     writeOutput: (@Sendable ([UInt8]) -> String?)? = nil
@@ -108,7 +108,7 @@ package enum CommandLineProgram {
   }
 
   /// Reads a file for commands that take one; `-` is standard input.
-  package static func readFile(_ path: String) throws -> [UInt8] {
+  static func readFile(_ path: String) throws -> [UInt8] {
     if path == "-" { return try DescriptorSource(.standardInput, path: "-").bytes(limit: .max) }
     guard let data = try? Data(contentsOf: URL(filePath: path)) else { throw Unreadable() }
     return Array(data)

@@ -33,7 +33,7 @@ package struct NodeView: Sendable {
   /// Objects per collection that this node holds itself, where it was queried with a filter.
   package var ownCounts: [String: Int] = [:]
   /// Whether a request for one object returned one, per collection; missing if it failed.
-  package var hasObject: [String: Bool] = [:]
+  var hasObject: [String: Bool] = [:]
   /// State of each tenant (`HOT`, `COLD`, `FROZEN`, …), per collection.
   package var tenantStates: [String: [String: String]] = [:]
   /// Moves and copies of replicas that have not ended; nil where the node was not queried.
@@ -75,7 +75,7 @@ package struct NodeView: Sendable {
   }
 
   /// The collections in which this node counts objects but returns none, sorted.
-  package var unreadable: [String] {
+  var unreadable: [String] {
     ownCounts.filter { $0.value > 0 && hasObject[$0.key] == false }.keys.sorted()
   }
 

@@ -9,7 +9,7 @@ package struct YAMLStream: Sendable {
     /// Nodes after the expansion of aliases.
     package var nodes = 1_000_000
     /// Bytes of all scalars after the expansion of aliases.
-    package var expandedBytes = 64 << 20
+    var expandedBytes = 64 << 20
 
     package init() {}
   }

@@ -1,4 +1,4 @@
-import Docker
+@testable import Docker
 import TestSupport
 import Testing
 

@@ -1,4 +1,4 @@
-import Docker
+@testable import Docker
 import Testing
 
 /// What current versions of compose and the engine write.

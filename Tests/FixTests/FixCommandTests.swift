@@ -1,4 +1,4 @@
-import Diagnosis
+@testable import Diagnosis
 import Docker
 @testable import Monitoring
 import Redaction

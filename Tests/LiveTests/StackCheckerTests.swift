@@ -1,4 +1,4 @@
-import Docker
+@testable import Docker
 import Findings
 import Foundation
 import TestSupport

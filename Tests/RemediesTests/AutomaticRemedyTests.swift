@@ -1,5 +1,5 @@
 import ComposePatch
-import Diagnosis
+@testable import Diagnosis
 import Findings
 import Remedies
 import Testing

@@ -1,4 +1,4 @@
-import Diagnosis
+@testable import Diagnosis
 import Findings
 @testable import Rendering
 @testable import ReportModel

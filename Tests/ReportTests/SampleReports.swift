@@ -1,4 +1,4 @@
-import Diagnosis
+@testable import Diagnosis
 import Findings
 import ReportModel
 
@@ -51,10 +51,13 @@ extension TriageReport {
         template: "unexpected shape of {value} in telemetry push", count: 12, severity: .warning,
         sample: Evidence(source: "logs/weaviate-node1.log", line: 90, text: "unexpected shape"))
     ],
-    topology: (1...3).map {
-      ServiceIdentity(
-        service: "weaviate-node\($0)", container: "stack-weaviate-node\($0)-1", node: "node\($0)",
-        endpoint: "http://localhost:808\($0 - 1)", knownBy: ["compose", "log"])
+    topology: (1...3).map { (number: Int) in
+      var identity = ServiceIdentity(service: "weaviate-node\(number)")
+      identity.container = "stack-weaviate-node\(number)-1"
+      identity.node = "node\(number)"
+      identity.endpoint = "http://localhost:808\(number - 1)"
+      identity.knownBy = ["compose", "log"]
+      return identity
     },
     coverage: (1...3).map { Coverage("api/weaviate-node\($0)/statistics", .present) } + [
       Coverage("events", .notObservable(why: "no docker events were saved"))

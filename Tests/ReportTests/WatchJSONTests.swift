@@ -1,4 +1,4 @@
-import Diagnosis
+@testable import Diagnosis
 import Findings
 @testable import Redaction
 @testable import Rendering

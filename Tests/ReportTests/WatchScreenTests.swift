@@ -1,5 +1,5 @@
 import ReportModel
-import Diagnosis
+@testable import Diagnosis
 import Findings
 @testable import Redaction
 @testable import Rendering

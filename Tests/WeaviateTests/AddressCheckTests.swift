@@ -1,6 +1,6 @@
 import Findings
 import Testing
-import Weaviate
+@testable import Weaviate
 
 /// The stored addresses of RAFT against the current ones.
 @Suite struct AddressCheckTests {

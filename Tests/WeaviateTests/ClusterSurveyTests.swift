@@ -1,5 +1,5 @@
 import Findings
-import Weaviate
+@testable import Weaviate
 import Testing
 
 /// The verdict and the rows of the verification table.

@@ -1,5 +1,5 @@
 import Findings
-import Weaviate
+@testable import Weaviate
 import Testing
 
 /// What the schema adds to errors.

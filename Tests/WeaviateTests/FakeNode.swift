@@ -1,5 +1,5 @@
 import Findings
-import Weaviate
+@testable import Weaviate
 import Foundation
 
 /// One node as a test describes it; `FakeCluster` builds its responses.

@@ -1,5 +1,5 @@
 import Findings
-import Weaviate
+@testable import Weaviate
 import Foundation
 import TestSupport
 import Testing

@@ -1,4 +1,4 @@
-import Weaviate
+@testable import Weaviate
 import Foundation
 import TestSupport
 import Testing

@@ -36,7 +36,7 @@ package struct LogSet {
 /// The identity of a log.
 package struct LogName: Hashable, Comparable, Codable {
   package var paths: [String]
-  package var isCombined: Bool
+  var isCombined: Bool
   /// The container that its path in a bundle names.
   var container: String?
   /// Its position among the pieces of a paste, which share one path.

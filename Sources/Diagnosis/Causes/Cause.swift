@@ -3,7 +3,7 @@ package import Findings
 /// A known cause, as defined by its file in `Patterns/causes`.
 package struct Cause: Sendable {
   /// How often the cause produces a finding.
-  package enum Strength: String, CaseIterable, Sendable {
+  enum Strength: String, CaseIterable, Sendable {
     case always, usually, sometimes
   }
 
@@ -13,7 +13,7 @@ package struct Cause: Sendable {
   }
 
   /// How common the cause is among analysed stacks.
-  package enum Prior: String, CaseIterable, Sendable {
+  enum Prior: String, CaseIterable, Sendable {
     case rare, normal, frequent
   }
 
@@ -32,7 +32,7 @@ package struct Cause: Sendable {
   package struct Link: Sendable {
     /// An id, or `prefix/*`.
     package var finding: String
-    package var strength: Strength
+    var strength: Strength
     /// How often the finding is there without the cause, where the file states it.
     var statedLeak: Leak?
     /// Whether its presence alone makes the cause at least likely.
@@ -115,7 +115,7 @@ package struct Cause: Sendable {
   var appliesTo: String?
   package var evidence: [Link]
   /// Groups of finding ids: of each group at least one must be present.
-  package var requires: [[String]] = []
+  var requires: [[String]] = []
   package var refutedBy: [Refutation] = []
   /// Ids of findings that show that the cause has ended.
   package var overWhen: [String] = []
@@ -125,7 +125,7 @@ package struct Cause: Sendable {
   package var title: String
   package var explanation: [Passage] = []
   /// What may still be wrong when the cause is over.
-  package var afterwards: [Passage] = []
+  var afterwards: [Passage] = []
   /// Ids of findings that it accounts for and that are no evidence for it.
   package var explains: [String] = []
   package var confusedWith: [Confusion] = []

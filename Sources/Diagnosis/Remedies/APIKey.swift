@@ -6,7 +6,7 @@ package struct APIKey: Equatable, Sendable {
   package var service: String
   package var setting: String
   /// The 1-based position of the key with full access in that list.
-  package var position: Int
+  var position: Int
 
   package init(variable: String, service: String, setting: String, position: Int = 1) {
     self.variable = variable

@@ -57,11 +57,8 @@ package struct Remedy: Equatable, Sendable {
 
   package init(
     cause: String, title: String, danger: String? = nil, steps: [Step] = [],
-    changes: [SettingChange] = [], patch: String? = nil, file: String? = nil, edits: [Edit] = [],
-    isAutomatic: Bool = false
+    changes: [SettingChange] = [], patch: String? = nil, file: String? = nil
   ) {
-    self.edits = edits
-    self.isAutomatic = isAutomatic
     self.cause = cause
     self.title = title
     self.danger = danger

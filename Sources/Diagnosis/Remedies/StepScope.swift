@@ -4,7 +4,7 @@ package struct StepScope {
   /// The affected services; `{service}` is the first.
   package var services: [String]
   /// The server, if the affected services are clients.
-  package var peer: String?
+  var peer: String?
   /// Captured values by their name (`path`, `port`), the best first.
   package var found: [String: [String]]
   /// Looks up any other placeholder.

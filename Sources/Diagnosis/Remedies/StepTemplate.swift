@@ -11,13 +11,13 @@ package struct StepTemplate: Sendable {
   /// Those that findings propose take precedence. Nil if the step changes none.
   package var settings: [Setting]?
   /// The role of the service whose settings change, such as `peer` or `postgres`.
-  package var owner: String?
+  var owner: String?
   /// The list that the step is repeated for.
   package var list: String?
   /// Fallbacks for an unknown placeholder; the first that can be filled is used.
   ///
   /// Nil: the action as a plain sentence. An empty list leaves the step out.
-  package var otherwise: [StepTemplate]?
+  var otherwise: [StepTemplate]?
   package var condition = Cause.Condition()
   /// Whether `fix --apply` may run its command, which must be plain `docker compose` calls.
   package var isAutomatic = false

@@ -32,9 +32,9 @@ package struct PathCheck: Codable, Equatable, Sendable {
 
 /// The type, owner and permissions of a file or folder, with ids as the container sees them.
 package struct FileStatus: Codable, Equatable, Sendable {
-  package var isFolder: Bool
+  var isFolder: Bool
   package var uid: UInt32
-  package var gid: UInt32
+  var gid: UInt32
   /// The permission bits, such as 0o755.
   package var mode: UInt32
 

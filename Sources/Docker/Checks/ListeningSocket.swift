@@ -1,21 +1,16 @@
 /// A TCP socket on which a container accepts connections.
 package struct ListeningSocket: Codable, Hashable, Sendable {
   /// Which of the container's addresses a socket is bound to.
-  package enum Scope: String, Codable, Sendable {
+  enum Scope: String, Codable, Sendable {
     case loopback, all
     /// One address that is not the loopback.
     case single
   }
 
-  package var scope: Scope
+  var scope: Scope
   package var port: Int
 
   static let maxCount = 256
-
-  package init(scope: Scope, port: Int) {
-    self.scope = scope
-    self.port = port
-  }
 
   /// Reads `/proc/net/tcp` and `/proc/net/tcp6` of a little-endian machine, sorted by port.
   ///

@@ -1,7 +1,7 @@
 /// The ids that decide what a process may read and write, as its container sees them.
 package struct ProcessUser: Codable, Equatable, Sendable {
   package var uid: UInt32
-  package var gid: UInt32
+  var gid: UInt32
   /// All its groups, including `gid`.
   package var groups: [UInt32]
 

@@ -86,8 +86,8 @@ struct Reason {
     let isLast = facts.timeline.log.end.record - symptom.last.record < HealthPolicy.lastRecords
     let text =
       switch symptom.kind {
-      case .failedRequests: "logs \(count(symptom.count, "failed request"))"
-      case .refusedRequests: "logs \(count(symptom.count, "refused request"))"
+      case .failedRequests: "logs \(symptom.count.counting("failed request"))"
+      case .refusedRequests: "logs \(symptom.count.counting("refused request"))"
       case .gaveUp: "is not started again by its supervisor"
       case .line where symptom.count >= HealthPolicy.minRepeats:
         "keeps logging \(what): \(symptom.count) times"

@@ -1,5 +1,5 @@
 /// What a symptom means at the end of the evidence.
-package enum SymptomStatus: String, Sendable, CaseIterable {
+package enum SymptomStatus: String, Sendable {
   /// It continues; only this status makes a service fail.
   case current
   /// Nothing shows that it is over, and nothing shows that it goes on.

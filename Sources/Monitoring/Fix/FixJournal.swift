@@ -30,7 +30,7 @@ package struct FixJournal {
     package var folder: String
     package var files: [File]
     /// The commands that brought the edits into effect.
-    package var commands: [String]
+    var commands: [String]
 
     package init(project: String, folder: String, files: [File], commands: [String]) {
       self.project = project

@@ -12,7 +12,7 @@ package final class FileDescriptor: Sendable, Equatable {
   package static let standardOutput = FileDescriptor(number: STDOUT_FILENO)
   package static let standardError = FileDescriptor(number: STDERR_FILENO)
 
-  package let number: Int32
+  let number: Int32
 
   private init(number: Int32) { self.number = number }
 

@@ -1,5 +1,5 @@
 /// The type of a secret; the raw value is used in the pseudonym (`<password-1>`).
-package enum SecretKind: String, CaseIterable, Sendable {
+package enum SecretKind: String, Sendable {
   case password
   case token
   case secret

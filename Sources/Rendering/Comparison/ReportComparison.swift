@@ -8,7 +8,7 @@ import ReportModel
 /// gaps.
 package struct ReportComparison: Sendable {
   /// The overall result.
-  enum Outcome: String, CaseIterable, Sendable {
+  enum Outcome: String, Sendable {
     /// Broken before, not broken after.
     case fixed
     /// Broken before; after, nothing is seen, but the evidence is less than before.

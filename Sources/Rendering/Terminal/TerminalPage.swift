@@ -80,9 +80,8 @@ struct TerminalPage {
   }
 
   /// Writes prose with right-aligned locations: on its last line, or below if that is full.
-  mutating func entry(_ text: String, at locations: [String], indent: Int = 2, bullet: String = "")
-  {
-    let start = blanks(indent) + bullet
+  mutating func entry(_ text: String, at locations: [String], bullet: String = "") {
+    let start = blanks(2) + bullet
     let inner = DisplayWidth.of(start)
     var wrapped = Wrapping.lines(text, width: columns - inner)
     let last = wrapped.removeLast()

@@ -17,7 +17,7 @@ package struct TerminalRenderer: Sendable {
     case verbose
   }
 
-  package var columns: Int
+  var columns: Int
   package var usesColor: Bool
   package var detail: Detail
   /// The command that prints every step of a fix; nil to refer to `--verbose` instead.

@@ -5,8 +5,8 @@ package import Redaction
 /// A redacted finding for watch output.
 package struct WatchFinding: Equatable, Sendable {
   package var id: String
-  package var kind: Finding.Kind
-  package var severity: Severity
+  var kind: Finding.Kind
+  var severity: Severity
   package var title: String
   package var subject: Subject?
   package var count: Int
@@ -39,7 +39,7 @@ package struct WatchDiagnosis: Equatable, Sendable {
   package struct Cause: Equatable, Sendable {
     package var id: String
     package var confidence: Confidence
-    package var probability: Double
+    var probability: Double
     package var title: String
   }
 
@@ -109,10 +109,10 @@ package struct WatchChange: Equatable, Sendable {
   package var service: String
   package var container: String
   /// `started`, `ended`, `stopped`, `removed`, `healthy` and so on.
-  package var change: String
+  var change: String
   package var exitCode: Int?
   /// How often the engine restarted it.
-  package var restarts: Int?
+  var restarts: Int?
   /// The change as a sentence.
   package var text: String
 

@@ -7,11 +7,11 @@ package struct WatchSnapshot: Sendable {
     package var name: String
     package var state: String
     package var status: Status
-    package var restarts: Int
+    var restarts: Int
     /// Errors in each of the last minutes, the present one last.
     package var errors: [Int]
     /// The CPU usage as the engine prints it; empty if unknown.
-    package var cpu: String
+    var cpu: String
     package var memory: String
 
     package init(

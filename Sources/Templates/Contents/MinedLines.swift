@@ -8,7 +8,7 @@ package import LogStream
 package struct MinedLines: Sendable {
   /// The location of a record; the line is 1-based.
   package struct Location {
-    package var source: String
+    var source: String
     package var line: Int
     package var time: Timestamp?
 

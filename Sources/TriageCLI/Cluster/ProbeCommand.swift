@@ -5,8 +5,8 @@ import WeaviateAdmin
 import WeaviateTriage
 
 /// `logtriage probe`: writes, checks and deletes one test record.
-package enum ProbeCommand: Command {
-  package static let syntax = CommandSyntax(
+enum ProbeCommand: Command {
+  static let syntax = CommandSyntax(
     "probe", summary: "write, read and delete a test record in a Weaviate cluster",
     options: [
       OptionSyntax(
@@ -41,7 +41,7 @@ package enum ProbeCommand: Command {
     ],
     refused: ClusterArguments.refused)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let arguments: ClusterArguments

@@ -7,7 +7,7 @@ import Rules
 /// A subcommand: its syntax and its implementation.
 ///
 /// A new command is one new file and its name in ``CommandRegistry``.
-package protocol Command: SendableMetatype {
+protocol Command: SendableMetatype {
   static var syntax: CommandSyntax { get }
   /// Whether the output of `run` needs no further redaction; false by default.
   static var redactsItself: Bool { get }
@@ -21,22 +21,22 @@ package protocol Command: SendableMetatype {
 
 /// The input, output and environment of a command.
 package struct CommandContext: Sendable {
-  package var terminal: Terminal
+  var terminal: Terminal
   /// Reads a file; `-` is standard input.
-  package var readFile: @Sendable (String) throws -> [UInt8]
+  var readFile: @Sendable (String) throws -> [UInt8]
   /// Streams output and returns an error message on failure; nil if streaming is unavailable.
-  package var writeOutput: (@Sendable ([UInt8]) -> String?)?
+  var writeOutput: (@Sendable ([UInt8]) -> String?)?
   /// Whether ctrl-C was pressed; polled between steps by commands that must clean up.
-  package var isInterrupted: @Sendable () -> Bool = { false }
+  var isInterrupted: @Sendable () -> Bool = { false }
 
   var environment: [String: String] { terminal.environment }
 }
 
 extension Command {
-  package static var redactsItself: Bool { false }
+  static var redactsItself: Bool { false }
 
   /// Runs a command line without the words that name the command.
-  package static func run(
+  static func run(
     arguments: [String], _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     do {

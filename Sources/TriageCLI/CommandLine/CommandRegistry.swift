@@ -1,8 +1,8 @@
 import Basics
 
 /// All commands, in the order of the overview.
-package enum CommandRegistry {
-  package static let commands: [any Command.Type] = general + repairs
+enum CommandRegistry {
+  static let commands: [any Command.Type] = general + repairs
 
   private static let general: [any Command.Type] = [
     AnalyzeCommand.self, FixCommand.self, WatchCommand.self, CollectCommand.self,

@@ -3,34 +3,34 @@ import Findings
 /// The syntax of one command, from which its parser, help, completions and manual are generated.
 package struct CommandSyntax: Sendable {
   /// The words that name it, such as `compose check`.
-  package var name: [String]
+  var name: [String]
   /// What it does, in half a line.
-  package var summary: String
-  package var operands: OperandSyntax
+  var summary: String
+  var operands: OperandSyntax
   /// The expected operands, for the error when none is given: `a folder or a file`.
-  package var wanted: String
-  package var options: [OptionSyntax]
+  var wanted: String
+  var options: [OptionSyntax]
   /// Paragraphs of its help, wrapped when printed.
-  package var discussion: [String] = []
+  var discussion: [String] = []
   /// Command lines as a user would type them.
-  package var examples: [String] = []
+  var examples: [String] = []
   /// What each exit status means.
-  package var statuses: [StatusMeaning] = []
+  var statuses: [StatusMeaning] = []
   /// Options that are rejected on purpose, with the reason.
-  package var refused: [String: String] = [:]
+  var refused: [String: String] = [:]
 
   /// One exit status and when it is given.
-  package struct StatusMeaning: Sendable {
-    package var status: ExitStatus
-    package var meaning: String
+  struct StatusMeaning: Sendable {
+    var status: ExitStatus
+    var meaning: String
 
-    package init(_ status: ExitStatus, _ meaning: String) {
+    init(_ status: ExitStatus, _ meaning: String) {
       self.status = status
       self.meaning = meaning
     }
   }
 
-  package init(
+  init(
     _ name: String..., summary: String, operands: OperandSyntax = .none, wanted: String = "",
     options: [OptionSyntax] = [], discussion: [String] = [], examples: [String] = [],
     statuses: [StatusMeaning] = [], refused: [String: String] = [:]
@@ -93,20 +93,20 @@ package struct CommandSyntax: Sendable {
 }
 
 /// One option of a command.
-package struct OptionSyntax: Sendable {
+struct OptionSyntax: Sendable {
   /// With its two dashes.
-  package var name: String
+  var name: String
   /// The one-letter form.
-  package var short: Character?
+  var short: Character?
   /// What its value is; nil for an option that takes none.
-  package var value: ValueSyntax?
-  package var summary: String
+  var value: ValueSyntax?
+  var summary: String
   /// Whether it may be given several times; otherwise the last one counts.
-  package var isRepeatable: Bool
+  var isRepeatable: Bool
   /// The value of a number option that is given without one; nil where the value is required.
-  package var impliedValue: String?
+  var impliedValue: String?
 
-  package init(
+  init(
     _ name: String, short: Character? = nil, _ value: ValueSyntax? = nil,
     isRepeatable: Bool = false, impliedValue: String? = nil, summary: String
   ) {
@@ -133,7 +133,7 @@ extension OptionSyntax {
 }
 
 /// What an option's value may be, and how a shell can complete it.
-package enum ValueSyntax: Sendable {
+enum ValueSyntax: Sendable {
   /// One of a list of values; case-insensitive if the list is in capitals.
   case choice(String, [String])
   /// A whole number within bounds.
@@ -182,7 +182,7 @@ package enum ValueSyntax: Sendable {
 }
 
 /// The operands of a command.
-package enum OperandSyntax: Sendable {
+enum OperandSyntax: Sendable {
   case none
   /// Files or folders, under this name.
   case paths(String, ClosedRange<Int>)

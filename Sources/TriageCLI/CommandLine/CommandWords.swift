@@ -1,10 +1,10 @@
 import Findings
 
 /// An invalid command line, with a message that suggests a correction.
-package struct UsageError: Error, CustomStringConvertible {
-  package var description: String
+struct UsageError: Error, CustomStringConvertible {
+  var description: String
 
-  package init(_ description: String) {
+  init(_ description: String) {
     self.description = description
   }
 }
@@ -12,18 +12,18 @@ package struct UsageError: Error, CustomStringConvertible {
 /// A parsed command line.
 package struct CommandWords: Sendable {
   /// Options in the order in which they were given; an empty value for one that takes none.
-  package private(set) var options: [(name: String, value: String)] = []
-  package internal(set) var operands: [String] = []
+  private(set) var options: [(name: String, value: String)] = []
+  var operands: [String] = []
   /// For each temporary bundle among the operands, where the `.logtriage` folder of its stack is.
   var ruleLocations: [String: [String]] = [:]
   /// Whether `--help` was given; the other arguments are then not validated.
-  package private(set) var wantsHelp = false
+  private(set) var wantsHelp = false
 
   /// Parses the arguments after the command's name.
   ///
   /// `--name VALUE`, `--name=VALUE`, `-n VALUE`; what follows `--` is no option, nor is a single
   /// `-`.
-  package init(_ words: [String], of syntax: CommandSyntax) throws(UsageError) {
+  init(_ words: [String], of syntax: CommandSyntax) throws(UsageError) {
     let beforeEnd = words.prefix { $0 != "--" }
     if beforeEnd.contains("--help") || beforeEnd.contains("-h") {
       wantsHelp = true
@@ -94,13 +94,13 @@ package struct CommandWords: Sendable {
   }
 
   /// The option's last value; nil when it was not given.
-  package subscript(_ name: String) -> String? { options.last { $0.name == name }?.value }
+  subscript(_ name: String) -> String? { options.last { $0.name == name }?.value }
 
   /// All values of an option, in their order.
-  package func all(_ name: String) -> [String] {
+  func all(_ name: String) -> [String] {
     options.filter { $0.name == name }.map(\.value)
   }
 
   /// Whether an option was given.
-  package func has(_ name: String) -> Bool { options.contains { $0.name == name } }
+  func has(_ name: String) -> Bool { options.contains { $0.name == name } }
 }

@@ -1,5 +1,5 @@
 /// The exit status of the program.
-package enum ExitStatus: Int32, Sendable {
+enum ExitStatus: Int32, Sendable {
   /// Nothing at or above the threshold was found.
   case nothingFound = 0
   /// Something was found.

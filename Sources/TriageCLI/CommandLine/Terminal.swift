@@ -1,5 +1,5 @@
 /// The terminal and the standard streams of the process.
-package struct Terminal: Sendable {
+struct Terminal: Sendable {
   var environment: [String: String]
   var outputIsTerminal: Bool
   /// The width of the window; nil when output is no window.

@@ -8,10 +8,10 @@ import Rules
 import Templates
 
 /// `logtriage analyze`: from inputs to a report.
-package struct AnalyzeCommand: Command {
-  package static let redactsItself = true
+struct AnalyzeCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "analyze", summary: "diagnose logs, bundles, API responses and compose files",
     operands: .paths("PATH", 0...Int.max),
     options: LineSelection.syntax + [
@@ -106,7 +106,7 @@ package struct AnalyzeCommand: Command {
     }
   }
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     let terminal = commandContext.terminal

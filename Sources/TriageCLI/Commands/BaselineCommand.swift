@@ -2,10 +2,10 @@ import Analysis
 import Templates
 
 /// `logtriage baseline`: saves the templates of a healthy run, to compare later runs with.
-package enum BaselineCommand: Command {
-  package static let redactsItself = true
+enum BaselineCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "baseline", summary: "save a healthy run's log templates for analyze --baseline",
     operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
     options: [
@@ -25,7 +25,7 @@ package enum BaselineCommand: Command {
       .init(.incomplete, "an input was missing, unreadable or damaged"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     // Each path is a run of its own: services of the same names are in each.

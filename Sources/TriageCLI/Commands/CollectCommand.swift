@@ -10,10 +10,10 @@ import Foundation
 #endif
 
 /// `logtriage collect`: a support bundle of running containers.
-package enum CollectCommand: Command {
-  package static let redactsItself = true
+enum CollectCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "collect", summary: "save container logs and settings as a redacted bundle",
     operands: .words("CONTAINER", 0...200),
     options: [
@@ -57,7 +57,7 @@ package enum CollectCommand: Command {
       .init(.incomplete, "the engine does not answer, or a part is missing"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     let choice = ContainerChoice(project: words["--project"], labels: words.all("--label"))

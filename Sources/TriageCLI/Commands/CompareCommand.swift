@@ -3,14 +3,14 @@ import Rendering
 import Rules
 
 /// `logtriage compare BEFORE AFTER`: whether the fix helped.
-package struct CompareCommand: Command {
+struct CompareCommand: Command {
   private static let kept: Set<String> = [
     "--brief", "--verbose", "--width", "--no-redact", "--redaction-map", "--redact-addresses",
   ]
 
-  package static let redactsItself = true
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "compare", summary: "show what is new, gone and changed between two bundles",
     operands: .paths("BEFORE AFTER", 2...2), wanted: "two bundles, folders or logs",
     options: [
@@ -35,7 +35,7 @@ package struct CompareCommand: Command {
       .init(.incomplete, "an input was missing, unreadable or damaged"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     let inputs = try words.operands.map { name -> Input in

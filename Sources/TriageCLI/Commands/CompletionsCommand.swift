@@ -1,8 +1,8 @@
 /// `logtriage completions SHELL`: the completion script of a shell.
-package enum CompletionsCommand: Command {
-  package static let redactsItself = true
+enum CompletionsCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "completions", summary: "print a shell completion script",
     operands: .choice("SHELL", ["bash", "zsh", "fish"]),
     discussion: [
@@ -12,7 +12,7 @@ package enum CompletionsCommand: Command {
     examples: ["logtriage completions zsh > _logtriage"],
     statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error")])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     switch words.operands[0] {

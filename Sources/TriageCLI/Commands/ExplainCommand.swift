@@ -4,10 +4,10 @@ import Rendering
 import Rules
 
 /// `logtriage explain ID`: the page of a cause or a finding.
-package enum ExplainCommand: Command {
-  package static let redactsItself = true
+enum ExplainCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "explain", summary: "explain an ID that a report shows in brackets",
     operands: .words("ID", 1...1), wanted: "an ID such as postgres/auth-failed",
     options: [PatternFolders.option],
@@ -19,7 +19,7 @@ package enum ExplainCommand: Command {
     examples: ["logtriage explain postgres/auth-failed"],
     statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error or unknown ID")])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     let id = words.operands[0].filter { $0 != "[" && $0 != "]" }

@@ -6,8 +6,8 @@ import LogStream
 ///
 /// The table lists formats, line and record counts, time span, clock skew, and damaged, truncated
 /// or skipped parts. Read and unread bytes add up to the size of the input.
-package struct InspectInputCommand: Command {
-  package static let syntax = CommandSyntax(
+struct InspectInputCommand: Command {
+  static let syntax = CommandSyntax(
     "inspect-input", summary: "show which parts of logs and archives can be read",
     operands: .paths("PATH", 1...Int.max), wanted: "a folder, a file, an archive, or -",
     options: [
@@ -28,7 +28,7 @@ package struct InspectInputCommand: Command {
       .init(.incomplete, "something could not be read"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let linesOnly = words.has("--lines")

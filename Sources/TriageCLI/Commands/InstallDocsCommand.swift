@@ -2,10 +2,10 @@ import Live
 import Platform
 
 /// `logtriage install-docs DIR`: the manual page and the completions, below a prefix.
-package enum InstallDocsCommand: Command {
-  package static let redactsItself = true
+enum InstallDocsCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "install-docs", summary: "install the manual page and shell completions",
     operands: .paths("DIR", 1...1),
     discussion: [
@@ -19,7 +19,7 @@ package enum InstallDocsCommand: Command {
       .init(.incomplete, "a file cannot be written"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let named = words.operands[0]

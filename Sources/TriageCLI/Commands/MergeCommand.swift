@@ -5,10 +5,10 @@ import Rules
 import WeaviateTriage
 
 /// `logtriage merge`: the report of logs that were scanned in parts.
-package struct MergeCommand: Command {
-  package static let redactsItself = true
+struct MergeCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "merge", summary: "merge the part files from scan and diagnose the result",
     operands: .paths("PART", 1...Int.max), wanted: "part files written by logtriage scan",
     options: ReportOptions.syntax + [
@@ -30,7 +30,7 @@ package struct MergeCommand: Command {
     examples: ["logtriage merge a.part b.part --compose docker-compose.yaml"],
     statuses: AnalyzeCommand.syntax.statuses)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     let knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))

@@ -5,10 +5,10 @@ import Platform
 import Redaction
 
 /// `logtriage redact FILE`: a text without its secrets, for a ticket.
-package enum RedactCommand: Command {
-  package static let redactsItself = true
+enum RedactCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "redact", summary: "print a log or a settings file without its secrets",
     operands: .paths("FILE", 1...1), wanted: "a file, or - for standard input",
     options: [
@@ -37,7 +37,7 @@ package enum RedactCommand: Command {
     var status = ExitStatus.incomplete
   }
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let path = words.operands[0]

@@ -3,10 +3,10 @@ import ReportModel
 import Rules
 
 /// `logtriage scan`: summarises some of a stack's logs for a later `merge`.
-package enum ScanCommand: Command {
-  package static let redactsItself = true
+enum ScanCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "scan", summary: "read logs into a part file for logtriage merge",
     operands: .paths("PATH", 1...Int.max), wanted: "a log file, or a folder with logs",
     options: [
@@ -36,7 +36,7 @@ package enum ScanCommand: Command {
       .init(.incomplete, "an input was missing, unreadable or damaged"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     guard let output = words["--output"] ?? words["--partial"] else {

@@ -3,10 +3,10 @@ import Findings
 import Templates
 
 /// `logtriage templates`: lists the message templates of some logs.
-package enum TemplatesCommand: Command {
-  package static let redactsItself = true
+enum TemplatesCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "templates", summary: "group similar log lines into templates and count them",
     operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
     options: [
@@ -18,7 +18,7 @@ package enum TemplatesCommand: Command {
     examples: ["logtriage templates samples/healthy-cluster --limit 20"],
     statuses: BaselineCommand.syntax.statuses)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     var mined = MinedLogs(words.operands)

@@ -1,8 +1,8 @@
 import YAML
 
 /// `logtriage yaml FILE [--events]`: shows how a YAML file is read.
-package enum YAMLCommand: Command {
-  package static let syntax = CommandSyntax(
+enum YAMLCommand: Command {
+  static let syntax = CommandSyntax(
     "yaml", summary: "show how a YAML file is read", operands: .paths("FILE", 1...1),
     options: [
       OptionSyntax(
@@ -16,7 +16,7 @@ package enum YAMLCommand: Command {
       .init(.incomplete, "the file cannot be read or is not valid YAML"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let file = words.operands[0]

@@ -2,10 +2,10 @@ import Diagnosis
 import Monitoring
 
 /// `logtriage fix`: prints the repair as a script, applies it, or takes its edits back.
-package struct FixCommand: Command {
-  package static let redactsItself = true
+struct FixCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "fix", summary: "print the repair as a script, or apply it and check it",
     operands: .paths("INPUT", 0...Int.max),
     options: [
@@ -38,7 +38,7 @@ package struct FixCommand: Command {
       .init(.incomplete, "an input cannot be read, or the repair has not shown itself yet"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     let terminal = commandContext.terminal

@@ -3,7 +3,6 @@ import Diagnosis
 import Docker
 import Live
 import Monitoring
-import Redaction
 import Remedies
 import ReportModel
 import Rules

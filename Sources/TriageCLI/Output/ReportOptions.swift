@@ -3,8 +3,8 @@ import Rendering
 import ReportModel
 
 /// How a report is written: the options that every command with a report has.
-package struct ReportOptions: Sendable {
-  package enum Format: String, CaseIterable, Sendable {
+struct ReportOptions: Sendable {
+  enum Format: String, CaseIterable, Sendable {
     case terminal, markdown, json, html, sarif, junit, github
   }
 

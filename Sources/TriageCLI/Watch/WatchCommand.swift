@@ -9,10 +9,10 @@ import ReportModel
 import Rules
 
 /// `logtriage watch`: follows running containers and reports faults.
-package enum WatchCommand: Command {
-  package static let redactsItself = true
+enum WatchCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "watch", summary: "follow containers and report problems as they happen",
     operands: .words("CONTAINER", 0...200), options: WatchOptions.syntax + ClusterKeyOptions.syntax,
     discussion: [
@@ -46,7 +46,7 @@ package enum WatchCommand: Command {
         "the engine does not answer, the name was not found, or the report cannot be written"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     let options = try WatchOptions(words)

@@ -4,20 +4,20 @@ import Platform
 ///
 /// A request goes through standard input, so that no key is in the process list. The user's
 /// `.curlrc`, proxies and redirects are disabled.
-package struct CurlTransport: NodeTransport {
+struct CurlTransport: NodeTransport {
   /// A PEM file with the authorities to trust instead of the system's.
   private let authorityFile: String?
   private let environment: [String: String]
 
   /// Only the variables of `environment` that curl needs are passed on.
-  package init(environment: [String: String], authorityFile: String? = nil) {
+  init(environment: [String: String], authorityFile: String? = nil) {
     self.environment = environment.filter {
       ["PATH", "SSL_CERT_FILE", "SSL_CERT_DIR"].contains($0.key)
     }
     self.authorityFile = authorityFile
   }
 
-  package func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
+  func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
     let jobs = requests.map { request in
       ProcessBatch.Job(
         ["curl", "-q", "--config", "-"], input: .bytes(Array(configuration(request).utf8)),

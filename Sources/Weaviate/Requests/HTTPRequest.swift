@@ -7,9 +7,9 @@ package struct HTTPRequest: Equatable, Sendable {
     case delete = "DELETE"
   }
 
-  package var method: Method
+  var method: Method
   /// The whole address, `http` or `https`.
-  package var url: String
+  var url: String
   /// Header lines (`consistency: false`), without secrets.
   package var headers: [String]
   /// What follows `Authorization: Bearer `; never part of a program's arguments.

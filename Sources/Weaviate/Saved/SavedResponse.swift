@@ -33,16 +33,6 @@ package struct SavedResponse: Sendable {
   package var body: [UInt8]
   /// The path of the response, relative to the input.
   package var source: String
-
-  package init(
-    service: String, request: APIRequest, status: Int, body: [UInt8], source: String
-  ) {
-    self.service = service
-    self.request = request
-    self.status = status
-    self.body = body
-    self.source = source
-  }
 }
 
 extension SavedResponse {

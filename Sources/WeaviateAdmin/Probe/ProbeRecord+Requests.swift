@@ -6,7 +6,7 @@ extension ProbeRecord {
   private static let maxResponseBytes = 1 << 20
 
   /// The placeholder for the one node that holds the record, where that is not known.
-  package static let unknownHolder = "the node of its shard"
+  static let unknownHolder = "the node of its shard"
 
   /// The request that writes it; the class is in the body (`/v1/objects/{class}` gives 405).
   ///

@@ -15,7 +15,7 @@ package struct ProbeRecord: Equatable, Sendable {
   ///
   /// Only a property that exists: with auto-schema, on by default, a new one would be added to the
   /// collection for good.
-  package let property: String?
+  let property: String?
 
   /// The value of the property.
   static let marker = "__logtriage_probe__"

@@ -2,7 +2,7 @@ import Diagnosis
 import Docker
 import EvidenceFiles
 import Findings
-import Platform
+@testable import Platform
 import ReportModel
 import TestSupport
 import Testing

@@ -1,8 +1,8 @@
 @testable import WeaviateTriage
-import Diagnosis
+@testable import Diagnosis
 import Docker
 @testable import Monitoring
-import Weaviate
+@testable import Weaviate
 import TestSupport
 import Testing
 

@@ -1,4 +1,4 @@
-import Weaviate
+@testable import Weaviate
 import WeaviateAdmin
 import Foundation
 import Synchronization

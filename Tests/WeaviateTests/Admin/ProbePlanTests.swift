@@ -1,5 +1,5 @@
 import Weaviate
-import WeaviateAdmin
+@testable import WeaviateAdmin
 import Testing
 
 /// When a probe may write at all.

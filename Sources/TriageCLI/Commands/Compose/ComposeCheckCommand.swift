@@ -5,8 +5,8 @@ import Findings
 import WeaviateTriage
 
 /// `logtriage compose check FILE`: what is wrong or fragile in a compose file.
-package struct ComposeCheckCommand: Command {
-  package static let syntax = CommandSyntax(
+struct ComposeCheckCommand: Command {
+  static let syntax = CommandSyntax(
     "compose", "check", summary: "find errors and risks in a compose file and suggest fixes",
     operands: .paths("FILE", 1...1),
     options: [
@@ -27,7 +27,7 @@ package struct ComposeCheckCommand: Command {
       .init(.incomplete, "the file cannot be read"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let file = words.operands[0]

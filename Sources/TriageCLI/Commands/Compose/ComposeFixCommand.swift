@@ -7,10 +7,10 @@ import Redaction
 import ReportModel
 
 /// `logtriage compose fix`: prints a diff that corrects settings; it writes no file.
-package struct ComposeFixCommand: Command {
-  package static let redactsItself = true
+struct ComposeFixCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "compose", "fix", summary: "print a unified diff that changes only the given settings",
     operands: .paths("FILE", 1...Int.max),
     options: [
@@ -34,7 +34,7 @@ package struct ComposeFixCommand: Command {
       .init(.incomplete, "the file cannot be read, or the diff would show a secret"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     let wanted = words.options.filter { $0.name != "--no-redact" }

@@ -3,8 +3,8 @@ import ComposeFile
 import ReportModel
 
 /// `logtriage compose show`: what compose makes of the files, and where each value is written.
-package struct ComposeShowCommand: Command {
-  package static let syntax = CommandSyntax(
+struct ComposeShowCommand: Command {
+  static let syntax = CommandSyntax(
     "compose", "show", summary: "show the resolved settings and where each one comes from",
     operands: .paths("FILE", 1...Int.max),
     options: [
@@ -23,7 +23,7 @@ package struct ComposeShowCommand: Command {
       .init(.incomplete, "the file cannot be read"),
     ])
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let parsed = ComposeFiles(words.operands)

@@ -11,13 +11,13 @@ package struct WeaviateMember: Equatable, Sendable {
   /// The host port that is published for REST, where one is.
   package var restPort: Int?
   /// The named volume or bind source of the data path, where there is one.
-  package var volume: String?
+  var volume: String?
   /// Where the server keeps its data.
-  package var dataPath: String
+  var dataPath: String
   /// Whether CLUSTER_JOIN is set.
-  package var hasJoin: Bool
+  var hasJoin: Bool
   /// Whether the others join this node.
-  package var isFounder: Bool
+  var isFounder: Bool
 }
 
 extension ComposeProject {
