@@ -15,7 +15,7 @@ extension TriageKnowledge {
       do throws(LogStreamError) {
         input = try ReplayedText(path: "-", folder: options.temporaryFolder ?? "/tmp")
       } catch {
-        throw .noEvidence(["standard input cannot be kept: \(EvidenceIntake.message(error))"])
+        throw .noEvidence(["standard input cannot be kept: \(error.reason)"])
       }
     }
     let intake = EvidenceIntake(

@@ -157,9 +157,7 @@ package struct EvidenceTree: Sendable {
         try addZip(location, path, inside: inside, nesting)
       }
     } catch {
-      switch error {
-      case .unreadable(_, let reason), .refused(_, let reason): skip(path, reason)
-      }
+      skip(path, error.reason)
     }
   }
 

@@ -32,9 +32,7 @@ struct TarListing {
     do throws(LogStreamError) {
       listing.damage = try listing.readMembers(source, limit: limit, keepsHeads: keepsHeads)
     } catch {
-      switch error {
-      case .unreadable(_, let reason), .refused(_, let reason): listing.damage = reason
-      }
+      listing.damage = error.reason
     }
     return listing
   }

@@ -94,7 +94,7 @@ struct PlainCharacters: LineRewriter, Sendable, Equatable {
 /// Removes colour codes, which hide a prefix.
 struct UncolouredLines: LineRewriter {
   func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
-    TerminalCodes.append(line, without: output.bytes)
+    TerminalCodes.append(line, to: output.bytes)
     output.endLine(from: number)
   }
 }

@@ -16,6 +16,7 @@ struct RuleLayers {
 
   mutating func add(_ folder: PatternFolder) {
     problems += folder.problems
+    signatures.reserveCapacity(folder.ruleFiles.reduce(0) { $0 + $1.signatures.count })
     var ids: Set<String> = []
     for file in folder.ruleFiles {
       let key = folder.isOfProject ? "project/" + file.file.path : file.id

@@ -1,4 +1,4 @@
-import LogStream
+@testable import LogStream
 @testable import Templates
 import Testing
 

@@ -1,7 +1,7 @@
 import Basics
 import EvidenceFiles
 import LogImport
-package import LogStream
+import LogStream
 package import ReportModel
 
 /// The listed and classified inputs, before analysis.
@@ -84,8 +84,8 @@ package struct EvidenceIntake {
         tree = try EvidenceTree(path: path, limits: limits)
       }
     } catch {
-      problems.append("\(path): \(Self.message(error)); name a folder, a log, a bundle or -")
-      refused.append(Self.unused(path, "missing", Self.message(error)))
+      problems.append("\(path): \(error.reason); name a folder, a log, a bundle or -")
+      refused.append(Self.unused(path, "missing", error.reason))
       return nil
     }
     for skipped in tree.skipped {
@@ -115,7 +115,7 @@ package struct EvidenceIntake {
       guard let known = try recognise(found) else { return }
       add(known.entry, known.kind, found, isNamed: found.isNamed)
     } catch {
-      let (entry, why) = (found.entry, Self.message(error))
+      let (entry, why) = (found.entry, error.reason)
       problems.append("\(entry.path): \(why); the rest is analysed without it")
       refused.append(Self.unused(entry.path, "unreadable", why, bytes: entry.size))
     }
@@ -141,7 +141,7 @@ package struct EvidenceIntake {
       files += paste.files
       skippedBytes[found.entry.path] = paste.skippedBytes
       if let failure = start.failure {
-        problems.append(Self.damaged(found.entry.path, Self.message(failure)))
+        problems.append(Self.damaged(found.entry.path, failure.reason))
       }
       return nil
     }
@@ -207,12 +207,5 @@ package struct EvidenceIntake {
     _ path: String, _ format: String, _ note: String, bytes: Int = 0
   ) -> TriageReport.Input {
     TriageReport.Input(path: path, format: format, bytes: bytes, used: false, note: note)
-  }
-
-  /// The reason of an error, without its path.
-  package static func message(_ error: LogStreamError) -> String {
-    switch error {
-    case .unreadable(_, let reason), .refused(_, let reason): reason
-    }
   }
 }

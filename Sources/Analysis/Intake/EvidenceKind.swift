@@ -57,8 +57,8 @@ package enum EvidenceKind: Equatable {
       self = .environmentFile
     } else if head.isEmpty {
       self = .empty
-    } else if let recorder = LogReader.recorder(head: head) {
-      self = recorder.namesContainers ? .composeLog : .log
+    } else if let wrapper = LogReader.wrapperFormat(head: head) {
+      self = wrapper.namesContainers ? .composeLog : .log
     } else if head.prefix(4096).count(where: { $0 == 0 }) * 10 > min(head.count, 4096) {
       self = .other(why: "binary content")
     } else {
@@ -86,9 +86,9 @@ package enum EvidenceKind: Equatable {
 
   /// The kind of a text that is surely a log: of one service or of several.
   init(linesOf head: [UInt8]) {
-    let recorder = LogReader.recorder(head: head)
+    let wrapper = LogReader.wrapperFormat(head: head)
     let isCombined =
-      recorder?.namesContainers ?? Self.isPrefixed(String(decoding: head, as: UTF8.self))
+      wrapper?.namesContainers ?? Self.isPrefixed(String(decoding: head, as: UTF8.self))
     self = isCombined ? .composeLog : .log
   }
 

@@ -70,7 +70,7 @@ package struct EvidenceReader {
       }
       return bytes
     } catch {
-      let why = EvidenceIntake.message(error)
+      let why = error.reason
       // Each line is an event of its own, so those before the damage count.
       if file.kind == .events, let source = try? file.tree.open(file.entry) {
         problems.append(EvidenceIntake.damaged(file.path, why))

@@ -37,7 +37,7 @@ package struct PartFile: Codable {
   }
 
   /// An input that was not used.
-  package struct Refusal: Codable, Hashable {
+  package struct UnusedInput: Codable, Hashable {
     package var path: String
     package var format: String
     package var note: String
@@ -54,12 +54,12 @@ package struct PartFile: Codable {
   private var version = PartFile.version
   /// The digest of the signatures that the logs were compared with.
   package private(set) var patterns: String
-  package private(set) var refused: [Refusal]
+  package private(set) var refused: [UnusedInput]
   package private(set) var problems: [String]
   private var parts: [Part]
 
   package init(
-    _ parts: [LogPart], _ index: RuleIndex, patterns: String, refused: [Refusal] = [],
+    _ parts: [LogPart], _ index: RuleIndex, patterns: String, refused: [UnusedInput] = [],
     problems: [String] = []
   ) {
     self.patterns = patterns

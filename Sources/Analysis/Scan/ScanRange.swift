@@ -5,7 +5,7 @@ package import Rules
 /// A byte range of one log that is scanned separately.
 package struct ScanRange {
   /// Why a range cannot be read.
-  package struct Refusal: Error {
+  package struct Invalid: Error {
     package var reason: String
   }
 
@@ -15,13 +15,13 @@ package struct ScanRange {
   private let bounds: Range<Int>
 
   /// Parses `START-END` as 0-based byte offsets; END is exclusive and defaults to the file's size.
-  package init(_ text: String, _ intake: EvidenceIntake) throws(Refusal) {
+  package init(_ text: String, _ intake: EvidenceIntake) throws(Invalid) {
     let logs = intake.files.filter { $0.kind == .log || $0.kind == .composeLog }
     guard logs.count == 1, let file = logs.first else {
-      throw Refusal(reason: "--range is for one log; \(logs.count) were named")
+      throw Invalid(reason: "--range is for one log; \(logs.count) were named")
     }
     guard let path = file.entry.plainFile else {
-      throw Refusal(
+      throw Invalid(
         reason: file.entry.isRewritten
           ? "--range is for a log as its program wrote it; \(file.path) was numbered, quoted, wrapped "
             + "or exported: leave out --range, and it is read whole"
@@ -32,14 +32,14 @@ package struct ScanRange {
     guard ends.count == 2, let start = Int(ends[0]), start >= 0,
       let end = ends[1].isEmpty ? file.entry.size : Int(ends[1]), end >= start
     else {
-      throw Refusal(reason: "--range \(text): expected two byte offsets, as in 0-500000000")
+      throw Invalid(reason: "--range \(text): expected two byte offsets, as in 0-500000000")
     }
     self.file = file
     self.path = path
     bounds = start..<min(max(start, end), max(start, file.entry.size))
   }
 
-  package func part(_ index: RuleIndex) throws(Refusal) -> LogPart {
+  package func part(_ index: RuleIndex) throws(Invalid) -> LogPart {
     do throws(LogStreamError) {
       let head = try file.contents(limit: EvidenceKind.headBytes).bytes
       guard let division = LogReader.division(head: head) else {
@@ -54,7 +54,7 @@ package struct ScanRange {
         reason: "a record of \(unsure.isEmpty ? "a line without a service" : unsure) may go over "
           + "byte \(range.lowerBound); read it in one range with what stands before")
     } catch {
-      throw Refusal(reason: "\(file.path): \(error.reason)")
+      throw Invalid(reason: "\(file.path): \(error.reason)")
     }
   }
 }

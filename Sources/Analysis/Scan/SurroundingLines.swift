@@ -11,7 +11,7 @@ package struct SurroundingLines {
   let count: Int
 
   /// The maximum of `count`.
-  package static let most = 50
+  package static let maxCount = 50
   /// The limit for all quotes together; failing services come first, then findings.
   private static let maxLines = 3000
 

@@ -1,7 +1,7 @@
 package import Findings
 import Health
 
-/// How loud a record is by its own level.
+/// The level of a record; `quiet` is `info` and below.
 package enum LineLevel: Int, Codable, Comparable, Sendable {
   case quiet, unknown, warning, error, fatal
 
@@ -27,7 +27,7 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   package var messageText: String
   /// For each line of `messageText`, its distance from `line` in the log; nil where they follow each other.
   var lineOffsets: [Int]?
-  /// How many records said so, and the numbers of the first and last among those of the container.
+  /// How many records were of this kind, and the numbers of the first and last among those of the container.
   package var count = 1
   package var first: Int
   package var last: Int
@@ -52,7 +52,7 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   static let maxWrittenLength = 600
   static let maxMessageLength = 1600
 
-  /// Whether it comes by the clock, as what a health check brings about.
+  /// Whether it repeats at a multiple of five seconds, as a line that a health check causes does.
   package var isSteady: Bool {
     guard let gaps, gaps.lowerBound > 1_900_000_000 else { return false }
     let second: Int64 = 1_000_000_000
@@ -68,7 +68,7 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   }
 
   /// Of a long JSON line the part from its message on; other lines as they are.
-  static func telling(_ line: String) -> String {
+  static func fromMessage(_ line: String) -> String {
     guard line.utf8.count > Evidence.maxTextLength, line.contains("{\"") else { return line }
     let keys = ["\"error\":", "\"err\":", "\"msg\":", "\"message\":"]
     let starts = keys.compactMap { line.firstRange(of: $0)?.lowerBound }

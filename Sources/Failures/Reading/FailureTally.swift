@@ -10,6 +10,7 @@ package struct FailureTally: Codable, Sendable {
   /// One record, lent for a call.
   package struct Input {
     let text: UnsafeRawBufferPointer
+    let firstLine: UnsafeRawBufferPointer
     /// What follows time and level; of a structured record its message.
     let message: UnsafeRawBufferPointer
     let level: LineLevel
@@ -28,7 +29,7 @@ package struct FailureTally: Codable, Sendable {
       reasons: [String] = [], isHarmless: Bool = false, source: String, line: Int,
       lineOffsets: [Int]? = nil, time: Timestamp? = nil
     ) {
-      (self.text, self.message, self.reasons) = (text, message, reasons)
+      (self.text, firstLine, self.message, self.reasons) = (text, text.firstLine, message, reasons)
       // Some servers write the reason of their end at the level of a note.
       self.level = level == .quiet && !reasons.isEmpty ? .unknown : level
       (self.isHarmless, self.source, self.line, self.time) = (isHarmless, source, line, time)
@@ -167,7 +168,7 @@ package struct FailureTally: Codable, Sendable {
     var line = CandidateLine(record, number: records).worded(
       record.text, message: record.message, reasons: record.reasons,
       lineOffsets: record.lineOffsets,
-      longest: isOneOfMany ? LastLines.maxLength : CandidateLine.maxMessageLength)
+      maxLength: isOneOfMany ? LastLines.maxLength : CandidateLine.maxMessageLength)
     line.signatures = signatures
     failures.keep(kind, line, maxCount: maxKinds)
   }

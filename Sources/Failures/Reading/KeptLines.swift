@@ -29,12 +29,12 @@ struct KeptLines: Sendable {
   mutating func keep(_ kind: UInt64, _ line: CandidateLine, maxCount: Int) {
     kinds.append(kind)
     kept.append(line)
-    let least = kept.indices.min {
+    let lowest = kept.indices.min {
       (kept[$0].recordLevel, kept[$1].first) < (kept[$1].recordLevel, kept[$0].first)
     }
-    if kept.count > maxCount, let least {
-      kinds.remove(at: least)
-      kept.remove(at: least)
+    if kept.count > maxCount, let lowest {
+      kinds.remove(at: lowest)
+      kept.remove(at: lowest)
     }
     minLevel = kept.count < maxCount ? nil : kept.map(\.recordLevel).min()
   }

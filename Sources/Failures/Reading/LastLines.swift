@@ -41,7 +41,7 @@ struct LastLines: Sendable {
 
   private static func overwrite(_ slot: inout Slot, with record: FailureTally.Input, number: Int) {
     slot.line.reset(to: record, number: number)
-    slot.firstLine.overwrite(with: record.text.firstLine, front: maxLength)
+    slot.firstLine.overwrite(with: record.firstLine, front: maxLength)
     slot.message.overwrite(with: record.message, front: maxLength)
   }
 
@@ -50,7 +50,7 @@ struct LastLines: Sendable {
     let later = slots.map { slot in
       var line = slot.line
       (line.written, line.messageText) = (
-        CandidateLine.telling(slot.firstLine.string), slot.message.string
+        CandidateLine.fromMessage(slot.firstLine.string), slot.message.string
       )
       return line
     }

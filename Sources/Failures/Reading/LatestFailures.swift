@@ -2,7 +2,7 @@ import Redaction
 
 /// The kinds of suspicious records that a container wrote last, each by its last record.
 ///
-/// `KeptLines` is full after a few days of a program's everyday errors. Why it ended is said later.
+/// `KeptLines` is full after a few days of a program's everyday errors. The reason of its end comes later.
 struct LatestFailures: Sendable {
   /// Nearly all are forgotten again, so they stay bytes until somebody asks for them.
   private struct Slot {

@@ -23,19 +23,16 @@ struct LoggedRequest: Equatable {
   private static let maxBytes = 2048
 
   /// Nil for any other line.
-  init?(_ record: UnsafeRawBufferPointer) {
-    let line = UnsafeRawBufferPointer(rebasing: record.prefix(Self.maxBytes)).firstLine
+  init?(_ firstLine: UnsafeRawBufferPointer) {
+    let line = UnsafeRawBufferPointer(rebasing: firstLine.prefix(Self.maxBytes))
     let method = Self.method(in: line)
-    // Most lines have neither a method nor the capital of curl's sentence.
-    guard method != nil || ByteText(line).firstIndex(of: UInt8(ascii: "U")) != nil else {
-      return nil
-    }
+    guard method != nil || ByteText(line).contains(Self.curlKey) else { return nil }
     let path = method.flatMap { Self.path(in: line, after: $0.upperBound) }
     let status =
       path.flatMap { Self.status(in: line, after: $0.upperBound) }
       ?? method.flatMap { _ in Self.keys.lazy.compactMap { Self.status(in: line, behind: $0) }.first
       }
-      ?? Self.status(in: line, behind: "URL returned error:")
+      ?? Self.status(in: line, behind: Self.curlKey)
       ?? method.flatMap { Self.statusAfterTimers(in: line, before: $0.lowerBound) }
     guard let status else { return nil }
     func shape(_ range: Range<Int>?) -> UInt64 {
@@ -47,6 +44,7 @@ struct LoggedRequest: Equatable {
     kind = shape(method) &* 31 &+ shape(path)
   }
 
+  private static let curlKey: StaticString = "URL returned error:"
   private static let pathKeys: [StaticString] = [
     "\"path\":", "\"uri\":", "\"url\":", "\"request_uri\":", "\"RequestPath\":", " path=", " uri=",
     " url=",
@@ -99,17 +97,15 @@ struct LoggedRequest: Equatable {
     line.end(of: key).flatMap { status(in: line, at: line[$0...].drop(while: isGap).startIndex) }
   }
 
-  /// The status that follows HAProxy's five timers.
+  /// The status that follows HAProxy's five timers: `0/0/1/2/3 502`.
   private static func statusAfterTimers(in line: UnsafeRawBufferPointer, before end: Int) -> Int? {
-    var (slashes, hasLetter) = (0, false)
-    for index in 0...end {
-      if index < end, line[index] != 0x20 {
-        if line[index] == UInt8(ascii: "/") { slashes += 1 }
-        hasLetter = hasLetter || line[index].isLetter
-      } else if slashes == 4, !hasLetter {
-        return status(in: line, at: min(end, index + 1))
-      } else {
-        (slashes, hasLetter) = (0, false)
+    let (head, slash) = (ByteText(line)[0..<end], UInt8(ascii: "/"))
+    var wordEnd = 0
+    while let first = head.firstIndex(of: slash, from: wordEnd) {
+      wordEnd = head.firstIndex(of: 0x20, from: first) ?? end
+      let word = line[((head[0..<first].lastIndex(of: 0x20) ?? -1) + 1)..<wordEnd]
+      if !word.contains(where: { $0.isLetter }), word.count(where: { $0 == slash }) == 4 {
+        return status(in: line, at: min(end, wordEnd + 1))
       }
     }
     return nil

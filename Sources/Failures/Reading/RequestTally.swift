@@ -26,12 +26,12 @@ struct RequestTally: Equatable, Sendable {
 
   /// Takes a record; one that reports no request is ignored.
   mutating func take(_ record: FailureTally.Input, number: Int) {
-    guard let logged = LoggedRequest(record.text) else { return }
+    guard let logged = LoggedRequest(record.firstLine) else { return }
     let request = Request(
       kind: logged.kind, status: logged.status, record: number, time: record.time)
     requests.append(request)
     guard !request.isSuccess else { return }
-    let text = record.text.firstLine.bounded(CandidateLine.maxWrittenLength, joint: " … ")
+    let text = record.firstLine.bounded(CandidateLine.maxWrittenLength, joint: " … ")
     let line = Evidence(source: record.source, line: record.line, time: record.time, text: text)
     if request.isServerError { lastFailure = line } else { lastRefusal = line }
   }

@@ -10,12 +10,12 @@ enum PasteLine {
     if text.contains("\u{A0}") {
       store.removeAll()
       Array(text.string.replacing("\u{A0}", with: " ").utf8).withUnsafeBytes {
-        TerminalCodes.append(ByteText($0), without: store)
+        TerminalCodes.append(ByteText($0), to: store)
       }
       text = store.text
     } else if text.firstIndex(of: 0x1B) != nil {
       store.removeAll()
-      TerminalCodes.append(text, without: store)
+      TerminalCodes.append(text, to: store)
       text = store.text
     }
     while text.hasSuffix("\r") { text = text.withoutReturn }

@@ -193,7 +193,7 @@ final class LineIntake {
     if !isPlain, !text.isUTF8 { tally.invalidLines += 1 }
     if !isPlain, text.firstIndex(of: 0x1B) != nil {
       plainText.removeAll()
-      TerminalCodes.append(text, without: plainText)
+      TerminalCodes.append(text, to: plainText)
       text = plainText.text
     }
     if keepsLinesApart {

@@ -1,4 +1,4 @@
-import Platform
+public import Platform
 
 /// Bytes of the input, borrowed for the duration of one call.
 ///
@@ -37,6 +37,7 @@ package struct ByteText {
   }
 
   /// The range of a slice of this text; nil for any other text.
+  @inlinable
   package func range(of part: ByteText) -> Range<Int>? {
     let offset = part.start - start
     guard offset >= 0, offset <= count - part.count else { return nil }
@@ -72,6 +73,7 @@ extension ByteText {
   }
 
   /// The first offset at or after `first` that holds `byte`.
+  @inlinable
   package func firstIndex(of byte: UInt8, from first: Int = 0) -> Int? {
     guard first >= 0, first < count else { return nil }
     return findByte(byte, from: start + first, count: count &- first).map { $0 - start }
@@ -83,7 +85,7 @@ extension ByteText {
   }
 
   /// Whether the text holds `prefix` (ASCII) at an offset.
-  @inline(__always)
+  @inlinable @inline(__always)
   package func hasPrefix(_ prefix: StaticString, at offset: Int = 0) -> Bool {
     let length = prefix.utf8CodeUnitCount
     guard offset >= 0, count &- offset >= length else { return false }
@@ -93,10 +95,12 @@ extension ByteText {
   }
 
   /// The first offset of `needle` (ASCII, not empty) at or after `start`.
+  @inlinable
   package func firstIndex(of needle: StaticString, from start: Int = 0) -> Int? {
     firstIndex(of: ByteText(needle.utf8Start, needle.utf8CodeUnitCount), from: start)
   }
 
+  @inlinable
   package func contains(_ needle: StaticString) -> Bool {
     firstIndex(of: needle) != nil
   }
@@ -106,7 +110,7 @@ extension ByteText {
   }
 
   /// Whether another text occurs at an offset.
-  @usableFromInline
+  @inlinable
   package func holds(_ other: ByteText, at offset: Int) -> Bool {
     offset >= 0 && count &- offset >= other.count
       && bytesEqual(start + offset, other.start, count: other.count)
@@ -119,17 +123,19 @@ extension ByteText {
   }
 
   /// Whether both texts hold the same bytes.
+  @inlinable
   package func equals(_ other: ByteText) -> Bool {
     count == other.count && holds(other, at: 0)
   }
 
   /// Whether the text is `other` (ASCII) and nothing more.
-  @inline(__always)
+  @inlinable @inline(__always)
   package func equals(_ other: StaticString) -> Bool {
     count == other.utf8CodeUnitCount && hasPrefix(other)
   }
 
   /// The text after its first `length` bytes.
+  @inlinable
   package func dropping(_ length: Int) -> ByteText {
     self[min(max(0, length), count)..<count]
   }

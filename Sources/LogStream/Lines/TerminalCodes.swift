@@ -1,7 +1,7 @@
 /// Removes colours and other terminal control sequences (ECMA-48).
 package enum TerminalCodes {
   /// Appends `text` to `store` without its escape sequences.
-  package static func append(_ text: ByteText, without store: ByteStore) {
+  package static func append(_ text: ByteText, to store: ByteStore) {
     var from = 0
     while let escape = text.firstIndex(of: 0x1B, from: from) {
       store.append(text[from..<escape])

@@ -1,13 +1,13 @@
 /// The severity of a record.
-package enum Level: String, CaseIterable, Comparable, Sendable {
+@usableFromInline package enum Level: String, CaseIterable, Comparable, Sendable {
   case trace, debug, info, warning, error, fatal
 
-  package static func < (left: Level, right: Level) -> Bool {
+  @inlinable package static func < (left: Level, right: Level) -> Bool {
     left.rank < right.rank
   }
 
   /// Its index in `allCases`.
-  package var rank: Int {
+  @inlinable package var rank: Int {
     switch self {
     case .trace: 0
     case .debug: 1

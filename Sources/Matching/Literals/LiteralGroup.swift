@@ -38,8 +38,8 @@ struct LiteralGroup: @unchecked Sendable {
   /// The bytes of all literals.
   private let pool: UnsafeMutablePointer<UInt8>
 
-  /// So many bytes behind a text must be readable: eight lookups of a word, three bytes apart at most.
-  static let padding = 32
+  /// So many bytes behind a text must be readable: eight lookups of a word, four bytes apart at most.
+  static let padding = 48
 
   private static let windowBits: UInt64 = 16
   private static let bucketBits: UInt64 = 12
@@ -55,14 +55,14 @@ struct LiteralGroup: @unchecked Sendable {
       return nil
     }
     width = min(8, shortest)
-    let gram = min(width, max(3, width - 2))
+    let gram = min(width, max(3, width - 3))
     stride = width - gram + 1
     gramFactor = Self.hashFactor << UInt64(64 - 8 * gram)
     windowMask = ~0 >> UInt64(64 - 8 * width)
     // As small as leaves most slots empty: records are searched between other work, and a large
     // filter is out of the cache each time.
     let slots = literals.count * stride * Self.slotsPerGram
-    let filterBits = UInt64(min(17, max(14, Int.bitWidth - slots.leadingZeroBitCount)))
+    let filterBits = UInt64(min(16, max(14, Int.bitWidth - slots.leadingZeroBitCount)))
     gramShift = 64 - filterBits
     var filter = [UInt8](repeating: 0, count: 1 << filterBits)
     var entries: [Entry] = []

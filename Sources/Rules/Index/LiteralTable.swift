@@ -2,7 +2,10 @@ import Findings
 import LogStream
 import Matching
 
-/// The keywords and one literal of each template, in one scanner, with what a hit of each means.
+/// The keywords and one literal of each template, with what a hit of each means.
+///
+/// A record is searched once, for all that can matter while a log is read. Most rules without an id
+/// only classify the few lines that were kept, and their literals would slow that search by a third.
 final class LiteralTable: Sendable {
   /// What a hit of one literal means.
   enum Target: Sendable {
@@ -12,14 +15,15 @@ final class LiteralTable: Sendable {
     case keyword(Keywords.Mark, length: Int)
     /// A part of a known message that no keyword marks, such as `database is locked`.
     case phrase(Keywords.Mark, length: Int)
-    /// A part of any other rule without an id; only kept lines are compared with those.
-    case message
   }
 
+  /// Searches records.
   let scanner: LiteralScanner
-  /// By the index of the literal.
+  /// By the index of the literal in `scanner`.
   let targets: [Target]
-  /// The templates of the rules without an id; their literals are the first of the scanner.
+  /// Searches kept lines; its literals are those of `messages`.
+  private let messageScanner: LiteralScanner
+  /// The templates of the rules without an id.
   private let messages: [(rule: Int, template: Template)]
   /// The indices of the `messages` without a literal, which every kept line is compared with.
   private let unindexedMessages: [Int]
@@ -34,15 +38,20 @@ final class LiteralTable: Sendable {
       targets.append(target)
     }
     var messages: [(rule: Int, template: Template)] = []
+    var messageLiterals: [[UInt8]] = []
     for index in messageRules.indices {
       let mark = messageRules[index].neededMark
       for template in messageRules[index].match {
+        let literal = Self.literal(of: template)
         messages.append((index, template))
-        let (literal, target) = Self.entry(of: template, needing: mark)
-        add(literal, target)
+        messageLiterals.append(literal)
+        if let mark, !literal.isEmpty, !Self.keywords(of: template, give: mark) {
+          add(literal, .phrase(mark, length: literal.count))
+        }
       }
     }
-    unindexedMessages = literals.indices.filter { literals[$0].isEmpty }
+    unindexedMessages = messages.indices.filter { messageLiterals[$0].isEmpty }
+    messageScanner = LiteralScanner(messageLiterals)
     for (literal, mark) in Keywords.marked { add(literal, .keyword(mark, length: literal.count)) }
     for number in signatures.indices {
       for (index, template) in signatures[number].match.enumerated() {
@@ -62,26 +71,28 @@ final class LiteralTable: Sendable {
   func messageCandidates(in text: FoldedText) -> [(rule: Int, template: Template)] {
     var found = Set(unindexedMessages)
     text.folded.withUnsafeBytes { bytes in
-      scanner.scan(bytes) { if $0.literal < messages.count { found.insert($0.literal) } }
+      messageScanner.scan(bytes) { found.insert($0.literal) }
     }
     return found.sorted().map { messages[$0] }
   }
 
-  /// The literal of a message: its longest part that JSON does not escape.
-  private static func entry(of template: Template, needing mark: Keywords.Mark?) -> (
-    literal: [UInt8], target: Target
-  ) {
+  /// The longest part of a message that JSON does not escape; empty where that is too short.
+  private static func literal(of template: Template) -> [UInt8] {
     var longest: ArraySlice<UInt8> = []
-    var isMarked = false
-    for literal in template.literals {
-      for part in literal.split(whereSeparator: isEscapedInJSON) {
+    for literal in template.literals where literal.count > longest.count {
+      var rest = literal[...]
+      while !rest.isEmpty {
+        let part = rest.prefix { !isEscapedInJSON($0) }
         if part.count > longest.count { longest = part }
-        isMarked = isMarked || mark == nil || part.withUnsafeBytes(Keywords.mark) == mark
+        rest = rest.dropFirst(part.count + 1)
       }
     }
-    guard longest.count >= minPhraseLength else { return ([], .message) }
-    guard let mark, !isMarked else { return (Array(longest), .message) }
-    return (Array(longest), .phrase(mark, length: longest.count))
+    return longest.count >= minPhraseLength ? Array(longest) : []
+  }
+
+  /// Whether the keywords in a template give its lines a mark already.
+  private static func keywords(of template: Template, give mark: Keywords.Mark) -> Bool {
+    template.literals.contains { $0.withUnsafeBytes(Keywords.mark) == mark }
   }
 
   /// Go's encoder and the engine's also escape the signs of HTML tags.

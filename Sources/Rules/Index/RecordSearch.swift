@@ -53,7 +53,6 @@ struct RecordSearch: Sendable {
           marks.append(MarkedRange(range: start..<(start + length), mark: mark, isKeyword: true))
         case .phrase(let mark, let length):
           marks.append(MarkedRange(range: start..<(start + length), mark: mark, isKeyword: false))
-        case .message: break
         }
       }
     }

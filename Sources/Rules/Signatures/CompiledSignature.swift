@@ -36,6 +36,7 @@ final class CompiledSignature: Sendable {
   /// Its id, as the list of a record that nothing else matches.
   let ids: [String]
   let isOfWeaviate: Bool
+  let hasVersions: Bool
   /// A bit for each level that a record may have; nil when that does not matter.
   private let levels: UInt8?
   private let match: [Alternative]
@@ -64,6 +65,7 @@ final class CompiledSignature: Sendable {
     }
     (self.signature, self.names, ids) = (signature, names, [signature.id])
     isOfWeaviate = signature.product == SignatureMatcher.weaviate
+    hasVersions = signature.versions != nil
     levels = signature.levels?.reduce(0) { $0 | 1 << $1.rank }
   }
 

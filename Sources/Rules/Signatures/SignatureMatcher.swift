@@ -114,7 +114,7 @@ package struct SignatureMatcher: Sendable {
       let tally = services[service].indexOfTally(number)
       let isStated = statesVersion && entry.isOfWeaviate
       guard !isStated || services[service].isInStatedRange(entry, tally: tally) else { continue }
-      let isUnsure = !isStated && entry.signature.versions != nil
+      let isUnsure = !isStated && entry.hasVersions
       let isGeneral = entry.signature.services.isEmpty
       services[service].noteMatch(of: entry)
       if entry.signature.rate == nil {

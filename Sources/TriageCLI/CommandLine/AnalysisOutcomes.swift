@@ -44,7 +44,7 @@ extension BundleReading {
 
 extension MinedLogs {
   /// The error where no record was read: an empty list would look like a result.
-  var nothing: CommandLineProgram.Outcome? {
+  var noRecordsOutcome: CommandLineProgram.Outcome? {
     guard lines.messages.isEmpty else { return nil }
     return AnalysisError.noEvidence(problems.isEmpty ? ["no record in it"] : problems).outcome
   }

@@ -105,7 +105,7 @@ extension Command {
     case let error as FixFailure: error.status.error(error.reason)
     case let error as PatternSources.Missing: ExitStatus.usage.error(error.message)
     case let error as BaselineFile.Unreadable: ExitStatus.usage.error(error.reason)
-    case let error as ScanRange.Refusal: ExitStatus.usage.error(error.reason)
+    case let error as ScanRange.Invalid: ExitStatus.usage.error(error.reason)
     case let error as PartFile.Unreadable: ExitStatus.incomplete.error(error.reason)
     case let error as DockerProgram.Failure: ExitStatus.incomplete.error(error.reason)
     case let error as TarWriter.Failure: ExitStatus.incomplete.error(error.reason)

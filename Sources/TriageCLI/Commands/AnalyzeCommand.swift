@@ -16,7 +16,7 @@ struct AnalyzeCommand: Command {
     operands: .paths("PATH", 0...Int.max),
     options: LineSelection.syntax + [
       OptionSyntax(
-        "--context", .integer("N", 0...SurroundingLines.most),
+        "--context", .integer("N", 0...SurroundingLines.maxCount),
         summary: "show N lines before and after each quoted log line")
     ] + ReportOptions.syntax + [
       OptionSyntax(

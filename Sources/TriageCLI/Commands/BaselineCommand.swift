@@ -30,8 +30,8 @@ enum BaselineCommand: Command {
   ) throws -> CommandLineProgram.Outcome {
     // Each path is a run of its own: services of the same names are in each.
     var runs = words.operands.map { MinedLogs([$0]) }
-    let errors = runs.compactMap(\.nothing).map(\.errors).joined()
-    guard runs.contains(where: { $0.nothing == nil }) else {
+    let errors = runs.compactMap(\.noRecordsOutcome).map(\.errors).joined()
+    guard runs.contains(where: { $0.noRecordsOutcome == nil }) else {
       return ("", errors, ExitStatus.incomplete.rawValue)
     }
     var all = MinedLines()

@@ -56,7 +56,7 @@ struct InspectInputCommand: Command {
       }
       return rows + tree.skipped.map { Row(path: $0.path, size: 0, problem: $0.reason) }
     } catch {
-      return [Row(path: path, size: 0, problem: EvidenceIntake.message(error))]
+      return [Row(path: path, size: 0, problem: error.reason)]
     }
   }
 
@@ -72,7 +72,7 @@ struct InspectInputCommand: Command {
     do {
       try reader.read(from: try tree.open(entry)) { _ in }
     } catch {
-      row.problem = EvidenceIntake.message(error)
+      row.problem = error.reason
     }
     row.statistics = reader.statistics
     if entry.hasKnownSize {

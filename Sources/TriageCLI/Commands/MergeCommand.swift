@@ -83,7 +83,7 @@ struct MergeCommand: Command {
     do throws(LogStreamError) {
       bytes = try DescriptorSource(path: path).bytes(limit: Self.maxPartBytes + 1)
     } catch {
-      throw PartFile.Unreadable(reason: EvidenceIntake.message(error))
+      throw PartFile.Unreadable(reason: error.reason)
     }
     guard bytes.count <= Self.maxPartBytes else {
       throw PartFile.Unreadable(reason: "larger than \(Self.maxPartBytes) bytes")
@@ -92,7 +92,7 @@ struct MergeCommand: Command {
   }
 
   private func report(
-    _ parts: [LogPart], _ refused: Set<PartFile.Refusal>,
+    _ parts: [LogPart], _ refused: Set<PartFile.UnusedInput>,
     _ messages: (problems: [String], notices: [String]), _ terminal: Terminal
   ) -> CommandLineProgram.Outcome {
     let paths = [words["--compose"], words["--saved"]].compactMap { $0 }

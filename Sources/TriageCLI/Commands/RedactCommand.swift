@@ -132,7 +132,7 @@ enum RedactCommand: Command {
     case let failure as SystemError:
       Failure(message: "\(output ?? "-"): cannot be written: \(failure.reason)")
     case let failure as LogStreamError:
-      Failure(message: "\(path): cannot be read: \(EvidenceIntake.message(failure))")
+      Failure(message: "\(path): cannot be read: \(failure.reason)")
     default: Failure(message: "\(path): cannot be read")
     }
   }

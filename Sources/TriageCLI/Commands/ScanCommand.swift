@@ -51,7 +51,7 @@ enum ScanCommand: Command {
       ?? LogSet.all(of: intake.files).sets.map { LogPart.read($0, index) }
     if parts.isEmpty { problems.append("\(paths.joined(separator: ", ")): no logs found") }
     let refused = intake.refused.map { input in
-      PartFile.Refusal(
+      PartFile.UnusedInput(
         path: input.path, format: input.format, note: input.note ?? "", bytes: input.bytes)
     }
     let file = PartFile(

@@ -22,7 +22,7 @@ enum TemplatesCommand: Command {
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     var mined = MinedLogs(words.operands)
-    if let nothing = mined.nothing { return nothing }
+    if let outcome = mined.noRecordsOutcome { return outcome }
     let templates = mined.lines.messages.miner.templates()
     let limit = words["--limit"].flatMap(Int.init) ?? .max
     let rows = templates.all.prefix(limit).map { template in

@@ -1,10 +1,10 @@
 import Rules
 
 /// `logtriage patterns check`: validates rules and causes, and runs their examples.
-package enum PatternsCheckCommand: Command {
-  package static let redactsItself = true
+enum PatternsCheckCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "patterns", "check", summary: "check pattern files against their examples and each other",
     operands: .paths("PATH", 0...1),
     options: [PatternFolders.option],
@@ -15,7 +15,7 @@ package enum PatternsCheckCommand: Command {
     ],
     examples: ["logtriage patterns check Patterns"], statuses: PatternFolders.statuses)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     PatternFolders(words, commandContext).use { sources in

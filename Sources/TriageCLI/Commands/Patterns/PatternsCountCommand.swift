@@ -4,10 +4,10 @@ import Matching
 import Rules
 
 /// `logtriage patterns count`: counts the lines that contain each signature literal.
-package enum PatternsCountCommand: Command {
-  package static let redactsItself = true
+enum PatternsCountCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "patterns", "count", summary: "count the lines that contain each signature literal",
     operands: .words("FILE", 0...Int.max),
     options: [PatternFolders.option],
@@ -20,7 +20,7 @@ package enum PatternsCountCommand: Command {
     examples: ["logtriage patterns count samples/healthy-cluster/logs/weaviate-node1.log"],
     statuses: PatternFolders.statuses)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     PatternFolders(words, commandContext).withLibrary { library in

@@ -3,15 +3,15 @@ import Matching
 import Rules
 
 /// `logtriage patterns explain`: which rules match a line.
-package enum PatternsExplainCommand: Command {
-  package static let syntax = CommandSyntax(
+enum PatternsExplainCommand: Command {
+  static let syntax = CommandSyntax(
     "patterns", "explain", summary: "show which rules match a line and explain near misses",
     operands: .words("LINE", 1...Int.max),
     options: [PatternFolders.option],
     examples: ["logtriage patterns explain 'FATAL:  sorry, too many clients already'"],
     statuses: PatternFolders.statuses)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     PatternFolders(words, commandContext).withLibrary {

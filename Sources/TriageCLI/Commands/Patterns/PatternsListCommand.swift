@@ -1,16 +1,16 @@
 import Rules
 
 /// `logtriage patterns list`: ids and titles.
-package enum PatternsListCommand: Command {
-  package static let redactsItself = true
+enum PatternsListCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "patterns", "list", summary: "list the rules whose ID or title contains all the given words",
     operands: .words("WORD", 0...Int.max),
     options: [PatternFolders.option],
     examples: ["logtriage patterns list raft leader"], statuses: PatternFolders.statuses)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     PatternFolders(words, commandContext).withLibrary { library in

@@ -1,6 +1,6 @@
 /// `logtriage patterns new`: a draft of a rule.
-package enum PatternsNewCommand: Command {
-  package static let syntax = CommandSyntax(
+enum PatternsNewCommand: Command {
+  static let syntax = CommandSyntax(
     "patterns", "new", summary: "draft a rule from a log line",
     operands: .words("FILE:LINE", 1...1),
     options: [PatternFolders.option],
@@ -10,7 +10,7 @@ package enum PatternsNewCommand: Command {
     ],
     examples: ["logtriage patterns new app.log:12"], statuses: PatternFolders.statuses)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     RuleDraft.run(words.operands[0])

@@ -1,16 +1,16 @@
 import Rules
 
 /// `logtriage patterns path`: the folders in use.
-package enum PatternsPathCommand: Command {
-  package static let redactsItself = true
+enum PatternsPathCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "patterns", "path", summary: "print the pattern folders in use",
     operands: .none,
     options: [PatternFolders.option],
     examples: ["logtriage patterns path"], statuses: PatternFolders.statuses)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     PatternFolders(words, commandContext).use { sources in

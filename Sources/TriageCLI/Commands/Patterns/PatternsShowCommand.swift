@@ -3,17 +3,17 @@ import Matching
 import Rules
 
 /// `logtriage patterns show`: one rule.
-package enum PatternsShowCommand: Command {
-  package static let redactsItself = true
+enum PatternsShowCommand: Command {
+  static let redactsItself = true
 
-  package static let syntax = CommandSyntax(
+  static let syntax = CommandSyntax(
     "patterns", "show", summary: "show one rule and what it means",
     operands: .words("ID", 1...1),
     options: [PatternFolders.option],
     examples: ["logtriage patterns show weaviate/raft/leader-elected"],
     statuses: PatternFolders.statuses)
 
-  package static func run(
+  static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     PatternFolders(words, commandContext).withLibrary { show($0, words.operands[0]) }
