@@ -6,21 +6,21 @@ import Health
 extension TriageConclusion {
   /// The decisive lines in incident order, with the related compose settings.
   static func decisive(
-    _ judged: JudgedFindings, for assessment: Assessment, _ project: ComposeProject?
+    _ assessed: AssessedFindings, for assessment: Assessment, _ project: ComposeProject?
   ) -> [DecisiveLine] {
-    var remaining = judged.decisive
+    var remaining = assessed.decisive
     var lines: [DecisiveLine] = []
     let members = Dictionary(grouping: remaining.keys.sorted()) {
-      judged.health.services[$0]?.incident
+      assessed.health.services[$0]?.incident
     }
     for incident in assessment.incidents {
       let names = [incident.root] + (members[incident.root] ?? [])
       let own = names.compactMap { remaining.removeValue(forKey: $0) }
       let cause = assessment.causes.first { $0.incident == incident.root }
-      lines += withProof(of: cause, own, judged)
+      lines += withProof(of: cause, own, assessed)
     }
     let unplaced = assessment.causes.first.flatMap { $0.incident == nil ? $0 : nil }
-    lines += withProof(of: unplaced, remaining.sorted { $0.key < $1.key }.map(\.value), judged)
+    lines += withProof(of: unplaced, remaining.sorted { $0.key < $1.key }.map(\.value), assessed)
     let context = FailureContext(project: project)
     return lines.map { line in
       var line = line
@@ -33,28 +33,29 @@ extension TriageConclusion {
 
   /// Prefers the line that proves a cause to a connection error or an unclassified line.
   private static func withProof(
-    of cause: CauseScore?, _ lines: [DecisiveLine], _ judged: JudgedFindings
+    of cause: CauseScore?, _ lines: [DecisiveLine], _ assessed: AssessedFindings
   ) -> [DecisiveLine] {
     let isWeak = lines.first.map { line in
       line.failureClass.map { $0.isAboutPeer || $0 == .clusterMembership }
-        ?? (judged.health.services[line.service]?.isDown == false)
+        ?? (assessed.health.services[line.service]?.isDown == false)
     }
     guard let cause, cause.confidence > .possible, isWeak ?? true,
-      var proof = proof(of: cause, judged)
+      var proof = proof(of: cause, assessed)
     else { return lines }
-    let isDownRoot = lines.first.map { judged.health.services[$0.service]?.isDown == true } ?? false
+    let isDownRoot =
+      lines.first.map { assessed.health.services[$0.service]?.isDown == true } ?? false
     guard !lines.contains(where: { $0.evidence.location == proof.evidence.location }),
-      !isDownRoot || judged.health.services[proof.service]?.status.state != .blocked
+      !isDownRoot || assessed.health.services[proof.service]?.status.state != .blocked
     else { return lines }
     proof.also = lines.filter { $0.service == proof.service }.map(\.evidence)
     return [proof] + lines.filter { $0.service != proof.service }
   }
 
   /// The strongest warning or error in one service's log that supports a cause.
-  private static func proof(of cause: CauseScore, _ judged: JudgedFindings) -> DecisiveLine? {
-    let findings = cause.supporting.lazy.flatMap { judged.all.all($0) }
+  private static func proof(of cause: CauseScore, _ assessed: AssessedFindings) -> DecisiveLine? {
+    let findings = cause.supporting.lazy.flatMap { assessed.all.all($0) }
     let finding = findings.first { finding in
-      finding.kind == .log && finding.severity >= .warning && !judged.ended.contains(finding)
+      finding.kind == .log && finding.severity >= .warning && !assessed.ended.contains(finding)
         && finding.subject.map(cause.subjects.contains) == true
         && Set(finding.samples.map(\.source)).count == 1
     }

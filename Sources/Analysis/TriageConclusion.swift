@@ -40,14 +40,16 @@ package struct TriageConclusion {
       nodes: product.nodes, responding: product.respondingServices)
     let nodes = Set(product.nodes.map(\.service))
     let ignored = IgnoreList(knowledge.ignored, evidence.project, knowledge.causes)
-    var judged = judge(findings, evidence, pass, clusterNodes: nodes, ignored)
-    judged.addDerived { product.findings(linkedTo: $0, evidence) }
-    findings = judged.all
+    var assessed = assess(findings, evidence, pass, clusterNodes: nodes, ignored)
+    assessed.addDerived { product.findings(linkedTo: $0, evidence) }
+    findings = assessed.all
     let causes = ignored.remaining(of: knowledge.causes)
-    var base = base(judged.weighed, evidence, pass, stack, product)
-    (base.health, base.ended, base.incidental) = (judged.health, judged.ended, judged.incidental)
+    var base = base(assessed.weighed, evidence, pass, stack, product)
+    (base.health, base.ended, base.incidental) = (
+      assessed.health, assessed.ended, assessed.incidental
+    )
     (base.clusterNodes, base.isStopExpected) = (nodes, evidence.isStopExpected)
-    let unchecked = engine.checks.isEmpty ? [] : engine.checkCoverage(for: judged.current)
+    let unchecked = engine.checks.isEmpty ? [] : engine.checkCoverage(for: assessed.current)
     base.coverage += unchecked
     base.hasWholeLogs = evidence.selection == nil
     base.novel = novelty?.new ?? []
@@ -72,35 +74,35 @@ package struct TriageConclusion {
           sample: group.sample)
       }, topology: stack.services, coverage: base.coverage,
       inputs: (evidence.inputs + pass.inputs).sorted { $0.path < $1.path })
-    report.decisive = Self.decisive(judged, for: assessment, evidence.project)
-    report.assessment.refineCauses(by: Array(judged.decisive.values))
+    report.decisive = Self.decisive(assessed, for: assessment, evidence.project)
+    report.assessment.refineCauses(by: Array(assessed.decisive.values))
     report.troubles = pass.logs.compactMap { log in
       log.troubles.map { TriageReport.Troubles(service: log.service, histogram: $0) }
     }
     report.novelty = novelty?.summary
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
-    report.notes += [judged.ignoredNote].compactMap { $0 }
+    report.notes += [assessed.ignoredNote].compactMap { $0 }
     if let selection = evidence.selection { report.restrict(to: selection) }
     report.cluster = product.clusterMap
     var outcome = TriageRun.Outcome(
       report: report, problems: evidence.problems + pass.problems, notices: notices,
       explanation: explained.map { name in
-        judged.explanation(of: name, in: assessment)
+        assessed.explanation(of: name, in: assessment)
           ?? Diagnostician(causes).explanation(of: name, in: base)
       } ?? [],
       logs: pass.logs, kinds: base.inputs,
       composeSettings: evidence.project.map(StackSettings.written),
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))
-    (outcome.ended, outcome.projectFolders) = (judged.ended, knowledge.projectFolders)
+    (outcome.ended, outcome.projectFolders) = (assessed.ended, knowledge.projectFolders)
     return outcome
   }
 
   /// Decides what is failing now, and which findings still count.
-  private func judge(
+  private func assess(
     _ findings: FindingSet, _ evidence: StackEvidence, _ pass: LogPass, clusterNodes: Set<String>,
     _ ignored: IgnoreList
-  ) -> JudgedFindings {
+  ) -> AssessedFindings {
     let rules = library.endings.merging(evidence.product.resolutionRules, uniquingKeysWith: +)
     let signatures = FindingSymptoms(
       findings, rules: rules, causes: knowledge.causes, ignored: ignored)
@@ -108,9 +110,9 @@ package struct TriageConclusion {
       evidence, pass, findings, clusterNodes: clusterNodes, analyzer: LogAnalyzer(library),
       signatures: signatures)
     let engine = evidence.engine
-    var judged = JudgedFindings(findings, timelines, signatures)
+    var assessed = AssessedFindings(findings, timelines, signatures)
     let services = evidence.project?.services.map(\.name) ?? []
-    judged.addDerived { findings in
+    assessed.addDerived { findings in
       let matched = findings.filter { !$0.id.hasPrefix(ServiceFailure.findingPrefix) }
       let related =
         engine.pathFindings(for: matched)
@@ -118,7 +120,7 @@ package struct TriageConclusion {
           for: matched, services: services, loggedServices: pass.logs.map(\.service))
       return related + (engine.checks.isEmpty ? [] : engine.checkFindings(for: findings + related))
     }
-    return judged
+    return assessed
   }
 
   /// The findings from engine data and the compose file.

@@ -6,7 +6,7 @@ import Findings
 import Health
 
 /// The findings of a stack, grouped by their status in the health table.
-struct JudgedFindings {
+struct AssessedFindings {
   let health: StackHealth
   /// All findings that the report lists.
   private(set) var all: FindingSet
@@ -25,8 +25,8 @@ struct JudgedFindings {
     ignored = signatures.ignored
     health = StackHealth(timelines.timelines, now: timelines.now)
     all = FindingSet(findings.all.filter { !timelines.noise.contains($0) })
-    let judged = FindingSet(timelines.symptomOfFinding.map(\.finding))
-    for finding in all.all where !judged.contains(finding) {
+    let assessed = FindingSet(timelines.symptomOfFinding.map(\.finding))
+    for finding in all.all where !assessed.contains(finding) {
       if signatures.isEnded(finding) || isOfPastRun(finding) { ended.insert(finding) }
     }
     for (finding, index) in timelines.symptomOfFinding {
