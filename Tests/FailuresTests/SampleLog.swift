@@ -52,7 +52,7 @@ enum SampleLog {
       tally.take(
         FailureTally.Input(
           text: text, message: text, level: recordLevel, source: "a.log", line: number),
-        mark: { _ in marks.max() })
+        mark: marks.max())
     }
   }
 }

@@ -128,10 +128,10 @@ import Testing
           match: [till is stuck, {match: till is jammed, class: data-damaged}]
       """)
     #expect(file.problems == [])
-    #expect(file.rules.map(\.role) == [.failure, .signature])
+    #expect(file.rules.map(\.role) == [.signature, .failure])
     #expect(
       file.rules.map { $0.match.map(\.text) } == [
-        ["till is jammed"], ["till is stuck", "till is jammed"],
+        ["till is stuck", "till is jammed"], ["till is jammed"],
       ])
   }
 

@@ -204,7 +204,7 @@ struct StackTimelines {
           tally.take(
             FailureTally.Input(
               text: text, message: text, level: .unknown, source: output.path, line: number + 1),
-            mark: { _ in Keywords.mark(in: text) })
+            mark: Keywords.mark(in: text))
         }
       }
     }

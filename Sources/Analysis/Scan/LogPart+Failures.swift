@@ -14,10 +14,9 @@ extension LogPart {
           reasons: Self.reasons(of: record), isHarmless: matcher.isKnownHarmless, source: path,
           line: record.line, lineOffsets: record.lineOffsets,
           time: record.time.map(Timestamp.init(nanoseconds:)))
+        let mark = matcher.mark(of: record, isMessageOnly: input.isMarkedByMessage)
         failureTallies.update(container, default: FailureTally(isOneOfMany: isOneOfMany)) {
-          $0.take(
-            input, mark: { matcher.mark(of: record, isMessageOnly: $0) },
-            signatures: matcher.matchedIDs())
+          $0.take(input, mark: mark, signatures: matcher.matchedIDs())
         }
       }
     }

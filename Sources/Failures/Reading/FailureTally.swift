@@ -24,6 +24,11 @@ package struct FailureTally: Codable, Sendable {
     let lineOffsets: [Int]
     let time: Timestamp?
 
+    /// Whether only the message is searched for keywords.
+    ///
+    /// In a note, the names of fields and loggers hold words like `error` too.
+    package var isMarkedByMessage: Bool { level == .quiet && !message.isEmpty }
+
     package init(
       text: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer, level: LineLevel,
       reasons: [String] = [], isHarmless: Bool = false, source: String, line: Int,
@@ -127,10 +132,9 @@ package struct FailureTally: Codable, Sendable {
     if ends.count > Self.maxEnds { ends.removeFirst() }
   }
 
-  /// Takes a record; `mark` gives the mark of its message alone, or of all of its text.
+  /// Takes a record with its mark, and the ids of the signatures that match it.
   package mutating func take(
-    _ record: Input, mark: (_ isMessageOnly: Bool) -> Keywords.Mark?,
-    signatures: @autoclosure () -> [String] = []
+    _ record: Input, mark: Keywords.Mark?, signatures: @autoclosure () -> [String] = []
   ) {
     records += 1
     if !isOneOfMany { requests.take(record, number: records) }
@@ -139,9 +143,7 @@ package struct FailureTally: Codable, Sendable {
     {
       return
     }
-    // Of a note only the message counts: names of fields and loggers hold words like `error` too.
-    let isMessageOnly = record.level == .quiet && !record.message.isEmpty
-    switch record.level >= .warning ? .failure : mark(isMessageOnly) {
+    switch record.level >= .warning ? .failure : mark {
     case .failure: return keepFailure(record, signatures())
     case .ready:
       ready.add(

@@ -26,13 +26,16 @@ struct LoggedRequest: Equatable {
   init?(_ firstLine: UnsafeRawBufferPointer) {
     let line = UnsafeRawBufferPointer(rebasing: firstLine.prefix(Self.maxBytes))
     let method = Self.method(in: line)
-    guard method != nil || ByteText(line).contains(Self.curlKey) else { return nil }
+    // Most lines have neither a method nor the capital of curl's sentence.
+    guard method != nil || ByteText(line).firstIndex(of: UInt8(ascii: "U")) != nil else {
+      return nil
+    }
     let path = method.flatMap { Self.path(in: line, after: $0.upperBound) }
     let status =
       path.flatMap { Self.status(in: line, after: $0.upperBound) }
       ?? method.flatMap { _ in Self.keys.lazy.compactMap { Self.status(in: line, behind: $0) }.first
       }
-      ?? Self.status(in: line, behind: Self.curlKey)
+      ?? Self.status(in: line, behind: "URL returned error:")
       ?? method.flatMap { Self.statusAfterTimers(in: line, before: $0.lowerBound) }
     guard let status else { return nil }
     func shape(_ range: Range<Int>?) -> UInt64 {
@@ -44,7 +47,6 @@ struct LoggedRequest: Equatable {
     kind = shape(method) &* 31 &+ shape(path)
   }
 
-  private static let curlKey: StaticString = "URL returned error:"
   private static let pathKeys: [StaticString] = [
     "\"path\":", "\"uri\":", "\"url\":", "\"request_uri\":", "\"RequestPath\":", " path=", " uri=",
     " url=",

@@ -9,7 +9,7 @@ package enum Unescaping {
       while at < text.count {
         let block = text.start + at
         // Sixteen bytes at once where no more than quotes are escaped, as in JSON within JSON.
-        if at &+ 16 < text.count, count &+ 16 <= free.count,
+        if at &+ 32 <= text.count, count &+ 32 <= free.count,
           !(block.matches(backslash) .& .!block.matches(UInt8(ascii: "\""), at: 1)).isAnySet
         {
           count = copyWithoutBackslashes(block, to: free, at: count)
@@ -35,20 +35,21 @@ package enum Unescaping {
   private static let backslash = UInt8(ascii: "\\")
 
   /// Copies sixteen bytes but for the backslashes, and returns where the copy ends.
+  ///
+  /// Each run between two backslashes is copied as a whole vector, which the next one overwrites in
+  /// part. So 32 bytes must be readable and writable.
   @inline(__always)
   private static func copyWithoutBackslashes(
     _ block: UnsafeRawPointer, to free: UnsafeMutableRawBufferPointer, at start: Int
   ) -> Int {
-    guard block.matches(backslash).isAnySet else {
-      free.storeBytes(of: block.vector(), toByteOffset: start, as: ByteVector.self)
-      return start &+ 16
-    }
-    var end = start
-    for offset in 0..<16 {
-      // No branch: a backslash is written too, and then overwritten.
-      let byte = block.load(fromByteOffset: offset, as: UInt8.self)
-      free[end] = byte
-      end &+= byte == backslash ? 0 : 1
+    var stops = block.matches(backslash).bits | 1 << 16
+    var (from, end) = (0, start)
+    while stops != 0 {
+      let stop = stops.trailingZeroBitCount
+      free.storeBytes(of: block.vector(at: from), toByteOffset: end, as: ByteVector.self)
+      end &+= stop &- from
+      from = stop &+ 1
+      stops &= stops &- 1
     }
     return end
   }
