@@ -26,10 +26,10 @@ package struct ClusterDocument: Encodable {
     var tenants: [String: Int]
     var asyncReplication: Bool?
     var schemaOn: [String]
-    var schemaRequested: [String]
+    var schemaAsked: [String]
     var shards: Int
     var distribution: [String: Int]
-    var minReplicas: Int?
+    var fewestReplicas: Int?
     var notLoaded: Int
     var objects: [String: Int]
     var objectsInFiles: [String: Int]
@@ -91,9 +91,9 @@ extension ClusterDocument.Collection {
     self.init(
       collection: survey.name, factor: survey.factor, hasTenants: survey.hasTenants,
       tenants: survey.tenants, asyncReplication: survey.isAsync, schemaOn: survey.schemaOn,
-      schemaRequested: survey.schemaQueried, shards: survey.shards,
+      schemaAsked: survey.schemaQueried, shards: survey.shards,
       distribution: survey.distribution,
-      minReplicas: survey.minReplicas, notLoaded: survey.unloaded, objects: survey.objects,
+      fewestReplicas: survey.minReplicas, notLoaded: survey.unloaded, objects: survey.objects,
       objectsInFiles: survey.writtenObjects, agrees: survey.agreement.rawValue,
       issues: survey.issues)
   }
