@@ -12,7 +12,7 @@ package struct WatchedStack: Sendable {
   private var lastStop: Timestamp?
 
   private static let maxRemoved = 100
-  /// Seconds within which `docker restart` or `compose up` starts what it has stopped.
+  /// Seconds within which `docker restart` or `compose up` starts what it has stopped or created.
   private static let restartPause = 3.0
 
   package init() {}
@@ -27,9 +27,13 @@ package struct WatchedStack: Sendable {
 
   package func container(_ id: String) -> WatchedContainer? { byID[id] }
 
-  /// Whether somebody has just stopped a container, which may be about to start again.
+  /// Whether somebody has just stopped or created a container, which may be about to start.
   package func isBetweenRuns(at now: Timestamp) -> Bool {
-    lastStop.map { now.seconds(since: $0) < Self.restartPause } ?? false
+    let creations = byID.values.map(\.inspection).filter { $0.state.status == "created" }
+      .map(\.created)
+    return (creations + [lastStop]).contains { time in
+      time.map { now.seconds(since: $0) < Self.restartPause } ?? false
+    }
   }
 
   /// Applies the result of a `docker inspect` that was requested at `time`.

@@ -74,6 +74,14 @@ import Testing
     #expect(stack.isBetweenRuns(at: Self.time(now)) == isBetween)
   }
 
+  @Test(arguments: [(11.0, false, true), (20.0, false, false), (11.0, true, false)])
+  func aNewContainerMayBeAboutToStart(now: Double, isStarted: Bool, isBetween: Bool) {
+    var stack = WatchedStack()
+    stack.take(Self.event("create", 10))
+    if isStarted { stack.take(Self.event("start", 10.5)) }
+    #expect(stack.isBetweenRuns(at: Self.time(now)) == isBetween)
+  }
+
   @Test(arguments: [(20.0, false), (0.0, true)])
   func aStartWithoutAnEventEndsAStopByHand(started: Double, isStopped: Bool) {
     var stack = WatchedStack()

@@ -10,16 +10,27 @@ package struct PresentDiagnosis {
 
   var assessment: Assessment { outcome.report.assessment }
 
+  /// The causes that are sure enough to report.
+  private var causes: [CauseScore] { assessment.causes.filter { $0.confidence > .possible } }
+
   /// The failing services.
   private var inTrouble: [ServiceStatus] { assessment.services.filter(\.state.isTrouble) }
 
   /// A sentence for each failing service, with its decisive line.
   var failureSummaries: [String] {
     inTrouble.map { service in
-      let line = outcome.report.decisive.first { $0.service == service.name }
-      return "\(service.name) \(service.reason)"
-        + (line.map { "; its log: \($0.evidence.text)" } ?? "")
+      "\(service.name) \(service.reason)"
+        + (decisiveLine(of: service).map { "; its log: \($0.evidence.text)" } ?? "")
     }
+  }
+
+  /// The decisive lines of the failing services, if no cause explains them.
+  var unexplainedLines: [DecisiveLine] {
+    causes.isEmpty ? inTrouble.compactMap(decisiveLine) : []
+  }
+
+  private func decisiveLine(of service: ServiceStatus) -> DecisiveLine? {
+    outcome.report.decisive.first { $0.service == service.name }
   }
 
   /// Each failing service with its deciding rule; a change means a new diagnosis.
@@ -40,8 +51,7 @@ package struct PresentDiagnosis {
 
   /// A fingerprint that changes when the diagnosis does.
   var fingerprint: String {
-    let causes = assessment.causes.filter { $0.confidence > .possible }
-    return "\(assessment.verdict.rawValue) "
+    "\(assessment.verdict.rawValue) "
       + causes.map { "\($0.id)=\($0.confidence.rawValue)" }.joined(separator: " ")
       + troubled.joined(separator: ",")
   }

@@ -58,7 +58,7 @@ extension WatchSession {
     }
   }
 
-  /// Reports a diagnosis if it differs from the last one.
+  /// Reports a diagnosis if it differs from the last one, or has a new line to explain it.
   func notify(_ diagnosis: PresentDiagnosis) {
     let isNew = diagnosis.fingerprint != shownFingerprint
     var next = WatchDiagnosis(
@@ -69,17 +69,19 @@ extension WatchSession {
     let before = shown
     shown = next
     if next.isFault, !diagnosis.isRecovering || worst == nil { worst = next }
-    guard isNew else { return }
     let isFirst = shownFingerprint.isEmpty
     // A partial recovery was already reported.
     let isLess =
       before.map { $0.verdict == next.verdict && $0.causes.map(\.id) == next.causes.map(\.id) }
       ?? false && !next.isTakenDown && shownTroubles.isSuperset(of: diagnosis.troubled)
     (shownFingerprint, shownTroubles) = (diagnosis.fingerprint, Set(diagnosis.troubled))
-    if let before { remember(before, next) }
+    if isNew, let before { remember(before, next) }
+    let isDifferent = isNew && (!isLess || options.showsObjects)
+    if isDifferent { quotedLines = QuotedLines() }
+    let hasNewLine = quotedLines.insert(diagnosis.unexplainedLines)
     // A healthy start is not reported.
     if isFirst, next.verdict == .healthy, next.causes.isEmpty, !options.showsObjects { return }
-    if !isLess || options.showsObjects { display.show(next) }
+    if isDifferent || hasNewLine { display.show(next) }
   }
 
   /// The start time of the current state, as far as it is known.

@@ -52,6 +52,7 @@ package final class WatchSession {
   var shown: WatchDiagnosis?
   var shownFingerprint = ""
   var shownTroubles: Set<String> = []
+  var quotedLines = QuotedLines()
   /// The last diagnosis in which a service was failing, not only recovering.
   var worst: WatchDiagnosis?
   package var history: [WatchEpisode] = []
