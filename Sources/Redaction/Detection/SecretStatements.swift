@@ -1,6 +1,6 @@
 import Basics
 
-/// Secrets in the statements of databases and protocols: SQL, Redis, SMTP and HTTP.
+/// Secrets in the statements of databases and protocols: SQL, Redis, SMTP, HTTP and ACME.
 extension SecretScanner {
   /// The secret after a fixed phrase that begins at `start`: `requirepass foobared`,
   /// `IDENTIFIED BY 'sql2'`.
@@ -20,8 +20,25 @@ extension SecretScanner {
       return literal(afterOneOf: ["= ", "="], from: start + 17)
     case UInt8(ascii: "s") where bytes.has("securestring ", at: start):
       return string(at: start + 13).flatMap { span($0.content, .password) }
+    case UInt8(ascii: "d") where bytes.has("dns ", at: start):
+      return startsLine(start) ? providerToken(at: start + 4) : nil
+    case UInt8(ascii: "a") where bytes.has("acme_dns ", at: start):
+      return providerToken(at: start + 9)
     default: return nil
     }
+  }
+
+  /// The token after the name of a DNS provider in a Caddyfile: `dns hetzner Wd4kLm92xPq7`.
+  private func providerToken(at start: Int) -> SecretSpan? {
+    let provider = bytes.run(from: start, limit: 32, while: \.isAlphanumeric)
+    guard bytes.has(" ", at: provider) else { return nil }
+    let token = (provider + 1)..<bytes.run(from: provider + 1, limit: 512, while: \.isTokenByte)
+    // A short hexadecimal word is the host name of a container.
+    let isHostName = token.count < 32 && bytes[token].allSatisfy(\.isHexDigit)
+    guard bytes.at(token.upperBound).isSpace || token.upperBound == bytes.count, !isHostName,
+      SecretValues.isStrong(bytes[token]) || SecretValues.isUUID(bytes[token])
+    else { return nil }
+    return span(token, .token)
   }
 
   /// The credential after the scheme of an `Authorization` header: `Bearer a1B2c3D4e5F6g7H8`.

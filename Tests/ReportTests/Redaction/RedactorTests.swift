@@ -24,6 +24,12 @@ import TestSupport
     ("redis-server --requirepass foo1", "foo1", .password),
     (#"["redis-server", "--requirepass", "foo2"]"#, "foo2", .password),
     ("requirepass foobared", "foobared", .password),
+    ("tls {\n\tdns cloudflare Qx7ab_kjhKJH8732jhs-df\n}", "Qx7ab_kjhKJH8732jhs-df", .token),
+    ("  acme_dns hetzner Wd4kLm92xPq7", "Wd4kLm92xPq7", .token),
+    (
+      "dns duckdns 0b5c9e1a-77d2-4c3f-9a10-5e8f2d6b4c71", "0b5c9e1a-77d2-4c3f-9a10-5e8f2d6b4c71",
+      .token
+    ),
     ("test: redis-cli -a redpass ping", "redpass", .password),
     ("mysqladmin ping -uroot -psecretroot", "secretroot", .password),
     ("curl -u admin:adminpw http://x/", "adminpw", .password),
@@ -131,7 +137,9 @@ import TestSupport
     "2026-01-02 DB_PASSWORD=required", "connect(\"db\", \"shop1\")", "auth(\"basic\", \"local\")",
     "(\"admin\", \"write\")", "dialing fe80:5432:abcd:ef01:2345", "at 2026-01-02:0304:05:06:done",
     "db.example:5432:shop:app:connected", "(\"shop\", \"S7WD3wULCRvyzu\")",
-    "1f42a6ec7f306532a4b3ea53b3266ab5-user",
+    "1f42a6ec7f306532a4b3ea53b3266ab5-user", "dns cloudflare {env.CF_API_TOKEN}", "dns route53 {",
+    "dns cloudflare {$CF_TOKEN_V2}", "dns lookup Node12.example.org", "dns lookup failed",
+    "dns lookup 1f42a6ec7f306532",
   ])
   func ordinaryTextIsNotHarmed(text: String) {
     var redactor = Redactor()
