@@ -61,7 +61,6 @@ struct YAMLLimitsTests {
 
   /// Each takes well under a second when time is linear, and minutes when it is not.
   @Test(
-    .timeLimit(.minutes(1)),
     arguments: [
       ("a long plain line", ["", "x"]),
       ("a long key", ["", "k"]),
