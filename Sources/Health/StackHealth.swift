@@ -135,7 +135,8 @@ package struct StackHealth: Equatable, Sendable {
     let decisions = all.map(SymptomTable.row).map {
       SymptomDecision(status: $0.result, rule: $0.name)
     }
-    return ServiceFacts(timeline: timeline, hasCrashed: hasCrashed, decisions: decisions)
+    return ServiceFacts(
+      timeline: timeline, now: activity.now, hasCrashed: hasCrashed, decisions: decisions)
   }
 
   private static let maxNotes = 2

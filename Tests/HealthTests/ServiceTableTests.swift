@@ -32,6 +32,18 @@ import Testing
     }
   }
 
+  /// The first run has crashed after a second, and the second run goes on.
+  private static func restartedOnce(at start: Double, probe: ContainerTimeline.Probe? = nil)
+    -> MadeTimeline
+  {
+    .container("api", .running) { container in
+      let (created, started) = (MadeTimeline.time(start - 1), MadeTimeline.time(start))
+      container.runs = [.init(start: created, end: started, exitCode: 3)]
+      (container.created, container.started) = (created, started)
+      (container.restarts, container.probe) = (1, probe)
+    }
+  }
+
   /// `docker restart` ended a run at second 50; the events end before the next run does.
   private static func restartedByHand(startedAgain: Bool) -> MadeTimeline {
     .container("api", .exited) { container in
@@ -74,6 +86,10 @@ import Testing
       .failing, "cannot be started: no x"),
     Case(restarted(at: 95), .failing, "keeps crashing: 3 restarts, exit status 3"),
     Case(restarted(at: 70), .recovered, "crashed with exit status 3, and works again"),
+    Case(restartedOnce(at: 99), .starting, "has only just restarted, after exit status 3"),
+    Case(restartedOnce(at: 90), .healthy, "runs"),
+    Case(restartedOnce(at: 99, probe: .passing), .healthy, "passes its health check"),
+    Case(restartedOnce(at: 99).logs(.ready, at: [100]), .healthy, "runs"),
     Case(probed(.passing), .healthy, "passes its health check"),
     Case(probed(.starting), .starting, "has not passed its health check yet"),
     Case(probed(.failing), .failing, "fails its health check"),

@@ -106,6 +106,11 @@ struct Reason {
     Reason("has not passed its health check yet", since: facts.container?.started)
   }
 
+  static func justRestarted(_ facts: ServiceFacts) -> Reason {
+    let status = facts.container?.crashes.last?.exitCode.map { ", after exit status \($0)" }
+    return Reason("has only just restarted\(status ?? "")", since: facts.container?.started)
+  }
+
   static func recovered(_ facts: ServiceFacts) -> Reason {
     let trouble = facts.pastTrouble
     return Reason("\(trouble?.text ?? "failed"), and works again", since: trouble?.last)

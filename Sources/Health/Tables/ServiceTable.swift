@@ -36,6 +36,8 @@ enum ServiceTable {
     Row("not-retried", (.recovering, Reason.notRetried)) { $0.has(.awaitingRetry) },
     // The engine reports `health: starting`.
     Row("check-pending", (.starting, Reason.starting)) { $0.container?.probe == .starting },
+    // A script exited with 3 after a second, and its second run is a second old.
+    Row("just-restarted", (.starting, Reason.justRestarted)) { $0.isRetryingStart },
     // A database logged 16 refused logins, and none since the repair.
     Row("works-again", (.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
     // The container runs, or the log has `Ready to accept connections`.
@@ -53,6 +55,7 @@ enum ServiceTable {
 /// The conditions of the service table, for one service.
 struct ServiceFacts {
   let timeline: ServiceTimeline
+  let now: Timestamp?
   let hasCrashed: Bool
   /// One for each symptom of the timeline.
   let decisions: [SymptomDecision]
@@ -64,6 +67,13 @@ struct ServiceFacts {
   }
 
   var isLooping: Bool { container.map { $0.phase != .exited } ?? (timeline.log.loopStarts != nil) }
+
+  /// Whether it crashed at startup, and nothing shows yet that the next run works.
+  var isRetryingStart: Bool {
+    guard let container, container.mayCrashAgain(at: now) else { return false }
+    return !container.hasCrashedAfterStartup && container.probe != .passing
+      && !timeline.isAPIReady && !timeline.hasServed
+  }
 
   var restarts: Int { max(container?.restarts ?? 0, (timeline.log.loopStarts ?? 1) - 1) }
 

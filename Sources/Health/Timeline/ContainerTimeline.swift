@@ -88,10 +88,14 @@ package struct ContainerTimeline: Equatable, Sendable {
   /// Whether its program ended by itself, with status 0.
   var hasFinished: Bool { phase == .exited && exitCode == 0 && !wasStopped }
 
-  /// Whether it keeps crashing: the present run has not yet outlasted the runs that failed.
+  /// Whether it keeps crashing.
   package func isCrashLoop(at now: Timestamp?) -> Bool {
-    if phase == .restarting { return true }
-    guard phase == .running, max(restarts, crashes.count) > 1 else { return false }
+    phase == .restarting || max(restarts, crashes.count) > 1 && mayCrashAgain(at: now)
+  }
+
+  /// Whether it runs after a crash, and this run has not yet outlasted the runs that failed.
+  func mayCrashAgain(at now: Timestamp?) -> Bool {
+    guard phase == .running, max(restarts, crashes.count) > 0 else { return false }
     guard let started, let now else { return restarts >= HealthPolicy.minRepeats }
     // A manual start resets the restart count, and earlier crashes no longer count.
     if restarts == 0, created != nil, runs.last(where: { $0.end != nil })?.isStopRequested == true {
