@@ -192,7 +192,7 @@ package struct FailureTally: Codable, Sendable {
   }
 
   /// The same for lines that differ in numbers and ids only: words with a digit do not count.
-  static func shape(of message: UnsafeRawBufferPointer) -> UInt64 {
+  package static func shape(of message: UnsafeRawBufferPointer) -> UInt64 {
     var hash = FNV.offsetBasis
     var word: UInt64 = 0
     var hasDigit = false

@@ -1,3 +1,4 @@
+import Failures
 import Findings
 
 /// Deduplicates the log lines that a diagnosis without a cause has quoted.
@@ -5,7 +6,7 @@ import Findings
 /// The engine delivers a container's exit and its last lines on separate streams, so the line that
 /// explains a crash may arrive after the crash was reported.
 struct QuotedLines {
-  private var kindsByService: [String: Set<String>] = [:]
+  private var kindsByService: [String: Set<UInt64>] = [:]
 
   /// The most kinds of lines for each service, so that a log of ever new errors stays quiet.
   private static let maxKinds = 3
@@ -16,8 +17,7 @@ struct QuotedLines {
   mutating func insert(_ lines: [DecisiveLine]) -> Bool {
     var hasNewKind = false
     for line in lines where kindsByService[line.service, default: []].count < Self.maxKinds {
-      let kind = line.evidence.text.split(separator: " ").filter { !$0.contains(where: \.isNumber) }
-        .joined(separator: " ")
+      let kind = Array(line.evidence.text.utf8).withUnsafeBytes(FailureTally.shape)
       if kindsByService[line.service, default: []].insert(kind).inserted { hasNewKind = true }
     }
     return hasNewKind
