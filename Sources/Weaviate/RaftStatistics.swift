@@ -16,10 +16,10 @@ package struct RaftStatistics: Equatable, Sendable {
   package var status: String
   /// The id of the leader that this member follows; empty without one.
   package var leader: String
-  var leaderAddress: String
+  package var leaderAddress: String
   /// `Leader`, `Follower`, `Candidate`, `Shutdown`; nil when the member could not be queried.
   package var state: String?
-  var appliedIndex: Int?
+  package var appliedIndex: Int?
   /// The last configuration that this member knows; empty before it was bootstrapped.
   var configuration: [Server]
   /// Voters that have announced themselves for a bootstrap.

@@ -37,11 +37,14 @@ extension ObjectNode {
     return Self.json(Self.shown(object, query["include"] != nil))
   }
 
+  /// `POST /v1/objects`: it refuses an id that exists.
   func write(_ fields: Fields) -> ReplayServer.Answer {
-    let answer = put(fields)
-    guard let result = answer["result"] as? Fields, result["status"] as? String == "SUCCESS" else {
-      return refusal("invalid object")
+    let (collection, id) = (fields["class"] as? String ?? "", fields["id"] as? String ?? "")
+    guard objects[Self.key(collection, fields["tenant"] as? String)]?[id] == nil else {
+      return refusal("id '\(id)' already exists")
     }
+    if let words = invalid(fields, collection) { return refusal("invalid object: \(words)") }
+    _ = put(fields)
     return Self.json(fields)
   }
 

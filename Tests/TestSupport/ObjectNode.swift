@@ -78,6 +78,21 @@ package final class ObjectNode: @unchecked Sendable {
     }
   }
 
+  /// Changes properties as PUT and PATCH do, which keep the time of creation.
+  package func edit(_ id: String, in collection: String, properties: Fields) {
+    lock.withLock {
+      time += 1
+      objects[collection]?[id]?["properties"] = properties
+      objects[collection]?[id]?["lastUpdateTimeUnix"] = time
+    }
+  }
+
+  /// Sets the clock to just after another node's, if it is behind.
+  package func catchUp(with other: ObjectNode) {
+    let now = other.lock.withLock { other.time }
+    lock.withLock { time = max(time, now) }
+  }
+
   package func object(_ id: String, in collection: String, tenant: String? = nil) -> Fields? {
     lock.withLock { objects[Self.key(collection, tenant)]?[id] }
   }

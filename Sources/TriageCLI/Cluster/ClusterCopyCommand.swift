@@ -27,9 +27,11 @@ enum ClusterCopyCommand: Command {
     discussion: [
       "Use this to recover data from a detached node, or to move collections. It creates "
         + "missing collections and tenants, copies objects with their IDs and vectors, then "
-        + "references, then aliases. At the end it reads both sides and compares every object.",
-      "It deletes nothing, and keeps what the cluster wrote later than the source. You can "
-        + "safely run it again: it continues where it stopped.",
+        + "references, then aliases. At the end it compares every object and every setting.",
+      "Pause all writes to the sources and the target while it runs. It deletes nothing, "
+        + "replaces older versions, and keeps what the cluster wrote later than the source. If you "
+        + "run it again it continues where it stopped, and objects that were deleted on the target "
+        + "come back.",
       "All replicas must be running. Inactive tenants are activated while they are read. "
         + "Roles and users are not copied. An object's creation and update times become the time "
         + "of the copy, so name all sources in one command to let the newest version win.",
@@ -92,6 +94,7 @@ enum ClusterCopyCommand: Command {
     Interruption.holdEverySignal()
     let progress = CopyProgress(columns: terminal.errorsAreTerminal ? terminal.width : nil)
     defer { progress.finish() }
+    CommandLineProgram.writeError(CopyPage.pauseWriters + "\n")
     return copy.run(progress.update)
   }
 

@@ -3,7 +3,7 @@ package import Weaviate
 /// Copies what some nodes hold into a cluster, and then compares both sides.
 ///
 /// Nothing is deleted, and what the target wrote later stays. The target's content is the only
-/// record of progress, so a copy can be run again at any time.
+/// record of progress, so a copy can be run again, and an object that the target deleted returns.
 package struct ClusterCopy: Sendable {
   /// The nodes that are read, without a slash at the end; the newest version of an object wins.
   package var from: [String]

@@ -9,12 +9,16 @@ struct ClusterMembers {
   private(set) var running: Set<String>?
   /// The members of RAFT that do not run, sorted.
   private(set) var stopped: [String] = []
+  /// What the leader says of itself; nil without one.
+  private(set) var leader: RaftStatistics?
 
   init(on server: CopyServer) throws(CopyError) {
     guard let nodes = try Self.nodes("/v1/nodes", on: server) else { return }
     let names = Set(nodes.filter { !["UNAVAILABLE", "TIMEOUT"].contains($0.status) }.map(\.name))
     let statistics = JSONValue(try server.optional("/v1/cluster/statistics").body)?["statistics"]
-    let members = (statistics?.elements ?? []).compactMap(RaftStatistics.init).flatMap(\.members)
+    let views = (statistics?.elements ?? []).compactMap(RaftStatistics.init)
+    let members = views.flatMap(\.members)
+    leader = views.first { $0.leader == $0.name }
     running = names
     stopped = Set(members + nodes.map(\.name)).subtracting(names).sorted()
   }
@@ -22,8 +26,14 @@ struct ClusterMembers {
   /// Why a write cannot reach so many replicas; nil if enough nodes run, or nothing is known.
   func shortage(factor: Int) -> String? {
     guard let running, running.count < factor else { return nil }
+    guard running.count + stopped.count >= factor else {
+      let nodes = running.count + stopped.count
+      return "its replication factor is \(factor), but the target has only \(nodes) "
+        + "\(nodes == 1 ? "node" : "nodes"); make the collection there with the same settings and "
+        + "factor \(nodes), and give the same command again"
+    }
     return "its replication factor is \(factor), but only \(running.count) of the target's nodes "
-      + "run; start \(stopped.isEmpty ? "the others" : stopped.joined(separator: ", ")) first"
+      + "run; start \(stopped.joined(separator: ", ")) first"
   }
 
   /// Why a replica may lack what was written; nil if none may.
@@ -37,8 +47,21 @@ struct ClusterMembers {
   /// The shards of a collection on the nodes that a server reaches; nil if the request fails.
   static func shards(of collection: String, on server: CopyServer) throws(CopyError) -> Set<String>?
   {
+    try holders(of: collection, on: server).map { Set($0.keys) }
+  }
+
+  /// The running nodes that hold each shard of a collection; nil if the request fails.
+  static func holders(of collection: String, on server: CopyServer) throws(CopyError)
+    -> [String: Set<String>]?
+  {
     try nodes("/v1/nodes/\(collection)?output=verbose", on: server).map { nodes in
-      Set(nodes.flatMap { $0.shards ?? [] }.filter { $0.collection == collection }.map(\.name))
+      var holders: [String: Set<String>] = [:]
+      for node in nodes {
+        for shard in node.shards ?? [] where shard.collection == collection {
+          holders[shard.name, default: []].insert(node.name)
+        }
+      }
+      return holders
     }
   }
 

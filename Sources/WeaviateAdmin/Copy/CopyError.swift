@@ -3,4 +3,6 @@ struct CopyError: Error, Equatable {
   var message: String
   /// Whether only one collection or tenant ends by it, and the others can still be copied.
   var isPartial = false
+  /// Whether the server refused the key, and so changed nothing.
+  var isDenied = false
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// Where objects are copied: a collection, or one of its tenants.
 struct CopyPartition: Equatable, Sendable {
   /// A plain name; see `NodeQuery.isPlain`.
@@ -10,6 +12,12 @@ struct CopyPartition: Equatable, Sendable {
   var derivedVectors: Set<String> = []
   /// The named vectors whose index was dropped; no server accepts them.
   var droppedVectors: Set<String> = []
+  /// The vectors that a module of the target computes for an object without them.
+  var computedVectors: Set<String> = []
+  /// The properties that only the target's collection has.
+  var ownProperties: Set<String> = []
+  /// The vectors that only the target's collection has.
+  var ownVectors: Set<String> = []
 
   /// The query parameter for the tenant; empty without one.
   var tenantQuery: String { tenant.map { "&tenant=\($0)" } ?? "" }
@@ -28,6 +36,16 @@ struct CopyPartition: Equatable, Sendable {
   /// The path of one object as most replicas have it.
   func objectPath(_ id: String) -> String {
     "/v1/objects/\(collection)/\(id)?consistency_level=QUORUM\(tenantQuery)&include=vector"
+  }
+
+  /// The path of one object as one node has it.
+  func replicaPath(_ id: String, on node: String) -> String {
+    "/v1/objects/\(collection)/\(id)?node_name=\(node.percentEncoded)\(tenantQuery)"
+  }
+
+  /// The path of a read that brings all replicas of an object to its newest version.
+  func repairPath(_ id: String) -> String {
+    "/v1/objects/\(collection)/\(id)?consistency_level=ALL\(tenantQuery)"
   }
 
   /// An object's name in a report.

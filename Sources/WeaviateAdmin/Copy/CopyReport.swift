@@ -29,9 +29,17 @@ package struct CopyReport: Equatable, Sendable {
     var hasUnseenTenants = false
     /// Side effects that the user should know of; they are no failure.
     package var notes: [String] = []
+    /// What was found and changes no object's meaning, such as another number of shards.
+    package var remarks: [String] = []
+    /// The settings that differ in meaning between a source and the target; each is a gap too.
+    package var differentSettings: [String] = []
+    /// In a plan, what would become of the objects that both sides have; nil if none was read.
+    package var forecast: CopyTally?
 
-    /// The nodes of the target that hold fewer objects than the sources listed.
-    package var lagging: [Count] { targets.filter { $0.isComplete && $0.total < tally.compared } }
+    /// The nodes of the target that hold fewer objects than the comparison found there.
+    package var lagging: [Count] {
+      targets.filter { $0.isComplete && $0.total < tally.compared - tally.absent }
+    }
 
     /// The sources that count more objects than they listed.
     package var unlisted: [Count] {

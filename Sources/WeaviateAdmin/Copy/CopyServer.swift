@@ -143,6 +143,18 @@ struct CopyServer: Sendable {
     return response
   }
 
+  /// Posts each body once, concurrently.
+  func post(_ bodies: [String], to path: String) throws(CopyError) -> [HTTPResponse] {
+    let responses = transport.send(bodies.map { request(.post, path, $0) })
+    try expectAccess(responses)
+    return responses
+  }
+
+  /// Reads each path once, concurrently, whatever the responses are.
+  func getOnce(_ paths: [String]) -> [HTTPResponse] {
+    transport.send(paths.map { request(.get, $0) })
+  }
+
   /// Fails for errors that waiting does not end: a usage limit, or a key that is not accepted.
   private func expectAccess(_ responses: [HTTPResponse]) throws(CopyError) {
     let limited = responses.first { response in
@@ -161,7 +173,8 @@ struct CopyServer: Sendable {
       ? "give its key with WEAVIATE_API_KEY or --key-file"
       : "the key may not do this; try another (--source-key-file gives the source its own)"
     throw CopyError(
-      message: "\(base) refuses to answer (\(refused.status)): \(refused.message); \(next)")
+      message: "\(base) refuses to answer (\(refused.status)): \(refused.message); \(next)",
+      isDenied: true)
   }
 
   // MARK: Waiting

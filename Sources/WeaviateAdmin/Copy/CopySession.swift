@@ -2,12 +2,18 @@ import Weaviate
 
 /// One run of a copy: both sides, the chosen collections, and the order of the passes.
 struct CopySession {
+  private let sources: [CopySide]
   private let target: CopySide
   /// The nodes of the target that count their objects.
   private let nodes: [CopyServer]
   private var copies: [CollectionCopy] = []
   /// The names that cannot be copied at all, and what no source shows.
   private var start = CopyReport()
+  /// The sources that seem to be the target itself.
+  private var sameAsTarget: [String] = []
+
+  /// How often the passes are repeated for a collection whose sources keep changing.
+  private static let maxRepeats = 2
 
   /// Reads both sides; `collections` is empty for all.
   init(sources servers: [CopyServer], nodes: [CopyServer], collections: [String]) throws(CopyError)
@@ -15,6 +21,7 @@ struct CopySession {
     guard let first = nodes.first else { throw CopyError(message: "no target is given") }
     var sources: [CopySide] = []
     for server in servers { try sources.append(CopySide(server, isSource: true)) }
+    self.sources = sources
     target = try CopySide(first, isSource: false)
     self.nodes = nodes
     for node in nodes.dropFirst() { _ = try node.firstResponse("/v1/schema") }
@@ -30,6 +37,9 @@ struct CopySession {
           name: name, failure: "the source has no collection of this name; it has \(names)"))
     }
     start.gaps = sources.flatMap { Self.unseen(on: $0, wantsAll: collections.isEmpty) }
+    for source in sources where try source.isSameCluster(as: target) {
+      sameAsTarget.append(source.server.base)
+    }
   }
 
   private static func unseen(on source: CopySide, wantsAll: Bool) -> [String] {
@@ -52,6 +62,13 @@ struct CopySession {
   var report: CopyReport {
     var report = start
     report.collections += copies.map(\.report)
+    // A clone of a server looks the same, until an object differs.
+    if report.total.read == report.total.present {
+      report.gaps += sameAsTarget.map { source in
+        "\(source) and \(target.server.base) have the same leader and the same shards, so they "
+          + "seem to be one cluster, which is compared with itself; check both addresses"
+      }
+    }
     return report
   }
 
@@ -60,7 +77,9 @@ struct CopySession {
     try pass { copy throws(CopyError) in
       try copy.check()
       try copy.countForPlan(on: nodes)
-      copy.report.gaps += target.collections[copy.name].map(copy.differences) ?? []
+      guard let existing = target.collections[copy.name] else { return }
+      copy.compareSettings(of: copy.sourceSettings, with: existing, isBeforeCopy: true)
+      try copy.forecast()
     }
   }
 
@@ -70,6 +89,7 @@ struct CopySession {
       try copy.check()
       for note in copy.report.notes { notify(.notice(collection: copy.name, note)) }
     }
+    try pass { copy throws(CopyError) in try copy.checkNestedTypes() }
     try pass { copy throws(CopyError) in try copy.planVectors() }
     try pass { copy throws(CopyError) in try copy.create() }
     let created = try target.currentCollections()
@@ -78,13 +98,24 @@ struct CopySession {
     try pass { copy throws(CopyError) in try copy.writeReferences(notify) }
     try pass { copy throws(CopyError) in try copy.writeAliases() }
     try pass { copy throws(CopyError) in try copy.compare(countingOn: nodes, notify) }
+    for _ in 0..<Self.maxRepeats { try catchUp(notify) }
     try compareSettings()
+  }
+
+  /// Repeats the passes for the collections that changed on a source since they were written.
+  private func catchUp(_ notify: (ClusterCopy.Event) -> Void) throws(CopyError) {
+    let changed = copies.filter(\.isBehind)
+    try pass(changed) { copy throws(CopyError) in try copy.writeChanges(notify) }
+    try pass(changed) { copy throws(CopyError) in try copy.writeReferences(notify) }
+    try pass(changed) { copy throws(CopyError) in try copy.compare(countingOn: nodes, notify) }
   }
 
   /// Names the settings that differ, and replicas that were stopped at the start or at the end.
   private func compareSettings() throws(CopyError) {
     let collections = try target.currentCollections()
     let members = try ClusterMembers(on: target.server)
+    var current: [[String: CollectionSettings]] = []
+    for source in sources { try current.append(source.currentCollections()) }
     try pass { copy throws(CopyError) in
       guard let settings = collections[copy.name] else {
         throw CopyError(message: "the target no longer has it", isPartial: true)
@@ -92,12 +123,19 @@ struct CopySession {
       let factor = settings.schema.factor
       let replicaWarning =
         members.replicaWarning(factor: factor) ?? target.members.replicaWarning(factor: factor)
-      copy.report.gaps += copy.differences(on: settings) + [replicaWarning].compactMap { $0 }
+      copy.compareSettings(of: current.compactMap { $0[copy.name] }, with: settings)
+      copy.report.gaps += [replicaWarning].compactMap { $0 }
+      if copy.isBehind, copy.hasSeenChanges {
+        copy.report.gaps.append(
+          "it is still being written to on a source; pause that, and give the same command again")
+      }
     }
   }
 
-  private func pass(_ step: (CollectionCopy) throws(CopyError) -> Void) throws(CopyError) {
-    for copy in copies {
+  private func pass(
+    _ chosen: [CollectionCopy]? = nil, _ step: (CollectionCopy) throws(CopyError) -> Void
+  ) throws(CopyError) {
+    for copy in chosen ?? copies {
       guard !target.server.timeouts.isInterrupted() else { throw CopyError(message: "interrupted") }
       try copy.attempt(step)
     }

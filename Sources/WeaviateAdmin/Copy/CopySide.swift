@@ -9,11 +9,13 @@ final class CopySide {
   let aliases: AliasList
   let permissions: KeyPermissions
   let members: ClusterMembers
+  private let isSource: Bool
   private var tenantsByCollection: [String: TenantStates] = [:]
 
   /// A source is queried for its own schema: it may be alone, without a leader.
   init(_ server: CopyServer, isSource: Bool) throws(CopyError) {
     self.server = server
+    self.isSource = isSource
     let response = try server.firstResponse(
       "/v1/schema", headers: isSource ? ["consistency: false"] : [])
     collections = try Self.collections(response, of: server)
@@ -24,7 +26,30 @@ final class CopySide {
 
   /// The collections as they are now.
   func currentCollections() throws(CopyError) -> [String: CollectionSettings] {
-    try Self.collections(server.get("/v1/schema"), of: server)
+    let response =
+      try isSource
+      ? server.firstResponse("/v1/schema", headers: ["consistency: false"])
+      : server.get("/v1/schema")
+    return try Self.collections(response, of: server)
+  }
+
+  /// Whether both seem to be one cluster: they have the same leader and the same shards.
+  ///
+  /// No response identifies a cluster, and separate ones can have equal names and addresses. Shards
+  /// have random names; those of tenants do not, so then the position in RAFT's log must be equal.
+  func isSameCluster(as other: CopySide) throws(CopyError) -> Bool {
+    guard let leader = members.leader, let otherLeader = other.members.leader,
+      leader.name == otherLeader.name, leader.leaderAddress == otherLeader.leaderAddress
+    else { return false }
+    let plain = collections.values.filter { !$0.schema.hasTenants }.map(\.name)
+    guard let name = plain.filter(NodeQuery.isPlain).min() else {
+      return leader.appliedIndex == otherLeader.appliedIndex
+        && Set(collections.keys) == Set(other.collections.keys)
+    }
+    guard other.collections[name] != nil,
+      let shards = try ClusterMembers.shards(of: name, on: server), !shards.isEmpty
+    else { return false }
+    return try shards == ClusterMembers.shards(of: name, on: other.server)
   }
 
   private static func collections(

@@ -1,6 +1,12 @@
 /// What became of the objects of a collection.
 package struct CopyTally: Equatable, Sendable {
   package var copied = 0
+  /// Those of `copied` that took the place of an older version.
+  package var replaced = 0
+  /// Writes that followed a change of a source during the copy.
+  package var updated = 0
+  /// Objects whose reference lists were written.
+  package var referring = 0
   /// Already there, with the same properties and vectors.
   package var present = 0
   /// Not replaced, because the target has other content that was written later.
@@ -11,6 +17,12 @@ package struct CopyTally: Equatable, Sendable {
   package var compared = 0
   /// Those of `compared` that the target lacks or has with other content.
   package var different = 0
+  /// Those of `different` that the target lacks.
+  package var absent = 0
+  /// Those of `different` that another pass would write.
+  var outdated = 0
+  /// Objects that differ only in a vector that the source's version does not have.
+  package var extraVectors = 0
   /// References that were left out because their object exists nowhere.
   package var danglingReferences = 0
   /// Objects that were copied without a vector whose index was dropped.
@@ -24,7 +36,16 @@ package struct CopyTally: Equatable, Sendable {
   package var read: Int { copied + present + kept + failed }
 
   /// Whether nothing failed, differs or was left out.
-  package var isComplete: Bool { failed + different + danglingReferences + droppedVectors == 0 }
+  package var isComplete: Bool {
+    failed + different + extraVectors + danglingReferences + droppedVectors == 0
+  }
+
+  /// Forgets what a comparison found; `earlier` are the samples from before it.
+  mutating func resetComparison(to earlier: [String]) {
+    (compared, different, absent, outdated) = (0, 0, 0, 0)
+    (extraVectors, danglingReferences, droppedVectors) = (0, 0, 0)
+    samples.removeAll { !earlier.contains($0) && !$0.hasPrefix("tenant ") }
+  }
 
   mutating func fail(_ id: String, _ message: String) {
     failed += 1
@@ -46,6 +67,12 @@ package struct CopyTally: Equatable, Sendable {
 
   mutating func add(_ other: CopyTally) {
     copied += other.copied
+    replaced += other.replaced
+    updated += other.updated
+    referring += other.referring
+    absent += other.absent
+    outdated += other.outdated
+    extraVectors += other.extraVectors
     present += other.present
     kept += other.kept
     failed += other.failed

@@ -6,9 +6,16 @@ import Weaviate
 /// The filter matters: from 1.37 on a count without one queries all replicas, so that an empty one
 /// hides behind the others.
 enum OwnCount {
-  /// The count through one server; nil if it fails, for example with GraphQL off.
+  /// The count through one server; nil if it fails.
+  ///
+  /// GraphQL may be off, and it refuses a key that may not read all collections.
   static func fetch(_ server: CopyServer, _ partition: CopyPartition) throws(CopyError) -> Int? {
-    read(try server.send(.post, "/v1/graphql", query(partition)), partition)
+    do {
+      return read(try server.send(.post, "/v1/graphql", query(partition)), partition)
+    } catch {
+      guard error.isDenied else { throw error }
+      return nil
+    }
   }
 
   /// The body of the request to `/v1/graphql`.

@@ -6,6 +6,8 @@ struct PartitionReader {
   let target: CopyServer
   private var cursors: [SourceCursor]
   private var after = ""
+  /// The id before the current page, and the number of objects on it.
+  private var current = (after: "", count: 0)
 
   init(_ partition: CopyPartition, from sources: [CopyServer], to target: CopyServer) {
     self.partition = partition
@@ -16,6 +18,13 @@ struct PartitionReader {
   /// The next objects of the sources in id order, without the target's versions; nil at the end.
   mutating func nextOfSources() throws(CopyError) -> [ObjectVersions]? {
     guard !target.timeouts.isInterrupted() else { throw CopyError(message: "interrupted") }
+    let start = after
+    let page = try merged()
+    current = (start, page?.count ?? 0)
+    return page
+  }
+
+  private mutating func merged() throws(CopyError) -> [ObjectVersions]? {
     for index in cursors.indices { try cursors[index].fill() }
     // Every source has been read up to this id.
     guard let last = cursors.compactMap({ $0.buffer.last?.id }).min() else { return nil }
@@ -27,22 +36,49 @@ struct PartitionReader {
   }
 
   /// The next objects of the sources, each with the target's version; nil at the end.
-  mutating func next() throws(CopyError) -> [ObjectVersions]? {
+  ///
+  /// With `confirmsAbsence` off, an object that one replica does not list is taken to be absent.
+  mutating func next(confirmsAbsence: Bool = true) throws(CopyError) -> [ObjectVersions]? {
     let start = after
     guard var page = try nextOfSources() else { return nil }
     // One request settles most objects that are there. It is one replica's response, so all others
     // are read again at QUORUM.
     let response = try target.get(partition.pagePath(after: start, limit: page.count))
-    let listed = Dictionary(
-      (StoredObject.page(response.body, in: partition) ?? []).map { ($0.id, $0) }
-    ) { first, _ in first }
+    let list = StoredObject.page(response.body, in: partition)
+    let listed = Dictionary((list ?? []).map { ($0.id, $0) }) { first, _ in first }
+    let listedUpTo = list.map { $0.count < page.count ? after : $0.last?.id ?? "" } ?? ""
     for index in page.indices { page[index].target = listed[page[index].id] }
-    let unsettled = page.indices.filter { !page[$0].isIdentical }
+    let unsettled = page.indices.filter { index in
+      page[index].target == nil
+        ? confirmsAbsence || page[index].id > listedUpTo : !page[index].isIdentical
+    }
     for (index, object) in zip(unsettled, try Self.refresh(unsettled.map { page[$0] }, on: target))
     {
       page[index] = object
     }
     return page
+  }
+
+  /// Those of some just written objects of the current page that a source has changed since.
+  ///
+  /// Such a change is older than the write, so only the run that wrote can tell which is newer.
+  func changed(since written: [ObjectVersions]) throws(CopyError) -> [ObjectVersions] {
+    guard let last = written.map(\.id).max() else { return [] }
+    let versions = Dictionary(written.map { ($0.id, $0.newest) }) { first, _ in first }
+    var reader = self
+    reader.after = current.after
+    reader.cursors = cursors.map { $0.rewound(to: current.after, count: current.count) }
+    var changed: [ObjectVersions] = []
+    while reader.after < last, let page = try reader.merged() {
+      for var object in page {
+        guard let version = versions[object.id], version.updated < object.newest.updated else {
+          continue
+        }
+        object.justWritten = version
+        changed.append(object)
+      }
+    }
+    return try Self.refresh(changed, on: target)
   }
 
   /// The objects with the version that the target has now.

@@ -19,6 +19,14 @@ struct SourceCursor {
     self.server = server
   }
 
+  /// A cursor that reads about `count` objects behind an id once more.
+  func rewound(to id: String, count: Int) -> SourceCursor {
+    var cursor = self
+    (cursor.buffer, cursor.after, cursor.isAtEnd) = ([], id, false)
+    cursor.limit = max(1, min(limit, count))
+    return cursor
+  }
+
   /// Reads the next page if the buffer is empty; it stays empty at the end.
   mutating func fill() throws(CopyError) {
     guard buffer.isEmpty, !isAtEnd else { return }

@@ -27,16 +27,33 @@ package struct CopyPage {
         "\(collection.name) (collection): \(state)", indent: 2, width: width)
       lines += details(collection).flatMap { Wrapping.listItem($0, indent: 4, width: width) }
     }
-    if !report.collections.isEmpty { lines += Wrapping.lines(Self.neverCopied, width: width) }
+    lines += footer.flatMap { Wrapping.lines($0, width: width) }
     return lines.map { SanitizedText.line($0) + "\n" }.joined()
   }
 
-  private static let neverCopied =
-    "Roles, users, and the creation and update times of objects are not copied."
+  /// What a user must do before a copy writes.
+  package static let pauseWriters: String =
+    "Pause all writes to the sources and the target until the copy has ended."
+
+  private var footer: [String] {
+    guard !report.collections.isEmpty else { return [] }
+    var lines = report.isPlan ? [Self.pauseWriters] : []
+    let existing = report.collections.filter { !$0.isNew && $0.failure == nil }
+    if existing.contains(where: { report.isPlan || $0.tally.copied > $0.tally.replaced }) {
+      lines.append("An object that was deleted on the target comes back if a source still has it.")
+    }
+    return lines + ["Roles, users, and the creation and update times of objects are not copied."]
+  }
+
+  /// The replacements among the copied objects, for the end of their count.
+  private static func replaced(_ tally: CopyTally) -> String {
+    tally.replaced > 0 ? " (\(tally.copied - tally.replaced) new, \(tally.replaced) replaced)" : ""
+  }
 
   private var headline: String {
     let total = report.total
-    let counts = "\(total.copied) objects copied, \(total.present) were there already"
+    let counts =
+      "\(total.copied) objects copied\(Self.replaced(total)), \(total.present) were there already"
     if let stopped = report.stopped {
       return "stopped: \(stopped)"
         + (total.read > 0 ? " (\(counts); the same command goes on from there)" : "")
@@ -56,17 +73,23 @@ package struct CopyPage {
 
   private func plan(_ collection: CopyReport.Collection) -> String {
     if let failure = collection.failure { return "cannot be copied: \(failure)" }
-    let start = collection.isNew ? "would be made" : "is there, and would get what it lacks"
+    var start = collection.isNew ? "would be made" : "is there, and would get what it lacks"
+    if let forecast = collection.forecast {
+      if forecast.replaced > 0 { start += "; \(forecast.replaced) older objects would be REPLACED" }
+      if forecast.kept > 0 { start += "; \(forecast.kept) objects written later would stay" }
+    }
     return collection.sources.allSatisfy(\.isComplete) ? "\(start); \(counts(collection))" : start
   }
 
   private func result(_ collection: CopyReport.Collection) -> String {
     let tally = collection.tally
     let written =
-      "\(tally.copied) copied, \(tally.present) were there already"
+      "\(tally.copied) copied\(Self.replaced(tally)), \(tally.present) were there already"
+      + (tally.referring > 0 ? ", the references of \(tally.referring) written" : "")
       + (tally.failed > 0 ? ", \(tally.failed) NOT copied" : "")
     guard collection.failure == nil else { return written }
-    let different = tally.different > 0 ? "\(tally.different) DIFFER" : "none differs"
+    let count = tally.different + tally.extraVectors
+    let different = count > 0 ? "\(count) DIFFER" : "none differs"
     return "\(written); \(tally.compared) compared, \(different); \(counts(collection))"
   }
 
@@ -79,12 +102,17 @@ package struct CopyPage {
 
   private func details(_ collection: CopyReport.Collection) -> [String] {
     let tally = collection.tally
-    guard !report.isPlan else { return collection.gaps + tally.samples + collection.notes }
+    guard !report.isPlan else {
+      return collection.gaps + tally.samples + collection.notes + collection.remarks
+    }
     var details = [collection.failure].compactMap { $0 } + collection.gaps + tally.samples
     if tally.kept > 0, !isRecovery {
       details.append(
-        "\(tally.kept) objects have other content on the target, written later; if that is the copy "
-          + "of another node, name all nodes with --from in one command, and the newest wins")
+        "\(tally.kept) objects have other content on the target, written later, and stay; if an "
+          + "earlier copy from another node wrote them, name all nodes with --from in one command")
+    }
+    if tally.updated > 0 {
+      details.append("\(tally.updated) changes of a source during the copy were written too")
     }
     if tally.danglingReferences > 0 {
       details.append(
@@ -98,9 +126,9 @@ package struct CopyPage {
       "\($0.server) counts \($0.total) objects, but only \(tally.compared) were listed"
     }
     details += collection.lagging.map {
-      "\($0.server) lacks \(tally.compared - $0.total) objects; if other nodes have them, its "
-        + "replica is behind"
+      "\($0.server) counts \(tally.compared - tally.absent - $0.total) objects fewer than the "
+        + "comparison found on the target"
     }
-    return details
+    return details + (isRecovery ? [] : collection.remarks)
   }
 }

@@ -84,6 +84,19 @@ struct ClusterCopyCommandTests {
     #expect(nodes.copy(["--yes"]).output.contains("\(name) (collection): 0 copied, 0 were there"))
   }
 
+  @Test(arguments: [[], ["--yes"]], [true, false])
+  func `Only a collection that is there is warned of deleted objects`(
+    words: [String], isThere: Bool
+  ) throws {
+    let nodes = try Nodes()
+    if isThere { nodes.target.add("Notes") }
+    #expect(nodes.copy(words).output.contains("deleted on the target comes back") == isThere)
+  }
+
+  @Test func `The plan says that writes must pause`() throws {
+    #expect(try Nodes().copy([]).output.contains("Pause all writes"))
+  }
+
   @Test func `The report says that roles and users are not copied`() throws {
     #expect(try Nodes().copy(["--yes"]).output.contains("Roles, users"))
   }

@@ -38,6 +38,13 @@ final class CopyCluster: Sendable {
     }
   }
 
+  /// Gives the target an older version of so many objects, which only a batch can replace.
+  func fillOlder(_ collection: String, _ count: Int) {
+    target.add(collection)
+    for number in 0..<count { target.put(Self.id(number), in: collection, [:]) }
+    source.catchUp(with: target)
+  }
+
   private var copy: ClusterCopy {
     var copy = ClusterCopy(
       from: [source.base], to: [target.base],
@@ -66,10 +73,15 @@ final class CopyCluster: Sendable {
   }
 }
 
+extension ReplayServer.Request {
+  /// Whether it creates one object.
+  var isCreation: Bool { method == "POST" && path == "/v1/objects" }
+}
+
 extension CopyReport {
   /// Whether a failure, a gap or a sample has a text.
   func names(_ message: String) -> Bool {
-    let own = collections.flatMap { $0.gaps + $0.tally.samples + [$0.failure ?? ""] }
+    let own = collections.flatMap { $0.gaps + $0.remarks + $0.tally.samples + [$0.failure ?? ""] }
     return (gaps + own).contains { $0.contains(message) }
   }
 }

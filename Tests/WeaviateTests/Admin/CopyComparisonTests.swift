@@ -16,12 +16,12 @@ struct CopyComparisonTests {
     cluster.fill("Notes", 1)
     let target = cluster.target
     target.intercept { request in
-      guard request.path == "/v1/batch/objects" else { return nil }
+      guard request.isCreation else { return nil }
       let isVector = part == "the vector"
       target.put(
         CopyCluster.id(0), in: "Notes",
         ["properties": ["title": isVector ? "note 0" : "x"], "vector": [0.125, isVector ? 1 : 0]])
-      return .init(200, text: #"[{"result":{"status":"SUCCESS"}}]"#)
+      return .init(200, text: "{}")
     }
     defer { target.intercept(nil) }
     let report = cluster.run()
@@ -34,7 +34,7 @@ struct CopyComparisonTests {
   private func newerSource() throws -> ObjectNode {
     let node = try ObjectNode(time: 2_000)
     node.add("Notes")
-    node.put(CopyCluster.id(0), in: "Notes", ["properties": ["title": "newer"]])
+    node.put(CopyCluster.id(0), in: "Notes", ["properties": ["title": "newer"], "vector": [1, 1]])
     return node
   }
 
@@ -150,7 +150,7 @@ struct CopyComparisonTests {
     let page = #"{"objects":[{"id":"\#(CopyCluster.id(1))","properties":\#(properties)}]}"#
     cluster.source.intercept { $0.query["after"] == "" ? .init(200, text: page) : nil }
     cluster.run()
-    let batch = try #require(cluster.target.requests.first { $0.path == "/v1/batch/objects" })
+    let batch = try #require(cluster.target.requests.first { $0.isCreation })
     #expect(
       batch.body.contains(
         #"{"a":\#(Int64.max),"b":[\#(Int64.min),0.\#(limit)],"c":["\"",",\#(limit)"]}"#))
@@ -161,7 +161,7 @@ struct CopyComparisonTests {
     let cluster = try CopyCluster(version: "1.39.0")
     cluster.fill("Notes", 11)
     let body = #"{"errorCode":"\#(code)","message":"objects count limit of 10 reached"}"#
-    cluster.target.intercept { $0.path == "/v1/batch/objects" ? .init(429, text: body) : nil }
+    cluster.target.intercept { $0.isCreation ? .init(429, text: body) : nil }
     #expect(cluster.run().names("usage limit") == isFinal)
     #expect((cluster.secondsSlept.withLock { $0 } == 0) == isFinal)
   }

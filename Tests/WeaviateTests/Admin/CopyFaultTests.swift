@@ -21,10 +21,13 @@ struct CopyFaultTests {
     request.path == "/v1/batch/objects"
   }
 
-  /// The response to a batch of which every object failed.
-  private static func failedBatch(_ request: ReplayServer.Request, _ message: String)
+  /// The response to a write of which every object failed.
+  private static func failure(_ request: ReplayServer.Request, _ message: String)
     -> ReplayServer.Answer
   {
+    guard isBatch(request) else {
+      return .init(500, text: #"{"error":[{"message":"\#(message)"}]}"#)
+    }
     let result = #"{"status":"FAILED","errors":{"error":[{"message":"\#(message)"}]}}"#
     let count = request.body.components(separatedBy: #""class":"#).count - 1
     let items = Array(repeating: #"{"result":\#(result)}"#, count: count)
@@ -44,23 +47,25 @@ struct CopyFaultTests {
 
   @Test func `An object that spoils its whole batch is found`() throws {
     let cluster = try CopyCluster()
+    cluster.fillOlder("Notes", 40)
     cluster.fill("Notes", 40)
     cluster.target.intercept { request in
       Self.isBatch(request) && request.body.contains("note 13\"")
         ? .init(422, text: #"{"error":[{"message":"parsing objects body"}]}"#) : nil
     }
     let report = cluster.run()
-    #expect(report.total.failed == 1)
-    #expect(cluster.target.count("Notes") == 39)
+    #expect(report.total.failed == 1 && report.total.replaced == 39)
   }
 
-  @Test func `A replica that is away for a moment is waited for`() throws {
+  @Test(arguments: [true, false])
+  func `A replica that is away for a moment is waited for`(replaces: Bool) throws {
     let cluster = try CopyCluster()
+    if replaces { cluster.fillOlder("Notes", 10) }
     cluster.fill("Notes", 10)
     let counter = Counter()
     cluster.target.intercept { request in
-      guard Self.isBatch(request), counter.next() == 1 else { return nil }
-      return Self.failedBatch(request, "cannot achieve consistency level ALL")
+      guard Self.isBatch(request) || request.isCreation, counter.next() == 1 else { return nil }
+      return Self.failure(request, "cannot achieve consistency level ALL")
     }
     #expect(cluster.run().isComplete)
     #expect(cluster.secondsSlept.withLock { $0 } > 0)
@@ -92,16 +97,19 @@ struct CopyFaultTests {
     #expect(cluster.target.count("Notes") == 300)
   }
 
-  @Test func `A batch whose response was lost counts as copied`() throws {
+  @Test(arguments: [true, false])
+  func `A write whose response was lost counts as copied`(replaces: Bool) throws {
     let cluster = try CopyCluster()
-    cluster.fill("Notes", 10)
+    if replaces { cluster.fillOlder("Notes", 1) }
+    cluster.fill("Notes", 1)
     let (target, counter) = (cluster.target, Counter())
     target.intercept { request in
-      guard Self.isBatch(request), counter.next() == 1 else { return nil }
-      for number in 0..<10 { target.put(CopyCluster.id(number), in: "Notes", [:]) }
+      guard Self.isBatch(request) || request.isCreation, counter.next() == 1 else { return nil }
+      target.put(
+        CopyCluster.id(0), in: "Notes", ["properties": ["title": "note 0"], "vector": [0.125, 0]])
       return .init(200, Array("[{}".utf8), ending: .half)
     }
-    #expect(cluster.run().total.copied == 10)
+    #expect(cluster.run().total.copied == 1)
   }
 
   @Test(arguments: [true, false])
@@ -126,7 +134,7 @@ struct CopyFaultTests {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 10)
     cluster.target.intercept { request in
-      if Self.isBatch(request) { return .init(503) }
+      if request.isCreation { return .init(503) }
       return request.path == "/v1/schema/Notes" ? .init(404) : nil
     }
     #expect(cluster.run().stopped?.contains("lost Notes") == true)
@@ -151,7 +159,7 @@ struct CopyFaultTests {
     let cluster = try CopyCluster()
     cluster.fill("Notes", 1500)
     cluster.target.intercept { request in
-      Self.isBatch(request) ? Self.failedBatch(request, "store is read-only") : nil
+      request.isCreation ? Self.failure(request, "store is read-only") : nil
     }
     let report = cluster.run()
     #expect(report.total.failed == 1000)
@@ -165,6 +173,21 @@ struct CopyFaultTests {
     let report = cluster.run { $0.to.append(replica.base) }
     #expect(!report.isComplete)
     #expect(report.collections.first?.lagging.map(\.server) == [replica.base])
+  }
+
+  @Test func `An object that the target refused makes no replica lag`() throws {
+    let cluster = try CopyCluster()
+    cluster.fill("Notes", 1)
+    cluster.target.intercept { $0.isCreation ? Self.failure($0, "store is read-only") : nil }
+    let report = cluster.run()
+    #expect(!report.isComplete && report.collections.first?.lagging == [])
+  }
+
+  @Test func `A key that may not count still copies`() throws {
+    let cluster = try CopyCluster()
+    cluster.fill("Notes", 2)
+    cluster.source.intercept { $0.path == "/v1/graphql" ? .init(403) : nil }
+    #expect(cluster.run().isComplete && cluster.target.count("Notes") == 2)
   }
 
   @Test func `A list that stands still ends`() throws {

@@ -91,6 +91,49 @@ struct CopyReferenceTests {
     #expect(copied(cluster) == list)
   }
 
+  @Test func `A list that the target removed later does not return`() throws {
+    let cluster = try cluster()
+    cluster.run()
+    cluster.target.edit(CopyCluster.id(1), in: "Article", properties: [:])
+    let report = cluster.run()
+    #expect(!report.isComplete && report.names("written later") && copied(cluster) == nil)
+  }
+
+  @Test func `A copy that ended between two lists of an object is continued`() throws {
+    let properties = ["by", "via"].map {
+      ["name": $0, "dataType": ["Writer"]] as ObjectNode.Fields
+    }
+    let cluster = try cluster(["properties": properties])
+    let list = [["beacon": Self.beacon(2)]]
+    cluster.source.put(CopyCluster.id(1), in: "Article", ["properties": ["by": list, "via": list]])
+    cluster.target.intercept { $0.path.hasSuffix("/via") ? .init(0, ending: .reset) : nil }
+    #expect(!cluster.run().isComplete)
+    cluster.target.intercept(nil)
+    let report = cluster.run()
+    #expect(report.isComplete && report.total.referring == 1)
+  }
+
+  @Test func `A change of the source just before a list is written is followed`() throws {
+    let cluster = try cluster()
+    let source = cluster.source
+    let isFirst = Mutex(true)
+    cluster.target.intercept { request in
+      if request.method == "PUT", isFirst.withLock({ exchange(&$0, with: false) }) {
+        source.put(CopyCluster.id(1), in: "Article", Self.article([Self.beacon(2)]))
+      }
+      return nil
+    }
+    #expect(cluster.run().isComplete && copied(cluster) == [Self.beacon(2)])
+  }
+
+  @Test func `A vector that the target computes otherwise is not called a later write`() throws {
+    let cluster = try cluster(["vectorizer": "ref2vec-centroid"])
+    let article = Self.article(Self.whole).merging(["vector": [1, 0]]) { $1 }
+    cluster.source.put(CopyCluster.id(1), in: "Article", article)
+    let report = cluster.run()
+    #expect(!report.isComplete && report.names("computed it anew") && !report.names("later"))
+  }
+
   @Test func `A list that the source changed later is replaced`() throws {
     let cluster = try cluster()
     cluster.run()

@@ -33,13 +33,24 @@ struct CopyTenantTests {
     #expect(cluster.source.states("Letters") == ["anna": "HOT", "ben": "COLD"])
   }
 
-  @Test func `A tenant that the cluster has keeps the state that it has there`() throws {
+  @Test func `A tenant that the cluster has keeps its state, which is named`() throws {
     let cluster = try cluster(["anna": "HOT"])
     cluster.target.add("Letters", Self.tenants)
     cluster.target.set("anna", of: "Letters", "COLD")
-    #expect(cluster.run().isComplete)
+    let report = cluster.run()
+    #expect(!report.isComplete && report.names("active on the source are inactive on the target"))
     #expect(cluster.target.count("Letters", tenant: "anna") == 1)
     #expect(cluster.target.states("Letters") == ["anna": "COLD"])
+  }
+
+  @Test func `A tenant that the key may not activate is named, and the rest is copied`() throws {
+    let cluster = try cluster(["anna": "HOT", "ben": "COLD"])
+    cluster.fill("Notes", 1)
+    cluster.source.intercept { $0.method == "PUT" ? .init(403) : nil }
+    let report = cluster.run()
+    #expect(report.stopped == nil && report.names("tenant ben: is inactive"))
+    #expect(!report.isComplete && !report.names("may still be active"))
+    #expect(report.total.copied == 2 && cluster.target.states("Letters")["ben"] == "COLD")
   }
 
   @Test func `An offloaded tenant is named, and the others are copied`() throws {
@@ -53,7 +64,7 @@ struct CopyTenantTests {
   @Test func `States are put back when the cluster goes away`() throws {
     let cluster = try cluster(["ben": "COLD"])
     cluster.target.intercept { request in
-      request.path == "/v1/batch/objects" ? .init(0, ending: .reset) : nil
+      request.isCreation ? .init(0, ending: .reset) : nil
     }
     #expect(cluster.run().stopped != nil)
     #expect(cluster.source.states("Letters") == ["ben": "COLD"])
@@ -63,7 +74,7 @@ struct CopyTenantTests {
   @Test func `States are put back after a signal, and were named before`() throws {
     let cluster = try cluster(["ben": "COLD"])
     cluster.target.intercept { request in
-      if request.path == "/v1/batch/objects" { cluster.isInterrupted.withLock { $0 = true } }
+      if request.isCreation { cluster.isInterrupted.withLock { $0 = true } }
       return nil
     }
     defer { cluster.target.intercept(nil) }

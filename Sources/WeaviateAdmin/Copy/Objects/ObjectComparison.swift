@@ -8,26 +8,44 @@ struct ObjectComparison {
     for object in objects {
       tally.compared += 1
       if object.newest.hasDroppedVector { tally.droppedVectors += 1 }
-      guard let difference = try difference(object) else { continue }
-      tally.different += 1
-      tally.addSample(resolver.partition.label(object.id), difference)
+      let label = resolver.partition.label(object.id)
+      if let difference = try difference(object) {
+        tally.different += 1
+        tally.addSample(label, difference)
+      } else if !object.extraVectors.isEmpty {
+        let names = object.extraVectors.map(StoredObject.label(ofVector:)).joined(separator: ", ")
+        tally.extraVectors += 1
+        tally.addSample(
+          label, "only the target has \(names); it stays, so remove it there if it is outdated")
+      }
     }
   }
 
   private mutating func difference(_ object: ObjectVersions) throws(CopyError) -> String? {
-    guard let target = object.target else { return "the target does not have it" }
-    var parts = target.differences(from: object.newest)
+    guard let target = object.target else {
+      tally.absent += 1
+      tally.outdated += 1
+      return "the target does not have it"
+    }
+    var lists: [String] = []
     for property in object.differentLists {
       let list = object.newest.references[property] ?? []
       let existing = try resolver.withoutDangling(list, of: property)
       if Beacon.match(existing, target.references[property] ?? []) {
         tally.danglingReferences += list.count - existing.count
       } else {
-        parts.append("references \(property)")
+        lists.append("references \(property)")
       }
     }
+    let parts = target.differences(from: object.newest) + lists
     guard !parts.isEmpty else { return nil }
-    return "differs in \(parts.prefix(5).joined(separator: ", "))"
-      + (object.isReplaceable ? "" : "; the target's version was written later and stays")
+    let difference = "differs in \(parts.prefix(5).joined(separator: ", "))"
+    if object.hasValues, lists.isEmpty {
+      return difference + "; the target computed it anew (ref2vec) from the referenced objects, "
+        + "whose vectors changed after the source computed it"
+    }
+    if object.isReplaceable { tally.outdated += 1 }
+    return object.isReplaceable || !object.writableLists.isEmpty
+      ? difference : difference + "; the target's version was written later and stays"
   }
 }

@@ -7,6 +7,8 @@ struct ObjectVersions {
   let older: [StoredObject]
   /// Nil if the target has none.
   var target: StoredObject?
+  /// An earlier version of the sources that this run wrote a moment ago.
+  var justWritten: StoredObject?
 
   var id: String { newest.id }
 
@@ -36,20 +38,50 @@ struct ObjectVersions {
   }
 
   /// Whether the target's version may be replaced: it is absent, or older than the newest.
-  ///
-  /// A write gets the time of the write, so the copy of an older source's version is recognized by
-  /// its content.
   var isReplaceable: Bool {
     guard let target, target.updated >= newest.updated else { return true }
-    return older.contains { version in
-      target.differences(from: version, ignoring: partition.derivedVectors).isEmpty
-        && target.references.allSatisfy { Beacon.match($0.value, version.references[$0.key] ?? []) }
-    }
+    return isCopyOfOlderSource || justWritten.map(hasContent) == true
   }
 
-  /// The lists that may be written: not one that the target changed later.
+  /// Whether the target's version, although written later, is the copy of an older source's.
+  ///
+  /// A copy gets the time of the write, so it is recognized by its content. An edit that leads to
+  /// the same content is an application's.
+  var isCopyOfOlderSource: Bool {
+    guard let target, target.updated >= newest.updated, !target.isEdited else { return false }
+    return older.contains(where: hasContent)
+  }
+
+  private func hasContent(of version: StoredObject) -> Bool {
+    guard let target else { return false }
+    return target.differences(from: version, ignoring: partition.derivedVectors).isEmpty
+      && target.references.allSatisfy { Beacon.match($0.value, version.references[$0.key] ?? []) }
+  }
+
+  /// The lists that may be written: not one that the target changed or removed later.
   var writableLists: [String] {
-    guard hasValues else { return [] }
-    return isReplaceable ? differentLists : differentLists.filter { target?.references[$0] == nil }
+    guard hasValues, let target else { return [] }
+    if isReplaceable { return differentLists }
+    let unwritten = differentLists.filter { target.references[$0] == nil }
+    guard target.isEdited else { return unwritten }
+    // Lists are written in the order of their names, so a killed copy leaves only the first ones.
+    guard let last = target.references.keys.max(), unwritten == differentLists else { return [] }
+    return unwritten.allSatisfy { $0 > last } ? unwritten : []
+  }
+
+  /// The newest version, with the properties and vectors that only the target has.
+  var replacement: StoredObject {
+    var object = newest
+    object.ownValues.merge(target?.ownValues ?? [:]) { newest, _ in newest }
+    let kept = target?.vectors.filter { !partition.computedVectors.contains($0.key) }
+    object.vectors.merge(kept ?? [:]) { newest, _ in newest }
+    return object
+  }
+
+  /// The vectors that the newest version could have and lacks, while the target's has them.
+  var extraVectors: [String] {
+    guard let target else { return [] }
+    return Set(target.vectors.keys).subtracting(newest.vectors.keys)
+      .subtracting(partition.computedVectors).subtracting(partition.ownVectors).sorted()
   }
 }

@@ -1,10 +1,17 @@
 import Weaviate
 
 /// Writes objects without their references to one partition of the target.
+///
+/// An absent object is created by the route that refuses an existing id, so a write that arrives
+/// first is never overwritten. No route replaces an object conditionally.
 struct ObjectWriter {
   let partition: CopyPartition
   let target: CopyServer
   private(set) var tally = CopyTally()
+  /// The first objects that were replaced as copies of an older source.
+  private(set) var replacedCopies: [String] = []
+  /// The objects that the current call has written.
+  private var written: [ObjectVersions] = []
   private var rejectedInARow = 0
   private var givenUp = 0
 
@@ -15,6 +22,8 @@ struct ObjectWriter {
   /// This many objects that fail in every try mean that the server is at fault.
   private static let maxGivenUp = 100
 
+  private static let maxNamed = 5
+
   private typealias Failure = (object: ObjectVersions, message: String)
 
   init(_ partition: CopyPartition, to target: CopyServer) {
@@ -22,30 +31,99 @@ struct ObjectWriter {
     self.target = target
   }
 
-  /// Writes the objects that the target lacks or has in an older version, and counts all.
-  mutating func write(_ objects: [ObjectVersions]) throws(CopyError) {
-    var waiting: [ObjectVersions] = []
+  /// Writes the objects that the target lacks or has in an older version, and returns these.
+  mutating func write(_ objects: [ObjectVersions]) throws(CopyError) -> [ObjectVersions] {
+    written = []
+    // The replacements go first, while their look-up is fresh.
+    try replace(replaceable(objects.filter { $0.target != nil }), among: objects.count)
+    try create(objects.filter { $0.target == nil }, among: objects.count)
+    return written
+  }
+
+  /// Counts the objects that need no write or must not get one, and returns the others.
+  private mutating func replaceable(_ objects: [ObjectVersions]) -> [ObjectVersions] {
+    var result: [ObjectVersions] = []
     for object in objects {
       if object.hasValues {
         tally.present += 1
       } else if object.isReplaceable {
-        waiting.append(object)
+        result.append(object)
       } else {
         tally.kept += 1
       }
     }
+    return result
+  }
+
+  private mutating func create(_ objects: [ObjectVersions], among count: Int) throws(CopyError) {
+    var waiting = objects
+    var backoff = CopyServer.Backoff()
+    var tries = 0
+    while !waiting.isEmpty {
+      let responses = try target.post(
+        waiting.map { $0.newest.withoutReferences.body(in: partition) },
+        to: "/v1/objects?consistency_level=ALL")
+      var transient: [Failure] = []
+      var taken: [ObjectVersions] = []
+      for (object, response) in zip(waiting, responses) {
+        if response.status == 200 {
+          accept(object)
+        } else if response.message.contains("id '\(object.id)' already exists") {
+          taken.append(object)
+        } else if response.isUnavailable || BatchResult.isTransient(response.message) {
+          transient.append((object, response.message))
+        } else {
+          try reject(object, response.message)
+        }
+      }
+      transient += try settle(taken, wereSent: tries > 0, among: count)
+      guard let message = transient.first?.message else { return }
+      tries += 1
+      let isAway = responses.contains(where: \.isUnavailable)
+      if !isAway, tries >= Self.maxTries, transient.count * 2 <= count {
+        return try giveUp(transient)
+      }
+      try target.pause(&backoff, message)
+      try expectCollection()
+      waiting = transient.map(\.object)
+    }
+  }
+
+  /// Decides on objects whose id was taken; returns those that cannot be read yet.
+  ///
+  /// If they `wereSent` before, that try may have arrived although it seemed to fail.
+  private mutating func settle(
+    _ taken: [ObjectVersions], wereSent: Bool, among count: Int
+  ) throws(CopyError) -> [Failure] {
+    var unreadable: [Failure] = []
+    var others: [ObjectVersions] = []
+    for (before, object) in zip(taken, try PartitionReader.refresh(taken, on: target)) {
+      if object.target == nil {
+        unreadable.append((object, "its id exists, but most replicas do not have it"))
+      } else if wereSent, object.hasValues {
+        accept(before)
+      } else {
+        others.append(object)
+      }
+    }
+    try replace(replaceable(others), among: count)
+    return unreadable
+  }
+
+  private mutating func replace(_ objects: [ObjectVersions], among count: Int) throws(CopyError) {
+    var waiting = objects
     var backoff = CopyServer.Backoff()
     var tries = 0
     while !waiting.isEmpty {
       let response = try target.send(
         .post, "/v1/batch/objects?consistency_level=ALL",
-        StoredObject.batch(waiting.map(\.newest.withoutReferences), in: partition))
+        StoredObject.batch(waiting.map(\.replacement.withoutReferences), in: partition))
       if response.status == 200, let result = BatchResult(response.body, count: waiting.count) {
         let transient = try record(result, of: waiting)
         guard let message = transient.first?.message else { return }
         tries += 1
         // The message may quote the object's own text; such an object never succeeds.
-        if tries >= Self.maxTries, transient.count * 2 <= objects.count {
+        if tries >= Self.maxTries, transient.count * 2 <= count {
           return try giveUp(transient)
         }
         try target.pause(&backoff, message)
@@ -56,8 +134,9 @@ struct ObjectWriter {
         waiting = try stillMissing(waiting)
       } else if waiting.count > 1 {
         // One object can fail a whole batch, so the batch is bisected to find it.
-        try write(Array(waiting[..<(waiting.count / 2)]))
-        waiting = Array(waiting[(waiting.count / 2)...])
+        let half = waiting.count / 2
+        try replace(stillMissing(Array(waiting[..<half])), among: half)
+        waiting = try stillMissing(Array(waiting[half...]))
       } else {
         return try reject(waiting[0], response.message)
       }
@@ -77,10 +156,22 @@ struct ObjectWriter {
   private mutating func stillMissing(
     _ objects: [ObjectVersions]
   ) throws(CopyError) -> [ObjectVersions] {
-    let missing = try PartitionReader.refresh(objects, on: target)
-      .filter { !$0.hasValues && $0.isReplaceable }
-    tally.copied += objects.count - missing.count
-    return missing
+    var others: [ObjectVersions] = []
+    for (before, object) in zip(objects, try PartitionReader.refresh(objects, on: target)) {
+      if object.hasValues { accept(before) } else { others.append(object) }
+    }
+    return replaceable(others)
+  }
+
+  /// Counts a write; `object` has the target's version from before it.
+  private mutating func accept(_ object: ObjectVersions) {
+    written.append(object)
+    tally.copied += 1
+    rejectedInARow = 0
+    if object.target != nil { tally.replaced += 1 }
+    if object.isCopyOfOlderSource, replacedCopies.count < Self.maxNamed {
+      replacedCopies.append(partition.label(object.id))
+    }
   }
 
   /// Counts the results of a batch, and returns the transient failures.
@@ -90,8 +181,7 @@ struct ObjectWriter {
     var transient: [Failure] = []
     for (object, message) in zip(objects, result.failures) {
       guard let message else {
-        tally.copied += 1
-        rejectedInARow = 0
+        accept(object)
         continue
       }
       if BatchResult.isTransient(message) {

@@ -7,19 +7,21 @@ import Weaviate
 /// would add it twice.
 struct ReferenceWriter {
   let resolver: ReferenceResolver
-  /// The reasons of failed writes; the comparison counts them.
+  /// The writes, and the reasons of failed ones; the comparison counts those.
   private(set) var tally = CopyTally()
 
   private var partition: CopyPartition { resolver.partition }
   private var target: CopyServer { resolver.target }
 
-  /// Writes the lists that the target lacks or has in an older version.
-  mutating func write(_ objects: [ObjectVersions]) throws(CopyError) {
+  /// Writes the lists that the target lacks or has in an older version; returns their objects.
+  mutating func write(_ objects: [ObjectVersions]) throws(CopyError) -> [ObjectVersions] {
     guard partition.derivedVectors.isEmpty else {
-      for object in objects where object.hasValues { try rewrite(object) }
-      return
+      let rewritten = objects.filter(needsRewrite)
+      for object in rewritten { try rewrite(object) }
+      return rewritten
     }
-    let work = objects.map { (object: $0, lists: $0.writableLists) }
+    let work = objects.map { (object: $0, lists: $0.writableLists) }.filter { !$0.lists.isEmpty }
+    var refused: Set<String> = []
     // One property at a time: a server reads and writes the whole object for each list.
     for property in partition.references.keys.sorted() {
       let objects = work.filter { $0.lists.contains(property) }.map(\.object)
@@ -33,9 +35,13 @@ struct ReferenceWriter {
         if BatchResult.isMissingReference(response.message) {
           failure = try writeDangling(lists[index], of: objects[index], property)
         }
-        if let failure { addSample(objects[index], failure) }
+        guard let failure else { continue }
+        addSample(objects[index], failure)
+        refused.insert(objects[index].id)
       }
     }
+    tally.referring += work.count - refused.count
+    return work.map(\.object)
   }
 
   private func request(_ id: String, _ property: String, _ list: [Beacon]) -> CopyServer.Call {
@@ -69,23 +75,29 @@ struct ReferenceWriter {
     return failures.compactMap { $0 }.first
   }
 
-  /// Writes the whole object again: only that makes a server compute a vector from references.
-  private mutating func rewrite(_ object: ObjectVersions) throws(CopyError) {
-    let writable = object.writableLists
+  private func needsRewrite(_ object: ObjectVersions) -> Bool {
     let lacksVector = partition.derivedVectors.contains { name in
       object.newest.vectors[name] != nil && object.target?.vectors[name] == nil
     }
-    guard !writable.isEmpty || lacksVector else { return }
-    var rewritten = object.newest
+    return !object.writableLists.isEmpty
+      || (lacksVector && object.hasValues && object.differentLists.isEmpty)
+  }
+
+  /// Writes the whole object again: only that makes a server compute a vector from references.
+  private mutating func rewrite(_ object: ObjectVersions) throws(CopyError) {
+    var rewritten = object.replacement
     rewritten.references = object.target?.references ?? [:]
-    for property in writable {
+    for property in object.writableLists {
       rewritten.references[property] = try resolver.withoutDangling(
         object.newest.references[property] ?? [], of: property)
     }
+    // The page was looked up many requests ago.
+    let current = try PartitionReader.refresh([object], on: target).first?.target
+    guard current?.updated == object.target?.updated else { return }
     let response = try target.sendWithRetries(
       .post, "/v1/batch/objects?consistency_level=ALL",
       StoredObject.batch([rewritten], in: partition))
     let failures = BatchResult(response.body, count: 1)?.failures ?? [response.message]
-    if let failure = failures[0] { addSample(object, failure) }
+    if let failure = failures[0] { addSample(object, failure) } else { tally.referring += 1 }
   }
 }

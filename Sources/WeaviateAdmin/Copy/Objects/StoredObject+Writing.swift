@@ -6,6 +6,9 @@ extension StoredObject {
     JSONOutput.members(["objects": .array(objects.map { $0.output(in: partition) })]).line
   }
 
+  /// The body that creates the object with its id.
+  func body(in partition: CopyPartition) -> String { output(in: partition).line }
+
   /// The JSON text of a list of references.
   static func list(_ beacons: [Beacon]) -> String {
     JSONOutput.array(beacons.map { .members(["beacon": .string($0.text)]) }).line
@@ -22,7 +25,8 @@ extension StoredObject {
     var members: [String: JSONOutput] = ["class": .string(partition.collection), "id": .string(id)]
     members["tenant"] = partition.tenant.map(JSONOutput.string)
     members["properties"] = Self.verbatimObject(
-      values.mapValues(Self.clampingIntegers).merging(references.mapValues(Self.list)) { $1 })
+      values.merging(ownValues) { $1 }.mapValues(Self.clampingIntegers)
+        .merging(references.mapValues(Self.list)) { $1 })
     var named = vectors.mapValues { String(decoding: $0, as: UTF8.self) }
     members["vector"] = named.removeValue(forKey: Self.unnamedVector).map(JSONOutput.verbatim)
     if !named.isEmpty { members["vectors"] = Self.verbatimObject(named) }

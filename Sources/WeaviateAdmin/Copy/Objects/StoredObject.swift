@@ -8,14 +8,20 @@ struct StoredObject: Equatable, Sendable {
   var id: String
   /// Milliseconds since 1970.
   var updated = 0
+  private var created: Int?
   /// The JSON text of each property that is no reference.
   var values: [String: ArraySlice<UInt8>] = [:]
+  /// The JSON text of each property that only the target's collection has.
+  var ownValues: [String: ArraySlice<UInt8>] = [:]
   /// The list of each reference property; one that was never written has no entry.
   var references: [String: [Beacon]] = [:]
   /// The JSON text of each vector.
   var vectors: [String: ArraySlice<UInt8>] = [:]
   /// Whether it still has a vector whose index was dropped; that one is not in `vectors`.
   var hasDroppedVector = false
+
+  /// Whether it was changed after it was written as a whole, which sets both times.
+  var isEdited: Bool { created.map { $0 < updated } ?? false }
 
   /// The key in `vectors` of the vector without a name.
   static let unnamedVector = ""
@@ -37,6 +43,7 @@ struct StoredObject: Equatable, Sendable {
     for (name, value) in members where !value.isNull {
       switch name {
       case "lastUpdateTimeUnix": updated = value.plain.flatMap { Int($0) } ?? 0
+      case "creationTimeUnix": created = value.plain.flatMap { Int($0) }
       case "properties": readProperties(value, partition)
       case "vector": readVector(Self.unnamedVector, value, partition)
       case "vectors":
@@ -48,7 +55,9 @@ struct StoredObject: Equatable, Sendable {
 
   private mutating func readProperties(_ text: JSONPieces, _ partition: CopyPartition) {
     for (name, value) in text.members ?? [] where !value.isNull {
-      if partition.references[name] == nil {
+      if partition.ownProperties.contains(name) {
+        ownValues[name] = value.bytes
+      } else if partition.references[name] == nil {
         values[name] = value.bytes
       } else {
         references[name] = (JSONValue(value.bytes)?.elements ?? [])
@@ -78,15 +87,20 @@ struct StoredObject: Equatable, Sendable {
 
   /// The names of the properties and vectors of `original` that this object lacks.
   ///
-  /// References are not compared. A vector that only this object has is no difference: a
-  /// vectorizer adds it.
+  /// References are not compared, nor is a vector that only this object has.
   func differences(from original: StoredObject, ignoring ignored: Set<String> = []) -> [String] {
     let properties = Set(values.keys).union(original.values.keys)
       .filter { !Self.isEqual(values[$0], original.values[$0]) }
+      .union(original.ownValues.filter { !Self.isEqual(ownValues[$0.key], $0.value) }.keys)
     let names = original.vectors.keys
       .filter { !ignored.contains($0) && !Self.isEqual(vectors[$0], original.vectors[$0]) }
     return properties.sorted().map { "property \($0)" }
-      + names.sorted().map { $0 == Self.unnamedVector ? "the vector" : "vector \($0)" }
+      + names.sorted().map(Self.label(ofVector:))
+  }
+
+  /// A vector's name in a report.
+  static func label(ofVector name: String) -> String {
+    name == unnamedVector ? "the vector" : "vector \(name)"
   }
 
   /// Whether two texts are the same value; they are parsed only if their bytes differ.

@@ -11,7 +11,7 @@ extension CollectionCopy {
     if let blocker { throw CopyError(message: blocker, isPartial: true) }
     try readTenants()
     let unseen = try settings.schema.hasTenants ? unseenTenants() : unseenShards()
-    report.gaps += unseen
+    report.gaps += unseen + tenantStateGaps
     report.hasUnseenTenants = settings.schema.hasTenants && !unseen.isEmpty
     if (existing ?? settings).expiresByWriteTime {
       report.gaps.append(
@@ -21,9 +21,37 @@ extension CollectionCopy {
     report.notes += [activationNote, vectorizerNote].compactMap { $0 }
   }
 
-  /// The settings that differ between the sources and a collection of the target.
-  func differences(on existing: CollectionSettings) -> [String] {
-    Set(sources.flatMap { $0.collections[name]?.differences(on: existing) ?? [] }).sorted()
+  /// Names every setting that differs between some sources and a collection of the target.
+  ///
+  /// `isBeforeCopy` leaves out the properties and vectors that the copy would add.
+  func compareSettings(
+    of versions: [CollectionSettings], with existing: CollectionSettings, isBeforeCopy: Bool = false
+  ) {
+    let nodes = target.members.running.map { $0.count + target.members.stopped.count }
+    let found = versions.map { version in
+      SettingsComparison(version, existing, targetNodes: nodes, skipsAbsentParts: isBeforeCopy)
+    }
+    report.differentSettings = Self.capped(found.flatMap(\.differences))
+    report.gaps += report.differentSettings
+    report.remarks += Self.capped(found.flatMap(\.remarks))
+  }
+
+  private static func capped(_ lines: [String]) -> [String] {
+    let all = Set(lines).sorted()
+    let rest = all.dropFirst(20).count
+    return all.dropLast(rest) + (rest > 0 ? ["\(rest) more settings differ"] : [])
+  }
+
+  /// The tenants that the target already has, in another state than the sources.
+  private var tenantStateGaps: [String] {
+    let states = target.knownTenants(of: name)?.states ?? [:]
+    return [TenantStates.State.active, .inactive].compactMap { state in
+      let names = tenants.filter { $0.value == state && states[$0.key, default: state] != state }
+      guard !names.isEmpty else { return nil }
+      let (here, there) = state == .active ? ("active", "inactive") : ("inactive", "active")
+      return "tenants that are \(here) on the source are \(there) on the target, and stay so "
+        + "(\(names.keys.sorted().listed(max: 20)))"
+    }
   }
 
   private var nameConflict: String? {

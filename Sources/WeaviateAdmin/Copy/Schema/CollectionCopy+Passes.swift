@@ -4,9 +4,13 @@ import Weaviate
 extension CollectionCopy {
   typealias Progress = (ClusterCopy.Event) -> Void
 
+  /// How often an object is written again while its source keeps changing it.
+  private static let maxRewrites = 4
+
   /// Writes the objects without references; a deferred vector is added before its first object.
   func writeObjects(_ notify: Progress) throws(CopyError) {
     var expected = 0
+    var replacedCopies: [String] = []
     for stage in 0...deferredVectors.count {
       if stage > 0 { try addVector(deferredVectors[stage - 1]) }
       try forEachPartition { partition throws(CopyError) in
@@ -16,13 +20,66 @@ extension CollectionCopy {
         var reader = reader(partition)
         var writer = ObjectWriter(partition, to: target.server)
         defer { report.tally.add(writer.tally) }
-        while let page = try reader.next() {
-          try writer.write(page.filter { self.stage(of: $0.newest) == stage })
+        while let page = try reader.next(confirmsAbsence: false) {
+          let written = try writer.write(page.filter { self.stage(of: $0.newest) == stage })
+          try followChanges(of: written, reader, withReferences: false)
           let done = report.tally.read + writer.tally.read
           notify(.progress(.objects, collection: name, done: done, expected: expected))
         }
+        if replacedCopies.isEmpty { replacedCopies = writer.replacedCopies }
       }
     }
+    guard !replacedCopies.isEmpty else { return }
+    report.remarks.append(
+      "objects that had the content of an older source were taken for its copies and replaced, "
+        + "such as \(replacedCopies.joined(separator: ", "))")
+  }
+
+  /// Whether the last comparison found objects that a source added or changed after their pass.
+  var isBehind: Bool {
+    report.failure == nil
+      && (report.tally.outdated > report.tally.failed || !report.unlisted.isEmpty)
+  }
+
+  /// Writes the objects that a source added or changed since `writeObjects`.
+  func writeChanges(_ notify: Progress) throws(CopyError) {
+    report.tally.resetComparison(to: writingSamples ?? [])
+    var done = 0
+    try forEachPartition { partition throws(CopyError) in
+      var reader = reader(partition)
+      var writer = ObjectWriter(partition, to: target.server)
+      defer { addRewrites(writer.tally) }
+      while let page = try reader.next(confirmsAbsence: false) {
+        try followChanges(of: writer.write(page), reader, withReferences: false)
+        done += page.count
+        notify(.progress(.objects, collection: name, done: done, expected: report.tally.read))
+      }
+    }
+  }
+
+  /// Reads the sources again behind a write, and writes what they changed before it arrived.
+  private func followChanges(
+    of objects: [ObjectVersions], _ reader: PartitionReader, withReferences: Bool
+  ) throws(CopyError) {
+    var written = objects
+    for _ in 0..<Self.maxRewrites {
+      let changed = try reader.changed(since: written)
+      guard !changed.isEmpty else { return }
+      var writer = ObjectWriter(reader.partition, to: target.server)
+      written = try writer.write(changed)
+      addRewrites(writer.tally)
+      guard withReferences else { continue }
+      var references = ReferenceWriter(resolver: resolver(reader.partition))
+      written += try references.write(PartitionReader.refresh(changed, on: target.server))
+    }
+  }
+
+  /// Counts writes of objects that may have been counted before; the comparison counts failures.
+  private func addRewrites(_ tally: CopyTally) {
+    var added = CopyTally(copied: tally.copied - tally.replaced, updated: tally.replaced)
+    added.samples = tally.samples
+    report.tally.add(added)
+    if tally.copied > 0 { hasSeenChanges = true }
   }
 
   /// How many of the deferred vectors the target needs before it accepts an object.
@@ -39,7 +96,7 @@ extension CollectionCopy {
       var writer = ReferenceWriter(resolver: resolver(partition))
       defer { report.tally.add(writer.tally) }
       while let page = try reader.next() {
-        try writer.write(page)
+        try followChanges(of: writer.write(page), reader, withReferences: true)
         done += page.count
         notify(.progress(.references, collection: name, done: done, expected: report.tally.read))
       }
@@ -49,17 +106,53 @@ extension CollectionCopy {
   /// Reads both sides again and compares every object; each of `nodes` counts what it holds.
   func compare(countingOn nodes: [CopyServer], _ notify: Progress) throws(CopyError) {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
+    report.sources = sources.map { CopyReport.Count(server: $0.server.base) }
+    writingSamples = writingSamples ?? report.tally.samples
+    var replicas = ReplicaCheck(
+      target: target.server, factor: (target.collections[name] ?? settings).schema.factor)
     try forEachPartition(followsReferences: true) { partition throws(CopyError) in
+      try replicas.begin(partition)
       var reader = reader(partition)
       var comparison = ObjectComparison(resolver: resolver(partition))
       defer { report.tally.add(comparison.tally) }
       while let page = try reader.next() {
         try comparison.compare(page)
+        replicas.check(page)
         let done = report.tally.compared + comparison.tally.compared
         notify(.progress(.comparison, collection: name, done: done, expected: report.tally.read))
       }
       if comparison.tally.compared == 0 { try expectShard(of: partition) }
       try count(partition, on: nodes)
+    }
+    report.gaps.removeAll(where: replicaFindings.contains)
+    report.remarks.removeAll(where: replicaFindings.contains)
+    report.gaps += replicas.gaps
+    report.remarks += replicas.remarks
+    replicaFindings = replicas.gaps + replicas.remarks
+  }
+
+  /// Counts what would become of the objects that both sides have; no tenant is activated.
+  func forecast() throws(CopyError) {
+    let active = tenants.keys.filter { tenant in
+      target.knownTenants(of: name)?.states[tenant] == .active
+        && sources.allSatisfy { $0.knownTenants(of: name)?.states[tenant] != .inactive }
+    }
+    var tally = CopyTally()
+    var partition = partition
+    for tenant in settings.schema.hasTenants ? active.map(Optional.some) : [nil] {
+      partition.tenant = tenant
+      guard try OwnCount.fetch(target.server, partition) != 0 else { continue }
+      var reader = reader(partition)
+      while let page = try reader.next(confirmsAbsence: false) {
+        let others = page.filter { $0.target != nil && !$0.hasValues }
+        tally.replaced += others.count(where: \.isReplaceable)
+        tally.kept += others.count { !$0.isReplaceable }
+      }
+    }
+    report.forecast = tally
+    let known = target.knownTenants(of: name)?.states ?? [:]
+    if tenants.keys.count(where: { known[$0] != nil }) > active.count {
+      report.remarks.append("inactive tenants were not read; their older objects are replaced too")
     }
   }
 
@@ -67,7 +160,7 @@ extension CollectionCopy {
   func countForPlan(on nodes: [CopyServer]) throws(CopyError) {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
     guard settings.schema.hasTenants else {
-      return try count(settings.partition, on: report.isNew ? [] : nodes)
+      return try count(partition, on: report.isNew ? [] : nodes)
     }
     for index in report.sources.indices { report.sources[index].add(nil) }
   }

@@ -67,7 +67,19 @@ extension CollectionCopy {
   /// Creates the collection without its references, if the target has none of its name.
   func create() throws(CopyError) {
     guard report.isNew else { return }
-    try change(.post, "/v1/schema", settings.creation(without: deferredVectors), failure: "")
+    let body = settings.creation(without: deferredVectors)
+    guard try !change(.post, "/v1/schema", body, failure: ""),
+      let wanted = CollectionSettings(body),
+      let found = try target.currentCollections()[name]
+    else { return }
+    let comparison = SettingsComparison(wanted, found, targetNodes: nil, skipsAbsentParts: true)
+    guard !comparison.differences.isEmpty else { return }
+    compareSettings(of: [wanted], with: found, isBeforeCopy: true)
+    throw CopyError(
+      message: "somebody made it on the target meanwhile, with other settings, so nothing was "
+        + "copied into it; pause the writers, save what they wrote, delete the collection there, "
+        + "and give the same command again",
+      isPartial: true)
   }
 
   /// Adds the missing properties and tenants; a server would guess the settings of a property.
@@ -94,12 +106,14 @@ extension CollectionCopy {
     return current
   }
 
-  private func change(
+  /// Returns false if what it makes was there already.
+  @discardableResult private func change(
     _ method: HTTPRequest.Method, _ path: String, _ body: JSONValue, failure: String
-  ) throws(CopyError) {
+  ) throws(CopyError) -> Bool {
     let response = try target.server.sendWithRetries(method, path, body.line)
+    if response.status == 200 { return true }
     // An earlier try may have arrived although its response was lost.
-    guard response.status != 200, !response.message.contains("already exists") else { return }
+    if response.message.contains("already exists") { return false }
     throw CopyError(message: failure + response.message, isPartial: true)
   }
 }

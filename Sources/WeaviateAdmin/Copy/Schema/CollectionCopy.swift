@@ -1,3 +1,4 @@
+import JSON
 import Weaviate
 
 /// One collection during a copy: its sources, its tenants, and its part of the report.
@@ -12,8 +13,29 @@ final class CollectionCopy {
   private(set) var tenants: [String: TenantStates.State] = [:]
   /// The named vectors that are added to the target while objects are written, in that order.
   var deferredVectors: [String] = []
+  /// The samples from before the first comparison; nil until it starts.
+  var writingSamples: [String]?
+  /// What the last comparison said about replicas.
+  var replicaFindings: [String] = []
+  /// Whether a source was seen to change during the copy.
+  var hasSeenChanges = false
 
   var name: String { settings.name }
+
+  /// The settings of each source at the start.
+  var sourceSettings: [CollectionSettings] { sources.compactMap { $0.collections[name] } }
+
+  /// The partition of its objects, without a tenant.
+  var partition: CopyPartition {
+    var partition = settings.partition
+    let existing = target.collections[name] ?? settings
+    let vectors = settings.vectors.merging(existing.vectors) { $1 }
+    partition.computedVectors = Set(vectors.filter { $0.value.module != nil }.keys)
+    partition.ownVectors = Set(vectors.keys).subtracting(settings.vectors.keys)
+    partition.ownProperties = Set(
+      existing.properties(missingIn: settings).compactMap { $0["name"]?.string })
+    return partition
+  }
 
   /// The maximum number of tenants that are activated at once, to bound the server's memory.
   private static let maxActive = 20
@@ -102,7 +124,7 @@ final class CollectionCopy {
   func forEachPartition(
     followsReferences: Bool = false, _ visit: (CopyPartition) throws(CopyError) -> Void
   ) throws(CopyError) {
-    var partition = settings.partition
+    var partition = partition
     guard settings.schema.hasTenants else { return try visit(partition) }
     var lists: [TenantStates] = []
     for side in sources + [target] {
@@ -116,9 +138,25 @@ final class CollectionCopy {
     while !rest.isEmpty {
       let group = Array(rest.prefix(Self.maxActive))
       rest = rest.dropFirst(group.count)
-      defer { report.gaps += lists.compactMap { $0.restore(group) } }
-      for list in lists { try list.activate(group) }
-      for tenant in group {
+      var changed: [(list: TenantStates, names: [String])] = []
+      defer { report.gaps += changed.compactMap { $0.list.restore($0.names) } }
+      for list in lists {
+        let names = group.filter { tenants[$0] != nil }
+        changed.append((list, names))
+        do {
+          try list.activate(names)
+        } catch {
+          guard error.isDenied else { throw error }
+          changed.removeLast()
+          for tenant in names where list.states[tenant] == .inactive {
+            drop(
+              tenant,
+              "is inactive in \(list.collection) on \(list.server.base), and the key may not "
+                + "activate it; use one with update_tenants")
+          }
+        }
+      }
+      for tenant in group where tenants[tenant] != nil {
         partition.tenant = tenant
         do {
           try visit(partition)

@@ -4,7 +4,7 @@ import Weaviate
 /// The settings of one collection as a server states them, for creating it again elsewhere.
 struct CollectionSettings {
   let schema: CollectionSchema
-  private var members: [String: JSONValue]
+  private(set) var members: [String: JSONValue]
 
   var name: String { schema.name }
 
@@ -24,9 +24,21 @@ struct CollectionSettings {
 
   /// Adds the properties and named vectors that only another source has.
   mutating func merge(_ other: CollectionSettings) {
-    members["properties"] = .array(properties + other.properties(missingIn: self))
+    members["properties"] = .array(Self.merged(properties, other.properties))
     let vectors = namedVectors.merging(other.namedVectors) { first, _ in first }
     if !vectors.isEmpty { members["vectorConfig"] = .object(vectors) }
+  }
+
+  /// The properties of both lists, and of each the nested properties of both.
+  private static func merged(_ first: [JSONValue], _ second: [JSONValue]) -> [JSONValue] {
+    first.map { property in
+      guard let nested = property["nestedProperties"]?.elements,
+        let other = named(property["name"]?.string, in: second)?["nestedProperties"]?.elements
+      else { return property }
+      var members = property.members
+      members["nestedProperties"] = .array(merged(nested, other))
+      return .object(members)
+    } + second.filter { named($0["name"]?.string, in: first) == nil }
   }
 
   /// The number of shards of a collection without tenants.
@@ -65,13 +77,13 @@ struct CollectionSettings {
   }
 
   /// The property of a name; servers ignore the case of names.
-  func property(_ name: String?) -> JSONValue? {
+  static func named(_ name: String?, in properties: [JSONValue]) -> JSONValue? {
     properties.first { $0["name"]?.string?.lowercased() == name?.lowercased() }
   }
 
   /// The properties that another collection lacks.
   func properties(missingIn other: CollectionSettings) -> [JSONValue] {
-    properties.filter { other.property($0["name"]?.string) == nil }
+    properties.filter { Self.named($0["name"]?.string, in: other.properties) == nil }
   }
 
   // MARK: Vectors
@@ -80,8 +92,6 @@ struct CollectionSettings {
   struct Vector {
     /// The module that computes it; nil where the client brings it.
     var module: String?
-    var model: String?
-    var distance: String?
 
     /// Whether it is computed from references.
     var isDerived: Bool { module?.hasPrefix("ref2vec") == true }
@@ -89,21 +99,17 @@ struct CollectionSettings {
     var provider: String? { isDerived ? nil : module }
   }
 
-  private var namedVectors: [String: JSONValue] { members["vectorConfig"]?.members ?? [:] }
+  var namedVectors: [String: JSONValue] { members["vectorConfig"]?.members ?? [:] }
 
   /// The vectors that have an index, by their key in `StoredObject.vectors`.
   var vectors: [String: Vector] {
-    func vector(_ settings: JSONValue, _ module: String?, _ options: JSONValue?) -> Vector {
-      Vector(
-        module: module == "none" || module == "" ? nil : module,
-        model: module.flatMap { options?[$0]?["model"]?.string },
-        distance: settings["vectorIndexConfig"]?["distance"]?.string)
+    func vector(_ module: String?) -> Vector {
+      Vector(module: module == "none" || module == "" ? nil : module)
     }
     var result = namedVectors.filter { $0.value["vectorIndexType"]?.string != "none" }
-      .mapValues { vector($0, $0["vectorizer"]?.members.keys.min(), $0["vectorizer"]) }
+      .mapValues { vector($0["vectorizer"]?.members.keys.min()) }
     if namedVectors.isEmpty || members["vectorIndexType"]?.string?.isEmpty == false {
-      result[StoredObject.unnamedVector] = vector(
-        .object(members), members["vectorizer"]?.string, members["moduleConfig"])
+      result[StoredObject.unnamedVector] = vector(members["vectorizer"]?.string)
     }
     return result
   }
