@@ -39,6 +39,13 @@ remedy:
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []
+    - do: Fill the replicas
+      when: [weaviate/api/one-leader]
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
+      command: '{cluster:fill} --yes'
+      otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read
       command: '{cluster:verify}'
       otherwise: []

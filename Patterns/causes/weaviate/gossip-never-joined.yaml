@@ -58,6 +58,13 @@ remedy:
       why: a node without CLUSTER_JOIN contacts nobody; if it stays alone, another node is restarted
       command: '{cluster:rejoin} --yes {weaviate.alone.services}'
       otherwise: []
+    - do: Fill the replicas
+      when: [weaviate/api/one-leader]
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
+      command: '{cluster:fill} --yes'
+      otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read
       command: '{cluster:verify}'
       otherwise: []
