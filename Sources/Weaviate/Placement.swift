@@ -24,6 +24,8 @@ package struct Placement: Sendable {
     var areCountsOwn: Bool
     /// Where its shards were listed.
     var source: String
+    /// The number of shards that its settings ask for.
+    var desiredShards: Int?
 
     /// The nodes that hold at least one of its shards, sorted.
     package var shardsOn: [String] { Set(shards.flatMap(\.nodes)).sorted() }
@@ -63,7 +65,8 @@ package struct Placement: Sendable {
             name: shard, nodes: nodes.sorted(), assigned: assigned,
             mayBeElsewhere: !unobserved.subtracting(nodes).isEmpty)
         }, counts: ownCounts[schema.name] ?? counts[schema.name] ?? [:],
-        areCountsOwn: ownCounts[schema.name] != nil || countsLocally, source: held.source)
+        areCountsOwn: ownCounts[schema.name] != nil || countsLocally, source: held.source,
+        desiredShards: schema.desiredShards)
     }
   }
 

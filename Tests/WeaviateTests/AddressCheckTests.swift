@@ -11,6 +11,26 @@ import Testing
       ([2, 9, 3], ["a"]), ([1, 3, 9], []),
     ] as [([Int], [String])])
   func onlyAnotherMembersAddressIsASwap(hosts: [Int], swapped: [String]) {
+    #expect(findings(hosts).compactMap(\.subject?.name) == swapped)
+  }
+
+  @Test(
+    arguments: [
+      ([1, 3, 2], 16, true), ([2, 3, 1], 16, true), ([2, 3, 1], 14, false), ([2, 3, 9], 30, false),
+    ] as [([Int], Int64, Bool)])
+  func aCycleWithLastingJoinAttemptsIsAFault(hosts: [Int], seconds: Int64, isFault: Bool) {
+    let (start, end) = (Timestamp(nanoseconds: 0), Timestamp(nanoseconds: seconds * 1_000_000_000))
+    let logged = [("starting", start), ("join-attempt", end)].map { name, last in
+      Finding(
+        id: "weaviate/raft/\(name)", kind: .log, severity: .info, title: "", subject: .service("b"),
+        first: start, last: last)
+    }
+    let found = FindingSet(findings(hosts) + logged)
+    let logs = NodeLogs(found, [ServiceLog(service: "b", first: start, last: end)])
+    #expect(RejoinChecks.inCycle(found, logs).isEmpty != isFault)
+  }
+
+  private func findings(_ hosts: [Int]) -> [Finding] {
     let statistics = """
       {"statistics":[{"name":"a","leaderId":"a","leaderAddress":"10.0.0.\(hosts[0]):8300",
       "raft":{"state":"Leader","latestConfiguration":[{"id":"a","address":"10.0.0.1:8300"},
@@ -23,8 +43,7 @@ import Testing
     }
     let response = SavedResponse(
       service: "a", request: .statistics, status: 200, body: Array(statistics.utf8), source: "api")
-    let findings = ClusterFindings.all(of: ClusterView(expected: expected, responses: [response]))
+    return ClusterFindings.all(of: ClusterView(expected: expected, responses: [response]))
       .filter { $0.id == "weaviate/api/addresses-swapped" }
-    #expect(findings.compactMap(\.subject?.name) == swapped)
   }
 }

@@ -39,9 +39,8 @@ risk-when:
       then. If the data is on a tmpfs, move it to a disk first: a restart deletes it.
   - finding: weaviate/disk/set-readonly
     explanation: >-
-      Disk usage is above DISK_USE_READONLY_PERCENTAGE, so shards can become read-only. None is now,
-      because no shard was loaded when this was logged. Loaded shards will be the next time that the
-      limit is exceeded.
+      Disk usage was above DISK_USE_READONLY_PERCENTAGE; unless space was freed, shards can become
+      read-only. None is now: only shards that are loaded when the limit is exceeded are affected.
 afterwards: >-
   Writes that were refused must be sent again, and this node may lack others. Check that the disk has
   room: a restart also makes shards writable on a disk that is still full.
@@ -72,7 +71,9 @@ remedy:
         version then resets the shards within seconds
       command: '{cluster:wait} --writable'
     - do: Fill the replicas
-      why: before 1.38, a replica does not get the objects that it missed by itself
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

@@ -69,6 +69,10 @@ remedy:
         Do not empty its volume: shards of collections with replication factor 1 exist nowhere else.
         Do not stop another node meanwhile.
   steps:
+    - do: >-
+        If `docker stats` shows {weaviate/silent-with-memory-limit} at its memory limit, raise the
+        limit in the compose file
+      when: [weaviate/silent-with-memory-limit]
     - do: Start it
       command: |-
         {compose} up -d
@@ -77,7 +81,9 @@ remedy:
       command: '{cluster:rejoin} --yes {weaviate.missing.services}'
       otherwise: []
     - do: Fill the replicas
-      why: before 1.38, a replica does not get the objects that it missed by itself
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

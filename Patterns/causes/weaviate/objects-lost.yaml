@@ -17,6 +17,9 @@ evidence:
     strength: sometimes
     leak: specific
 requires: [weaviate/api/objects-lost]
+risk-when:
+  - finding: weaviate/shards-emptied
+    explanation: '{weaviate/shards-emptied:loss}'
 remedy:
   title: Restore the objects from a backup, or import them again
   danger:

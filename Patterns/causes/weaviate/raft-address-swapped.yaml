@@ -1,4 +1,4 @@
-title: Two nodes have swapped IP addresses
+title: The nodes have swapped IP addresses
 explanation: >-
   The nodes were stopped together and started in another order, so Docker gave each the address that
   RAFT stores for the other. They respond and have a leader, but it cannot register them, so they
@@ -8,8 +8,11 @@ prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
+  - finding: weaviate/rejoin/addresses-in-cycle
+    strength: usually
+    decisive: true
   - finding: weaviate/rejoin/several-without-end
-    strength: always
+    strength: usually
     decisive: true
   - finding: weaviate/api/addresses-swapped
     strength: sometimes
@@ -19,26 +22,34 @@ evidence:
     leak: uncommon
   - finding: weaviate/raft/bootstrap-timeout
     strength: sometimes
-requires: [weaviate/rejoin/several-without-end]
+  - finding: weaviate/api/node-lags
+    strength: sometimes
+requires: [weaviate/rejoin/addresses-in-cycle, weaviate/rejoin/several-without-end]
 refuted-by:
-  - finding: weaviate/api/no-leader
-    because: there is no leader, so something else keeps the nodes out
   - finding: weaviate/api/several-leaders
     because: the nodes are separate RAFT clusters
 risk-when:
   - finding: weaviate/api/addresses-swapped
     explanation: >-
       IP addresses are swapped ({weaviate/api/addresses-swapped}), so schema changes can fail and
-      nodes can exit ten minutes after their start; the repair is `{weaviate.readdress}`. That
-      command waits a minute. If the nodes still try to join, it offers to stop all of them and
-      start them with new addresses. A plain restart does not help. RAFT_BOOTSTRAP_TIMEOUT sets
+      nodes can exit ten minutes after their start; the repair is `{weaviate.readdress} --yes`. That
+      command waits a minute. If the nodes still try to join, it stops all of them and
+      starts them with new addresses. A plain restart does not help. RAFT_BOOTSTRAP_TIMEOUT sets
       the time until the exit.
   - finding: weaviate/rejoin/one-without-end
     explanation: >-
       {weaviate/rejoin/one-without-end} keeps trying to join although it is already a member. If
       this continues, the node exits after RAFT_BOOTSTRAP_TIMEOUT.
 leads-to: [weaviate/raft-bootstrap-timeout]
-explains: [weaviate/gossip/*, weaviate/raft/*, weaviate/api/count-failed, container/restart-loop]
+explains:
+  - weaviate/gossip/*
+  - weaviate/raft/*
+  - weaviate/api/count-failed
+  - weaviate/api/not-ready
+  - weaviate/api/collection-unknown-here
+  - weaviate/api/shard-owner-lacks-collection
+  - weaviate/api/fewer-replicas-than-factor
+  - container/restart-loop
 confused-with:
   - cause: weaviate/address-conflict
     title: an address conflict in gossip

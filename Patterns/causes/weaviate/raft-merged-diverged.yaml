@@ -67,7 +67,7 @@ next-check:
     for p in {weaviate.endpoints}; do {weaviate.curl} -s -H 'consistency: false' http://$p/v1/schema | grep -o '"class":"[^"]*"' | sort | tr '\n' ' '; echo; done
   why: with one leader all nodes must hold the same collections
 remedy:
-  title: Keep the node that still has the schema, and copy back the others' data
+  title: Set the merged data aside, and copy it back into one cluster
   danger:
     - text: >-
         Do not empty the followers one by one under the current leader: collections that the leader
@@ -76,32 +76,41 @@ remedy:
     - text: >-
         Keep the folders before-repair until you are sure that nothing is missing. A deleted object
         comes back if an old node still has it.
+    - text: >-
+        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
+        them again at the end; pause all others first.
   steps:
-    - do: Save the schema of every node, stop them, and move the data of {weaviate.aside.services} aside
+    - do: List what the nodes hold, stop clients and nodes, and move the data of {weaviate.merged.services} aside
       why: it stays in the folder before-repair of the same volume; nothing is deleted
-      command: '{cluster:set-aside} --yes {weaviate.aside.services}'
+      command: '{cluster:set-aside} --yes {weaviate.merged.services}'
+    - do: Start all nodes as a new cluster
+      when: [weaviate/api/schema-empty-while-led]
+      why: no node has a schema to keep, and each may hold objects that are in no schema
+      command: |-
+        {compose} up -d
     - do: Start the nodes in order
+      unless: [weaviate/api/schema-empty-while-led]
       why: the leader must be a node that kept its data, not an emptied one
       command: '{cluster:start} --first {weaviate.first.service} --kept {weaviate.kept.service} --yes {weaviate.majority.services}'
-    - do: Copy the old data of the other nodes into the cluster
+    - do: Copy the old data into the cluster
       unless: [weaviate/api/collection-in-several]
       why: temporary nodes open the folders while the cluster runs. The newest version of an object wins
-      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --orphans --yes {weaviate.aside.services}'
-    - do: Copy the old data of the other nodes into the cluster
+      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --orphans --yes {weaviate.merged.services}'
+    - do: Copy the old data into the cluster
       when: [weaviate/api/collection-in-several]
-      why: >-
-        nodes stored objects for each other, so these shards are put back first. Applications
-        must not write until this step is done
-      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --shared --orphans --yes {weaviate.aside.services}'
+      why: nodes stored objects for each other, so these shards are put back first
+      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --shared --orphans --yes {weaviate.merged.services}'
     - do: Fill the replicas
-      why: before 1.38, a replica does not get the objects that it missed by itself
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []
-    - do: Check for one cluster whose replicas agree and whose objects can be read
+    - do: Check for one cluster that has all the listed data, and start the clients again
       command: '{cluster:verify} --orphans'
       otherwise: []
 source: recordings naive-raft-fix, upgrade-of-a-split-b, repair-merged-diverged

@@ -20,6 +20,7 @@ enum AddressCheck {
     }
     // A single follower is registered as soon as the former owner of its address is.
     guard moved.count > 1 || moved.first?.name == leader.name else { return [] }
+    let next = Dictionary(moved.map { ($0.name, $0.other.id) }) { first, _ in first }
     return moved.map { name, other in
       ClusterFindings.finding(
         "addresses-swapped", .warning,
@@ -31,8 +32,13 @@ enum AddressCheck {
             cluster.statisticsSource(of: leader.name),
             "\(name) is at \(other.address), which is stored for \(other.id)"
           )
-        ])
+        ], values: isInCycle(name, next) ? ["cycle": [name]] : [:])
     }
+  }
+
+  /// Whether the owners of the addresses lead back to a node; a chain to a free one heals itself.
+  private static func isInCycle(_ name: String, _ next: [String: String]) -> Bool {
+    sequence(first: name) { next[$0] }.dropFirst().prefix(next.count).contains(name)
   }
 
   /// The host of `10.0.0.2:8300` or `[fd00::2]:8300`.

@@ -44,7 +44,7 @@ package enum ClusterFindings {
       + MembershipChecks.findings(cluster) + SchemaChecks.findings(cluster)
       + PlacementChecks.findings(cluster, placement) + CountChecks.findings(cluster, placement)
       + ClusterIntactCheck.findings(cluster) + AddressCheck.findings(cluster)
-      + ReadCheck.findings(cluster)
+      + ReadCheck.findings(cluster) + LossChecks.neverStored(cluster, placement)
   }
 
   /// Makes a finding of kind `api` about a service, a node or a collection.

@@ -53,7 +53,9 @@ enum CountChecks {
           ? "Writes were missed by some replicas and nothing has repaired them yet."
           : "The nodes do not all reach the shards of the others.",
         about: subject, samples: samples,
-        values: ["counts": [text], "collection": [collection.name]])
+        values: [
+          "counts": [text], "collection": [collection.name], "behind": behind(collection.counts),
+        ])
     ]
     let empty = collection.counts.filter { $0.value == 0 }.keys.sorted()
     if collection.factor > 1, !empty.isEmpty {
@@ -63,6 +65,11 @@ enum CountChecks {
           samples: samples, values: ["nodes": empty]))
     }
     return result
+  }
+
+  /// The nodes with the fewest objects.
+  private static func behind(_ counts: [String: Int]) -> [String] {
+    counts.filter { $0.value == counts.values.min() }.keys.sorted()
   }
 
   /// Where the counts of a collection were read.

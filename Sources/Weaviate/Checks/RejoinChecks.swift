@@ -10,6 +10,41 @@ enum RejoinChecks {
   private static let maxStartSeconds = 40.0
   /// Attempts come every second, so they have stopped if the log continues longer without one.
   private static let maxPauseSeconds = 5.0
+  /// The maximum seconds of join attempts where the addresses are known to form a cycle.
+  private static let maxCycleSeconds = 15.0
+
+  static let severalID: String = "weaviate/rejoin/several-without-end"
+
+  /// The nodes whose addresses form a cycle, if one of them keeps trying to join.
+  static func inCycle(_ found: FindingSet, _ nodeLogs: NodeLogs) -> [Finding] {
+    let cycle = found.all("weaviate/api/addresses-swapped").filter { $0.values["cycle"] != nil }
+    let joining = cycle.compactMap { nodeLogs.finding("raft/join-attempt", $0.subject) }
+      .filter { attempt in
+        guard let seconds = joiningSeconds(attempt, nodeLogs) else { return false }
+        // A node that has given up once starts its attempts anew.
+        return seconds > maxCycleSeconds
+          || nodeLogs.finding("raft/bootstrap-timeout", attempt.subject) != nil
+      }
+    guard !joining.isEmpty else { return [] }
+    return [
+      Finding(
+        id: "weaviate/rejoin/addresses-in-cycle", kind: .log, severity: .error,
+        title: "\(cycle.count) nodes have each other's stored addresses and keep trying to join",
+        proves: "The leader can register none of them, and this does not heal by itself.",
+        count: joining.reduce(0) { $0 + $1.count }, first: joining.compactMap(\.first).min(),
+        last: joining.compactMap(\.last).max(), samples: joining.compactMap(\.samples.first),
+        values: ["services": cycle.compactMap(\.subject?.name)])
+    ]
+  }
+
+  /// How long a node has tried to join since its last start; nil if it no longer does.
+  private static func joiningSeconds(_ attempt: Finding, _ nodeLogs: NodeLogs) -> Double? {
+    guard let last = attempt.last, let end = nodeLogs.log(attempt.subject)?.last,
+      let start = nodeLogs.finding("raft/starting", attempt.subject)?.last ?? attempt.first,
+      end.seconds(since: last) <= maxPauseSeconds
+    else { return nil }
+    return last.seconds(since: start)
+  }
 
   static func findings(_ nodeLogs: NodeLogs) -> [Finding] {
     let joining = nodeLogs.all("raft/join-attempt").filter { isStillJoining($0, nodeLogs) }
@@ -17,7 +52,7 @@ enum RejoinChecks {
     let isMutual = joining.count > 1
     return [
       Finding(
-        id: isMutual ? "weaviate/rejoin/several-without-end" : "weaviate/rejoin/one-without-end",
+        id: isMutual ? severalID : "weaviate/rejoin/one-without-end",
         kind: .log, severity: isMutual ? .error : .warning,
         title: isMutual
           ? "\(joining.count) nodes have a leader and still ask to be let into its cluster"
@@ -32,13 +67,11 @@ enum RejoinChecks {
   }
 
   private static func isStillJoining(_ attempt: Finding, _ nodeLogs: NodeLogs) -> Bool {
-    guard let last = attempt.last, let end = nodeLogs.log(attempt.subject)?.last,
+    guard let seconds = joiningSeconds(attempt, nodeLogs),
       let start = nodeLogs.finding("raft/starting", attempt.subject)?.last,
       let found = ["raft/leader-found", "raft/follows-leader"]
         .compactMap({ nodeLogs.finding($0, attempt.subject)?.last }).max()
     else { return false }
-    return end.seconds(since: last) <= maxPauseSeconds
-      && last.seconds(since: start) >= maxStartSeconds
-      && found >= start
+    return seconds >= maxStartSeconds && found >= start
   }
 }

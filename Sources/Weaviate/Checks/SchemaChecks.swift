@@ -31,6 +31,41 @@ enum SchemaChecks {
   private static func comparison(_ cluster: ClusterView) -> [Finding] {
     // A node that never found a leader has not replayed its log: its empty list is no loss.
     let views = cluster.views.filter { $0.localSchema != nil && hasLeader($0, cluster) != false }
+    let behind = views.compactMap { lag(of: $0, cluster) }
+    guard !behind.isEmpty else { return comparison(of: views, cluster) }
+    let others = views.filter { view in !behind.contains { $0.subject == .service(view.service) } }
+    return behind + comparison(of: others, cluster).filter { $0.severity == .error }
+  }
+
+  /// A node with other collections than its leader, because it has not applied all of the log.
+  ///
+  /// After a merge the nodes have applied the same number of entries.
+  private static func lag(of view: NodeView, _ cluster: ClusterView) -> Finding? {
+    guard let name = view.node, let leader = cluster.members[name]?.leader,
+      let wanted = cluster.views.first(where: { $0.node == leader })?.localCollections,
+      view.localCollections != wanted
+    else { return nil }
+    // Only the numbers of one response are from the same moment.
+    let indexes = cluster.views.compactMap { asked -> (own: Int, leader: Int)? in
+      func index(_ node: String) -> Int? {
+        asked.statistics?.first { $0.name == node }?.appliedIndex
+      }
+      return index(name).flatMap { own in index(leader).map { (own, $0) } }
+    }
+    guard let first = indexes.first, indexes.allSatisfy({ $0.own < $0.leader }) else { return nil }
+    return ClusterFindings.finding(
+      "node-lags", .error, "The node has not applied all of the leader's RAFT log",
+      proves: "Its collections differ until it has caught up; that is no merge of histories.",
+      about: .service(view.service),
+      samples: [
+        (
+          cluster.statisticsSource(of: name),
+          "\(name) has applied \(first.own) entries, \(leader) \(first.leader)"
+        )
+      ])
+  }
+
+  private static func comparison(of views: [NodeView], _ cluster: ClusterView) -> [Finding] {
     guard views.count > 1 else { return [] }
     let lists = views.compactMap(\.localCollections)
     let all = Set(lists.joined())

@@ -63,7 +63,7 @@ package struct ClusterSurvey: Sendable {
   /// Findings in the order in which an operator would look into them.
   private static let order = [
     "several-leaders", "no-leader", "configuration-of-other-names", "leader-lost", "unreachable",
-    "schema-differs-under-one-leader", "schema-differs", "schema-empty-while-led",
+    "schema-differs-under-one-leader", "schema-differs", "schema-empty-while-led", "node-lags",
     "fewer-names-than-nodes", "node-missing", "alone-in-gossip", "gossip-differs",
     "node-unavailable", "nodes-failed", "statistics-failed", "shards-read-only", "objects-lost",
     "replica-unreadable", "replica-empty", "counts-differ", "fewer-replicas-than-factor",

@@ -157,7 +157,10 @@ struct ClusterNames {
     {
       early.append(node)
     }
+    // If a merge left no node a schema, the objects of each can only be read from a folder aside.
+    let keepsNone = !findings.all("weaviate/api/schema-empty-while-led").isEmpty
     return [
+      "merged.services": (keepsNone ? nodes : aside).map(\.service),
       "kept.service": kept.first.map { [$0.service] },
       "kept.port": kept.lazy.compactMap(\.port).first.map { [$0] },
       "aside.services": aside.map(\.service), "aside.pairs": all(aside, \.named),

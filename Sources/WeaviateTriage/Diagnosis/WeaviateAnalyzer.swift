@@ -14,6 +14,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package private(set) var respondingServices: [String] = []
   private var layout = ClusterLayout()
   private var reading = ClusterReading(ClusterView(expected: [], responses: []))
+  private var answer = ClusterAnswer()
   /// The nodes of other compose projects.
   private var otherProjects: Set<String> = []
 
@@ -21,7 +22,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
 
   package var name: String { "weaviate" }
   package var composeChecks: CheckList { .all }
-  package var resolutionRules: [String: [String]] { ClusterFindings.endings }
+  package var resolutionRules: [String: [String]] {
+    ClusterFindings.endings.merging([NodeContainers.diskFreedID: ["weaviate/disk/set-readonly"]]) {
+      $0 + $1
+    }
+  }
 
   package mutating func read(
     responses files: [(path: String, bytes: [UInt8])], service: (String, String) -> String?
@@ -84,6 +89,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings.merge(stated)
     findings.merge(FindingSet(OtherClusters.errors(of: otherProjects, inspections, responses)))
     findings.merge(FindingSet(choice.errorsOfOthers(responses)))
+    if evidence.selection == nil {
+      findings = HistoryChecks.applied(to: findings, reading.cluster, reading.placement, logs: logs)
+    }
+    findings.merge(FindingSet(NodeContainers(evidence.engine, layout, findings).findings))
+    answer = ClusterAnswer(findings, reading.cluster)
     return ClusterErrors.correctingDowngrades(findings, evidence.engine)
   }
 
@@ -132,6 +142,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     if assessment.verdict == .faulty || assessment.verdict == .unknown {
       assessment.effects += reading.effects
     }
+    answer.apply(to: &assessment)
     DeniedAPIAccess(reading.cluster)?.apply(to: &assessment)
     guard !otherProjects.isEmpty else { return [] }
     let names = otherProjects.sorted().joined(separator: ", ")

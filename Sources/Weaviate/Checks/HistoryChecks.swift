@@ -1,0 +1,16 @@
+package import Findings
+
+/// Runs the checks that need both the nodes' responses and their whole logs.
+package enum HistoryChecks {
+  /// Returns `found` with what follows from both, and without what the responses refute.
+  package static func applied(
+    to found: FindingSet, _ cluster: ClusterView, _ placement: Placement, logs: [ServiceLog]
+  ) -> FindingSet {
+    let swap = RejoinChecks.inCycle(found, NodeLogs(found, logs))
+    // Without a cycle, a node that has no leader is kept out by something else.
+    let isKeptOut = swap.isEmpty && !found.all("weaviate/api/no-leader").isEmpty
+    return FindingSet(
+      found.all.filter { !isKeptOut || $0.id != RejoinChecks.severalID } + swap
+        + LossChecks.emptied(cluster, placement, found))
+  }
+}

@@ -1,0 +1,123 @@
+import Basics
+import Findings
+
+/// Detects shards whose objects no node has, so that no repair can bring them back.
+enum LossChecks {
+  /// The seconds within which a node that starts empty makes the shards that it had before.
+  private static let maxReplaySeconds = 60.0
+
+  /// The shards of a split cluster that were assigned only to nodes without the collection.
+  ///
+  /// With a factor above 1, writes to them are acknowledged all the same.
+  static func neverStored(_ cluster: ClusterView, _ placement: Placement) -> [Finding] {
+    guard cluster.groups.count > 1, cluster.views.count == cluster.nodeCount,
+      cluster.views.allSatisfy(\.listsOwnShards)
+    else { return [] }
+    let parts = placement.collections.compactMap { collection -> String? in
+      // Where several groups have the name, their nodes store objects for each other.
+      guard collection.factor > 1, !collection.hasTenants,
+        cluster.groups.count(where: { !Set($0).isDisjoint(with: collection.schemaOn) }) == 1,
+        let total = collection.desiredShards, collection.shards.count < total
+      else { return nil }
+      return share(total - collection.shards.count, of: total, in: collection)
+    }
+    guard !parts.isEmpty else { return [] }
+    return [
+      ClusterFindings.finding(
+        "shards-never-stored", .warning, "Some shards exist on no node",
+        proves: "Writes to them were acknowledged and not stored.",
+        samples: cluster.views.prefix(1).map { ($0.source(.nodesVerbose), parts.listed(max: 3)) },
+        values: [
+          "loss": [
+            "Data is lost: no node stored what was written to \(parts.listed(max: 5)), even if the "
+              + "write was acknowledged. The repair cannot bring it back; only a backup or a new "
+              + "import does."
+          ]
+        ])
+    ]
+  }
+
+  /// The shards without replicas that a node had before it started with an empty volume.
+  static func emptied(_ cluster: ClusterView, _ placement: Placement, _ found: FindingSet)
+    -> [Finding]
+  {
+    guard cluster.groups.count == 1 else { return [] }
+    return found.all("weaviate/raft/no-state-on-disk").compactMap { start in
+      guard let service = start.subject?.name, let time = start.last,
+        let node = cluster.expected.first(where: { $0.service == service })?.node
+      else { return nil }
+      let history = ShardHistory(of: node, start, time, found)
+      let parts = placement.collections.compactMap { collection -> String? in
+        let lost = collection.shards.count { shard in
+          shard.nodes == [node] && history.existedBefore(shard.name, in: collection)
+        }
+        guard collection.factor == 1, lost > 0 else { return nil }
+        let total = max(collection.desiredShards ?? 0, collection.shards.count)
+        return share(lost, of: total, in: collection)
+      }
+      guard !parts.isEmpty else { return nil }
+      let names = placement.collections.map(\.name).listed(max: 5)
+      let loss =
+        found.all("weaviate/api/holds-nothing").isEmpty
+        ? "\(service) started with an empty volume, and no other node has what it held of "
+          + "\(parts.listed(max: 5)). Only its old volume"
+        : "nodes started with empty volumes, and none has an object of \(names) now. Only old volumes"
+      return Finding(
+        id: "weaviate/shards-emptied", kind: .api, severity: .warning,
+        title: "The node started with an empty volume, and has shards without replicas",
+        proves: "What these shards held before is on no other node.", subject: start.subject,
+        samples: start.samples,
+        values: ["loss": ["Data is lost: \(loss), a backup or a new import can bring that back."]])
+    }
+  }
+
+  /// A part of a collection; ids are spread evenly over its shards.
+  private static func share(_ lost: Int, of total: Int, in collection: Placement.Collection)
+    -> String
+  {
+    if collection.hasTenants { return "\(collection.name) (\(lost) of its active tenants)" }
+    if lost >= total { return "\(collection.name) (all of its objects)" }
+    let percent = Int((Double(lost) / Double(total) * 100).rounded())
+    return "\(collection.name) (\(lost) of \(total) shards, about \(percent) % of its objects)"
+  }
+
+  /// When shards were made, on a node that started empty and on its peers.
+  private struct ShardHistory {
+    private let start: Timestamp
+    private let own: [String: Int64]
+    private let peers: [[String: Int64]]
+    /// Whether the node replaces a member of a cluster that already had shards.
+    private let isReplacement: Bool
+
+    init(of node: String, _ finding: Finding, _ start: Timestamp, _ found: FindingSet) {
+      let created = found.all("weaviate/shard/created")
+      let others = created.filter { $0.subject != finding.subject }
+      self.start = start
+      own = created.first { $0.subject == finding.subject }?.mentions?.last ?? [:]
+      peers = others.compactMap { $0.mentions?.last }
+      isReplacement =
+        found.all("weaviate/api/replica-empty").contains { $0.values["nodes"] == [node] }
+        || found.finding("container/recreated", about: finding.subject) != nil
+          && others.contains { $0.first.map { $0 < start } ?? false }
+    }
+
+    func existedBefore(_ shard: String, in collection: Placement.Collection) -> Bool {
+      func key(_ shard: String) -> String { "\(collection.name.lowercased())_\(shard)" }
+      // The shards of a collection are assigned together; tenants come one by one.
+      let siblings = collection.hasTenants ? [] : collection.shards.map { key($0.name) }
+      if let first = peers.flatMap({ times in siblings.compactMap { times[$0] } }).min() {
+        return first < start.nanoseconds
+      }
+      let made = own[key(shard)].map { Timestamp(nanoseconds: $0).seconds(since: start) }
+      return isReplacement && made ?? 0 <= LossChecks.maxReplaySeconds
+    }
+  }
+}
+
+extension NodeView {
+  /// Whether it has said which shards it holds, and which collections it knows.
+  fileprivate var listsOwnShards: Bool {
+    localSchema != nil && sources[.nodesVerbose] != nil && failures[.nodesVerbose] == nil
+      && nodes?.contains { $0.name == node && $0.status == "HEALTHY" } == true
+  }
+}

@@ -1,0 +1,50 @@
+import Basics
+import ComposeChecks
+import Diagnosis
+import Findings
+import Weaviate
+
+/// Puts into an assessment what only the cluster shows: which node is at fault, and what is lost.
+struct ClusterAnswer {
+  /// The sentences about lost data.
+  private var losses: [String] = []
+  /// The sentences that belong to a cause, by its id.
+  private var hints: [String: [String]] = [:]
+  /// The service that a cause is about, by the cause's id; its peers log the errors.
+  private var services: [String: String] = [:]
+
+  private static let allLost =
+    "What the cluster held before its containers were recreated is lost. Only an old container, a "
+    + "backup or a new import brings it back."
+
+  init() {}
+
+  init(_ found: FindingSet, _ cluster: ClusterView) {
+    losses = ["weaviate/api/shards-never-stored", "weaviate/shards-emptied"]
+      .flatMap { found.all($0) }.flatMap { $0.values["loss"] ?? [] }
+    func hint(_ id: String) -> [String] { found.all(id).flatMap { $0.values["hint"] ?? [] } }
+    let isEmpty = !found.all("weaviate/api/holds-nothing").isEmpty
+    hints["weaviate/node-down"] = hint("weaviate/silent-with-memory-limit")
+    hints["weaviate/data-not-persistent"] =
+      hint(NodeDataPath.notOnVolume.id) + (isEmpty && losses.isEmpty ? [Self.allLost] : [])
+    let behind = found.all("weaviate/api/counts-differ").flatMap { $0.values["behind"] ?? [] }
+    services["weaviate/replicas-diverged"] = behind.first.flatMap { cluster.service(of: $0) }
+    let away = ["node-missing", "unreachable", "node-unavailable"]
+      .flatMap { found.all("weaviate/api/\($0)") }.compactMap(\.service)
+    // A node that is cut off misses the others too, so the one with most signs is taken.
+    let signs = Dictionary(away.map { ($0, 1) }, uniquingKeysWith: +)
+    let most = signs.filter { $0.value == signs.values.max() }.keys
+    services["weaviate/node-down"] = most.count == 1 ? most.first : nil
+  }
+
+  func apply(to assessment: inout Assessment) {
+    for (index, cause) in assessment.causes.enumerated() {
+      assessment.causes[index].service = services[cause.id] ?? cause.service
+    }
+    guard assessment.verdict == .faulty || assessment.verdict == .unknown else { return }
+    let accepted = assessment.causes.filter { $0.confidence > .possible }.map(\.id)
+    // A node that stalls may still answer gossip, and then no cause is proven.
+    let own = (accepted.isEmpty ? ["weaviate/node-down"] : accepted).flatMap { hints[$0] ?? [] }
+    assessment.effects += (losses + own).distinct().prefix(5).map { Effect(text: $0) }
+  }
+}

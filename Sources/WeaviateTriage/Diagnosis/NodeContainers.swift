@@ -1,0 +1,177 @@
+import Basics
+import ComposeChecks
+import Docker
+import Findings
+import Weaviate
+
+/// Checks the containers of the nodes as they are, whatever the compose file says now.
+struct NodeContainers {
+  private let engine: EngineRecords
+  private let layout: ClusterLayout
+  private let found: FindingSet
+  private let containers: [ContainerInspection]
+
+  /// The id of the finding that ends the warnings about a full disk.
+  static let diskFreedID: String = "weaviate/disk-freed"
+  /// The ports for gRPC, metrics and profiling, which say nothing about REST.
+  private static let sidePorts: Set<Int> = [50051, 2112, 6060]
+  /// The seconds in which nodes are stopped before placeholders start, and settle after they end.
+  private static let restartMargin = 30.0
+
+  init(_ engine: EngineRecords, _ layout: ClusterLayout, _ found: FindingSet) {
+    self.engine = engine
+    self.layout = layout
+    self.found = found
+    let services = Set(layout.expected.map(\.service))
+    containers = engine.inspections.values.filter { $0.isWeaviate && services.contains($0.service) }
+  }
+
+  var findings: [Finding] {
+    containers.flatMap { [wrongPort($0), dataInContainer($0), stalled($0)].compactMap { $0 } }
+      + [freedDisks, readdressing].compactMap { $0 }
+  }
+
+  private func finding(
+    _ id: String, _ severity: Severity, _ title: String, about container: ContainerInspection,
+    kind: Finding.Kind = .container, values: [String: [String]]
+  ) -> Finding {
+    Finding(
+      id: id, kind: kind, severity: severity, title: title, subject: .service(container.service),
+      samples: [Evidence(source: engine.inspections.source, text: title)], values: values)
+  }
+
+  private func dataPath(_ container: ContainerInspection) -> String? {
+    container.variable("PERSISTENCE_DATA_PATH")
+  }
+
+  private static func holds(_ folder: String, _ path: String) -> Bool {
+    path.split(separator: "/").starts(with: folder.split(separator: "/"))
+  }
+
+  // MARK: One container
+
+  /// The only published port is one between nodes; a peer on another host would need several.
+  private func wrongPort(_ container: ContainerInspection) -> Finding? {
+    func port(_ name: String) -> Int? {
+      container.variable(name).flatMap { UInt16($0) }.map(Int.init)
+    }
+    let gossip = port("CLUSTER_GOSSIP_BIND_PORT") ?? 7946
+    let inner = [
+      gossip, port("CLUSTER_DATA_BIND_PORT") ?? gossip + 1, port("RAFT_PORT") ?? 8300,
+      port("RAFT_INTERNAL_RPC_PORT") ?? 8301,
+    ]
+    let targets = Set(
+      container.publishedPorts.compactMap { Int($0.containerPort.prefix { $0 != "/" }) }
+    )
+    .subtracting(Self.sidePorts)
+    let rest = zip(container.command, container.command.dropFirst()).first { $0.0 == "--port" }?.1
+    guard container.state.isRunning, container.variable("CLUSTER_ADVERTISE_ADDR") == nil,
+      targets.count == 1, let target = targets.first, inner.contains(target),
+      "\(target)" != rest ?? "8080",
+      let published = container.reachablePorts.first(where: { $0.containerPort == "\(target)/tcp" })
+    else { return nil }
+    return finding(
+      "weaviate/port-leads-inside", .error,
+      "Port \(published.hostPort) of the host leads to \(target), which is for traffic between nodes",
+      about: container,
+      values: ["host-port": [published.hostPort], "rest-port": [rest ?? "8080"]])
+  }
+
+  /// The compose file has the data on a volume, and the container that was made earlier has not.
+  private func dataInContainer(_ container: ContainerInspection) -> Finding? {
+    let id = NodeDataPath.notOnVolume.id
+    guard let member = layout.members.first(where: { $0.service == container.service }),
+      found.finding(id, about: .service(container.service)) == nil,
+      let path = dataPath(container), path != member.dataPath,
+      !container.mounts.contains(where: { Self.holds($0.destination, path) })
+    else { return nil }
+    var finding = finding(
+      id, .warning, "The container keeps its data in \(path), which is on no volume",
+      about: container, kind: .compose,
+      values: [
+        "path": [path], "in-container": [path], "mounts": [member.dataPath],
+        "hint": [
+          "The compose file has \(member.dataPath), but the containers are older and still keep "
+            + "their data in \(path): `docker compose up -d` would delete it."
+        ],
+      ])
+    finding.fixes = [
+      .environment(container.service, "PERSISTENCE_DATA_PATH", member.dataPath)
+    ]
+    return finding
+  }
+
+  /// A node that runs and does not respond; at its memory limit it may stall without being killed.
+  private func stalled(_ container: ContainerInspection) -> Finding? {
+    let signs = ["weaviate/api/unreachable", "weaviate/api/node-missing"]
+    guard container.state.isRunning, !container.state.isPaused, !container.state.isRestarting,
+      let limit = container.limits.memory,
+      signs.contains(where: { found.finding($0, about: .service(container.service)) != nil })
+    else { return nil }
+    return finding(
+      "weaviate/silent-with-memory-limit", .neutral,
+      "It runs with a memory limit of \(limit >> 20) MiB, and does not respond", about: container,
+      values: [
+        "hint": [
+          "\(container.service) still runs, with a memory limit of \(limit >> 20) MiB. A node at "
+            + "its limit can stall without being killed: `docker stats` shows its usage."
+        ]
+      ])
+  }
+
+  // MARK: All containers
+
+  /// Every disk that was above its limit is below it now, and the shards are writable.
+  private var freedDisks: Finding? {
+    let full = found.all("weaviate/disk/set-readonly")
+    guard !full.isEmpty, !found.all("weaviate/api/shards-writable").isEmpty,
+      full.allSatisfy(isBelowLimit)
+    else { return nil }
+    let title = "The disks that were above their limit are below it now"
+    return Finding(
+      id: Self.diskFreedID, kind: .api, severity: .info, title: title,
+      samples: [Evidence(source: engine.checks.source, text: title)])
+  }
+
+  private func isBelowLimit(_ full: Finding) -> Bool {
+    guard let container = containers.first(where: { .service($0.service) == full.subject }),
+      let path = dataPath(container),
+      let paths = engine.checks.values.first(where: { $0.container == container.name })?.paths,
+      let mount = paths.keys.filter({ Self.holds($0, path) }).max(by: { $0.count < $1.count }),
+      let space = paths[mount]?.space, space.totalBytes > 0,
+      let limit = full.values["limit"]?.compactMap({ Double($0) }).min()
+    else { return false }
+    return 100 * (1 - Double(space.freeBytes) / Double(space.totalBytes)) < limit
+  }
+
+  /// All exits happened while temporary containers held the nodes' addresses, and all is well.
+  private var readdressing: Finding? {
+    let services = Set(containers.map(\.service))
+    guard services.count > 1, !found.all("weaviate/api/whole").isEmpty else { return nil }
+    let events = engine.events.values
+    let exits = events.filter {
+      $0.action == "die" && $0.exitCode ?? 0 != 0 && services.contains($0.service)
+    }
+    guard let first = exits.compactMap(\.time).min(), let last = exits.compactMap(\.time).max()
+    else { return nil }
+    let isRestart = services.allSatisfy { service in
+      let starts = events.filter { $0.action == "start" && $0.service == service }.compactMap(
+        \.time)
+      let temporary = events.filter { $0.name.contains("-\(service)-run-") }
+      return Dictionary(grouping: temporary, by: \.container).values.contains { own in
+        guard let from = own.first(where: { $0.action == "start" })?.time,
+          let until = own.first(where: { $0.action == "die" })?.time
+        else { return false }
+        return starts.contains { from < $0 && $0 < until }
+          && from.seconds(since: first) <= Self.restartMargin
+          && last.seconds(since: until) <= Self.restartMargin
+      }
+    }
+    guard isRestart else { return nil }
+    let title = "All nodes were started while temporary containers held their old addresses"
+    return Finding(
+      id: "weaviate/readdressed", kind: .container, severity: .info, title: title,
+      proves: "Exits at that moment belong to the restart.", first: first, last: last,
+      samples: [Evidence(source: engine.events.source, text: title)])
+  }
+}

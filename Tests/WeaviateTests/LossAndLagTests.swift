@@ -1,0 +1,87 @@
+import Findings
+import Testing
+@testable import Weaviate
+
+/// Shards that no node has, and nodes that are behind their leader.
+struct LossAndLagTests {
+  private struct Node {
+    var name: String
+    var leader: String
+    var applied = 9
+    var shards: [String] = []
+    var knowsCollection = true
+  }
+
+  /// Nodes with the collection Notes of three shards, each of which has all nodes' lists.
+  private func cluster(_ nodes: [Node], factor: Int) -> ClusterView {
+    let statistics = nodes.map { node in
+      """
+      {"name":"\(node.name)","leaderId":"\(node.leader)",\
+      "raft":{"state":"Follower","appliedIndex":"\(node.applied)"}}
+      """
+    }
+    let listed = nodes.map { node in
+      let shards = node.shards.map { #"{"name":"\#($0)","class":"Notes"}"# }.joined(separator: ",")
+      return #"{"name":"\#(node.name)","status":"HEALTHY","shards":[\#(shards)]}"#
+    }
+    let notes = """
+      {"class":"Notes","replicationConfig":{"factor":\(factor)},"shardingConfig":{"desiredCount":3}}
+      """
+    let responses = nodes.flatMap { node -> [SavedResponse] in
+      let bodies: [(SavedResponse.APIRequest, String)] = [
+        (.statistics, #"{"statistics":[\#(statistics.joined(separator: ","))]}"#),
+        (.nodesVerbose, #"{"nodes":[\#(listed.joined(separator: ","))]}"#),
+        (.schemaLocal, #"{"classes":[\#(node.knowsCollection ? notes : "")]}"#),
+      ]
+      return bodies.map {
+        SavedResponse(
+          service: node.name, request: $0, status: 200, body: Array($1.utf8), source: "api")
+      }
+    }
+    return ClusterView(
+      expected: nodes.map { ExpectedNode(service: $0.name, node: $0.name) }, responses: responses)
+  }
+
+  @Test(arguments: [(4, "node-lags"), (9, "schema-differs-under-one-leader")])
+  func `Other collections are a merge only with as many entries applied`(applied: Int, id: String) {
+    let nodes = [
+      Node(name: "a", leader: "a"),
+      Node(name: "b", leader: "a", applied: applied, knowsCollection: false),
+    ]
+    #expect(SchemaChecks.findings(cluster(nodes, factor: 1)).map(\.id) == ["weaviate/api/\(id)"])
+  }
+
+  @Test(arguments: [(["x", "y"], 2, true), (["x", "y", "z"], 2, false), (["x"], 1, false)])
+  func `A replicated shard that no node of a split has is a loss`(
+    shards: [String], factor: Int, isLost: Bool
+  ) {
+    let nodes = [
+      Node(name: "a", leader: "a", shards: shards),
+      Node(name: "b", leader: "b", knowsCollection: false),
+    ]
+    let view = cluster(nodes, factor: factor)
+    let losses = LossChecks.neverStored(view, Placement(view)).flatMap { $0.values["loss"] ?? [] }
+    #expect(
+      losses.map { $0.contains("Notes (1 of 3 shards, about 33 %") } == (isLost ? [true] : []))
+  }
+
+  /// The node b starts without state at second 100.
+  @Test(arguments: [(50, 1, true), (150, 1, false), (50, 2, false)] as [(Int64, Int, Bool)])
+  func `An empty start loses the single shards of older collections`(
+    made: Int64, factor: Int, isLost: Bool
+  ) {
+    let nodes = [
+      Node(name: "a", leader: "a", shards: ["x", "y"]), Node(name: "b", leader: "a", shards: ["z"]),
+    ]
+    let start = Finding(
+      id: "weaviate/raft/no-state-on-disk", kind: .log, severity: .info, title: "",
+      subject: .service("b"), last: Timestamp(nanoseconds: 100_000_000_000))
+    var created = Finding(
+      id: "weaviate/shard/created", kind: .log, severity: .info, title: "", subject: .service("a"))
+    created.mentions = Mentions()
+    created.mentions?.add("notes_x", at: made * 1_000_000_000)
+    let view = cluster(nodes, factor: factor)
+    let found = LossChecks.emptied(view, Placement(view), FindingSet([start, created]))
+    #expect(found.isEmpty != isLost)
+  }
+}
