@@ -24,6 +24,8 @@ rules:
       - 'The request signature we calculated does not match the signature you provided.'
       - 'The Access Key Id you provided does not exist in our records.'
       - 'unauthorized: authentication required'
+      - 'Client error ''401 Unauthorized'' for url'
+      - '401 Client Error: Unauthorized for url'
       - 'permission denied for {} {name}'
       - 'Login failed for user ''{user}'''
       - 'Permission denied (publickey'

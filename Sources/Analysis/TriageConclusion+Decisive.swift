@@ -26,7 +26,7 @@ extension TriageConclusion {
       var line = line
       // Further lines help only when the cause is unconfirmed.
       if assessment.causes.first?.confidence == .confirmed { line.also = [] }
-      line.context = context.sentences(for: line)
+      line.context += context.sentences(for: line)
       return line
     }
   }

@@ -29,7 +29,7 @@ struct AssessmentWriter {
     let accepted = result.causes.filter(\.isAccepted)
     let past = diagnoses.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
-    result.recovered = past.isEmpty ? result.services.compactMap(episode) : past.map(episode)
+    result.recovered = episodes(of: past, result.services)
     result.risks = (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
     result.ruledOut = diagnoses.flatMap(ruledOut).distinct(by: \.id)
       .filter { other in !result.causes.contains { $0.id == other.id } }
@@ -72,9 +72,10 @@ struct AssessmentWriter {
         result.guesses.append(guess)
       }
     }
-    // A proven fault ranks above a suspect or recovering service.
+    // A proven fault ranks above a suspect or recovering service, unless that one is dying.
     let isUncertain = { (incident: Incident) in
       [.suspect, .recovering].contains(health.services[incident.root]?.status.state)
+        && health.services[incident.root]?.isDead != true
     }
     result.incidents =
       health.incidents.filter { !isUncertain($0) } + health.incidents.filter(isUncertain)
@@ -92,6 +93,26 @@ struct AssessmentWriter {
       }
       if !isDuplicate { result.remedies.append(next) }
     }
+  }
+
+  /// The past faults, beginning with the root of the latest.
+  ///
+  /// The errors of clients outlast the crash of their server, and only echo it.
+  private func episodes(of past: [CauseScore], _ services: [ServiceStatus]) -> [RecoveredEpisode] {
+    guard let latest = past.first else { return services.compactMap(episode) }
+    guard latest.failureClass?.isAboutPeer == true else { return past.map(episode) }
+    let clients = services.filter { latest.subjects.contains(.service($0.name)) }
+    let server = services.first { server in
+      guard clients.contains(where: { $0.dependsOn.contains(server.name) }),
+        let trouble = base.health.services[server.name]?.pastTrouble, trouble.wasCrash,
+        let crash = trouble.last, let onset = latest.first
+      else { return false }
+      return onset.seconds(since: crash) < HealthPolicy.repairDelay
+    }
+    guard let server else { return past.map(episode) }
+    let own = past.first { $0.subjects.contains(.service(server.name)) }
+    return ([own.map(episode) ?? episode(server)].compactMap { $0 } + past.map(episode))
+      .distinct(by: \.id)
   }
 
   private func episode(_ cause: CauseScore) -> RecoveredEpisode {

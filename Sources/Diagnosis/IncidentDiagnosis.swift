@@ -12,10 +12,12 @@ struct IncidentDiagnosis {
   private(set) var guesses: [CauseScore] = []
   private(set) var past: [CauseScore] = []
 
+  private let library: CauseLibrary
+
   private static let maxPossible = 3
 
   init(_ scope: IncidentScope, _ scorer: CauseScorer) {
-    self.scope = scope
+    (self.scope, library) = (scope, scorer.library)
     observations = Observations(scope.base)
     sorting = CandidateSorting(
       library: scorer.library, base: scope.base, observations: observations)
@@ -37,7 +39,7 @@ struct IncidentDiagnosis {
     let all = scorer.withoutConsequences(own) + scorer.withoutConsequences(hidden)
     guesses = all.filter(isGuess)
     causes =
-      all.filter(\.isAccepted)
+      withOwnEvidence(all.filter(\.isAccepted))
       + all.filter { $0.confidence == .possible && !isGuess($0) }.prefix(Self.maxPossible)
     past = scorer.scores(sorting.past, observations.includingEnded, scope.base)
       .filter(\.isAccepted)
@@ -45,6 +47,21 @@ struct IncidentDiagnosis {
 
   private func evidence(of cause: CauseScore) -> [Finding] {
     observations.findings(cause.supporting)
+  }
+
+  /// Drops each cause whose lines another one explains.
+  ///
+  /// That a program crashed says nothing beside the reason for which it did.
+  private func withOwnEvidence(_ accepted: [CauseScore]) -> [CauseScore] {
+    let specific = accepted.filter {
+      $0.failureClass != .programBug || library.cause($0.id)?.isLastResort != true
+    }
+    var explained: Set<String> = []
+    return (specific.isEmpty ? accepted : specific).filter { cause in
+      let own = evidence(of: cause).filter { $0.severity >= .warning }
+      defer { explained.formUnion(own.map(\.id)) }
+      return own.isEmpty || own.contains { $0.kind != .log || !explained.contains($0.id) }
+    }
   }
 
   /// Whether all its lines are only similar to known messages.
@@ -90,7 +107,19 @@ struct IncidentDiagnosis {
     }
     guard let root = cause.incident else { return services.first }
     let isRootDown = scope.base.health.services[root]?.isDown == true
+    if isRootDown, let server = server(stating: cause, evidence) { return server }
     return isRootDown || services.contains(root) ? root : services.first ?? root
+  }
+
+  /// The service whose log states a fact about itself that the cause requires.
+  ///
+  /// A client may crash of what its server says at its start: `Skipping initialization`.
+  private func server(stating cause: CauseScore, _ evidence: [Finding]) -> String? {
+    let required = Set((library.cause(cause.id)?.requires ?? []).joined())
+    return evidence.first { finding in
+      finding.kind == .log && finding.severity == .info && required.contains(finding.id)
+        && finding.values["listening"] == nil
+    }?.service
   }
 
   /// The one service whose settings support a cause, where it cannot report the fault itself.

@@ -49,10 +49,11 @@ struct IncidentScope {
   /// Whether the evidence of a cause lies in this incident.
   ///
   /// Clients log the same errors whatever stopped a service, so if the root is down only its own
-  /// evidence counts.
+  /// evidence counts. That a root in a crash loop does not run is true only between its runs.
   func isExplained(by evidence: [Finding]) -> Bool {
     guard let incident else { return false }
     let isRootDown = base.health.services[incident.root]?.isDown == true
+    let isRootLooping = base.health.services[incident.root]?.isLooping == true
     return evidence.contains { finding in
       guard let name = finding.service else { return isMain }
       guard members.contains(name), finding.severity != .info || finding.kind == .log else {
@@ -61,7 +62,7 @@ struct IncidentScope {
       // A background error is no cause just because its service is failing.
       guard !base.incidental.contains(finding) else { return false }
       return !isRootDown || base.health.services[name]?.status.state != .blocked
-        || finding.values["service"]?.contains(incident.root) == true
+        || !isRootLooping && finding.values["service"]?.contains(incident.root) == true
     }
   }
 

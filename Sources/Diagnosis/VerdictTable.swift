@@ -98,3 +98,30 @@ struct VerdictTable {
     return "No fault in \(what), and nothing there shows that the stack works."
   }
 }
+
+extension Assessment {
+  /// The part of the evidence that a verdict rests on.
+  package enum Basis: Sendable {
+    /// Some input is lost or damaged.
+    case readableInput
+    /// A filter left lines out.
+    case chosenLines
+  }
+
+  /// Withdraws a good verdict, which a part of the evidence cannot earn.
+  package mutating func limitVerdict(to basis: Basis) {
+    switch (basis, verdict) {
+    case (_, .faulty), (.readableInput, .unknown): return
+    case (.readableInput, _):
+      summary = "No current fault in what could be read, but input is lost or damaged."
+    case (.chosenLines, _):
+      guard !isFaultSeen else { return }
+      let past = recovered.prefix(2).map(\.explanation).joined(separator: "; ")
+      summary =
+        (past.isEmpty
+          ? "No fault in the lines that were chosen" : "Over in the chosen lines: \(past)")
+        + ". Whether the stack works does not show in a part of its logs."
+    }
+    verdict = .unknown
+  }
+}

@@ -43,6 +43,11 @@ package enum HealthPolicy {
   /// The minimum silence, since `docker logs` and `docker inspect` are read seconds apart.
   static let minQuiet = 5.0
 
+  /// Whether a run has clearly lasted longer than one that crashed.
+  static func outlives(_ age: Double, _ crashed: Double) -> Bool {
+    age > max(minQuiet, crashed * margin + sameEvent)
+  }
+
   // MARK: Proportion
 
   /// The mean gap above which an error is occasional, such as that of an hourly job.
@@ -98,11 +103,15 @@ package enum HealthPolicy {
   /// The time for which an ending program may write any number of records.
   ///
   /// Go dumps every goroutine after `fatal error: runtime: out of memory`.
-  static let shutdownPeriod = 30.0
+  package static let shutdownPeriod = 30.0
   /// The time for which errors may continue after the restart that repairs them.
   ///
   /// A restarted PostgreSQL still rejects clients with `the database system is starting up`.
-  static let repairDelay = 60.0
+  package static let repairDelay = 60.0
+  /// The time for which a single failure is worth a note.
+  ///
+  /// A developer tries a request once, gets a 500, and asks what is wrong.
+  static let freshTime = 300.0
   /// The age at which an error no longer explains a current fault, and a run is stable.
   ///
   /// One `password authentication failed` is over when only checkpoints follow for days.

@@ -23,6 +23,10 @@ package struct ServiceHealth: Equatable, Sendable {
   package let symptoms: [SymptomDecision]
   /// Whether the program has crashed or does not run.
   package let isDown: Bool
+  /// Whether it has crashed, and is started again and again.
+  package let isLooping: Bool
+  /// Whether it has crashed, or its log ends with a fatal line.
+  package let isDead: Bool
   /// Whether its leading symptom is a failure to reach another service.
   package let blamesPeer: Bool
   package let pastTrouble: PastTrouble?
@@ -35,6 +39,9 @@ package struct StackHealth: Equatable, Sendable {
   package private(set) var services: [String: ServiceHealth] = [:]
   /// The incidents, the most important first.
   package private(set) var incidents: [Incident] = []
+
+  /// The rule of a service that is in an incident although no dependency or address links it.
+  package static let guessedLinkRule: String = "fails-beside-service"
 
   /// The health of a stack of which nothing is known.
   package init() {}
@@ -57,10 +64,12 @@ package struct StackHealth: Equatable, Sendable {
       let status = ServiceStatus(
         name: timeline.name, state: row.result.state, reason: reason.text, since: reason.since,
         rule: row.name, dependsOn: peers.subtracting([timeline.name]).sorted(),
-        notes: Self.notes(facts))
+        notes: ServiceNotes(facts: facts).all + ending(of: timeline, in: row.result.state))
       services[timeline.name] = ServiceHealth(
         status: status, symptoms: facts.decisions, isDown: facts.hasCrashed || facts.isDown,
-        blamesPeer: facts.leadingSymptom?.isAboutPeer == true, pastTrouble: facts.pastTrouble)
+        isLooping: facts.hasCrashed && facts.isLooping && facts.startError == nil,
+        isDead: facts.isDead, blamesPeer: facts.leadingSymptom?.isAboutPeer == true,
+        pastTrouble: facts.pastTrouble)
       if status.state.isTrouble { troubled.append(TroubledService(facts, status)) }
     }
     apply(IncidentGrouping(troubled))
@@ -98,12 +107,23 @@ package struct StackHealth: Equatable, Sendable {
     return root
   }
 
+  /// The end of the log of a service that cannot be judged.
+  private func ending(of timeline: ServiceTimeline, in state: ServiceStatus.State) -> [String] {
+    guard state == .unknown, timeline.container == nil, !timeline.isAccepted,
+      let line = timeline.log.lastLine
+    else { return [] }
+    return ["ends its log with: \(line)"]
+  }
+
   private mutating func apply(_ grouping: IncidentGrouping) {
     incidents = grouping.incidents
     for (name, root) in grouping.roots { services[name]?.incident = root }
     for (name, link) in grouping.links {
       guard var status = services[name]?.status else { continue }
       switch link.role {
+      case .blocked where !grouping.isKnown(link, of: name):
+        (status.state, status.rule) = (.blocked, Self.guessedLinkRule)
+        status.reason += ", while \(link.target) fails"
       case .blocked:
         (status.state, status.rule) = (.blocked, "needs-failing-service")
         status.reason += ", because of \(link.target)"
@@ -136,18 +156,8 @@ package struct StackHealth: Equatable, Sendable {
       SymptomDecision(status: $0.result, rule: $0.name)
     }
     return ServiceFacts(
-      timeline: timeline, now: activity.now, hasCrashed: hasCrashed, decisions: decisions)
-  }
-
-  private static let maxNotes = 2
-
-  private static func notes(_ facts: ServiceFacts) -> [String] {
-    let tail = facts.symptoms(.minor).filter { symptom in
-      !symptom.isRoutine && facts.timeline.log.end.record - symptom.last.record < 2
-    }
-    return (facts.symptoms(.background).filter { $0.count >= HealthPolicy.minRepeats } + tail)
-      .filter { $0.kind == .line && $0.level >= .error }.distinct(by: \.last.record)
-      .prefix(maxNotes).map(Reason.note)
+      timeline: timeline, now: activity.now, hasCrashed: hasCrashed, symptomFacts: all,
+      decisions: decisions)
   }
 }
 

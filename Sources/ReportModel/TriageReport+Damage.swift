@@ -14,8 +14,6 @@ extension TriageReport {
     let more = problems.count - named.count
     let list = (named + (more > 0 ? ["and \(more) more"] : [])).joined(separator: "; ")
     notes.insert("Not all input could be read, so a fault may be missed. \(list).", at: 0)
-    guard assessment.verdict == .healthy || assessment.verdict == .recovered else { return }
-    assessment.verdict = .unknown
-    assessment.summary = "No current fault in what could be read, but input is lost or damaged."
+    assessment.limitVerdict(to: .readableInput)
   }
 }

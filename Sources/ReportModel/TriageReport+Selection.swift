@@ -60,13 +60,6 @@ extension TriageReport {
   /// Records the filter, and sets the verdict to unknown unless a fault was seen.
   package mutating func restrict(to selection: Selection) {
     self.selection = selection
-    guard [.healthy, .recovered, .unknown].contains(assessment.verdict), !assessment.isFaultSeen
-    else { return }
-    let past = assessment.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
-    assessment.verdict = .unknown
-    assessment.summary =
-      (past.isEmpty
-        ? "No fault in the lines that were chosen" : "Over in the chosen lines: \(past)")
-      + ". Whether the stack works does not show in a part of its logs."
+    assessment.limitVerdict(to: .chosenLines)
   }
 }

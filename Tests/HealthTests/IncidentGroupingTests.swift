@@ -87,7 +87,7 @@ import Testing
       failing("model", .requests(.refusedRequests), from: 110), gives: "model", "api"),
     Case(
       "a server that calls nobody follows nobody", failing("api", .refused()),
-      failing("proxy", .refused(by: "api")), crashed("db"), gives: "api < proxy", "db"),
+      failing("proxy", .refused(by: "api")), crashed("db"), gives: "db", "api < proxy"),
     Case("stopped services are one incident", stopped("a"), stopped("b"), gives: "a < b"),
     Case(
       "so are the nodes of a cluster", crashed("a", noKey).with { $0.cluster = "c" },
@@ -95,7 +95,19 @@ import Testing
     Case(
       "a crash goes before old errors", failing("a", .error, from: 1), crashed("b", noKey),
       gives: "b", "a"),
+    Case(
+      "and before a noisy pair", table.0, table.1, crashed("b", noKey), gives: "b", "db < api"),
+    Case(
+      "failing requests go before newer noise", failing("a", .error, from: 120),
+      failing("b", .requests(.failedRequests)).needs("db"), gives: "b", "a"),
   ]
+
+  @Test(arguments: [(["db"], "because of db"), ([], "while db fails")])
+  func onlyADependencyIsABecause(peers: [String], words: String) {
+    let client = Self.failing("api", .refused()).with { $0.dependencies = Set(peers) }
+    let health = MadeTimeline.health([client, Self.crashed("db")], at: 130)
+    #expect(health.services["api"]?.status.reason.hasSuffix(words) == true)
+  }
 
   @Test(arguments: cases)
   func rootsAreFound(_ row: Case) {

@@ -44,6 +44,16 @@ import Testing
     }
   }
 
+  /// It replaces a container that crashed after 30 seconds.
+  private static func recreated(at start: Double) -> MadeTimeline {
+    .container("api", .running) { container in
+      container.earlierRuns = [
+        .init(start: MadeTimeline.time(0), end: MadeTimeline.time(30), exitCode: 3)
+      ]
+      (container.created, container.started) = (MadeTimeline.time(start), MadeTimeline.time(start))
+    }
+  }
+
   /// `docker restart` ended a run at second 50; the events end before the next run does.
   private static func restartedByHand(startedAgain: Bool) -> MadeTimeline {
     .container("api", .exited) { container in
@@ -86,7 +96,14 @@ import Testing
       .failing, "cannot be started: no x"),
     Case(restarted(at: 95), .failing, "keeps crashing: 3 restarts, exit status 3"),
     Case(restarted(at: 70), .recovered, "crashed with exit status 3, and works again"),
-    Case(restartedOnce(at: 99), .starting, "has only just restarted, after exit status 3"),
+    Case(
+      restartedOnce(at: 99), .failing, "has crashed and not recovered yet: 1 restart, exit status 3"
+    ),
+    Case(recreated(at: 80), .starting, "has only just restarted, after exit status 3"),
+    Case(recreated(at: 50), .recovered, "crashed with exit status 3, and works again"),
+    Case(
+      recreated(at: 80).logs(.ready, at: [99]), .recovered,
+      "crashed with exit status 3, and works again"),
     Case(restartedOnce(at: 90), .healthy, "runs"),
     Case(restartedOnce(at: 99, probe: .passing), .healthy, "passes its health check"),
     Case(restartedOnce(at: 99).logs(.ready, at: [100]), .healthy, "runs"),

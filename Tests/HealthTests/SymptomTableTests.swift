@@ -102,7 +102,7 @@ import Testing
       at: day, .current, "before-crash"),
     Case(
       "but not by a day", crashed.logs(.error, at: [9]).logs(.work, at: [day]), at: day, .past,
-      "long-before-crash"),
+      "not-of-crashed-run"),
   ]
 
   static let proportion: [Case] = [
@@ -195,7 +195,63 @@ import Testing
       .unconfirmed, "in-excerpt"),
   ]
 
-  @Test(arguments: time + proportion + requests + withoutTimes)
+  private static let restarted = MadeTimeline.running("db", since: 200)
+  private static let requests500 = server.logs(.requests(.failedRequests), every: 1, 100...102)
+  private static let warning = MadeTimeline.Entry.bad("cannot listen", .warning, .portTaken)
+  private static let noTable = MadeTimeline.Entry.bad("no table", .error, .databaseNotPrepared)
+  private static let badScript = MadeTimeline.Entry.bad("bad SQL", .error, .databaseNotPrepared)
+
+  /// Its second run began at second 50 and crashed.
+  private static let crashedLater = crashed.with { $0.container?.started = MadeTimeline.time(50) }
+  /// Its first run crashed at second 5, and its second began at once.
+  private static let secondRun = MadeTimeline.container("api", .running) {
+    ($0.finished, $0.started, $0.restarts) = (MadeTimeline.time(5), MadeTimeline.time(6), 1)
+  }.logs(badScript, at: [4.9]).logs(.ready, at: [7])
+
+  static let runs: [Case] = [
+    Case(
+      "an error of the run before the crashed one",
+      crashedLater.logs(.error, at: [40]).logs(.fatal, at: [51]), at: 60, .past,
+      "not-of-crashed-run"),
+    Case(
+      "a warning that a good start has too",
+      crashedLater.logs(warning, at: [1, 51]).logs(.ready, at: [2]).logs(.fatal, at: [52]), at: 60,
+      .background, "also-in-working-run"),
+    Case(
+      "unless the crashed run has nothing else",
+      crashedLater.logs(warning, at: [1, 51]).logs(.ready, at: [2]), at: 60, .current,
+      "before-crash"),
+    Case(
+      "the reason of a crash shows again", secondRun.logs(noTable, at: [30]), at: 31, .current,
+      "came-back"),
+    Case("another error does not", secondRun.logs(.error, at: [30]), at: 31, .past, "earlier-run"),
+    Case(
+      "a login of a client that was replaced", server.logs(login, at: [100]), restarted, at: 300,
+      .past, "earlier-run-of-client"),
+    Case(
+      "an error beside failing requests", requests500.logs(.error, at: [99.9, 102]), at: 103,
+      .current, "with-failing-requests"),
+    Case(
+      "and a restart since", requests500.logs(.error, at: [99.9, 102]), restarted, at: 300,
+      .awaitingRetry, "with-requests-not-retried"),
+    Case(
+      "a few errors until a restart", server.logs(.error, every: 1, 195...199), restarted, at: 300,
+      .awaitingRetry, "stopped-at-restart"),
+    Case(
+      "a supervisor gives up", server.logs(.bad("gave up") { $0.kind = .gaveUp }, at: [9]), at: 10,
+      .current, "gave-up"),
+    Case(
+      "an error and its retry", server.logs(.error, at: [99, 100]), at: 100, .unconfirmed,
+      "twice-at-the-end"),
+    Case(
+      "a full disk", server.logs(.bad("no space", .error, .diskFull), at: [99]), at: 100,
+      .unconfirmed, "lasting"),
+    Case(
+      "a refusal before the peer was ready", server.logs(.refused(by: "db"), at: [30]),
+      MadeTimeline.running("db").logs(.ready, at: [31]), at: 100, .startup, "peer-came-up"),
+  ]
+
+  @Test(arguments: runs + time + proportion + requests + withoutTimes)
   func theFirstRowThatHoldsDecides(_ row: Case) {
     let health = MadeTimeline.health(row.services, at: row.now)
     #expect(health.services["api"]?.symptoms.first == row.expected)

@@ -24,7 +24,8 @@ struct AssessedFindings {
     self.timelines = timelines
     ignored = signatures.ignored
     health = StackHealth(timelines.timelines, now: timelines.now)
-    all = FindingSet(findings.all.filter { !timelines.noise.contains($0) })
+    let revised = timelines.evidence.engine.revised(findings.all, by: timelines.timelines)
+    all = FindingSet(revised.filter { !timelines.noise.contains($0) })
     let assessed = FindingSet(timelines.symptomOfFinding.map(\.finding))
     for finding in all.all where !assessed.contains(finding) {
       if signatures.isEnded(finding) || isOfPastRun(finding) { ended.insert(finding) }
@@ -103,7 +104,9 @@ struct AssessedFindings {
       for finding in log.findings(statuses: statuses) { all.insert(finding) }
       failures[timeline.name] = ServiceFailure(log, statuses: statuses)
       decisive[timeline.name] = failures[timeline.name]?.decisive ?? log.failedRequest(statuses)
-      if service.status.state == .blocked { decisive[timeline.name]?.follows = service.incident }
+      if service.status.state == .blocked, service.status.rule != StackHealth.guessedLinkRule {
+        decisive[timeline.name]?.follows = service.incident
+      }
     }
     // One line represents an incident: the root's, or one that states its reason more clearly.
     let groups = Dictionary(grouping: failures.keys.sorted()) {

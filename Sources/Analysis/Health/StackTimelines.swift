@@ -70,7 +70,12 @@ struct StackTimelines {
       timeline.isWanted = isWanted(name, runningProjects)
       timeline.dependencies = dependencies(of: name, addresses)
       if let tally = tallies[name] {
-        addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
+        let byEngine = service(timeline)
+        addLog(analyzer.analysis(of: byEngine, tally), spans[name], to: &timeline)
+        // Only the log shows whether a restarted program has got further than the run that died.
+        if timeline.log.loopStarts == nil, service(timeline) != byEngine {
+          addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
+        }
         // If the current run has no output, use the earlier run.
         timeline.log.earlierRunEnd = pass.earlierRunEnds[name].flatMap {
           $0 < tally.records ? $0 : nil
@@ -129,12 +134,14 @@ struct StackTimelines {
   private func service(_ timeline: ServiceTimeline) -> LogAnalysis.Service {
     let container = timeline.container
     let hasFailed = container != nil && timeline.hasCrashed(at: now) || container?.probe == .failing
-    return LogAnalysis.Service(
+    var service = LogAnalysis.Service(
       timeline.name,
       images: [inspections[timeline.name]?.image, composed[timeline.name]?.image?.value]
         .compactMap { $0 },
       isRunning: timeline.isAPIReady ? true : container.map { $0.phase == .running && !hasFailed },
       hasFailed: hasFailed)
+    service.crash = timeline.hasCrashed(at: now) ? container?.lastCrash?.end : nil
+    return service
   }
 
   /// Whether a finding reports a fault that the timeline of a container does not show.

@@ -18,9 +18,10 @@ struct ContainerFindings {
   private var isEnded: Bool { ["exited", "dead"].contains(state.status) }
   private var wasStopped: Bool { timeline.wasStopped }
 
-  func findings() -> [Finding] {
+  func findings() -> [Finding] { findings(whileLooping: timeline.isCrashLoop(at: now)) }
+
+  func findings(whileLooping loops: Bool) -> [Finding] {
     var list: [Finding] = []
-    let loops = timeline.isCrashLoop(at: now)
     if loops {
       list.append(loop())
       if list.last?.id == "container/restart-loop" { list.append(crash()) }

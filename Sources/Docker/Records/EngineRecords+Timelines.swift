@@ -34,6 +34,33 @@ extension EngineRecords {
     }
     return Dictionary(all) { rank($1) > rank($0) ? $1 : $0 }
   }
+
+  /// Corrects the findings about restarted containers, where their logs show more than the engine.
+  package func revised(_ findings: [Finding], by services: [ServiceTimeline]) -> [Finding] {
+    let restarted = services.filter { service in
+      service.container.map { $0.phase == .running && $0.restarts + $0.crashes.count > 0 } ?? false
+    }
+    guard !restarted.isEmpty else { return findings }
+    let history = ContainerHistory(events.values)
+    let now = lastMoment(history)
+    let containers = Dictionary(grouping: inspections.values, by: \.service)
+    var (wrong, right) = (FindingSet(), [Finding]())
+    for service in restarted where service.log.loopStarts == nil {
+      let hasCrashed = service.hasCrashed(at: now)
+      guard hasCrashed != service.container?.isCrashLoop(at: now),
+        let container = containers[service.name]?.first(where: {
+          $0.state.started == service.container?.started
+        })
+      else { continue }
+      let runs = history.runs[service.name, default: []].filter { $0.container == container.id }
+      let state = ContainerFindings(
+        container: container, runs: runs, now: now, inspectSource: inspections.source,
+        eventSource: events.source)
+      wrong.merge(FindingSet(state.findings(whileLooping: !hasCrashed)))
+      right += state.findings(whileLooping: hasCrashed)
+    }
+    return findings.filter { wrong.finding($0.id, about: $0.subject) == nil } + right
+  }
 }
 
 extension ContainerHistory {

@@ -11,6 +11,15 @@ enum EndStatus {
     }?.status
   }
 
+  /// The last record before the run that compose last reported as failed.
+  ///
+  /// Compose may print the last lines of a run after its exit, so a run without lines is skipped.
+  static func endBeforeCrashedRun(of tally: FailureTally) -> Int? {
+    guard errorStatus(of: tally) != nil, let crash = tally.ends.last(where: { $0.status != 0 })
+    else { return nil }
+    return tally.ends.last { $0.record < crash.record }?.record
+  }
+
   /// The failure class of an exit status, and whether it is certain.
   ///
   /// Above 128 a signal ended the program, so its log cannot give the reason.

@@ -36,7 +36,8 @@ struct LineClassifier {
       return [classify(Substring(candidate.written), offset: 0, of: candidate)]
     }
     let result = lines.map { classify($0.element, offset: $0.offset, of: candidate) }
-    return result[0].isHarmless ? result.filter { !Self.isDetail($0.messageText[...]) } : result
+    return ErrorChain.promotingReason(
+      in: result[0].isHarmless ? result.filter { !Self.isDetail($0.messageText[...]) } : result)
   }
 
   /// Whether PostgreSQL added a line to the one before: `DETAIL:  Connection matched`.

@@ -2,6 +2,8 @@
 struct LineForm {
   /// Whether it is a stack frame: `at shop.open(fatal.js:7)`.
   var isFrame: Bool
+  /// Whether it names an exception: `KeyError: 'x'`.
+  var isException: Bool
   /// Whether it names an exception or a cause: `KeyError: 'x'`, `Caused by: x`.
   var isReason: Bool
   /// Whether the next line continues it: `error: cannot make /x:`.
@@ -20,10 +22,11 @@ struct LineForm {
     endsWithColon = rest.last { !$0.isWhitespace } == ":"
     let name = rest.prefix { $0.isLetter || $0.isNumber || "._$".contains($0) }
     let next = rest[name.endIndex...].first
-    isReason =
+    isException =
       (name.hasSuffix("Error") || name.hasSuffix("Exception")) && (next == ":" || next == "(")
       || Self.isRubyException(rest)
-      || rest.hasPrefix("--->")
+    isReason =
+      isException || rest.hasPrefix("--->")
       || ["caused by", "reason:", "because", "[cause]"].contains { lower.contains($0) }
   }
 

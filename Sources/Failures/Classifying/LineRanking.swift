@@ -8,6 +8,7 @@ struct LineRanking {
   let records: Int
   let ready: Int
   let hasEnded: Bool
+  let end: RunEnd
 
   private enum Weight {
     /// The first of consecutive errors is the reason; the others are its consequences.
@@ -24,8 +25,6 @@ struct LineRanking {
   static let minScore = 2.0
   /// The maximum distance between consecutive errors, in records.
   private static let maxRunGap = 4
-  /// The number of records that count as the end of the log.
-  private static let lastRecords = 3
 
   /// How much less than the best line a runner-up may score.
   private static let maxScoreGap = 2.0
@@ -87,11 +86,14 @@ struct LineRanking {
         colonOffsets[line.first]?.contains { (1...2).contains(line.offset - $0) } ?? false
         || line.offset == 0 && colonOffsets[line.first - 1] != nil
       if followsColon { line.score += Weight.afterColon }
-      if records - line.last < Self.lastRecords {
+      let isAtEnd = end.contains(line.candidate)
+      if isAtEnd {
         line.score += Weight.amongLast + (hasEnded ? Weight.beforeExit : 0)
       }
       if ready > 0, line.last != ready {
-        line.score += line.last < ready ? Weight.beforeReady : Weight.afterReady
+        // The next run of a loop writes its ready line behind the reason of the crash.
+        let isAfter = end.isCrash ? isAtEnd || line.first > ready : line.last > ready
+        line.score += isAfter ? Weight.afterReady : Weight.beforeReady
       }
       return line
     }.sorted {

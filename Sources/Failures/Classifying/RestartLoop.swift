@@ -25,6 +25,12 @@ enum RestartLoop {
     }
   }
 
+  /// A record before the last two runs, of which the last may not have reached its error yet.
+  static func endBeforeLastRuns(_ banner: CandidateLine) -> Int? {
+    guard banner.count > 1 else { return nil }
+    return banner.last - 2 * (banner.last - banner.first) / (banner.count - 1)
+  }
+
   /// Whether supervisord keeps logging `INFO exited: mailer (exit status 1; not expected)`.
   private static func isSupervisorRestart(_ line: CandidateLine) -> Bool {
     line.count >= HealthPolicy.minLoopStarts && line.messageText.contains("exited: ")

@@ -1,17 +1,19 @@
-import Findings
+package import Findings
 package import Health
 import Redaction
 
 /// What the log of one service contributes to its timeline: symptoms, and signs of work.
 package struct LogAnalysis: Sendable {
   /// The service whose log is analysed.
-  package struct Service: Sendable {
+  package struct Service: Equatable, Sendable {
     package var name: String
     package var images: [String]
     /// Nil if the engine's state is unknown.
     package var isRunning: Bool?
     /// Whether the engine reports a crash or a failing health check.
     package var hasFailed: Bool
+    /// When the run ended whose crash is to be explained.
+    package var crash: Timestamp?
 
     package init(
       _ name: String, images: [String] = [], isRunning: Bool? = nil, hasFailed: Bool = false
@@ -44,6 +46,7 @@ package struct LogAnalysis: Sendable {
   package private(set) var log: ServiceTimeline.Log
   /// Whether the log has a ready line, or any line that is no known noise of its product.
   let hasMoreThanNoise: Bool
+  private let end: RunEnd
 
   init(_ service: Service, _ tally: FailureTally, _ classifier: LineClassifier) {
     (self.service, self.classifier) = (service, classifier)
@@ -57,11 +60,17 @@ package struct LogAnalysis: Sendable {
     log.successes = requests.successes
     log.exitCode = EndStatus.errorStatus(of: tally)
     log.loopStarts = loop?.count
+    log.endBeforeCrashedRun =
+      EndStatus.endBeforeCrashedRun(of: tally) ?? loop.flatMap(RestartLoop.endBeforeLastRuns)
+    log.lastLine = (suspects + tally.readyLines).first { $0.last == tally.records }
+      .map { SecretCut.text($0.written.prefix(Evidence.maxTextLength)) }
+    end = RunEnd(records: tally.records, suspects: suspects, crash: service.crash)
     hasMoreThanNoise =
       !tally.readyLines.isEmpty
       || suspects.contains { !classifier.isNoise($0.messageText) }
 
-    let choice = LineRanking(records: tally.records, ready: ready?.last ?? 0, hasEnded: hasEnded)
+    let choice = LineRanking(
+      records: tally.records, ready: ready?.last ?? 0, hasEnded: hasEnded, end: end)
     let ranked = choice.ranked(
       suspects.flatMap(classifier.lines) + classifier.loopbackListeners(tally)
         + [EndStatus.line(of: tally)].compactMap { $0 })
@@ -75,6 +84,7 @@ package struct LogAnalysis: Sendable {
       } else {
         indexOfRecord[record] = entries.count
         entries.append(Entry(symptom: symptom(of: line), lines: [line]))
+        entries[entries.count - 1].symptom.place = SourcePlace.of(line, among: suspects)
       }
     }
     // A line such as `"GET /failed-jobs HTTP/1.1" 200` is a request, whatever words its path has.
@@ -114,6 +124,8 @@ package struct LogAnalysis: Sendable {
     symptom.failureClass = line.quality >= .knownMessage ? line.failureClass : nil
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
+    symptom.isException =
+      LineForm(line.messageText[...]).isException || ErrorChain.hasTrace(line.candidate)
     symptom.isPeriodic = line.candidate.isSteady
     return symptom
   }
@@ -128,7 +140,7 @@ package struct LogAnalysis: Sendable {
     if line.isError { return .error }
     // A line without a level is an error by its words, or as the last of a program that never served.
     let isLast =
-      log.ready == nil && line.last == log.end.record && line.score >= LineRanking.minScore
+      log.ready == nil && end.isLast(line.candidate) && line.score >= LineRanking.minScore
     if line.recordLevel == .unknown, line.level == 0, isKnown || isLast { return .error }
     let isAlarming = line.score >= LineRanking.minScore && (isKnown || line.recordLevel != .quiet)
     return isAlarming ? .warning : .note

@@ -41,6 +41,11 @@ struct IncidentGrouping {
     incidents = ranked()
   }
 
+  /// Whether a dependency, an address or a name in a message backs the link of a service.
+  func isKnown(_ link: Link, of name: String) -> Bool {
+    services[name].map { $0.dependencies.union($0.mentioned).contains(link.target) } ?? false
+  }
+
   private func root(of name: String) -> String {
     var name = name
     while let link = links[name] { name = link.target }
@@ -184,7 +189,7 @@ struct IncidentGrouping {
     }
   }
 
-  /// The incidents in order: failing before suspect, then by impact, severity and recency.
+  /// The incidents in order: by harm, then by reach, severity and recency.
   private func ranked() -> [Incident] {
     let groups = Dictionary(grouping: ordered) { roots[$0.name] ?? $0.name }
     return ordered.filter { links[$0.name] == nil }.map { root in
@@ -195,10 +200,14 @@ struct IncidentGrouping {
       // A service that was stopped and blocks nothing may have been stopped on purpose.
       let severity: TroubledService.Severity =
         root.severity == .stopped && affected.isEmpty ? .suspect : root.severity
+      let harms = [root.harm] + affected.map { min($0.harm, .failsRequests) }
+      // A service that others cannot use is as good as dead.
+      let isOutage = severity == .stopped || root.harm == .failsRequests && !affected.isEmpty
+      let harm = isOutage ? .dead : harms.max() ?? root.harm
       let onset = root.since?.nanoseconds ?? .min
       return (
         incident: incident,
-        rank: (min(severity, .failing), affected.isEmpty ? 0 : 1, severity, onset)
+        rank: (harm, affected.isEmpty ? 0 : 1, severity, onset)
       )
     }.sorted { $0.rank > $1.rank }.map(\.incident)
   }

@@ -9,7 +9,15 @@ struct TroubledService {
     static func < (left: Severity, right: Severity) -> Bool { left.rawValue < right.rawValue }
   }
 
+  /// What its trouble costs, in ascending order.
+  enum Harm: Int, Comparable {
+    case doubtful, noisy, failsRequests, dead
+
+    static func < (left: Harm, right: Harm) -> Bool { left.rawValue < right.rawValue }
+  }
+
   let name: String
+  let harm: Harm
   let severity: Severity
   let since: Timestamp?
   /// Its leading symptom; nil if only the engine reports the trouble.
@@ -35,6 +43,12 @@ struct TroubledService {
       case .stopped: .stopped
       default: facts.hasCrashed ? .crashed : .failing
       }
+    let failsRequests =
+      active.contains { $0.kind != .line } || facts.container?.probe == .failing
+      || !facts.timeline.faults.isEmpty
+    harm =
+      facts.isDead
+      ? .dead : severity != .failing ? .doubtful : failsRequests ? .failsRequests : .noisy
     symptom = status.state == .stopped ? nil : facts.leadingSymptom
     since = [status.since, symptom?.first.time].compactMap { $0 }.min()
     named = Set(active.flatMap(\.peers)).subtracting([status.name])

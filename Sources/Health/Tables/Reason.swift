@@ -35,7 +35,10 @@ struct Reason {
     let details =
       [restarts > 0 ? restarts.counting("restart") : nil, isKnown ? ending(status, facts) : nil]
       .compactMap { $0 }.joined(separator: ", ")
-    let verb = isKnown && status == 0 ? "keeps exiting" : "keeps crashing"
+    let isFirst = restarts == 1 && facts.container?.phase == .running
+    let verb =
+      isKnown && status == 0
+      ? "keeps exiting" : isFirst ? "has crashed and not recovered yet" : "keeps crashing"
     return Reason(
       details.isEmpty ? verb : "\(verb): \(details)",
       since: crashes.first?.end ?? facts.leadingSymptom?.first.time)
@@ -90,7 +93,9 @@ struct Reason {
       case .refusedRequests: "logs \(symptom.count.counting("refused request"))"
       case .gaveUp: "is not started again by its supervisor"
       case .line where symptom.count >= HealthPolicy.minRepeats:
-        "keeps logging \(what): \(symptom.count) times"
+        facts.hasStopped(symptom)
+          ? "logged \(what) \(symptom.count) times"
+          : "keeps logging \(what): \(symptom.count) times"
       case .line: isLast ? "ends its log with \(what)" : "has logged \(what)"
       }
     return Reason(text, since: symptom.first.time)
@@ -107,7 +112,9 @@ struct Reason {
   }
 
   static func justRestarted(_ facts: ServiceFacts) -> Reason {
-    let status = facts.container?.crashes.last?.exitCode.map { ", after exit status \($0)" }
+    let status = facts.container?.crashBeforeManualStart?.exitCode.map {
+      ", after exit status \($0)"
+    }
     return Reason("has only just restarted\(status ?? "")", since: facts.container?.started)
   }
 
@@ -130,19 +137,5 @@ struct Reason {
 
   static func unknown(_ facts: ServiceFacts) -> Reason {
     Reason("shows no fault, and no sign that it works")
-  }
-
-  /// Describes a background error.
-  ///
-  /// `logs an error about every 6 s: could not send anonymous usage statistics`
-  static func note(_ symptom: Symptom) -> String {
-    let interval = Cadence(symptom)?.meanGap.map { "about every \(duration($0))" }
-    return (interval.map { "logs an error \($0)" } ?? "has logged an error lately")
-      + ": \(symptom.text)"
-  }
-
-  private static func duration(_ seconds: Double) -> String {
-    let whole = max(1, Int(seconds.rounded()))
-    return whole < 120 ? "\(whole) s" : whole < 7200 ? "\(whole / 60) min" : "\(whole / 3600) h"
   }
 }

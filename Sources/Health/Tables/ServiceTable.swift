@@ -36,8 +36,8 @@ enum ServiceTable {
     Row("not-retried", (.recovering, Reason.notRetried)) { $0.has(.awaitingRetry) },
     // The engine reports `health: starting`.
     Row("check-pending", (.starting, Reason.starting)) { $0.container?.probe == .starting },
-    // A script exited with 3 after a second, and its second run is a second old.
-    Row("just-restarted", (.starting, Reason.justRestarted)) { $0.isRetryingStart },
+    // A program died 30 seconds after each start, and was recreated 10 seconds ago.
+    Row("just-restarted", (.starting, Reason.justRestarted)) { $0.runs.isOnTrial },
     // A database logged 16 refused logins, and none since the repair.
     Row("works-again", (.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
     // The container runs, or the log has `Ready to accept connections`.
@@ -58,22 +58,18 @@ struct ServiceFacts {
   let now: Timestamp?
   let hasCrashed: Bool
   /// One for each symptom of the timeline.
+  let symptomFacts: [SymptomFacts]
   let decisions: [SymptomDecision]
 
   var container: ContainerTimeline? { timeline.container }
+
+  var runs: ServiceRuns { ServiceRuns(timeline, at: now) }
 
   var startError: String? {
     if case .startFailed(let error) = container?.phase { error } else { nil }
   }
 
   var isLooping: Bool { container.map { $0.phase != .exited } ?? (timeline.log.loopStarts != nil) }
-
-  /// Whether it crashed at startup, and nothing shows yet that the next run works.
-  var isRetryingStart: Bool {
-    guard let container, container.mayCrashAgain(at: now) else { return false }
-    return !container.hasCrashedAfterStartup && container.probe != .passing
-      && !timeline.isAPIReady && !timeline.hasServed
-  }
 
   var restarts: Int { max(container?.restarts ?? 0, (timeline.log.loopStarts ?? 1) - 1) }
 
@@ -102,6 +98,16 @@ struct ServiceFacts {
     let current = symptoms(.current)
     return current.first { $0.level > .note } ?? symptoms(.unconfirmed).first
       ?? symptoms(.awaitingRetry).first
+  }
+
+  /// Whether the program is dead or dying, by the engine or by the last words of its log.
+  var isDead: Bool {
+    hasCrashed || !timeline.isRunning && symptoms(.current).contains { $0.level == .fatal }
+  }
+
+  /// Whether a symptom has been silent for longer than its own gaps explain.
+  func hasStopped(_ symptom: Symptom) -> Bool {
+    symptomFacts.first { $0.symptom == symptom }?.hasStopped ?? false
   }
 
   var works: Bool {

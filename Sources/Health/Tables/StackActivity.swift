@@ -12,10 +12,17 @@ struct StackActivity {
   let lastSuccess: Timestamp?
   /// The time of the last ready line, by service.
   let readyTimes: [String: Timestamp]
+  /// For each server, the earliest start among the crashed runs of its clients.
+  let crashedClientStarts: [String: Timestamp]
 
   init(_ timelines: [ServiceTimeline], now: Timestamp?) {
     self.now = now
     let working = timelines.filter { !$0.hasCrashed(at: now) }
+    crashedClientStarts = Dictionary(
+      timelines.filter { $0.hasCrashed(at: now) }.flatMap { client in
+        let start = ServiceRuns(client, at: now).startOfCrashedRun ?? client.container?.created
+        return client.dependencies.compactMap { server in start.map { (server, $0) } }
+      }, uniquingKeysWith: min)
     let neverRestarted = working.compactMap(\.container).filter { $0.restarts == 0 }
     lastStartByHand = neverRestarted.compactMap(\.started).max()
     lastStart = (working.map(\.log.ready?.time) + [lastStartByHand]).compactMap { $0 }.max()

@@ -63,25 +63,6 @@ extension SymptomFacts {
       && seconds(from: start, to: last) ?? 0 < HealthPolicy.startPeriod
   }
 
-  /// Whether it predates the current run, allowing for the engine's late start time.
-  var isOfEarlierRun: Bool {
-    if symptom.last.record <= log.earlierRunEnd ?? -1 { return true }
-    let beforeStart = seconds(from: symptom.last.time, to: service.container?.started) ?? 0
-    return beforeStart > HealthPolicy.sameAttempt
-      && (service.isRunning && !goesOnAcrossRuns || service.isFinishedJob)
-  }
-
-  /// Whether the series continues after a restart by policy, which repairs nothing.
-  var goesOnAcrossRuns: Bool { service.container?.restarts != 0 && goesOn }
-
-  /// Whether the current run got past the point where the earlier one failed.
-  var hasWorkedInThisRun: Bool {
-    // Unless the container is known to run, any line may be its last.
-    guard service.isRunning else { return service.isFinishedJob || service.hasServed }
-    return isStuck || isBeforeReady || service.container?.probe == .passing || isFollowedByWork
-      || hasStopped && isShownOver
-  }
-
   /// Whether a program that never got ready ends its log with this error.
   var isStuck: Bool {
     guard isError, isInLogTail, log.ready == nil, log.successes.isEmpty,

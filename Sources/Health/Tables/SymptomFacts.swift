@@ -19,6 +19,7 @@ struct SymptomFacts {
   }
 
   var log: ServiceTimeline.Log { service.log }
+  var runs: ServiceRuns { ServiceRuns(service, at: stack.now) }
 
   var isError: Bool { symptom.level >= .error }
   var isKnown: Bool { symptom.failureClass != nil }

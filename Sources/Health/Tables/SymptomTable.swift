@@ -36,10 +36,16 @@ enum SymptomTable {
 
     // MARK: After a crash, the last run holds the reason
 
-    // An error a day before the last line of the crashed container.
-    Row("long-before-crash", .past) { $0.hasCrashed && $0.isFarBack && !$0.isStored },
+    // An exception that the run before survived, or an error a day before the crash.
+    Row("not-of-crashed-run", .past) { $0.hasCrashed && $0.isUnrelatedToCrash },
+    // `Failed to listen on 0.0.0.0, continuing`, which every good start logs too.
+    Row("also-in-working-run", .background) { $0.hasCrashed && $0.isAlsoOfWorkingRun },
     // `exec /app/entrypoint.sh: no such file or directory`, then exit status 1.
     Row("before-crash", .current) { $0.hasCrashed },
+    // An init script ended the first run, and the second run lacks the script's table.
+    Row("came-back", .current) { $0.hasComeBackAsAnother },
+    // A refused login, from before the client was recreated or began its crashed run.
+    Row("earlier-run-of-client", .past) { $0.isAboutEarlierRunOfClient },
 
     // MARK: Requests that have not succeeded since they failed
 
@@ -114,8 +120,6 @@ enum SymptomTable {
 
     // `curl: (7) Failed to connect to web port 80`, before `web` got ready.
     Row("peer-came-up", .startup) { $0.isBeforePeerReady && $0.hasGoneOn },
-    // `password authentication failed for user "shop"`, and the client was recreated since.
-    Row("client-replaced", .past) { $0.isAboutUnknownClient && $0.isBeforeRestartByHand },
     // A running service ends its log with an error and its retry.
     Row("twice-at-the-end", .unconfirmed) { $0.endsLogTwice },
     // `nc: bad address 'mysql:3306'` at the end of an excerpt.

@@ -61,21 +61,6 @@ package struct ContainerTimeline: Equatable, Sendable {
 
   package init(_ phase: Phase) { self.phase = phase }
 
-  /// The runs that ended without a stop request.
-  package var crashes: [Run] { runs.filter { $0.end != nil && !$0.isStopRequested } }
-
-  /// The runs of this and of earlier containers that ended with an error.
-  var pastCrashes: [Run] {
-    (earlierRuns + (hasCrashedAfterStartup ? runs : []))
-      .filter { $0.end != nil && !$0.isStopRequested && $0.exitCode != 0 }
-  }
-
-  /// Whether it crashed after the start period, in which it may wait for dependencies.
-  var hasCrashedAfterStartup: Bool {
-    guard restarts > 0 || !crashes.isEmpty else { return false }
-    return created.flatMap { started?.seconds(since: $0) } ?? .infinity > HealthPolicy.startPeriod
-  }
-
   /// Whether it was stopped on purpose, judged by events, restart policy or exit status.
   package var wasStopped: Bool {
     guard phase == .exited else { return false }
@@ -87,36 +72,4 @@ package struct ContainerTimeline: Equatable, Sendable {
 
   /// Whether its program ended by itself, with status 0.
   var hasFinished: Bool { phase == .exited && exitCode == 0 && !wasStopped }
-
-  /// Whether it keeps crashing.
-  package func isCrashLoop(at now: Timestamp?) -> Bool {
-    phase == .restarting || max(restarts, crashes.count) > 1 && mayCrashAgain(at: now)
-  }
-
-  /// Whether it runs after a crash, and this run has not yet outlasted the runs that failed.
-  func mayCrashAgain(at now: Timestamp?) -> Bool {
-    guard phase == .running, max(restarts, crashes.count) > 0 else { return false }
-    guard let started, let now else { return restarts >= HealthPolicy.minRepeats }
-    // A manual start resets the restart count, and earlier crashes no longer count.
-    if restarts == 0, created != nil, runs.last(where: { $0.end != nil })?.isStopRequested == true {
-      return false
-    }
-    // Events may be newer than the inspection, and show how the inspected run ended.
-    let latest = runs.last { $0.start != nil }
-    let since = max(started, latest?.start ?? started)
-    let until = latest?.end.flatMap { $0 > since ? $0 : nil } ?? now
-    guard let failed = longestFailedRun else { return false }
-    let needed = max(HealthPolicy.minQuiet, failed * HealthPolicy.margin + HealthPolicy.sameEvent)
-    // Crashes that are hours apart are single crashes.
-    return failed < HealthPolicy.longTime && until.seconds(since: since) <= needed
-  }
-
-  /// The longest of the last crashed runs; without events, the mean run since creation.
-  private var longestFailedRun: Double? {
-    let lengths = crashes.suffix(HealthPolicy.minRepeats).compactMap { run in
-      run.start.flatMap { run.end?.seconds(since: $0) }
-    }
-    if let longest = lengths.max() { return longest }
-    return created.flatMap { started?.seconds(since: $0) }.map { $0 / Double(max(restarts, 1)) }
-  }
 }

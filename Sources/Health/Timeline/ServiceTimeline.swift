@@ -18,6 +18,10 @@ package struct ServiceTimeline: Equatable, Sendable {
     package var loopStarts: Int?
     /// The last record of an earlier run whose log was saved apart, as `NAME.previous.log`.
     package var earlierRunEnd: Int?
+    /// The last record before the crashed run, by compose's exit lines or a repeated banner.
+    package var endBeforeCrashedRun: Int?
+    /// The text of the last record.
+    package var lastLine: String?
 
     package init(start: Timestamp? = nil, end: Moment = Moment(record: 0)) {
       self.start = start
@@ -62,15 +66,8 @@ package struct ServiceTimeline: Equatable, Sendable {
 
   package init(_ name: String) { self.name = name }
 
-  /// Whether the program has crashed or cannot start, by the engine or else by its log.
-  package func hasCrashed(at now: Timestamp?) -> Bool {
-    guard let container else { return log.exitCode != nil || log.loopStarts != nil }
-    switch container.phase {
-    case .startFailed: return true
-    case .exited: return container.exitCode != 0 && !container.wasStopped
-    default: return container.isCrashLoop(at: now) || log.loopStarts != nil
-    }
-  }
+  /// Whether the program cannot start, or has crashed and not recovered since.
+  package func hasCrashed(at now: Timestamp?) -> Bool { ServiceRuns(self, at: now).hasCrashed }
 
   /// Whether the engine or its API shows that the program runs.
   var isRunning: Bool { isAPIReady || container?.phase == .running }

@@ -62,16 +62,26 @@ struct Answer {
     let assessment = report.assessment
     let unsettled = assessment.services
       .filter { [.starting, .recovering, .stopped, .suspect].contains($0.state) }.map(\.sentence)
-    let background = assessment.services.flatMap { service in
-      service.notes.map { Wrapping.cut("\(service.name) \($0)", width: 130) }
+    func serviceNotes(ofJudged isJudged: Bool) -> [String] {
+      assessment.services.filter { ($0.state != .unknown) == isJudged }.flatMap { service in
+        service.notes.map { Wrapping.cut("\(service.name) \($0)", width: 130) }
+      }
     }
+    let background = (
+      working: serviceNotes(ofJudged: true), unjudged: serviceNotes(ofJudged: false)
+    )
     let risks = assessment.risks.map {
       Remark(label: .risk, text: "\(Prose.sentences($0.explanation, fitting: 110)) [\($0.id)]")
     }
     let episodes = assessment.recovered.prefix(1).compactMap { episode in
       Phrase.period(episode.first, episode.last).map { "last seen \($0) [\(episode.id)]" }
     }
-    let notes = (unsettled + (assessment.verdict == .recovered ? episodes : []) + background)
+    let unjudged = assessment.services.filter { $0.rule == "no-sign" }.map(\.name)
+    let gaps =
+      unjudged.isEmpty || assessment.services.count == 1
+      ? [] : ["nothing shows a fault or work in \(Phrase.list(unjudged, max: 5))"]
+    let past = assessment.verdict == .recovered ? episodes : []
+    let notes = (unsettled + past + background.working + gaps + background.unjudged)
       .filter { !assessment.summary.contains($0) }.map { Remark(label: .note, text: $0) }
     return capped(risks.prefix(1) + notes + risks.dropFirst())
   }

@@ -111,6 +111,10 @@ struct FaultSelection {
       } ?? state(of: name, in: supporting, besides: fault.quotes)
     let shown = ([cause.title] + states).joined(separator: " ")
     fault.facts = (Prose.repeats(reason, shown) ? [] : [reason]) + states
+    // The place in the code is what the author of a program needs next.
+    if cause.failureClass == .programBug, let line = name.flatMap({ decisive[$0]?.first }) {
+      fault.facts = line.context + fault.facts
+    }
     return fault
   }
 

@@ -48,6 +48,10 @@ struct IncidentFacts {
     // The nodes of a cluster share one fault, and a service that is to be changed is no victim.
     let isShared = others.contains { statuses[$0].map { $0.state != .blocked } ?? false }
     if isShared || incident.affected.contains(name) { return "Also affected: \(list)" }
+    // Without a dependency or an address, only the time links them.
+    if others.contains(where: { statuses[$0]?.rule == "fails-beside-service" }) {
+      return "Also failing: \(list)"
+    }
     return "\(list) \(others.count == 1 ? "fails" : "fail") because of \(incident.root)"
   }
 }

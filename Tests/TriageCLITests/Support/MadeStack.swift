@@ -15,8 +15,11 @@ struct MadeStack {
   /// Adds a container; without an exit code it runs.
   mutating func add(
     _ service: String, image: String = "shop", created: Int = 0, started: Int = 0, exit: Int? = nil,
-    restart: String = "no", restarts: Int = 0, project: String = "shop", mounting: String? = nil
+    restart: String = "no", restarts: Int = 0, project: String = "shop", mounting: String? = nil,
+    restartingSince: Int? = nil
   ) {
+    let status = restartingSince != nil ? "restarting" : exit == nil ? "running" : "exited"
+    let finished = restartingSince.map { #","FinishedAt":"\#(Self.time($0))""# } ?? ""
     let mount = mounting.map {
       #"{"Type":"bind","Source":"/srv/x","Destination":"\#($0)","RW":true}"#
     }
@@ -27,8 +30,9 @@ struct MadeStack {
       "Mounts":[\(mount ?? "")],"Config":{"Image":"\(image)","WorkingDir":"/app",
       "Labels":{"com.docker.compose.service":"\(service)",
       "com.docker.compose.project":"\(project)"}},
-      "State":{"Status":"\(exit == nil ? "running" : "exited")","Running":\(exit == nil),
-      "ExitCode":\(exit ?? 0),"StartedAt":"\(Self.time(started))"}}
+      "State":{"Status":"\(status)","Running":\(exit == nil),
+      "ExitCode":\(exit ?? (restartingSince == nil ? 0 : 1)),
+      "StartedAt":"\(Self.time(started))"\(finished)}}
       """)
   }
 
@@ -36,10 +40,13 @@ struct MadeStack {
     files["logs/\(service).log", default: ""] += "\(Self.time(second)) \(line)\n"
   }
 
-  mutating func event(_ action: String, _ service: String, id: String, at second: Int) {
+  mutating func event(
+    _ action: String, _ service: String, id: String, at second: Int, exitCode: Int? = nil
+  ) {
+    let code = exitCode.map { #""exitCode":"\#($0)","# } ?? ""
     files["events.jsonl", default: ""] += """
       {"Type":"container","Action":"\(action)","Actor":{"ID":"\(id)","Attributes":{"name":"\(id)",\
-      "com.docker.compose.service":"\(service)"}},"time":\(1_767_261_600 + second)}
+      \(code)"com.docker.compose.service":"\(service)"}},"time":\(1_767_261_600 + second)}
 
       """
   }

@@ -1,0 +1,52 @@
+/// Finds the line that says why, in a record that holds a chain of errors.
+enum ErrorChain {
+  /// Enough to come first, and too little to change the order of records.
+  private static let lead = 0.01
+
+  /// Gives the innermost reason the best score of its record, unless a known message has it.
+  ///
+  /// The reason is the end of a Python traceback, the deepest `Caused by` that names something, or
+  /// the line after the header of a panic.
+  static func promotingReason(in record: [ClassifiedLine]) -> [ClassifiedLine] {
+    let shown = record.filter { !$0.isFrame && !$0.isHarmless }
+    guard let best = shown.max(by: { $0.score < $1.score }), let index = reason(in: record),
+      best.quality < .knownMessage || isTracebackHeader(best)
+    else { return record }
+    var record = record
+    record[index].score = max(record[index].score, best.score + lead)
+    record[index].level = max(record[index].level, best.level)
+    (record[index].isFrame, record[index].isPlain) = (false, false)
+    return record.filter { !isTracebackHeader($0) }
+  }
+
+  /// Whether a record has stack frames.
+  static func hasTrace(_ record: CandidateLine) -> Bool {
+    record.messageText.split(separator: "\n").dropFirst().contains { LineForm($0).isFrame }
+  }
+
+  private static func reason(in record: [ClassifiedLine]) -> Int? {
+    if let header = record.lastIndex(where: isTracebackHeader) {
+      let depth = indent(of: record[header])
+      return record[(header + 1)...].firstIndex { indent(of: $0) <= depth && !$0.isFrame }
+    }
+    if let cause = record.lastIndex(where: namesCause) { return cause }
+    let panic = record.dropLast().firstIndex { line in
+      line.endsWithColon && line.messageText.contains("panicked at")
+    }
+    return panic.map { $0 + 1 }
+  }
+
+  private static func isTracebackHeader(_ line: ClassifiedLine) -> Bool {
+    line.messageText.drop(while: \.isWhitespace).hasPrefix("Traceback (most recent call last)")
+  }
+
+  /// Whether a message follows the name of the exception: `Caused by: a.B: no such table`.
+  private static func namesCause(_ line: ClassifiedLine) -> Bool {
+    let parts = line.messageText.drop(while: \.isWhitespace).split(separator: ": ", maxSplits: 2)
+    return parts.count == 3 && parts[0] == "Caused by" && parts[2] != "null"
+  }
+
+  private static func indent(of line: ClassifiedLine) -> Int {
+    line.messageText.prefix(while: \.isWhitespace).count
+  }
+}

@@ -1,0 +1,55 @@
+import Basics
+import Findings
+
+/// What is worth saying about a service beside its state, as phrases that follow its name.
+struct ServiceNotes {
+  let facts: ServiceFacts
+
+  private static let maxNotes = 2
+
+  /// Fresh failures first, then the errors that the service works in spite of.
+  var all: [String] {
+    let errors = zip(facts.symptomFacts, facts.decisions).filter { symptom, decision in
+      symptom.symptom.level >= .error && [.minor, .background].contains(decision.status)
+    }
+    let lines = errors.filter { $0.0.symptom.kind == .line }
+    let tail = lines.filter { $1.status == .minor && !$0.symptom.isRoutine && $0.recordsSince < 2 }
+    let series = lines.filter { $1.status == .background && $0.cadence != nil }
+    let fresh = errors.map(\.0).filter(Self.isFreshFailure)
+    // The exception says more than the status of the request that it ended.
+    let exceptions = fresh.filter { $0.symptom.kind == .line }
+    return ((exceptions.isEmpty ? fresh : exceptions) + (series + tail).map(\.0))
+      .distinct(by: \.symptom.last.record).prefix(Self.maxNotes).map(Self.note)
+  }
+
+  /// Whether it is a failed request or an exception of the last minutes.
+  private static func isFreshFailure(_ facts: SymptomFacts) -> Bool {
+    let symptom = facts.symptom
+    let isFailure =
+      symptom.kind == .failedRequests
+      || !symptom.isRoutine && (symptom.isException || facts.requestsBeside != nil)
+    return isFailure
+      && facts.secondsSince.map { $0 < HealthPolicy.freshTime } ?? !facts.isFarBack
+  }
+
+  /// Describes an error: `logs an error about every 6 s: could not send statistics`.
+  private static func note(_ facts: SymptomFacts) -> String {
+    let symptom = facts.symptom
+    let what =
+      if symptom.kind == .failedRequests {
+        "has logged \(symptom.count.counting("failed request")) lately"
+      } else if let gap = facts.cadence?.meanGap {
+        facts.hasStopped
+          ? "logged an error \(symptom.count) times, and has stopped"
+          : "logs an error about every \(duration(gap))"
+      } else {
+        "has logged an error lately"
+      }
+    return "\(what): \(symptom.text)" + (symptom.place.map { " (\($0))" } ?? "")
+  }
+
+  private static func duration(_ seconds: Double) -> String {
+    let whole = max(1, Int(seconds.rounded()))
+    return whole < 120 ? "\(whole) s" : whole < 7200 ? "\(whole / 60) min" : "\(whole / 3600) h"
+  }
+}

@@ -1,0 +1,65 @@
+import Findings
+
+/// The run that a symptom belongs to.
+extension SymptomFacts {
+  /// Whether the crashed run did not write it, or went on for long afterwards.
+  var isUnrelatedToCrash: Bool {
+    if runs.isBeforeCrashedRun(symptom.last) { return true }
+    return isFarBack && !isStored
+      && !runs.isJustBeforeCrash(symptom.last, within: HealthPolicy.shutdownPeriod)
+  }
+
+  /// Whether a run got ready in spite of it, and the crashed run has an error of its own.
+  ///
+  /// A peer that was only late then may be gone now.
+  var isAlsoOfWorkingRun: Bool {
+    guard let ready = log.ready, symptom.first.record < ready.record,
+      ready.record < symptom.last.record, !symptom.isAboutPeer, symptom.level < .fatal,
+      runs.startOfCrashedRun == nil || runs.isBeforeCrashedRun(ready)
+    else { return false }
+    return service.symptoms.contains { other in
+      other.level >= .error && !other.isRoutine && other.kind == .line
+        && other.first.record > ready.record && other.last.record > symptom.last.record
+    }
+  }
+
+  /// Whether a run died of it, and the next one fails in the same way although it started.
+  var hasComeBackAsAnother: Bool {
+    guard isError, isKnown, !symptom.isAboutPeer, service.isRunning,
+      !runs.isInPresentRun(symptom.last),
+      runs.isJustBeforeCrash(symptom.last, within: HealthPolicy.sameEvent)
+    else { return false }
+    return service.symptoms.contains { other in
+      other.failureClass == symptom.failureClass && other.level >= .error
+        && runs.isInPresentRun(other.first) && other.last.record > log.ready?.record ?? 0
+        && seconds(from: other.last.time, to: stack.now) ?? 0 < HealthPolicy.freshTime
+        && seconds(from: other.last.time, to: stack.lastSuccess) ?? 0 <= 0
+    }
+  }
+
+  /// Whether a server logged it about a client before that client was started anew.
+  var isAboutEarlierRunOfClient: Bool {
+    if cadence == nil, isAboutUnknownClient, isBeforeRestartByHand { return true }
+    return symptom.isAboutClient && !goesOn
+      && seconds(from: symptom.last.time, to: stack.crashedClientStarts[service.name]) ?? 0 > 0
+  }
+
+  /// Whether it predates the current run, allowing for the engine's late start time.
+  var isOfEarlierRun: Bool {
+    if symptom.last.record <= log.earlierRunEnd ?? -1 { return true }
+    let beforeStart = seconds(from: symptom.last.time, to: service.container?.started) ?? 0
+    return beforeStart > HealthPolicy.sameAttempt
+      && (service.isRunning && !goesOnAcrossRuns || service.isFinishedJob)
+  }
+
+  /// Whether the series continues after a restart by policy, which repairs nothing.
+  var goesOnAcrossRuns: Bool { service.container?.restarts != 0 && goesOn }
+
+  /// Whether the current run got past the point where the earlier one failed.
+  var hasWorkedInThisRun: Bool {
+    // Unless the container is known to run, any line may be its last.
+    guard service.isRunning else { return service.isFinishedJob || service.hasServed }
+    return isStuck || isBeforeReady || service.container?.probe == .passing || isFollowedByWork
+      || hasStopped && isShownOver
+  }
+}
