@@ -183,22 +183,23 @@ class Stack:
         if words[0] == "compose":
             if self.plain: return {"status": 1}
             words = words[1:]
-            while words[0] in ("-p", "-f"): words = words[2:]
+            while words[0] in ("-p", "-f", "--env-file", "--project-directory", "--profile", "--compatibility"): words = words[1 + (words[0] != "--compatibility"):]
         verb, rest, options = words[0], words[1:], {}
         while rest and rest[0].startswith("-"):
-            takes = rest[0] in "--entrypoint --user --name -e --since --tail --format --filter --network -v --volumes-from".split()
+            takes = rest[0] in "--entrypoint --user --name -e --since --tail --format --filter --network -v --volumes-from --pull -t".split()
             options.setdefault(rest[0].split("=")[0], []).append(rest[1] if takes else rest[0]); rest = rest[1 + takes:]
+        if "--help" in options: return {"out": "--pull\n"}
         if verb == "config": return {"out": json.dumps({"name": "shop", "services": self.config()})}
         if verb == "logs" and "--since" in options: return {"out": "attempting to join\n" * self.joining}
         if verb == "logs": return {"out": "".join(line for name in rest for path in self.home.glob(f"logs/{name}.log") for line in path.open() if re.search("no space|of index", line))}
         if verb == "ps" and self.plain: return {"out": "".join(f"{name}\n" for name in self.containers if name not in self.stopped and re.search(options["--filter"][0].removeprefix("name="), f"/{name}"))}
-        if verb == "container" and self.plain: return {"out": json.dumps([self.containers[name] for name in rest[1:]])}
+        if verb == "container" and self.plain: return {"out": json.dumps([self.containers[name] | {"Id": name} for name in rest[1:]])}
         if verb == "ps" and "--filter" in options: return {"out": "".join(name for name in [*self.open, "volume=shop_weaviate-data-1"] if options["--filter"][0].endswith(name))}
         if verb == "ps" and "--format" in options: return {"out": "".join(f"{name} {own['image']}\n" for name, own in self.config().items())}
         if verb == "ps": return {"out": "".join(f"{name}\n" for name in rest if "--all" in options or name not in self.stopped)}
         if verb == "volume": return {"out": "".join(f"shop_weaviate-data-{n}\n" for n in (1, 2, 3))}
         if verb == "inspect": return {"out": "shop\n"}
-        if verb == "container": return {"out": json.dumps([{"Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
+        if verb == "container": return {"out": json.dumps([{"Id": rest[1], "Config": {"Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
         if verb == "system": self.make_room()
         if verb in ("debug", "sudo"): self.note(verb, *rest); self.counts = {}
         if verb == "cp" and rest[-1] == "-": return {"run": ["tar", "-C", str(self.home), "-cf", "-", "ps.txt"], "env": {}}
@@ -225,14 +226,14 @@ class Stack:
         if "--name" in options:
             self.note("open", rest[0], "with", *options["-e"])
             self.open[options["--name"][0]] = rest[0], int(options["--publish"][0].split("=")[1].split(":")[-2])
-            self.stores.setdefault(rest[0], Store(self.old.get(rest[0], {"Article": {}}), self.factor))
+            self.stores.setdefault(rest[0], Store(self.old.get(rest[0], {"Article": {1: ("kept", 500)}}), self.factor))
             return {}
         if options["--entrypoint"] != ["sleep"] or self.fails == "sleep": return self.inside(rest[0], options["--entrypoint"] + rest[1:])
         self.note("hold", *rest); self.held[f"id-{rest[0]}"] = rest[0]; self.joining = False
         return {"out": f"id-{rest[0]}\n"}
 
     def switch(self, verb, services, options):
-        self.note(verb, *[option for option in options if option != "-d"], *services)
+        self.note(verb, *[option for option in options if option not in ("-d", "-t", "--pull", "--no-build")], *services)
         for service in services or list(self.config()):
             (self.stopped.add if verb == "stop" else self.stopped.discard)(service)
             if verb == "restart" and service not in self.alone: self.alone = ()
@@ -274,15 +275,16 @@ class Stack:
         service = owner or service or next((name for name, own in config.items() if own["ports"][0]["published"] == str(port)), None)
         if not service or service in self.stopped: return 503, {}
         store, who = (self.stores[owner], f"old {owner}") if owner else (self.cluster, service)
-        names = ["old"] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
+        names = [config[owner]["environment"]["CLUSTER_HOSTNAME"]] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
         if path.startswith(".well-known"): return (503 if service in self.alone and not owner and path.endswith("ready") else 200), {}
         if service in self.keys and authorization != f"Bearer {self.keys[service]}": return 401, {"code": 401, "message": "unauthorized: invalid api key"}
         if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderId": name if self.split else names[-1]} for name in names]}
         if path.startswith("nodes"):
-            shards = [{"class": name, "name": "a", "vectorIndexingStatus": "READONLY" if self.read_only else "READY"} for name in store.schema]
-            return 200, {"nodes": [{"name": name, "shards": shards, "status": "HEALTHY"} for name in names]}
+            def shards(node): return [{"class": name, "name": shard, "vectorIndexingStatus": "READONLY" if self.read_only and shard == "a" else "READY"} for name in store.schema for shard in self.shards(owner, node, name)]
+            return 200, {"nodes": [{"name": name, "shards": shards(name), "status": "HEALTHY"} for name in names]}
         if path == "graphql": return self.graphql(store, service, owner, body)
         if path == "replication/replicate/list": return 200, [{"collection": "Article", "status": {"state": self.copy}}]
+        if path == "replication/sharding-state" and owner: return 404, {}
         if path == "replication/sharding-state": return (200, {"shardingState": {"shards": [{"replicas": [self.owner], "shard": "a"}]}}) if self.owner else (404, {})
         if path == "batch/objects":
             objects = json.loads(body)["objects"]
@@ -302,12 +304,17 @@ class Stack:
         parts = path.split("/")
         return (200, store.shown(*parts[1:])) if parts[0] == "objects" and parts[2] in store.objects.get(parts[1], {}) else (404, {})
 
+    def shards(self, owner, node, name):
+        """A temporary node serves the folders that it has; in the cluster only the first node has shard b."""
+        if owner: return [path.name for path in self.home.glob(f"volumes/{owner}/before-repair/{name.lower()}/*")]
+        return ["a", "b"] if node == "node1" else ["a"]
+
     def graphql(self, store, service, owner, body):
         name = re.search(r"(?:Aggregate|Get) *\{ *(\w+)", body)[1]
         if "Aggregate" in body:
             count = len(store.objects.get(name, {})) if owner or name != "Article" else self.counts.get(service, len(store.objects.get(name, {})))
             return 200, {"errors": [{"message": "closed"}]} if count is None else {"data": {"Aggregate": {name: [{"meta": {"count": count}}]}}}
-        first = 'after:\\"\\"' in body
+        first = "nearObject" in body or 'after:\\"\\"' in body
         if first and "consistencyLevel:ALL" in body: self.note("read at ALL", name, "through", service); self.counts = {}
         return 200, {"data": {"Get": {name: [{"_additional": {"id": id}} for id in store.objects.get(name, {}) if first]}}}
 

@@ -10,8 +10,8 @@ enum ClusterSaveCommand: RepairCommand {
       OptionSyntax("--from-container", summary: "the data is on no volume; leave the nodes stopped")
     ],
     discussion:
-      "A running node is stopped while it is saved, unless its data is on a tmpfs. An older "
-      + "archive is renamed.",
+      "A running node is stopped while it is saved, unless its data is on a tmpfs. The archive "
+      + "must hold each shard of the node. An older archive is renamed.",
     example: "--yes node1")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
@@ -41,8 +41,10 @@ enum ClusterSetAsideCommand: RepairCommand {
   static let syntax = step(
     "set-aside", "stop all nodes, and move the data of some aside",
     operands: .words("SERVICE", 1...100),
-    discussion: "Saves each schema as schema-PORT.json, stops all nodes, and moves the data of the "
-      + "named ones into the folder before-repair of their volumes. Nothing is deleted.",
+    discussion: "Lists each collection and each shard with objects in PROJECT-SERVICE-repair.json, "
+      + "stops the project's clients, saves each schema as schema-PORT.json, stops all nodes, and "
+      + "moves the data of the named ones into the folder before-repair of their volumes. Nothing "
+      + "is deleted. `cluster verify` starts the clients again.",
     example: "--yes node2 node3")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
@@ -60,25 +62,29 @@ enum ClusterRecoverCommand: RepairCommand {
       OptionSyntax("--shared", summary: "nodes stored shards for each other: put those back first"),
       OptionSyntax("--orphans", summary: "rebuild collections that are in no schema"),
       OptionSyntax(
+        "--into-existing", .text("COLLECTION"), isRepeatable: true,
+        summary: "copy into it, although it was made anew with other settings"),
+      OptionSyntax(
         "--port", .integer("PORT", 1...65_000), summary: "first port of the temporary nodes"),
     ],
     discussion:
       "Opens before-repair of each named node as a temporary node, and copies from all in "
-      + "one run, so that the newest version of an object wins. It fails if an object is "
-      + "missing in the end. Later versions in the cluster and differing settings are only "
-      + "named.",
+      + "one run, so that the newest version of an object wins. It fails unless each "
+      + "collection and each shard that set-aside listed is in the cluster, or was read and "
+      + "compared. What clients wrote meanwhile stays.",
     example: "--to node1 --yes node2 node3")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
     var recovery = ClusterRepair.Recovery()
     recovery.isShared = words.has("--shared")
     recovery.hasOrphans = words.has("--orphans")
+    recovery.accepted = words.all("--into-existing")
     recovery.port = words["--port"].flatMap { Int($0) } ?? recovery.port
     let target = try repair.node(words.required("--to"))
     try repair.recover(repair.nodes(words.operands), into: target, recovery) { copy in
       let progress = CopyProgress(columns: nil)
       let report = copy.run(progress.update)
-      output = CopyPage(report, copy, width: 100, isRecovery: true).text
+      output += CopyPage(report, copy, width: 100, isRecovery: true).text
       return report
     }
   }
@@ -113,6 +119,8 @@ enum ClusterRepairShardsCommand: RepairCommand {
       OptionSyntax(
         "--whole-collection", summary: "move a replica's collection, as 1.37 and later need"),
       OptionSyntax("--lengths", summary: "rename damaged proplengths files"),
+      OptionSyntax(
+        "--collection", .text("NAME"), summary: "make its indexes on the named node anew"),
     ],
     discussion: "A replica is moved into the folder damaged only if the other nodes agree on its "
       + "count. Of a last copy only the damaged segment is moved, or the vector index is "
@@ -122,6 +130,10 @@ enum ClusterRepairShardsCommand: RepairCommand {
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
     let (nodes, files) = (try repair.nodes(words.operands), words.all("--segment"))
     if words.has("--lengths") { return try repair.repairLengths(on: nodes) }
+    if let name = words["--collection"] {
+      guard words.operands.count == 1 else { throw UsageError("--collection needs one SERVICE") }
+      return try repair.repairCollection(name, on: nodes[0])
+    }
     if files.isEmpty { return try repair.repairVectorIndexes() }
     try repair.repairSegments(files, on: nodes, movesCollection: words.has("--whole-collection"))
   }

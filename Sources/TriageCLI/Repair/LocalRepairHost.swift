@@ -53,15 +53,20 @@ struct LocalRepairHost: RepairHost {
 
   func write(_ text: String, to path: String) throws { try write(Array(text.utf8), to: path) }
 
-  /// Replaces a file and keeps its permissions; a new one is private, as it may hold secrets.
+  /// Replaces a file and keeps its owner and mode; a new one is private, as it may hold secrets.
   private func write(_ bytes: [UInt8], to path: String) throws {
-    let mode = (try? FileManager.default.attributesOfItem(atPath: path))?[.posixPermissions]
+    // The file behind a link is the one that is replaced.
+    let path: String = URL(filePath: path).resolvingSymlinksInPath().path(percentEncoded: false)
+    let old = (try? FileManager.default.attributesOfItem(atPath: path)) ?? [:]
     do {
       try NewFile.write(bytes, to: path, isPrivate: true)
     } catch {
       throw RepairError.failed("\(path) cannot be written: \(error.reason)")
     }
-    if let mode {
+    // Only root can give a file away, and only root has taken it.
+    let owner = old.filter { [.ownerAccountID, .groupOwnerAccountID].contains($0.key) }
+    try? FileManager.default.setAttributes(owner, ofItemAtPath: path)
+    if let mode = old[.posixPermissions] {
       try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: path)
     }
   }

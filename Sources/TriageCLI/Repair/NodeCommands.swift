@@ -30,15 +30,16 @@ enum ClusterVerifyCommand: RepairCommand {
     ],
     changes: false,
     discussion: "Waits until all nodes are ready, follow one leader, see each other, have the same "
-      + "collections, count the same objects and can read one. Of a collection with tenants "
-      + "it checks 100 active ones. It gives up when nothing has changed for two minutes.",
+      + "collections, hold the same ids and versions, and find something in each vector index. "
+      + "It gives up when nothing has changed for two minutes, or a node crashes. Then it ends an "
+      + "open repair: it settles the inventory, starts the clients again, and lists what is "
+      + "lost, left behind or not looked at.",
     example: "--timeout 60")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
     guard !words.has("--no-split") else { return try repair.requireNoSplit() }
     guard !words.has("--names") else { return try repair.requireFittingNames() }
-    try repair.verify()
-    if words.has("--orphans") { try repair.requireNoOrphans() }
+    try repair.verify(orphans: words.has("--orphans"))
   }
 }
 
@@ -112,9 +113,9 @@ enum ClusterFillCommand: RepairCommand {
   static let syntax = step(
     "fill", "make replicas catch up",
     options: [
-      OptionSyntax("--read", summary: "only read the collections whose counts differ, at ALL")
+      OptionSyntax("--read", summary: "only read the collections whose replicas differ, at ALL")
     ],
-    discussion: "Enables async replication for collections with a factor above 1. Where "
+    discussion: "Enables async replication, for good, for collections with a factor above 1. Where "
       + "ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead.",
     example: "--yes")
 

@@ -49,7 +49,13 @@ extension RepairCommand {
         isQuiet: words.has("--quiet")
       )
       let transport = WebTransport(environment: commandContext.environment, perHost: 16)
-      try run(ClusterRepair(options, host: host, transport: transport), words, output: &output)
+      let repair = try ClusterRepair(options, host: host, transport: transport)
+      do {
+        try run(repair, words, output: &output)
+      } catch {
+        if let note = repair.stoppedClientsNote { host.log(note) }
+        throw error
+      }
       return (output, "", ExitStatus.nothingFound.rawValue)
     } catch let error as UsageError {
       return usageError("\(error)")
@@ -73,6 +79,9 @@ enum RepairOptions {
       OptionSyntax("--project-name", short: "p", .text("NAME"), summary: "the compose project"),
       OptionSyntax("--file", short: "f", .file, isRepeatable: true, summary: "a compose file"),
       ComposeFiles.environmentOption,
+      OptionSyntax("--project-directory", .text("FOLDER"), summary: "the folder of the project"),
+      OptionSyntax("--profile", .text("NAME"), isRepeatable: true, summary: "a compose profile"),
+      OptionSyntax("--compatibility", summary: "name containers as compose 1 does"),
       OptionSyntax(
         "--services", .text("A,B"),
         summary: "the services of the cluster (default: all with an image named weaviate)"),
@@ -85,9 +94,14 @@ enum RepairOptions {
     -> ClusterRepair.Options
   {
     var options = ClusterRepair.Options()
-    let passed = ["--project-name": "-p", "--file": "-f", "--env-file": "--env-file"]
-    options.compose = words.options.flatMap { option in
-      passed[option.name].map { [$0, option.value] } ?? []
+    options.compose = words.options.flatMap { option -> [String] in
+      switch option.name {
+      case "--project-name": ["-p", option.value]
+      case "--file": ["-f", option.value]
+      case "--env-file", "--project-directory", "--profile": [option.name, option.value]
+      case "--compatibility": [option.name]
+      default: []
+      }
     }
     options.services = words.list("--services")
     options.containers = words.list("--containers")

@@ -3,9 +3,6 @@ import Weaviate
 
 /// The requests that repairs share.
 extension ClusterRepair {
-  /// The maximum number of tenants of one collection whose replicas are compared or read.
-  private static let maxTenants = 100
-
   func base(of node: RepairNode) throws -> String {
     guard let base = node.base else {
       throw RepairError.failed(
@@ -91,13 +88,22 @@ extension ClusterRepair {
     return node
   }
 
-  /// A collection, or the first of its active tenants.
+  /// A collection, or its active tenants.
   func partitions(of collection: CollectionSchema, on node: RepairNode) throws -> [CopyPartition] {
-    guard collection.hasTenants else { return [CopyPartition(collection: collection.name)] }
-    let tenants = try require(node, "/v1/schema/\(collection.name)/tenants").elements
-    return tenants.filter { ["HOT", "ACTIVE"].contains($0["activityStatus"]?.string ?? "HOT") }
-      .compactMap { $0["name"]?.string }.filter(TenantStates.isPlain).sorted()
-      .prefix(Self.maxTenants).map { CopyPartition(collection: collection.name, tenant: $0) }
+    try tenants(of: collection, on: node).active
+  }
+
+  /// The partitions that can be read, and the number of tenants that cannot.
+  func tenants(
+    of collection: CollectionSchema, on node: RepairNode
+  ) throws -> (active: [CopyPartition], inactive: Int) {
+    guard collection.hasTenants else { return ([CopyPartition(collection: collection.name)], 0) }
+    let all = try require(node, "/v1/schema/\(collection.name)/tenants").elements
+    let active: [CopyPartition] = all.filter {
+      ["HOT", "ACTIVE"].contains($0["activityStatus"]?.string ?? "HOT")
+    }.compactMap { $0["name"]?.string }.filter(TenantStates.isPlain).sorted()
+      .map { CopyPartition(collection: collection.name, tenant: $0) }
+    return (active, all.count - active.count)
   }
 
   /// The objects that a node holds itself; nil if it cannot count them.

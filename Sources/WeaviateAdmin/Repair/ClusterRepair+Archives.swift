@@ -1,3 +1,6 @@
+import JSON
+import Weaviate
+
 /// Copying the files of nodes to the current folder and back.
 extension ClusterRepair {
   private func archive(of node: RepairNode) -> String { "\(node.service)-data.tar" }
@@ -6,20 +9,19 @@ extension ClusterRepair {
   ///
   /// With `fromContainer` the data is on no volume, and the node stays stopped.
   package func save(_ wanted: [RepairNode], fromContainer: Bool = false) throws {
+    guard !fromContainer else { return try saveFromContainers(wanted) }
     try confirm("save the data of \(wanted.list) in this folder")
     for node in wanted {
-      let file = archive(of: node)
-      let arguments = ["-C", node.dataPath, "-cf", "-", "."]
       let isRunning = try isRunning(node)
-      try keepOlder(file)
-      if isRunning, try disk(of: node).isInMemory {
-        // A stop would empty it.
-        try exec(node, ["tar"] + arguments, output: file)
-        if fromContainer { try stop([node]) }
-      } else if fromContainer {
-        try stop([node])
-        try docker(["cp", "\(try container(of: node)):\(node.dataPath)/.", "-"], output: file)
-      } else {
+      let isInMemory: Bool = try isRunning && disk(of: node).isInMemory
+      let shards = try isInMemory ? liveShards(of: node) : reachableShards(of: node)
+      try writeArchive(of: node, holding: shards) { file in
+        let arguments = ["-C", node.dataPath, "-cf", "-", "."]
+        // A stop would empty a tmpfs.
+        guard !isInMemory else {
+          try exec(node, ["tar"] + arguments, output: file)
+          return
+        }
         try run {
           if isRunning { try stop([node]) }
           try runWithVolumes(node, "tar", arguments, output: file)
@@ -27,11 +29,91 @@ extension ClusterRepair {
           if isRunning { try start([node]) }
         }
       }
-      guard let size = host.size(of: file), size > 0 else {
-        throw RepairError.failed("\(file) is empty; the data of \(node.service) is not saved")
-      }
-      host.log("saved \(file) (\(size) bytes)")
     }
+  }
+
+  private func saveFromContainers(_ wanted: [RepairNode]) throws {
+    var pending: [(node: RepairNode, id: String)] = []
+    for var node in wanted {
+      guard let container = try inspection(of: node), let id = container["Id"]?.string else {
+        throw RepairError.failed("\(node.service) has no container")
+      }
+      // The compose file may name the new path already.
+      let own = RepairNode(container: node.service, inspection: container)
+      node.environment["PERSISTENCE_DATA_PATH"] = own.dataPath
+      if (try? exec(node, ["ls", "\(node.dataPath)/.loaded"])) != nil {
+        host.log("\(node.service) runs with its saved data already")
+      } else {
+        pending.append((node, id))
+      }
+    }
+    guard !pending.isEmpty else { return }
+    let clients = try runningClients()
+    try confirm(
+      Self.pausePlan(clients) + "stop \(pending.map(\.node).list), and save the data in this folder"
+    )
+    try pause(clients)
+    for (node, id) in pending {
+      let isRunning = try isRunning(node)
+      let isInMemory: Bool = try isRunning && disk(of: node).isInMemory
+      let schema: [JSONValue]? = (try? ownSchema(of: node))?.classes
+      let saved = try writeArchive(of: node, holding: isRunning ? liveShards(of: node) : []) {
+        file in
+        if isInMemory {
+          try exec(node, ["tar", "-C", node.dataPath, "-cf", "-", "."], output: file)
+        } else {
+          try stop([node])
+          try docker(["cp", "\(id):\(node.dataPath)/.", "-"], output: file)
+        }
+      }
+      try record { $0.expectInPlace(saved, schema, on: node.service) }
+      // Its archive is checked by now, and a stop empties it.
+      if isInMemory { try stop([node]) }
+    }
+  }
+
+  /// Has an archive written and checks it; one without objects never replaces an earlier one.
+  ///
+  /// Returns the shards in the archive.
+  @discardableResult
+  private func writeArchive(
+    of node: RepairNode, holding shards: [ShardCopy], _ write: (String) throws -> Void
+  ) throws -> [ShardCopy] {
+    let file = archive(of: node)
+    let draft = "\(file).part"
+    defer { host.remove(draft) }
+    try write(draft)
+    guard let size = host.size(of: draft), size > 0 else {
+      throw RepairError.failed("\(file) is empty; the data of \(node.service) is not saved")
+    }
+    let saved = try self.shards(in: draft, of: node)
+    let missing = Self.missing(shards, in: saved)
+    guard missing.isEmpty else {
+      throw RepairError.failed("the archive lacks \(missing.summary); the data is not saved")
+    }
+    if saved.isEmpty, host.size(of: file) ?? 0 > 0,
+      case let earlier = try self.shards(in: file, of: node), !earlier.isEmpty
+    {
+      host.log("\(node.service) holds no objects now, so the earlier \(file) stays")
+      return earlier
+    }
+    try keepOlder(file)
+    host.remove(file)
+    try host.rename(draft, to: file)
+    host.log("saved \(file) (\(size) bytes, \(saved.count) shards with objects)")
+    return saved
+  }
+
+  /// The shards with objects in an archive.
+  private func shards(in file: String, of node: RepairNode) throws -> [ShardCopy] {
+    // The lines are `MODE OWNER SIZE DATE TIME PATH`.
+    let lines = try runWithVolumes(node, "tar", ["-tvf", "-"], input: file).lines
+    let listing: [String] = lines.compactMap { line in
+      let fields = line.split(separator: " ")
+      guard fields.count >= 6, fields[0].hasPrefix("-"), let path = fields.last else { return nil }
+      return "\(fields[2]) ./\(path.trimmingPrefix("./"))"
+    }
+    return ShardCopy.all(in: listing, of: node.service)
   }
 
   /// Unpacks SERVICE-old.tar, or else SERVICE-data.tar, into a folder without a node's data.

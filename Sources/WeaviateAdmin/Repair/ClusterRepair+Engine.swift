@@ -1,3 +1,6 @@
+import JSON
+import Weaviate
+
 /// The file system below a node's data path, in kilobytes.
 struct DiskUse {
   var isInMemory: Bool
@@ -38,13 +41,23 @@ extension ClusterRepair {
   }
 
   /// The arguments before a verb that `docker` and `docker compose` both have.
-  private var prefix: [String] { isComposed ? ["compose"] + options.compose : [] }
+  var prefix: [String] { isComposed ? ["compose"] + options.compose : [] }
 
   // MARK: Starting and stopping
 
-  func stop(_ nodes: [RepairNode]) throws { try docker(prefix + ["stop"] + nodes.services) }
+  /// A minute for nodes to write their memory to disk, unless the compose file sets a time.
+  private func grace(_ nodes: [RepairNode]) -> [String] {
+    nodes.allSatisfy { config["services"]?[$0.service]?["stop_grace_period"] != nil }
+      ? [] : ["-t", "60"]
+  }
 
-  func restart(_ node: RepairNode) throws { try docker(prefix + ["restart", node.service]) }
+  func stop(_ nodes: [RepairNode]) throws {
+    try docker(prefix + ["stop"] + grace(nodes) + nodes.services)
+  }
+
+  func restart(_ node: RepairNode) throws {
+    try docker(prefix + ["restart"] + grace([node]) + [node.service])
+  }
 
   /// Starts stopped containers, also after a signal.
   func start(_ nodes: [RepairNode]) throws {
@@ -54,8 +67,8 @@ extension ClusterRepair {
   /// Starts nodes with the settings of the compose file, also after a signal.
   func up(_ nodes: [RepairNode], alone: Bool = false) throws {
     guard isComposed else { return try start(nodes) }
-    let verb = alone ? ["up", "-d", "--no-deps"] : ["up", "-d"]
-    try docker(prefix + verb + nodes.services, isCleanup: true)
+    let verb: [String] = ["up", "-d", "--pull", "never", "--no-build"] + grace(nodes)
+    try docker(prefix + verb + (alone ? ["--no-deps"] : []) + nodes.services, isCleanup: true)
   }
 
   func isRunning(_ node: RepairNode) throws -> Bool {
@@ -63,13 +76,15 @@ extension ClusterRepair {
     return try !docker(prefix + ["ps", "--quiet"] + filter).lines.isEmpty
   }
 
-  /// The id or name of a node's container, running or not.
-  func container(of node: RepairNode) throws -> String {
-    guard isComposed else { return node.service }
-    guard let id = try compose(["ps", "--all", "--quiet", node.service]).lines.first else {
-      throw RepairError.failed("\(node.service) has no container")
+  /// What `docker inspect` says of a node's container, running or not; nil if it has none.
+  func inspection(of node: RepairNode) throws -> JSONValue? {
+    let ids: [String] =
+      try isComposed ? compose(["ps", "--all", "--quiet", node.service]).lines : [node.service]
+    guard !ids.isEmpty else { return nil }
+    // The list includes the containers of `compose run`.
+    return JSONValue(try docker(["container", "inspect"] + ids).utf8)?.elements.first {
+      !isComposed || $0["Config"]?["Labels"]?["com.docker.compose.oneoff"]?.string != "True"
     }
-    return id
   }
 
   func logs(of nodes: [RepairNode], _ filter: String...) throws -> [String] {
@@ -85,7 +100,7 @@ extension ClusterRepair {
     // They remove themselves after a timeout, so a failed removal is ignored.
     defer { if !ids.isEmpty { _ = try? docker(["rm", "-f"] + ids, isCleanup: true) } }
     for node in nodes {
-      ids += try docker(newContainer(node, "-d", "sleep") + ["\(seconds)"]).lines.suffix(1)
+      ids += try newContainer(node, "-d", ["sleep", "\(seconds)"]).lines.suffix(1)
     }
     try work()
   }
@@ -105,14 +120,30 @@ extension ClusterRepair {
     _ node: RepairNode, _ program: String, _ arguments: [String], input: String? = nil,
     output: String? = nil
   ) throws -> String {
-    let start = newContainer(node, isComposed ? "-T" : "-i", program)
-    return try docker(start + arguments, input: input, output: output)
+    try newContainer(
+      node, isComposed ? "-T" : "-i", [program] + arguments, input: input, output: output)
   }
 
-  private func newContainer(_ node: RepairNode, _ mode: String, _ program: String) -> [String] {
-    isComposed
-      ? prefix + ["run", "--rm", "--no-deps", mode, "--entrypoint", program, node.service]
-      : ["run", "--rm", mode, "--volumes-from", node.service, "--entrypoint", program, node.image]
+  private func newContainer(
+    _ node: RepairNode, _ mode: String, _ command: [String], input: String? = nil,
+    output: String? = nil
+  ) throws -> String {
+    let flags: [String] = ["--rm", mode, "--entrypoint"] + command.prefix(1)
+    let arguments = Array(command.dropFirst())
+    if isComposed { return try composeRun(node, flags, arguments, input: input, output: output) }
+    let start: [String] = ["run", "--pull", "never", "--volumes-from", node.service]
+    return try docker(start + flags + [node.image] + arguments, input: input, output: output)
+  }
+
+  /// Runs a script with lines as its input, for lists that are too long for arguments.
+  @discardableResult
+  func script(
+    _ text: String, on node: RepairNode, in folder: String = ".", reading lines: [String]
+  ) throws -> [String] {
+    let file = ".logtriage-list.txt"
+    defer { host.remove(file) }
+    try host.write(lines.map { $0 + "\n" }.joined(), to: file)
+    return try script(text, on: node, in: folder, input: file)
   }
 
   /// Runs a script beside a node, in its data path or a folder below it, and returns its lines.

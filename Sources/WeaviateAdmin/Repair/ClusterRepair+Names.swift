@@ -94,7 +94,9 @@ extension ClusterRepair {
     for volume in try docker(["volume", "ls", "--quiet", "--filter", label]).lines {
       let users = try docker(["ps", "--quiet", "--filter", "volume=\(volume)"])
       guard users.lines.isEmpty, !own.contains(volume) else { continue }
-      let start = ["run", "--rm", "--network", "none", "-v", "\(volume):/old:ro"]
+      let start = [
+        "run", "--pull", "never", "--rm", "--network", "none", "-v", "\(volume):/old:ro",
+      ]
       let command = Self.shell(Self.fittingNames, in: "/old", missing)
       let output = try docker(start + ["--entrypoint", "sh", nodes[0].image] + command)
       candidates[volume] = Array(output.lines.dropFirst())

@@ -1,3 +1,6 @@
+import JSON
+import Weaviate
+
 /// Copying the data that was set aside back into the cluster.
 extension ClusterRepair {
   /// What `recover` has to expect in the old data.
@@ -6,57 +9,131 @@ extension ClusterRepair {
     package var isShared = false
     /// Whether a merge may have dropped collections from every schema.
     package var hasOrphans = false
+    /// The collections to copy into, although a client made them anew with other settings.
+    package var accepted: [String] = []
     /// The first port for the temporary nodes.
     package var port = 18_080
 
     package init() {}
   }
 
-  /// Opens the old data of all these nodes, and copies it in one run, so that the newest wins.
+  /// Copies the old data of these nodes into the cluster, and settles the inventory.
   ///
-  /// `copy` runs the copy and shows its report.
+  /// `copy` runs a copy and shows its report.
   package func recover(
-    _ emptied: [RepairNode], into target: RepairNode, _ recovery: Recovery,
+    _ named: [RepairNode], into target: RepairNode, _ recovery: Recovery,
     copy: (ClusterCopy) -> CopyReport
   ) throws {
+    let begun = try journal()
+    if begun.stage >= .recovered, named.services.allSatisfy(begun.aside.contains) {
+      return host.log("the old data is in the cluster, as \(journalPath) says; nothing to do")
+    }
+    try requireMoved(begun)
+    let emptied: [RepairNode] = nodes.filter {
+      named.contains($0) || begun.isOpen && begun.aside.contains($0.service)
+    }
     for node in emptied where try !script("ls", on: node).contains(Self.asideFolder) {
       throw RepairError.failed("\(node.service) has no folder \(Self.asideFolder)")
     }
-    try confirm("open the old data of \(emptied.list), and copy it into the cluster")
-    if recovery.isShared { try restoreShards(on: emptied) }
+    let clients = try runningClients()
+    try confirm(
+      Self.pausePlan(clients) + "open the old data of \(emptied.list), and copy it into the cluster"
+    )
+    try pause(clients)
+    if begun.stage == .started, try !nodes.allSatisfy(isRunning) { try up(nodes) }
     try wait(for: nodes)
+    if !begun.isOpen || Set(begun.aside) != Set(emptied.services) {
+      try takeLateInventory(of: emptied, asking: target)
+    }
+    try record {
+      ($0.stage, $0.accepted) = (.started, Set($0.accepted + recovery.accepted).sorted())
+    }
+    try requireOldSettings(on: target)
+    if recovery.isShared { try restoreShards(on: emptied, asking: target) }
     let taken = Set(nodes.compactMap(\.port))
     let ports = (recovery.port...).lazy.filter { !taken.contains("\($0)") }
     let sources = zip(emptied, ports).map { OldData(repair: self, owner: $0, port: $1) }
     defer { for source in sources { source.close() } }
-    for source in sources {
-      if recovery.isShared {
-        try source.open()
-        source.close()
-        try gather(into: source.owner)
-      }
-      try source.open()
-      try source.makeReadable(orphans: recovery.hasOrphans, target: target)
+    var rounds = RecoveryRounds(repair: self, sources: sources, target: target)
+    try rounds.run(recovery, copy: copy)
+    try createEmptyCollections(on: target)
+    try requireOldSettings(on: target)
+    try requireSettled(asking: target)
+    try record { $0.stage = .recovered }
+    host.log("each collection and each shard of the inventory is accounted for")
+  }
+
+  /// Fails if `set-aside` has begun and not ended: nodes with their old data would merge.
+  func requireMoved(_ journal: RepairJournal) throws {
+    guard journal.isOpen, journal.stage < .moved else { return }
+    throw RepairError.failed(
+      "the data is not set aside yet; run `\(command("set-aside --yes", journal.aside))` first")
+  }
+
+  /// The inventory of data that was set aside without one.
+  private func takeLateInventory(of emptied: [RepairNode], asking target: RepairNode) throws {
+    var inventory = Inventory()
+    // No service has this name, so the cluster's collections count as kept.
+    inventory.schemas[""] = try require(target, "/v1/schema")["classes"]?.elements
+    let shards: [ShardCopy] = try nodes.flatMap { node in
+      try emptied.contains(node)
+        ? storedShards(of: node, in: Self.asideFolder) : liveShards(of: node)
     }
-    var all = ClusterCopy(
-      from: sources.compactMap(\.node.base), to: [try base(of: target)], transport: transport,
-      sleep: { [host] in host.pause($0) }, isInterrupted: { [host] in host.isInterrupted })
-    for node in sources.map(\.node) + [target] {
-      all.ownBearers[try base(of: node)] = try acceptedKey(of: node)
+    inventory.shards = inventory.withoutDamaged(shards)
+    try record {
+      ($0.stage, $0.aside, $0.inventory) = (.started, emptied.services, inventory)
+      ($0.read, $0.restored) = ([], [])
     }
-    guard copy(all).isRecovered else {
+  }
+
+  /// Fails if a collection that was set aside is in the cluster with other settings.
+  func requireOldSettings(on target: RepairNode) throws {
+    let journal = try journal()
+    let kept = journal.inventory.settings { !journal.aside.contains($0) }
+    let old = journal.inventory.settings()
+    for current in try require(target, "/v1/schema")["classes"]?.elements ?? [] {
+      guard let name = current["class"]?.string, kept[name] == nil,
+        !journal.accepted.contains(name)
+      else { continue }
+      let differences = SettingsDifference.nearest(old: old[name] ?? [], new: current)
+      guard !differences.isEmpty else { continue }
+      let again = command(
+        "recover --yes", ["--to", target.service, "--into-existing", name] + journal.aside)
       throw RepairError.failed(
-        "not all old data is in the cluster; it stays in \(Self.asideFolder). Mend what is named "
-          + "above and run this command again. The later steps do not depend on it")
+        "the cluster has \(name) with other settings than before: "
+          + "\(differences.prefix(10).joined(separator: "; ")). Auto-schema does that when a "
+          + "client writes during the repair; stop that client. For the old settings, export what "
+          + "it wrote, delete the collection (DELETE \(try base(of: target))/v1/schema/\(name)), "
+          + "run the script again, and import the export. To keep the new settings and objects, "
+          + "run `\(again)`, and then the script")
+    }
+  }
+
+  /// Creates the collections without objects that only a saved schema still names.
+  private func createEmptyCollections(on target: RepairNode) throws {
+    let inventory = try journal().inventory
+    let present = Set(try collections(on: target).map(\.name))
+    let filled = Set(inventory.shards.map(\.folder))
+    let absent: [CollectionSettings] = inventory.settings().sorted { $0.key < $1.key }
+      .filter { !present.contains($0.key) && !filled.contains($0.key.lowercased()) }
+      .compactMap { $0.value.first.flatMap(CollectionSettings.init) }
+    for settings in absent {
+      host.log("creating \(settings.name), which had no objects")
+      try require(target, "/v1/schema", .post, body: settings.creation(without: []).line)
+    }
+    // A reference needs the collection that it refers to.
+    for settings in absent {
+      for reference in settings.partition.references.keys.sorted().compactMap(settings.property) {
+        try require(target, "/v1/schema/\(settings.name)/properties", .post, body: reference.line)
+      }
     }
   }
 }
 
 extension CopyReport {
-  /// Whether the target has every object of the sources, in their newest version or a later one.
+  /// Whether the target has every object that the sources listed, in that version or a later one.
   ///
-  /// This is weaker than `isComplete`: after a split the cluster may hold later versions, other
-  /// settings, and the shards that the sources lack.
+  /// It says nothing of shards that no source serves: the inventory accounts for those.
   package var isRecovered: Bool {
     stopped == nil && gaps.isEmpty
       && collections.allSatisfy { collection in

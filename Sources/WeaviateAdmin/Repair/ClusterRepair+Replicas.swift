@@ -14,7 +14,7 @@ extension ClusterRepair {
     }
     let off = replicated.filter { !$0.isAsync }.map(\.name)
     guard !off.isEmpty else { return host.log("async replication fills all replicas already") }
-    try confirm("enable async replication for \(off.joined(separator: ", "))")
+    try confirm("switch async replication on for good in \(off.joined(separator: ", "))")
     for name in off {
       // The text is sent back as it came, since a parser would round large numbers.
       let response = try send(node, "/v1/schema/\(name)")
@@ -28,20 +28,38 @@ extension ClusterRepair {
         try readAtAll(
           replicated.filter { $0.name == name }.flatMap { try partitions(of: $0, on: node) })
       } else {
+        try record { $0.switchedOn = Set($0.switchedOn + [name]).sorted() }
         try require(node, "/v1/schema/\(name)", .put, body: after)
       }
     }
   }
 
-  /// Repairs the collections whose replicas differ in their counts, at once.
+  /// Repairs the collections whose replicas differ in their counts, ids or versions, at once.
   package func readRepair() throws {
     try wait(for: nodes)
     let all = try collections(on: nodes[0]).filter { $0.factor > 1 }
     let partitions = try all.flatMap { try self.partitions(of: $0, on: nodes[0]) }
     let unequal = try partitions.filter { partition in
       try Set(nodes.map { try count(partition, on: $0) }).count > 1
+        || replicaProblem(of: partition) != nil
     }
     try readAtAll(unequal)
+    for partition in unequal { try readDifferences(of: partition) }
+  }
+
+  /// Reads each object that still differs at ALL; a missed delete needs the user's decision.
+  private func readDifferences(of partition: CopyPartition) throws {
+    var deleted = 0
+    try forEachDifference(in: partition) { difference in
+      let path = "/v1/objects/\(partition.collection)/\(difference.id)?consistency_level=ALL"
+      let response = try send(nodes[0], path + partition.tenantQuery)
+      if response.message.contains("deleted on another replica") { deleted += 1 }
+    }
+    guard deleted > 0 else { return }
+    host.log(
+      "warning: \(deleted) objects of \(partition.displayName) are deleted on some replicas only. "
+        + "To let the latest change win, set replicationConfig.deletionStrategy of the collection "
+        + "to TimeBasedResolution, and run this command again")
   }
 
   /// Reads every object at consistency ALL through each node, which passes on what it holds.
@@ -53,7 +71,7 @@ extension ClusterRepair {
       for node in nodes {
         var (after, total) = ("", 0)
         while case let page = try ids(of: partition, after: after, on: node), let last = page.last {
-          guard last > after, last.allSatisfy({ $0.isHexDigit || $0 == "-" }) else {
+          guard last > after, Self.isID(last) else {
             throw RepairError.failed("\(node.service) lists \(partition.displayName) out of order")
           }
           (after, total) = (last, total + page.count)
@@ -129,8 +147,7 @@ extension ClusterRepair {
   func remountAdvice(_ node: RepairNode) throws -> String? {
     let use = try disk(of: node)
     guard use.isInMemory else { return nil }
-    let mounts = try docker(["container", "inspect", container(of: node)])
-    let mount = JSONValue(mounts.utf8)?.elements.first?["Mounts"]?.elements
+    let mount = try inspection(of: node)?["Mounts"]?.elements
       .first { $0["Destination"]?.string == use.mountPoint }
     guard let source = mount?["Source"]?.string, source.hasPrefix("/"), !source.contains("'")
     else { return "The data of \(node.service) is on a tmpfs, so do not restart it" }

@@ -62,9 +62,39 @@ extension ClusterRepair {
     }
     for node in damaged {
       let own = lastCopies.filter { $0.node == node }.map(\.path)
-      if !own.isEmpty { try whileStopped(node) { try script(Self.moveSegments, on: node, own) } }
+      guard !own.isEmpty else { continue }
+      for path in own {
+        let size: String = try script(#"wc -c < "$1""#, on: node, [path]).joined()
+        try recordLoss(
+          "\(path.prefix { $0 != "/" }) has lost the objects in \(path) of \(node.service) "
+            + "(\(size.filter(\.isNumber)) bytes), which had no other copy")
+      }
+      try whileStopped(node) { try script(Self.moveSegments, on: node, own) }
     }
     try rejoin(damaged)
+  }
+
+  /// Makes the indexes of a collection on one node anew, from other replicas or from its objects.
+  package func repairCollection(_ name: String, on node: RepairNode) throws {
+    guard let collection = try collections(on: readyNode()).first(where: { $0.name == name }) else {
+      throw RepairError.failed("the cluster has no collection \(name)")
+    }
+    guard collection.factor > 1 else { return try rebuildIndexes(of: name, [], on: node) }
+    try requireCopy(of: collection, on: nodes.filter { $0 != node })
+    if let problem = try replicaProblem(of: CopyPartition(collection: name)) {
+      throw RepairError.failed(
+        "nothing was moved: \(problem); run `\(command("fill --read --yes"))` first")
+    }
+    let folder = name.lowercased()
+    let holders = try placement(of: collection, on: node).holders
+    guard !holders.isEmpty, holders.values.allSatisfy({ $0.count > 1 }) else {
+      throw RepairError.failed("nothing was moved: not each shard of \(name) has a second replica")
+    }
+    try requireDisks([node])
+    try confirm("move the replica of \(name) on \(node.service) into damaged, and fill it again")
+    try whileStopped(node) { try script(Self.moveToDamaged, on: node, [folder]) }
+    try rejoin([node])
+    try readRepair()
   }
 
   private func requireCopy(of collection: CollectionSchema, on others: [RepairNode]) throws {
@@ -195,7 +225,16 @@ extension ClusterRepair {
     }
     _ = try waitUntil("ready", node, within: 120)
     let base = "http://localhost:6060/debug/index/rebuild/vector?collection=\(collection)"
-    for shard in moved { try exec(node, ["wget", "-qO-", "\(base)&shard=\(shard)"]) }
+    guard !moved.isEmpty else {
+      throw RepairError.failed("\(node.service) has no log of a vector index of \(collection)")
+    }
+    for index in moved {
+      let parts = index.split(separator: "/")
+      guard parts.count == 2 else { continue }
+      let vector: String =
+        parts[1] == "main" ? "" : "&vector=\(parts[1].trimmingPrefix("vectors_"))"
+      try exec(node, ["wget", "-qO-", "\(base)&shard=\(parts[0])\(vector)"])
+    }
     host.log("remove both settings when vectorQueueSize in /v1/nodes has been 0 for a minute")
   }
 
@@ -206,9 +245,12 @@ extension ClusterRepair {
     return numbers.isEmpty || !numbers.lexicographicallyPrecedes([1, 32])
   }
 
+  /// Prints each index that waits for its rebuild, as `SHARD/main` or `SHARD/vectors_NAME`.
   private static let moveIndexes = #"""
-    [ $# -gt 0 ] || set -- *; for h; do i=$h/main.hnsw.commitlog.d
-      [ ! -d "$i" ] || mv "$i" "$i.broken.$(date +%s).$$"
-      for b in "$i".broken.*; do [ ! -d "$b" ] || { echo "$h"; break; }; done; done
+    [ $# -gt 0 ] || set -- *; for h; do
+      for i in "$h"/main.hnsw.commitlog.d "$h"/vectors_*.hnsw.commitlog.d; do
+        [ ! -d "$i" ] || mv "./$i" "./$i.broken.$(date +%s).$$"; done; done
+    for h; do for b in "$h"/*.hnsw.commitlog.d.broken.*; do
+        [ ! -d "$b" ] || echo "${b%.hnsw.commitlog.d.broken.*}"; done; done | sort -u
     """#
 }

@@ -4,11 +4,23 @@ import Weaviate
 extension ClusterRepair {
   /// Waits until nodes are ready, or with `state` "live" until they respond.
   package func wait(for nodes: [RepairNode], state: String = "ready") throws {
-    for node in nodes where try !waitUntil(state, node) {
+    for node in nodes {
+      var watch = CrashWatch(since: host.now)
+      var crash: String?
+      let problem = try poll {
+        guard try !isReady(node, state) else { return nil }
+        crash = watch.crash(at: host.now) { try? inspection(of: node) }
+        return crash == nil ? "\(node.service) is not \(state)" : nil
+      }
+      guard problem != nil || crash != nil else {
+        host.log("\(node.service) is \(state)")
+        continue
+      }
       for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.log("  \(line)") }
       throw RepairError.failed(
-        "\(node.service) is not \(state) after \(Int(options.timeout)) s; its last lines are above. "
-          + "If they repeat \"\(Self.joinAttempt)\", run `logtriage cluster readdress`")
+        "\(node.service) \(crash ?? "is not \(state) after \(Int(options.timeout)) s"); its last "
+          + "lines are above. If they repeat \"\(Self.joinAttempt)\", run "
+          + "`\(command("readdress --yes"))`")
     }
   }
 
@@ -27,13 +39,25 @@ extension ClusterRepair {
   ///
   /// The first node is only waited for until it responds: it is not ready without a majority.
   package func start(first: RepairNode, majority: [RepairNode], kept: RepairNode) throws {
-    try confirm("start \(first.service), then \(majority.list), then all nodes")
-    try up([first])
-    try wait(for: [first], state: "live")
-    try up(majority)
-    try wait(for: [kept])
+    let journal = try journal()
+    try requireMoved(journal)
+    let hasStarted: Bool = journal.stage >= .started
+    if hasStarted, try nodes.allSatisfy(isRunning) { return try wait(for: nodes) }
+    // No order is needed once the nodes are one cluster, or if none has kept its data.
+    if hasStarted || journal.isOpen && nodes.services.allSatisfy(journal.aside.contains) {
+      try confirm("start all nodes")
+    } else {
+      let next: [RepairNode] = majority.filter { $0 != first }
+      let then: String = next.isEmpty ? "" : ", then \(next.list)"
+      try confirm("start \(first.service)\(then), then all nodes")
+      try up([first])
+      try wait(for: [first], state: "live")
+      try up(majority)
+      try wait(for: [kept])
+    }
     try up(nodes)
     try wait(for: nodes)
+    if journal.stage == .moved { try record { $0.stage = .started } }
   }
 
   /// Waits for nodes; if one without CLUSTER_JOIN stays alone, restarts a peer to contact it.
@@ -81,7 +105,7 @@ extension ClusterRepair {
   /// With `isCertain` the swap is already known, and nothing is waited for.
   package func readdress(isCertain: Bool) throws {
     if !isCertain {
-      let problem = try poll(for: 60) {
+      let problem = try poll(for: options.isConfirmed ? 60 : 0) {
         if try isJoining() { return "nodes are still trying to join" }
         return try nodes.first { try $0.base != nil && !isReady($0) }
           .map { "\($0.service) is not ready" }
@@ -96,7 +120,7 @@ extension ClusterRepair {
     try run {
       try stop(nodes)
       try withPlaceholders(for: nodes, seconds: 120) {
-        try start(nodes)
+        try startFounderFirst()
         isStarted = true
         try waitOrRestartLeader()
       }
@@ -107,6 +131,17 @@ extension ClusterRepair {
     {
       throw RepairError.failed("\(problem) with their new addresses; run `logtriage` to see why")
     }
+    host.log("the nodes have new addresses, and none is trying to join")
+  }
+
+  /// Starts the nodes that the others join, and when they respond, the rest.
+  private func startFounderFirst() throws {
+    let founders: [RepairNode] = nodes.filter { !$0.hasJoin }
+    if !founders.isEmpty, founders.count < nodes.count {
+      try start(founders)
+      for node in founders where node.base != nil { _ = try waitUntil("live", node, within: 20) }
+    }
+    try start(nodes)
   }
 
   /// Waits for the nodes, and restarts the leader if it is still connected to an old address.

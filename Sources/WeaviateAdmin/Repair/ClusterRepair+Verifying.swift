@@ -1,25 +1,51 @@
 import JSON
 import Weaviate
 
-/// The checks before and after a repair; they change nothing.
+/// The checks before and after a repair; they change no data.
 extension ClusterRepair {
-  /// Fails unless the nodes form one cluster whose replicas agree and whose objects can be read.
+  /// Fails unless the nodes form one cluster that has all its data; then it ends the repair.
   ///
   /// Replicas fill in bursts, so it waits as long as the problem changes within two minutes.
-  package func verify() throws {
+  package func verify(orphans: Bool = false) throws {
+    let journal = try journal()
+    guard !journal.isOpen || journal.stage == .recovered else {
+      throw RepairError.failed(
+        "the repair is not complete: the old data of \(journal.aside.joined(separator: ", ")) is "
+          + "not in the cluster yet. Run its script again, or end it with `\(try abandonment())`")
+    }
     try wait(for: nodes)
+    var check = DataCheck()
     var (last, since) = ("", host.now)
     let problem = try poll {
-      guard let found = try clusterProblem() ?? dataProblem() else { return nil }
+      guard let found = try clusterProblem() ?? dataProblem(&check) else { return nil }
       if found != last { (last, since) = (found, host.now) }
       guard host.now - since < 120 else { throw Self.unverified(found) }
       return found
     }
     if let problem { throw Self.unverified(problem) }
-    host.log(
+    if journal.isOpen { try requireSettled(asking: nodes[0]) }
+    if orphans { try requireNoOrphans() }
+    let losses = try shardLosses(&check)
+    try resumeClients()
+    if journal.isOpen { try record { $0.stage = .finished } }
+    try listLeftovers(journal)
+    for part in check.unseen.sorted() { host.log("not looked at: \(part)") }
+    try conclude(
+      journal.losses + losses.map(\.sentence), isLost: losses.contains(where: \.isCertain))
+  }
+
+  /// The last word; a loss that the nodes show is a failure, one that the journal has was announced.
+  private func conclude(_ losses: [String], isLost: Bool) throws {
+    let result: String =
       nodes.count == 1
-        ? "verified: the node is ready, and its objects can be read"
-        : "verified: one cluster of \(nodes.count) nodes, replicas agree, objects can be read")
+      ? "the node is ready, and its objects can be read"
+      : "one cluster of \(nodes.count) nodes, replicas agree, objects can be read"
+    guard !losses.isEmpty else { return host.log("verified: \(result)") }
+    let text: String =
+      "\(result), but \(losses.joined(separator: "; ")). Only a backup or an import brings back "
+      + "what is lost"
+    guard !isLost else { throw RepairError.failed(text) }
+    host.log("warning: \(text)")
   }
 
   private static func unverified(_ problem: String) -> RepairError {
@@ -60,58 +86,17 @@ extension ClusterRepair {
     return schemas.count > 1 ? "the nodes have different collections" : nil
   }
 
-  private func dataProblem() throws -> String? {
-    for collection in try collections(on: nodes[0]) {
-      for partition in try partitions(of: collection, on: nodes[0]) {
-        if let problem = try problem(of: partition) { return problem }
-      }
-    }
-    return nil
-  }
-
-  private func problem(of partition: CopyPartition) throws -> String? {
-    var counts: [Int] = []
-    for node in nodes {
-      let page = try send(
-        node, "/v1/objects?class=\(partition.collection)&limit=1\(partition.tenantQuery)")
-      guard page.status == 200 else {
-        return "\(node.service) cannot read \(partition.displayName): \(page.message)"
-      }
-      guard !node.isOn("DISABLE_GRAPHQL") else {
-        host.log(
-          "\(partition.displayName) is not counted on \(node.service): DISABLE_GRAPHQL is set")
-        continue
-      }
-      guard let count = try count(partition, on: node) else {
-        return "\(node.service) cannot count \(partition.displayName)"
-      }
-      // The count comes from the index of ids, which can outlive the objects.
-      if count > 0, JSONValue(page.body)?["objects"]?.elements.isEmpty ?? true {
-        return
-          "\(node.service) counts \(count) objects in \(partition.displayName), but none can be read; "
-          + "if that stays so, only a backup has them"
-      }
-      counts.append(count)
-    }
-    guard let maxCount = counts.max(), maxCount != counts.min() else { return nil }
-    // While clients write, each node has to reach what the fullest one held a moment ago.
-    guard try nodes.contains(where: { try count(partition, on: $0) ?? 0 < maxCount }) else {
-      return nil
-    }
-    let numbers = zip(nodes, counts).map { "\($0.service) \($1)" }.joined(separator: ", ")
-    return "the replicas of \(partition.displayName) differ (\(numbers))"
-  }
-
   /// Fails if a node has the folder of a collection that is in no schema.
-  package func requireNoOrphans() throws {
+  private func requireNoOrphans() throws {
     let known = Set(try collections(on: readyNode()).map { $0.name.lowercased() })
     for node in nodes {
       let folders = try exec(node, ["sh"] + Self.shell(Self.listCollections, in: node.dataPath))
-      guard let orphan = folders.lines.first(where: { !known.contains($0) }) else { continue }
+      guard let orphan = folders.lines.first(where: { !known.contains($0) && $0 != "damaged" })
+      else { continue }
       throw RepairError.failed(
         "\(node.service) has the folder \(orphan), whose collection is in no schema. To get it "
-          + "back, rename each before-repair folder, and run `logtriage cluster set-aside` for "
-          + "all nodes, `docker compose up -d`, and `logtriage cluster recover --orphans`")
+          + "back, remove \(journalPath), give each folder \(Self.asideFolder) another name, and run "
+          + "`\(command("set-aside --yes", nodes.services))` and then the script again")
     }
   }
 

@@ -1,3 +1,4 @@
+import Basics
 import JSON
 package import Weaviate
 
@@ -29,6 +30,10 @@ package struct ClusterRepair: Sendable {
   package private(set) var nodes: [RepairNode] = []
   /// The name of the compose project.
   private(set) var project = "weaviate"
+  /// The project as `docker compose config` prints it.
+  private(set) var config: JSONValue = .null
+  /// The option that keeps `compose run` from pulling; old releases of compose have none.
+  private(set) var noPull: [String] = ["--pull", "never"]
 
   /// Reads the nodes from the engine.
   package init(_ options: Options, host: any RepairHost, transport: any NodeTransport) throws {
@@ -38,11 +43,15 @@ package struct ClusterRepair: Sendable {
       nodes = zip(options.containers, JSONValue(list.utf8)?.elements ?? []).map {
         RepairNode(container: $0, inspection: $1)
       }.sorted { $0.service < $1.service }
+      guard nodes.count == options.containers.count else {
+        throw RepairError.failed("the engine does not describe these containers")
+      }
       return
     }
-    let config = JSONValue(try compose(["config", "--format", "json"]).utf8)
-    let services = (config?["services"]?.members ?? [:]).sorted { $0.key < $1.key }
-    project = config?["name"]?.string ?? project
+    config = JSONValue(try compose(["config", "--format", "json"]).utf8) ?? .null
+    if let help = try? compose(["run", "--help"]), !help.contains("--pull") { noPull = [] }
+    let services = (config["services"]?.members ?? [:]).sorted { $0.key < $1.key }
+    project = config["name"]?.string ?? project
     nodes = services.map { RepairNode(service: $0.key, config: $0.value) }
     nodes =
       options.services.isEmpty
@@ -105,6 +114,26 @@ package struct ClusterRepair: Sendable {
     var time = Int(host.now)
     while host.size(of: "\(path).\(time)") != nil { time += 1 }
     try host.rename(path, to: "\(path).\(time)")
+    host.log("the earlier \(path) is now \(path).\(time)")
+  }
+
+  /// A `logtriage cluster` command for this stack, for a message; `start` is its verb and flags.
+  func command(_ start: String, _ words: [String] = []) -> String {
+    var stack: [String] = options.compose
+    for (name, list) in [("--services", options.services), ("--containers", options.containers)]
+    where !list.isEmpty {
+      stack += [name, list.joined(separator: ",")]
+    }
+    let rest: String = Self.shellLine(stack + words)
+    return "logtriage cluster \(start)" + (rest.isEmpty ? "" : " \(rest)")
+  }
+
+  /// Words as a line for a shell.
+  static func shellLine(_ words: [String]) -> String {
+    words.map { word -> String in
+      let isPlain: Bool = word.utf8.allSatisfy { $0.isAlphanumeric(or: "_-./:,") }
+      return isPlain && !word.isEmpty ? word : "'\(word.replacing("'", with: #"'\''"#))'"
+    }.joined(separator: " ")
   }
 }
 

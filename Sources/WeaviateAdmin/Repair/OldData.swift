@@ -26,14 +26,18 @@ struct OldData {
     repair.host.log("opening \(node.service)")
     for name in ["old", name] {
       close()
-      let settings = [
+      var settings: [String] = [
         "PERSISTENCE_DATA_PATH=\(owner.dataPath)/\(Self.folder)", "CLUSTER_HOSTNAME=\(name)",
         "CLUSTER_JOIN=", "RAFT_JOIN=", "RAFT_BOOTSTRAP_EXPECT=1",
         "RAFT_ENABLE_ONE_NODE_RECOVERY=true", "RAFT_FORCE_ONE_NODE_RECOVERY=true",
       ]
-      let start = ["run", "-d", "--no-deps", "--name", container]
+      // A rebuilt collection has factor 1.
+      if owner.environment["REPLICATION_MINIMUM_FACTOR"] != nil {
+        settings.append("REPLICATION_MINIMUM_FACTOR=1")
+      }
       let publish = "--publish=127.0.0.1:\(port):\(owner.innerPort)"
-      try repair.compose(start + [publish] + settings.flatMap { ["-e", $0] } + [owner.service])
+      let variables: [String] = settings.flatMap { ["-e", $0] }
+      try repair.composeRun(owner, ["-d", "--name", container, publish] + variables)
       try waitUntilOpen()
     }
   }
@@ -61,6 +65,57 @@ struct OldData {
     return try repair.docker(["exec", container, "sh"] + command).lines
   }
 
+  // MARK: What it holds
+
+  /// The folders whose shards a rebuild has moved to `FOLDER.lost`.
+  func rebuiltFolders() throws -> Set<String> {
+    let listing = ClusterRepair.shell("ls", in: "\(owner.dataPath)/\(Self.folder)")
+    let names: [String] = try repair.exec(owner, ["sh"] + listing).lines
+    return Set(names.filter { $0.hasSuffix(".lost") }.map { String($0.dropLast(5)) })
+  }
+
+  /// By folder, the shards that the open node serves; each collection is read once for that.
+  func slots() throws -> [String: ShardGathering.Slots] {
+    let (placements, rebuilt) = (try repair.placements(on: node), try rebuiltFolders())
+    var result: [String: ShardGathering.Slots] = [:]
+    for collection in try repair.collections(on: node) {
+      let folder = collection.name.lowercased()
+      let placement = placements[folder] ?? ShardPlacement()
+      result[folder] = ShardGathering.Slots(
+        names: Set(placement.holders.keys.filter { placement.serves($0, on: owner.name) }),
+        hasTenants: collection.hasTenants, isRebuilt: rebuilt.contains(folder))
+    }
+    return result
+  }
+
+  /// Adds the settings of the open node to the inventory, if the real node did not send them.
+  func recordSettings() throws {
+    guard try repair.journal().inventory.schemas[owner.service] == nil else { return }
+    let rebuilt = try rebuiltFolders()
+    let all: [JSONValue] = try repair.require(node, "/v1/schema")["classes"]?.elements ?? []
+    let original = all.filter { !rebuilt.contains($0["class"]?.string?.lowercased() ?? "") }
+    try repair.record { $0.inventory.schemas[owner.service] = original }
+  }
+
+  /// Notes the shards of replicated collections that lay on other nodes only, and hold nothing.
+  ///
+  /// Nodes that do not know a collection acknowledge its writes without storing them.
+  func recordShardsNeverStored() throws {
+    let stored = Set(try repair.journal().inventory.shards.map(\.path))
+    for collection in try repair.collections(on: node)
+    where collection.factor > 1 && !collection.hasTenants {
+      let placement = try repair.placement(of: collection, on: node)
+      let shards: [String] = Array(placement.holders.keys)
+      let empty = shards.filter { !stored.contains("\(collection.name.lowercased())/\($0)") }
+      let foreign: Int = empty.count { !placement.serves($0, on: owner.name) }
+      guard foreign > 0, empty.count < shards.count else { continue }
+      try repair.recordLoss(
+        "\(collection.name) may have lost about \(100 * foreign / shards.count)% of what was "
+          + "written through \(owner.service) during the split: no node stored anything for "
+          + "\(foreign) of its \(shards.count) shards")
+    }
+  }
+
   // MARK: Collections that cannot be listed
 
   /// Makes collections readable that lack replicas, and with `orphans` those that no schema names.
@@ -76,28 +131,48 @@ struct OldData {
       String($0.dropLast(8))
     }
     let folders = try runScript(ClusterRepair.listCollections) + pending
+    let inventory = try repair.journal().inventory
+    let filled = Set(inventory.shards.filter { $0.service == owner.service }.map(\.folder))
+    let saved: [CollectionSettings] = inventory.settings().values.compactMap {
+      $0.first.flatMap(CollectionSettings.init)
+    }
     for folder in Set(folders).sorted() where NodeQuery.isPlain(folder) {
       if let settings = known.values.first(where: { $0.name.lowercased() == folder }) {
         guard try pending.contains(folder) || lacksReplicas(settings) else { continue }
         let creation = settings.creation(without: [])
-        // The cluster gets the collection with its real factor, not with that of the copy.
-        if try !repair.collections(on: target).contains(where: { $0.name == settings.name }) {
-          try repair.require(target, "/v1/schema", .post, body: creation.line)
-        }
+        try create(settings, on: target)
         let shards = try runScript(Self.keepCopy, folder).count
         try repair.require(node, "/v1/schema/\(settings.name)", .delete)
         try rebuild(settings.name, shards: shards, settings: creation)
-      } else if orphans || pending.contains(folder) {
+      } else if orphans || filled.contains(folder) || pending.contains(folder) {
+        if let settings = saved.first(where: { $0.name.lowercased() == folder }) {
+          // Tenants cannot be rebuilt; another temporary node may serve them.
+          guard !settings.schema.hasTenants else { continue }
+          try create(settings, on: target)
+          let shards = try runScript(Self.keepOriginal, folder).count
+          try rebuild(settings.name, shards: shards, settings: settings.creation(without: []))
+          continue
+        }
         guard let name = try runScript(Self.findName, folder).first, NodeQuery.isPlain(name) else {
           throw RepairError.failed(
             "no schema and no RAFT log names the collection of the folder \(folder) in "
-              + "\(node.service); rename it to \(folder).lost to go on without it")
+              + "\(node.service); rename it to \(folder).unknown to copy the rest without it")
         }
         let shards = try runScript(Self.keepOriginal, folder).count
+        try repair.recordLoss(
+          "the settings of \(name) were in no schema; it has factor 1 and guessed properties now")
         let creation = JSONValue.object(["class": .string(name), "vectorizer": .string("none")])
         try rebuild(name, shards: shards, settings: creation)
       }
     }
+  }
+
+  /// Gives the cluster a collection with its real factor, not with that of the rebuilt one.
+  private func create(_ settings: CollectionSettings, on target: RepairNode) throws {
+    guard try !repair.collections(on: target).contains(where: { $0.name == settings.name }) else {
+      return
+    }
+    try repair.require(target, "/v1/schema", .post, body: settings.creation(without: []).line)
   }
 
   /// Whether a listing fails with `resolve node name "node3" to host`.

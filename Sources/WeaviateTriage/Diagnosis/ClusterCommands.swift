@@ -19,6 +19,11 @@ package struct ClusterCommands {
     "repair-disk",
   ]
 
+  /// The options of compose that the commands take too.
+  private static let composeFlags: Set<String> = [
+    "-p", "-f", "--env-file", "--project-directory", "--profile", "--compatibility",
+  ]
+
   /// The names in steps, without their braces.
   package static let names: [String] = verbs.map { "cluster:\($0)" }
   static let verbs: [String] = [
@@ -57,7 +62,7 @@ package struct ClusterCommands {
   private var composeOptions: [String]? {
     let words = stack.compose.dropFirst(2)
     let quoted = words.compactMap {
-      ["-p", "-f", "--env-file"].contains($0) ? $0 : ShellWord.quoted($0)
+      Self.composeFlags.contains($0) ? $0 : ShellWord.quoted($0)
     }
     guard quoted.count == words.count else { return nil }
     let byImage = stack.services.filter { RepairNode.isWeaviate(image: $0.image ?? "") }

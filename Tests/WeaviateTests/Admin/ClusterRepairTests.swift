@@ -26,7 +26,8 @@ private final class FakeHost: RepairHost, NodeTransport {
     let node = #"{"image":"a/weaviate:1","ports":[{"target":8080,"published":"1"}]}"#
     if words[0] == "config" { return #"{"services":{"a":\#(node),"b":\#(node),"db":{}}}"# }
     if words.contains("df") { return "Filesystem\n\(fileSystem) 100 10 90 10% /data\n" }
-    if words[0] == "logs" { return "" }
+    if words[0] == "logs" || words[0] == "ps" { return "" }
+    if words.contains("--help") { return "--pull" }
     let change = words.contains("sleep") ? "hold" : words.joined(separator: " ")
     changes.withLock { $0.append(change) }
     return "id\n"
@@ -52,7 +53,13 @@ private final class FakeHost: RepairHost, NodeTransport {
   @Test func newAddressesLeaveNoContainerBehind() throws {
     let host = FakeHost()
     try host.repair().readdress(isCertain: true)
-    #expect(host.made == ["stop a b", "hold", "hold", "start a b", "rm -f id id"])
+    #expect(host.made == ["stop -t 60 a b", "hold", "hold", "start a b", "rm -f id id"])
+  }
+
+  @Test func aStartNeitherPullsNorBuilds() throws {
+    let host = FakeHost()
+    try host.repair().up(host.repair().nodes)
+    #expect(host.made == ["up -d --pull never --no-build -t 60 a b"])
   }
 
   @Test func nodesThatHaveJoinedKeepTheirAddresses() throws {
@@ -64,7 +71,7 @@ private final class FakeHost: RepairHost, NodeTransport {
   @Test func aSignalStartsTheNodesAgain() throws {
     let host = FakeHost(signalAfter: "hold")
     #expect(throws: RepairError.interrupted) { try host.repair().readdress(isCertain: true) }
-    #expect(host.made == ["stop a b", "hold", "rm -f id", "start a b"])
+    #expect(host.made == ["stop -t 60 a b", "hold", "rm -f id", "start a b"])
   }
 
   @Test func nothingChangesWithoutConfirmation() throws {

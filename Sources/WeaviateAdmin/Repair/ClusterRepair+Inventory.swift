@@ -1,0 +1,123 @@
+import JSON
+import Weaviate
+
+/// Where the shards of one collection are, as a node describes it.
+struct ShardPlacement: Equatable, Sendable {
+  /// By shard, the names of the nodes that hold it; empty where the node does not say.
+  var holders: [String: Set<String>] = [:]
+
+  /// Whether a node of this name serves the shard, as far as that is known.
+  func serves(_ shard: String, on name: String?) -> Bool {
+    guard let names = holders[shard] else { return false }
+    return names.isEmpty || name.map(names.contains) ?? true
+  }
+}
+
+/// Finding out what the volumes hold, and what the cluster serves of it.
+extension ClusterRepair {
+  /// The shards with objects that the running container of a node sees.
+  func liveShards(of node: RepairNode) throws -> [ShardCopy] {
+    let command: [String] = ["sh"] + Self.shell(ShardCopy.listing, in: node.dataPath)
+    // A running node removes files while they are listed.
+    let output: String = try (try? exec(node, command)) ?? exec(node, command)
+    return ShardCopy.all(in: output.lines, of: node.service)
+  }
+
+  /// The shards with objects that a new container with the node's volumes sees.
+  func storedShards(of node: RepairNode, in folder: String = ".") throws -> [ShardCopy] {
+    ShardCopy.all(in: try script(ShardCopy.listing, on: node, in: folder), of: node.service)
+  }
+
+  /// The shards of a node as its own container sees them, if a new container sees them too.
+  func reachableShards(of node: RepairNode) throws -> [ShardCopy] {
+    guard try isRunning(node) else { return try storedShards(of: node) }
+    let own = try liveShards(of: node)
+    guard !own.isEmpty else { return [] }
+    let missing = Self.missing(own, in: try storedShards(of: node))
+    guard missing.isEmpty else {
+      throw RepairError.failed(
+        "nothing was changed: a new container of \(node.service) would lack \(missing.summary). "
+          + "The data is on no volume, or the compose file names another one by now; "
+          + "`\(command("save --from-container --yes"))` saves it")
+    }
+    return own
+  }
+
+  static func missing(_ expected: [ShardCopy], in found: [ShardCopy]) -> [ShardCopy] {
+    let keys = Set(found.map(\.key))
+    return expected.filter { !keys.contains($0.key) }
+  }
+
+  /// Asks in three ways: old versions have no sharding state, and `/v1/nodes` omits idle shards.
+  func placement(of collection: CollectionSchema, on node: RepairNode) throws -> ShardPlacement {
+    var holders: [String: Set<String>] = [:]
+    let state = try send(node, "/v1/replication/sharding-state?collection=\(collection.name)")
+    for shard in JSONValue(state.body)?["shardingState"]?["shards"]?.elements ?? [] {
+      let names: [String] = (shard["replicas"]?.elements ?? []).compactMap(\.string)
+      holders[shard["shard"]?.string ?? "", default: []].formUnion(names)
+    }
+    let list = JSONValue(try send(node, "/v1/nodes/\(collection.name)?output=verbose").body)
+    for status in (list?["nodes"]?.elements ?? []).compactMap(NodeStatus.init) {
+      for shard in status.shards ?? [] where shard.collection == collection.name {
+        holders[shard.name, default: []].insert(status.name)
+      }
+    }
+    if collection.hasTenants {
+      for tenant in try require(node, "/v1/schema/\(collection.name)/tenants").elements {
+        holders[tenant["name"]?.string ?? "", default: []].formUnion([])
+      }
+    }
+    return ShardPlacement(holders: holders.filter { TenantStates.isPlain($0.key) })
+  }
+
+  /// The placement of each collection by its folder, after one read that makes missing shards.
+  func placements(on node: RepairNode) throws -> [String: ShardPlacement] {
+    var result: [String: ShardPlacement] = [:]
+    for collection in try collections(on: node) {
+      if !collection.hasTenants {
+        _ = try send(node, "/v1/objects?class=\(collection.name)&limit=1")
+      }
+      result[collection.name.lowercased()] = try placement(of: collection, on: node)
+    }
+    return result
+  }
+
+  /// The shards of the inventory that were not read, and that the cluster does not serve in place.
+  func unsettledShards(asking target: RepairNode) throws -> [ShardCopy] {
+    let journal = try journal()
+    let unread = journal.inventory.shards.filter { !journal.read.contains($0.key) }
+    guard !unread.isEmpty else { return [] }
+    let placements = try placements(on: target)
+    var served: [ShardCopy] = []
+    for node in nodes where unread.contains(where: { $0.service == node.service }) {
+      let isKept: Bool = !journal.aside.contains(node.service)
+      served += try liveShards(of: node).filter { copy in
+        (isKept || journal.restored.contains(copy.key))
+          && placements[copy.folder]?.serves(copy.shard, on: node.name) == true
+      }
+    }
+    return Self.missing(unread, in: served)
+  }
+
+  /// Fails unless each collection and each shard of the inventory is accounted for.
+  func requireSettled(asking target: RepairNode) throws {
+    let present = Set(try collections(on: target).map(\.name))
+    let absent: [String] = try journal().inventory.settings().keys.filter { !present.contains($0) }
+    let shards = try unsettledShards(asking: target)
+    var problems: [String] = absent.sorted().map { "the cluster lacks the collection \($0)" }
+    if !shards.isEmpty {
+      problems.append("the cluster does not serve, and no object was read from, \(shards.summary)")
+    }
+    guard !problems.isEmpty else { return }
+    throw RepairError.failed(
+      "not all old data is in the cluster: \(problems.joined(separator: "; ")). Keep the volumes "
+        + "and their folders \(Self.asideFolder). A shard whose objects were all deleted looks the "
+        + "same; to end the repair without these, run `\(try abandonment())`")
+  }
+
+  /// The shell command that ends an open repair by hand.
+  func abandonment() throws -> String {
+    let removal: String = Self.shellLine(["rm", journalPath])
+    return try [clientStart(), removal].compactMap { $0 }.joined(separator: " && ")
+  }
+}

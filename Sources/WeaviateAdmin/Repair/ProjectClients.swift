@@ -1,0 +1,99 @@
+import JSON
+import Weaviate
+
+/// Tells which services of a compose project use the nodes.
+enum ProjectClients {
+  /// The services that depend on a node or name one, except those that a node needs.
+  ///
+  /// Others are left running: a stop would empty a cache or a queue that has nothing to do with it.
+  static func services(in config: JSONValue, nodes: [String]) -> [String] {
+    let all: [String: JSONValue] = config["services"]?.members ?? [:]
+    let nodeNames = Set(nodes.flatMap { names(of: $0, all[$0]) })
+    let needed = Set(nodes.flatMap { mentions(all[$0], inAddresses: true) })
+    return all.filter { name, service in
+      let variables = (service["environment"]?.members ?? [:]).keys
+      return !nodes.contains(name) && !RepairNode.isWeaviate(image: service["image"]?.string ?? "")
+        && needed.isDisjoint(with: names(of: name, service))
+        && (!nodeNames.isDisjoint(with: mentions(service))
+          || variables.contains { $0.uppercased().contains("WEAVIATE") })
+    }.keys.sorted()
+  }
+
+  /// The host names under which other containers reach a service.
+  private static func names(of name: String, _ service: JSONValue?) -> [String] {
+    let networks: [JSONValue] = Array((service?["networks"]?.members ?? [:]).values)
+    let aliases: [JSONValue] = networks.flatMap { $0["aliases"]?.elements ?? [] }
+    let others: [JSONValue?] =
+      [service?["container_name"], service?["hostname"]] + networks.map { $0["ipv4_address"] }
+    return [name] + (aliases + others.compactMap { $0 }).compactMap(\.string)
+  }
+
+  /// The services that one depends on, and the words of its settings that may be host names.
+  ///
+  /// With `inAddresses` only values with a scheme or a port count: a node's user may be called `app`.
+  private static func mentions(_ service: JSONValue?, inAddresses: Bool = false) -> [String] {
+    var values: [JSONValue] = Array((service?["environment"]?.members ?? [:]).values)
+    for name in ["command", "entrypoint", "links"] { values += service?[name]?.elements ?? [] }
+    let texts: [String] = values.compactMap(\.string).filter { !inAddresses || $0.contains(":") }
+    let words: [Substring] = texts.flatMap { text in
+      text.split { !$0.isLetter && !$0.isNumber && !"-_.".contains($0) }
+    }
+    return words.map(String.init) + (service?["depends_on"]?.members ?? [:]).keys
+  }
+}
+
+/// Keeping the project's clients from writing while data moves.
+extension ClusterRepair {
+  /// The running containers of clients, each with its service.
+  func runningClients() throws -> [String: String] {
+    var running: [String: String] = [:]
+    for service in ProjectClients.services(in: config, nodes: nodes.services) {
+      for id in try compose(["ps", "--quiet", service]).lines {
+        running[String(id.prefix(12))] = service
+      }
+    }
+    return running
+  }
+
+  /// The start of a plan that stops these clients; empty without any.
+  static func pausePlan(_ clients: [String: String]) -> String {
+    clients.isEmpty ? "" : "stop the clients (\(names(clients))) until the repair is verified, "
+  }
+
+  private static func names(_ clients: [String: String]) -> String {
+    Set(clients.values).sorted().joined(separator: ", ")
+  }
+
+  /// Stops clients; the journal has them first, so that no kill makes the repair forget one.
+  func pause(_ clients: [String: String]) throws {
+    host.log("any other program that writes to Weaviate must pause until the repair is verified")
+    guard !clients.isEmpty else { return }
+    try record { $0.clients.merge(clients) { $1 } }
+    try docker(["stop"] + clients.keys.sorted())
+  }
+
+  /// Starts the clients that the repair stopped.
+  func resumeClients() throws {
+    let clients = try journal().clients
+    guard !clients.isEmpty else { return }
+    for (id, service) in clients.sorted(by: { $0.key < $1.key })
+    where (try? docker(["start", id])) == nil {
+      try compose(["start", service])
+    }
+    try record { $0.clients = [:] }
+    host.log("started the clients again: \(Self.names(clients))")
+  }
+
+  /// The shell command that starts the stopped clients; nil without any.
+  func clientStart() throws -> String? {
+    let ids: [String] = try journal().clients.keys.sorted()
+    return ids.isEmpty ? nil : Self.shellLine(["docker", "start"] + ids)
+  }
+
+  /// What to add to the message of a failure while clients are stopped.
+  package var stoppedClientsNote: String? {
+    guard let clients = try? journal().clients, let start = try? clientStart() else { return nil }
+    return "the clients (\(Self.names(clients))) stay stopped until `cluster verify` succeeds; "
+      + "`\(start)` starts them now"
+  }
+}

@@ -1,0 +1,129 @@
+import JSON
+import Weaviate
+
+/// Serves each shard of the inventory through a temporary node, and copies it into the cluster.
+///
+/// The first round opens all old data at once, so that the newest version of an object wins. Later
+/// rounds take what had no place in it, such as a second replica of a shard.
+struct RecoveryRounds {
+  private let repair: ClusterRepair
+  private let sources: [OldData]
+  private let target: RepairNode
+  /// By service and folder, the shards that its temporary node serves.
+  private var slots: [String: [String: ShardGathering.Slots]] = [:]
+  /// The shards that had their turn; one that stays unread is not tried again.
+  private var tried: Set<ShardCopy> = []
+  /// The shards whose files are no longer where the inventory found them.
+  private var gone: Set<ShardCopy> = []
+
+  init(repair: ClusterRepair, sources: [OldData], target: RepairNode) {
+    (self.repair, self.sources, self.target) = (repair, sources, target)
+  }
+
+  mutating func run(_ recovery: ClusterRepair.Recovery, copy: (ClusterCopy) -> CopyReport) throws {
+    var unsettled = try repair.unsettledShards(asking: target)
+    for source in sources {
+      // A run that was killed leaves its temporary nodes.
+      source.close()
+      let own: [ShardCopy] = unsettled.filter { $0.service == source.owner.service }
+      let rebuilt = try source.rebuiltFolders()
+      let stored = try repair.storedShards(of: source.owner, in: ClusterRepair.asideFolder)
+      // The shards of a rebuilt collection have left their folders; their own node serves them.
+      tried.formUnion(own.filter { rebuilt.contains($0.folder) })
+      gone.formUnion(ClusterRepair.missing(own, in: stored).filter { !rebuilt.contains($0.folder) })
+    }
+    tried.formUnion(gone)
+    var served: [ShardCopy] = []
+    for source in sources {
+      if recovery.isShared {
+        try source.open()
+        slots[source.owner.service] = try source.slots()
+        try source.recordSettings()
+        try source.recordShardsNeverStored()
+        source.close()
+        served += try gather(into: source, from: unsettled, usesAnySlot: false)
+      }
+      try source.open()
+      if !recovery.isShared {
+        try source.recordSettings()
+        try source.recordShardsNeverStored()
+      }
+      try source.makeReadable(orphans: recovery.hasOrphans, target: target)
+      slots[source.owner.service] = try source.slots()
+      let own = try held(by: source)
+      tried.formUnion(own)
+      served += own
+    }
+    try repair.requireOldSettings(on: target)
+    try settle(served, from: sources, collections: [], copy: copy)
+    while true {
+      unsettled = try repair.unsettledShards(asking: target)
+      guard !tried.isSuperset(of: unsettled) else { return }
+      for source in sources { source.close() }
+      served = []
+      var opened: [OldData] = []
+      for source in sources {
+        let taken = try gather(into: source, from: unsettled, usesAnySlot: true)
+        guard !taken.isEmpty else { continue }
+        try source.open()
+        // The first read makes the folders of the slots that were emptied.
+        _ = try source.slots()
+        served += taken
+        opened.append(source)
+      }
+      guard !opened.isEmpty else { return }
+      let folders = Set(served.map(\.folder))
+      let names: [String] = try opened.flatMap { try repair.collections(on: $0.node).map(\.name) }
+      let affected: [String] = Set(names.filter { folders.contains($0.lowercased()) }).sorted()
+      try settle(served, from: opened, collections: affected, copy: copy)
+    }
+  }
+
+  /// The unread shards that a temporary node serves where they lie.
+  private func held(by source: OldData) throws -> [ShardCopy] {
+    let (service, journal) = (source.owner.service, try repair.journal())
+    return journal.inventory.shards.filter {
+      !journal.read.contains($0.key) && !gone.contains($0)
+        && ShardGathering.isServed($0, by: service, slots: slots[service] ?? [:])
+    }
+  }
+
+  private mutating func gather(
+    into source: OldData, from unsettled: [ShardCopy], usesAnySlot: Bool
+  ) throws -> [ShardCopy] {
+    let own = try held(by: source)
+    let excluded: Set<ShardCopy> = tried.union(own)
+    let gathering = ShardGathering(
+      slots: slots[source.owner.service] ?? [:], held: own,
+      candidates: unsettled.filter { !excluded.contains($0) }, usesAnySlot: usesAnySlot)
+    try repair.gather(gathering, into: source.owner, aside: sources.map(\.owner.service))
+    tried.formUnion(gathering.moves.map(\.copy))
+    return gathering.moves.map(\.copy)
+  }
+
+  /// Copies, and notes the shards as read where objects of their collection were compared.
+  private func settle(
+    _ served: [ShardCopy], from opened: [OldData], collections: [String],
+    copy: (ClusterCopy) -> CopyReport
+  ) throws {
+    let host = repair.host
+    var all = ClusterCopy(
+      from: opened.compactMap(\.node.base), to: [try repair.base(of: target)],
+      transport: repair.transport, sleep: { host.pause($0) }, isInterrupted: { host.isInterrupted })
+    all.collections = collections
+    for node in opened.map(\.node) + [target] {
+      all.ownBearers[try repair.base(of: node)] = try repair.acceptedKey(of: node)
+    }
+    let report = copy(all)
+    guard report.isRecovered else {
+      throw RepairError.failed(
+        "not all old data is in the cluster; it stays in \(ClusterRepair.asideFolder). Mend what "
+          + "is named above, and run the script again")
+    }
+    var read: [ShardCopy] = []
+    for collection in report.collections where collection.tally.compared > 0 {
+      read += served.filter { $0.folder == collection.name.lowercased() }
+    }
+    try repair.record { $0.read.formUnion(read.map(\.key)) }
+  }
+}

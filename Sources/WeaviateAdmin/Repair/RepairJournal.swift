@@ -1,0 +1,102 @@
+import JSON
+import Weaviate
+
+/// What the commands of one repair tell each other, through a file in the current folder.
+struct RepairJournal: Equatable, Sendable {
+  /// How far the repair of a split has come; each value says what is done.
+  enum Stage: String, CaseIterable, Comparable, Sendable {
+    case none, listed, stopped, moved, started, recovered, finished
+
+    static func < (left: Self, right: Self) -> Bool {
+      allCases.prefix { $0 != right }.contains(left)
+    }
+  }
+
+  var stage: Stage = .none
+  /// The services whose data is set aside.
+  var aside: [String] = []
+  var inventory = Inventory()
+  /// The shards that a temporary node served to a copy that compared them.
+  var read: Set<ShardCopy.Key> = []
+  /// The shards that were put back into the cluster as they were.
+  var restored: Set<ShardCopy.Key> = []
+  /// The collections that the user accepts with the settings they have in the cluster.
+  var accepted: [String] = []
+  /// The containers that the repair stopped and has to start again, each with its service.
+  var clients: [String: String] = [:]
+  /// The collections whose async replication the repair switched on.
+  var switchedOn: [String] = []
+  /// What is lost, or may be, each as a sentence.
+  var losses: [String] = []
+
+  /// Whether there is an inventory that is not settled yet.
+  var isOpen: Bool { stage != .none && stage != .finished }
+
+  /// Opens an inventory of data that leaves a node and has to return to it, for `verify` to settle.
+  mutating func expectInPlace(_ shards: [ShardCopy], _ schema: [JSONValue]?, on service: String) {
+    if !isOpen { (stage, aside, inventory, read, restored) = (.recovered, [], Inventory(), [], []) }
+    guard aside.isEmpty else { return }
+    if let schema { inventory.schemas[service] = schema }
+    inventory.shards =
+      inventory.shards.filter { $0.service != service } + inventory.withoutDamaged(shards)
+  }
+
+  var text: String {
+    func list(_ texts: [String]) -> JSONValue { .array(texts.map(JSONValue.string)) }
+    let members: [String: JSONValue] = [
+      "format": .number(1), "stage": .string(stage.rawValue), "aside": list(aside),
+      "schemas": .object(inventory.schemas.mapValues(JSONValue.array)),
+      "shards": .array(inventory.shards.map(\.json)), "read": list(read.sorted()),
+      "restored": list(restored.sorted()), "accepted": list(accepted),
+      "clients": .object(clients.mapValues(JSONValue.string)), "switchedOn": list(switchedOn),
+      "losses": list(losses),
+    ]
+    return JSONValue.object(members).line + "\n"
+  }
+}
+
+extension RepairJournal {
+  /// Nil unless all of the text can be read: a shard that is left out would never be missed.
+  init?(_ text: String) {
+    guard let value = JSONValue(text.utf8), value["format"]?.integer == 1,
+      let stage = Stage(rawValue: value["stage"]?.string ?? ""), let shards = value["shards"]
+    else { return nil }
+    func list(_ name: String) -> [String] { (value[name]?.elements ?? []).compactMap(\.string) }
+    self.init()
+    self.stage = stage
+    inventory.schemas = (value["schemas"]?.members ?? [:]).mapValues(\.elements)
+    inventory.shards = shards.elements.compactMap(ShardCopy.init)
+    guard inventory.shards.count == shards.elements.count else { return nil }
+    (aside, accepted) = (list("aside"), list("accepted"))
+    (read, restored) = (Set(list("read")), Set(list("restored")))
+    (switchedOn, losses) = (list("switchedOn"), list("losses"))
+    clients = (value["clients"]?.members ?? [:]).compactMapValues(\.string)
+  }
+}
+
+extension ClusterRepair {
+  /// A folder can hold several projects, and a project several clusters.
+  var journalPath: String { "\(project)-\(nodes.first?.service ?? "")-repair.json" }
+
+  func journal() throws -> RepairJournal {
+    guard host.size(of: journalPath) != nil else { return RepairJournal() }
+    guard let journal = host.read(journalPath).flatMap(RepairJournal.init) else {
+      throw RepairError.failed(
+        "\(journalPath), the record of a repair, cannot be read; run this command as the user who "
+          + "began the repair, or remove the file if it is damaged")
+    }
+    return journal
+  }
+
+  /// Changes the journal, and writes it if it differs.
+  func record(_ change: (inout RepairJournal) -> Void) throws {
+    let before = try journal()
+    var after = before
+    change(&after)
+    if after != before { try host.write(after.text, to: journalPath) }
+  }
+
+  func recordLoss(_ sentence: String) throws {
+    try record { if !$0.losses.contains(sentence) { $0.losses.append(sentence) } }
+  }
+}

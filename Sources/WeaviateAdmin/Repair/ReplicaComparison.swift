@@ -1,0 +1,96 @@
+import JSON
+import Weaviate
+
+/// One object that the nodes do not hold alike.
+struct ReplicaDifference: Hashable, Sendable {
+  var id: String
+  /// For each node the time of its version; nil where it lacks the object.
+  var versions: [Int?]
+
+  /// The differences between pages that begin at the same id, as far as all of them reach.
+  ///
+  /// `end` is the last id that was compared; nil if all pages are empty.
+  static func all(in pages: [[String: Int]]) -> (differences: [ReplicaDifference], end: String?) {
+    guard let end = pages.compactMap({ $0.keys.max() }).min() else { return ([], nil) }
+    let ids: [String] = Set(pages.flatMap(\.keys)).filter { $0 <= end }.sorted()
+    let all = ids.map { id in ReplicaDifference(id: id, versions: pages.map { $0[id] }) }
+    return (all.filter { Set($0.versions).count > 1 }, end)
+  }
+}
+
+/// Comparing replicas by ids and versions, one page at a time.
+///
+/// A listing shows what the asked node holds itself, and repairs nothing.
+extension ClusterRepair {
+  /// Visits the objects that differ; one that a client changes meanwhile does not count.
+  func forEachDifference(
+    in partition: CopyPartition, _ visit: (ReplicaDifference) throws -> Void
+  ) throws {
+    var (after, limit) = ("", 500)
+    while true {
+      func compare() throws -> (differences: [ReplicaDifference], end: String?) {
+        ReplicaDifference.all(
+          in: try nodes.map { try versions(of: partition, after: after, limit: &limit, on: $0) })
+      }
+      let first = try compare()
+      guard let end = first.end else { return }
+      if !first.differences.isEmpty {
+        let lasting = Set(try compare().differences)
+        for difference in first.differences where lasting.contains(difference) {
+          try visit(difference)
+        }
+      }
+      after = end
+    }
+  }
+
+  /// What each node lacks or holds in an older version; nil if the replicas agree.
+  func replicaProblem(of partition: CopyPartition) throws -> String? {
+    var lacking = [Int](repeating: 0, count: nodes.count)
+    var older = lacking
+    try forEachDifference(in: partition) { difference in
+      let newest: Int? = difference.versions.compactMap { $0 }.max()
+      for (index, version) in difference.versions.enumerated() where version != newest {
+        if version == nil { lacking[index] += 1 } else { older[index] += 1 }
+      }
+    }
+    let parts: [String] = nodes.indices.flatMap { index -> [String] in
+      let service = nodes[index].service
+      return (lacking[index] > 0 ? ["\(service) lacks \(lacking[index]) objects"] : [])
+        + (older[index] > 0 ? ["\(service) has \(older[index]) in an older version"] : [])
+    }
+    guard !parts.isEmpty else { return nil }
+    return "the replicas of \(partition.displayName) differ (\(parts.joined(separator: ", ")))"
+  }
+
+  /// One page as update times by id; `limit` shrinks if the node refuses a page of that size.
+  private func versions(
+    of partition: CopyPartition, after: String, limit: inout Int, on node: RepairNode
+  ) throws -> [String: Int] {
+    while true {
+      let query = "class=\(partition.collection)&limit=\(limit)&after=\(after)"
+      let response = try send(node, "/v1/objects?\(query)\(partition.tenantQuery)")
+      guard response.status == 200, let page = JSONValue(response.body, leavingOut: ["properties"])
+      else {
+        guard limit > 1 else {
+          throw RepairError.failed(
+            "\(node.service) cannot list \(partition.displayName): \(response.message)")
+        }
+        limit = max(1, limit / 8)
+        continue
+      }
+      var versions: [String: Int] = [:]
+      for object in page["objects"]?.elements ?? [] {
+        guard let id = object["id"]?.string, id > after, Self.isID(id) else {
+          throw RepairError.failed("\(node.service) lists \(partition.displayName) out of order")
+        }
+        versions[id] = object["lastUpdateTimeUnix"]?.integer ?? 0
+      }
+      return versions
+    }
+  }
+
+  static func isID(_ text: String) -> Bool {
+    text.allSatisfy { $0.isASCII && $0.isHexDigit || $0 == "-" }
+  }
+}

@@ -1,0 +1,33 @@
+/// Shards without objects in a collection whose other shards have some.
+///
+/// Ids are spread evenly by their hash, so the other shards tell how much the empty ones should hold.
+struct ShardLoss: Equatable, Sendable {
+  let collection: String
+  private let empty: Int
+  private let total: Int
+  /// The objects in the other shards.
+  private let objects: Int
+
+  /// Nil unless some shards are empty and others are not.
+  init?(collection: String, empty: Int, total: Int, objects: Int) {
+    guard empty > 0, empty < total, objects > 0 else { return nil }
+    (self.collection, self.empty, self.total) = (collection, empty, min(total, 1 << 20))
+    self.objects = min(objects, 1 << 40)
+    guard empty < self.total else { return nil }
+  }
+
+  /// The probability that no object would have fallen into these shards.
+  private var chance: Double {
+    let miss = Double(total - empty) / Double(total)
+    return (0..<min(objects, 100_000)).reduce(1.0) { chance, _ in chance * miss }
+  }
+
+  var isCertain: Bool { chance * Double(total) < 0.001 }
+  var isLikely: Bool { chance * Double(total) < 0.1 }
+
+  var sentence: String {
+    let estimate: Int = max(1, objects * empty / (total - empty))
+    return "\(collection) \(isCertain ? "has lost" : "may have lost") about \(estimate) objects: "
+      + "\(empty) of its \(total) shards hold none on any node, and the others hold \(objects)"
+  }
+}
