@@ -58,8 +58,8 @@ remedy:
     - do: Stop the nodes, and save the data from their containers
       for-each: found.mounts
       why: >-
-        stop the clients first; data on a tmpfs is copied while the node still runs. It belongs
-        on {found.mounts}
+        the project's clients are stopped too; pause all others first. Data on a tmpfs is copied
+        while the node still runs. It belongs on {found.mounts}
       command: '{cluster:save} --from-container --yes'
       otherwise: []
     - do: Put the data path on the volume
@@ -70,14 +70,7 @@ remedy:
       command: '{cluster:load} --into {found.mounts} --yes {service}'
       otherwise: []
     - do: Start the nodes with the new settings
-      unless: [weaviate/api/holds-nothing]
       command: '{compose} up -d'
-    - do: Start the nodes with the new settings
-      why: data from an older container replaces the empty copy; this is done only once
-      command: |-
-        for s in {weaviate.services}; do [ ! -s $s-old.tar ] || [ ! -d $s-data ] || [ -e $s-data-empty ] || { mv $s-data $s-data-empty && mkdir $s-data && tar -C $s-data -xf $s-old.tar; }; done
-        {compose} up -d
-      when: [weaviate/api/holds-nothing]
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

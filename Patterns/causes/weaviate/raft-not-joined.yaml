@@ -124,6 +124,9 @@ remedy:
   title: Keep one node's data, join the others to it, and copy back their data
   danger:
     - text: >-
+        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
+        them again at the end; pause all others first.
+    - text: >-
         Do not just add the settings and restart: the separate histories would be merged, and
         collections would be lost without an error. Do not upgrade first either.
     - text: >-
@@ -133,7 +136,7 @@ remedy:
     - compose/weaviate/raft-join-unset
     - compose/weaviate/raft-expect-low
   steps:
-    - do: Save the schema of every node, stop them, and move the data of {weaviate.aside.services} aside
+    - do: List what the nodes hold, stop clients and nodes, and move the data of {weaviate.aside.services} aside
       why: it stays in the folder before-repair of the same volume; nothing is deleted
       command: '{cluster:set-aside} --yes {weaviate.aside.services}'
     - do: Give all nodes the same RAFT settings
@@ -147,19 +150,19 @@ remedy:
       command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --yes {weaviate.aside.services}'
     - do: Copy the old data of the other nodes into the cluster
       when: [weaviate/api/collection-in-several]
-      why: >-
-        nodes stored objects for each other, so these shards are put back first. Applications
-        must not write until this step is done
+      why: nodes stored objects for each other, so these shards are put back first
       command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --shared --yes {weaviate.aside.services}'
     - do: Fill the replicas
-      why: before 1.38, a replica does not get the objects that it missed by itself
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []
-    - do: Check for one cluster whose replicas agree and whose objects can be read
+    - do: Check for one cluster that has all the listed data, and start the clients again
       command: '{cluster:verify}'
       otherwise: []
 source: recordings seed-no-raft, naive-raft-fix, safe-repair; weaviate/weaviate cluster/bootstrap @v1.32.5

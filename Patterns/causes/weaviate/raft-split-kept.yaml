@@ -44,13 +44,16 @@ remedy:
   title: Keep one cluster, join the others to it, and copy back their data
   danger:
     - text: >-
+        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
+        them again at the end; pause all others first.
+    - text: >-
         Do not keep restarting the nodes, and do not upgrade: any start can merge the separate
         histories and lose collections without an error.
     - text: >-
         Keep the folders before-repair until you are sure that nothing is missing. A deleted object
         comes back if an old node still has it.
   steps:
-    - do: Save the schema of every node, stop them, and move the data of {weaviate.aside.services} aside
+    - do: List what the nodes hold, stop clients and nodes, and move the data of {weaviate.aside.services} aside
       why: it stays in the folder before-repair of the same volume; nothing is deleted
       command: '{cluster:set-aside} --yes {weaviate.aside.services}'
     - do: Start the nodes in order
@@ -62,19 +65,19 @@ remedy:
       command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --orphans --yes {weaviate.aside.services}'
     - do: Copy the old data of the other nodes into the cluster
       when: [weaviate/api/collection-in-several]
-      why: >-
-        nodes stored objects for each other, so these shards are put back first. Applications
-        must not write until this step is done
+      why: nodes stored objects for each other, so these shards are put back first
       command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --shared --orphans --yes {weaviate.aside.services}'
     - do: Fill the replicas
-      why: before 1.38, a replica does not get the objects that it missed by itself
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'
       otherwise: []
-    - do: Check for one cluster whose replicas agree and whose objects can be read
+    - do: Check for one cluster that has all the listed data, and start the clients again
       command: '{cluster:verify} --orphans'
       otherwise: []
 source: weaviate/weaviate cluster/bootstrap/bootstrap.go @v1.32.5; recordings split-restarted, patch-upgrade-of-a-split

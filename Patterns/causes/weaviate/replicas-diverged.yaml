@@ -73,7 +73,9 @@ remedy:
       when: [compose/weaviate/async-replication-disabled]
       command: '{cluster:restart} --yes'
     - do: Fill the replicas
-      why: before 1.38, a replica does not get the objects that it missed by itself
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

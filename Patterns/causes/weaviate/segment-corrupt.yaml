@@ -53,7 +53,7 @@ next-check:
     {compose} logs {weaviate/storage/segment-corrupt} | grep -iE 'segment|shard'
   why: the line names the shard and the file
 remedy:
-  title: Replace the damaged replica from a healthy one
+  title: Move the damaged files aside, and refill them where a replica exists
   danger:
     - text: >-
         Do not move away a whole shard of a collection with replication factor 1: all its objects
@@ -64,14 +64,14 @@ remedy:
       versions: "<1.37.0"
       why: >-
         a replica moves only if all undamaged nodes count the same objects. The objects in a
-        file without a copy are lost; send them again. Nothing is deleted
+        file without a copy are lost; only a backup or an import brings them back. Nothing is deleted
       command: '{cluster:repair-shards} {weaviate.segment-options} --yes {weaviate.with-damaged-shards.services}'
     - do: Move the damaged replica aside, or only the damaged file if there is no other copy
       when: [weaviate/storage/segment-of-shard]
       versions: ">=1.37.0"
       why: >-
         a replica moves only if all undamaged nodes count the same objects. The objects in a
-        file without a copy are lost; send them again. Nothing is deleted
+        file without a copy are lost; only a backup or an import brings them back. Nothing is deleted
       command: '{cluster:repair-shards} {weaviate.segment-options} --whole-collection --yes {weaviate.with-damaged-shards.services}'
     - do: Rename the property length files that are empty or cut off
       when: [weaviate/storage/property-lengths-corrupt]
@@ -85,7 +85,9 @@ remedy:
         - do: Find the shards that do not load, and the reason, in the log
           command: '{logs}'
     - do: Fill the replicas
-      why: before 1.38, a replica does not get the objects that it missed by itself
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read
