@@ -45,6 +45,7 @@ class Store:
 class Stack:
     """`state` says what is wrong; its keys are the attributes with a default below."""
     tmpfs = full = alone = down = ()   # services
+    stale = unindexed = ()      # services with old versions of objects, or an empty vector index
     joining = stays_full = read_only = unreadable = split = False
     enlarged = False            # whether a full tmpfs gets room
     emptied = False             # whether the volumes start empty
@@ -278,7 +279,7 @@ class Stack:
         names = [config[owner]["environment"]["CLUSTER_HOSTNAME"]] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
         if path.startswith(".well-known"): return (503 if service in self.alone and not owner and path.endswith("ready") else 200), {}
         if service in self.keys and authorization != f"Bearer {self.keys[service]}": return 401, {"code": 401, "message": "unauthorized: invalid api key"}
-        if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderId": name if self.split else names[-1]} for name in names]}
+        if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderAddress": f"{owner or 'cluster'}:8300", "leaderId": name if self.split else names[-1]} for name in names]}
         if path.startswith("nodes"):
             def shards(node): return [{"class": name, "name": shard, "vectorIndexingStatus": "READONLY" if self.read_only and shard == "a" else "READY"} for name in store.schema for shard in self.shards(owner, node, name)]
             return 200, {"nodes": [{"name": name, "shards": shards(name), "status": "HEALTHY"} for name in names]}
@@ -286,11 +287,12 @@ class Stack:
         if path == "replication/replicate/list": return 200, [{"collection": "Article", "status": {"state": self.copy}}]
         if path == "replication/sharding-state" and owner: return 404, {}
         if path == "replication/sharding-state": return (200, {"shardingState": {"shards": [{"replicas": [self.owner], "shard": "a"}]}}) if self.owner else (404, {})
-        if path == "batch/objects":
-            objects = json.loads(body)["objects"]
+        if path == "batch/objects" or path.startswith("objects") and method != "GET":
+            objects = json.loads(body).get("objects") or [json.loads(body)]
             for one in objects:
                 self.note("write", one["class"], one["id"][7], one["properties"]["title"], "through", who)
                 store.objects[one["class"]][one["id"]] = one["properties"]["title"], 9000
+            if path != "batch/objects": return 200, store.shown(one["class"], one["id"])
             return 200, [{"id": one["id"], "result": {"status": "SUCCESS"}} for one in objects]
         if method != "GET": return self.write(store, who, method, path, json.loads(body or "{}"), config)
         if path == "schema": return 200, {"classes": list(store.schema.values())}
@@ -300,6 +302,7 @@ class Stack:
             if owner and self.unreadable and store.schema[name]["replicationConfig"]["factor"] > 1: return 500, {"error": [{"message": "resolve node name to host"}]}
             if owner and not (self.home / "volumes" / owner / "before-repair" / name.lower()).exists():
                 for shard in range(store.schema[name].get("shardingConfig", {}).get("desiredCount", 0)): (self.home / "volumes" / owner / "before-repair" / name.lower() / f"new{shard}").mkdir(parents=True)
+            if service in self.stale and not owner: return 200, {"objects": [store.shown(name, id) | {"lastUpdateTimeUnix": 1} for id in sorted(store.objects[name]) if id > query.get("after", "")]}
             return 200, {"objects": [store.shown(name, id) for id in sorted(store.objects[name]) if id > query.get("after", "")][:int(query["limit"])]}
         parts = path.split("/")
         return (200, store.shown(*parts[1:])) if parts[0] == "objects" and parts[2] in store.objects.get(parts[1], {}) else (404, {})
@@ -314,8 +317,8 @@ class Stack:
         if "Aggregate" in body:
             count = len(store.objects.get(name, {})) if owner or name != "Article" else self.counts.get(service, len(store.objects.get(name, {})))
             return 200, {"errors": [{"message": "closed"}]} if count is None else {"data": {"Aggregate": {name: [{"meta": {"count": count}}]}}}
-        first = "nearObject" in body or 'after:\\"\\"' in body
-        if first and "consistencyLevel:ALL" in body: self.note("read at ALL", name, "through", service); self.counts = {}
+        first = "nearObject" in body and service not in self.unindexed or 'after:\\"\\"' in body
+        if first and "consistencyLevel:ALL" in body: self.note("read at ALL", name, "through", service); self.counts, self.stale = {}, ()
         return 200, {"data": {"Get": {name: [{"_additional": {"id": id}} for id in store.objects.get(name, {}) if first]}}}
 
     def write(self, store, who, method, path, body, config):

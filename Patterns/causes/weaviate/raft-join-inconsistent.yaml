@@ -67,7 +67,7 @@ remedy:
     - compose/weaviate/raft-expect-low
     - compose/weaviate/raft-expect-differs
   steps:
-    - do: List what the nodes hold, stop clients and nodes, and move the data of {weaviate.aside.services} aside
+    - do: Save the schema of every node, list its shards, stop clients and nodes, and move the data of {weaviate.aside.services} aside
       why: it stays in the folder before-repair of the same volume; nothing is deleted
       command: '{cluster:set-aside} --yes {weaviate.aside.services}'
     - do: Give all nodes the same RAFT settings

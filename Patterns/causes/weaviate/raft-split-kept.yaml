@@ -53,7 +53,7 @@ remedy:
         Keep the folders before-repair until you are sure that nothing is missing. A deleted object
         comes back if an old node still has it.
   steps:
-    - do: List what the nodes hold, stop clients and nodes, and move the data of {weaviate.aside.services} aside
+    - do: Save the schema of every node, list its shards, stop clients and nodes, and move the data of {weaviate.aside.services} aside
       why: it stays in the folder before-repair of the same volume; nothing is deleted
       command: '{cluster:set-aside} --yes {weaviate.aside.services}'
     - do: Start the nodes in order

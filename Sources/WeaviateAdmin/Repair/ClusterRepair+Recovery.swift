@@ -95,7 +95,8 @@ extension ClusterRepair {
       guard let name = current["class"]?.string, kept[name] == nil,
         !journal.accepted.contains(name)
       else { continue }
-      let differences = SettingsDifference.nearest(old: old[name] ?? [], new: current)
+      let differences = Inventory.differences(
+        of: current, from: old[name] ?? [], nodes: nodes.count)
       guard !differences.isEmpty else { continue }
       let again = command(
         "recover --yes", ["--to", target.service, "--into-existing", name] + journal.aside)
@@ -123,7 +124,9 @@ extension ClusterRepair {
     }
     // A reference needs the collection that it refers to.
     for settings in absent {
-      for reference in settings.partition.references.keys.sorted().compactMap(settings.property) {
+      let references = settings.partition.references
+      for reference in settings.properties where references[reference["name"]?.string ?? ""] != nil
+      {
         try require(target, "/v1/schema/\(settings.name)/properties", .post, body: reference.line)
       }
     }

@@ -84,6 +84,17 @@ struct Inventory: Equatable, Sendable {
       .filter { NodeQuery.isPlain($0.key) }
   }
 
+  /// How a collection differs in meaning from the nearest of its old settings.
+  ///
+  /// A missing property or vector does not count: a copy adds it.
+  static func differences(of current: JSONValue, from old: [JSONValue], nodes: Int) -> [String] {
+    guard let current = CollectionSettings(current) else { return [] }
+    let all: [[String]] = old.compactMap(CollectionSettings.init).map {
+      SettingsComparison($0, current, targetNodes: nodes, skipsAbsentParts: true).differences
+    }
+    return all.min { $0.count < $1.count } ?? []
+  }
+
   /// Leaves out the replicas that `repair-shards` moved, unless a collection has that name.
   func withoutDamaged(_ found: [ShardCopy]) -> [ShardCopy] {
     settings().keys.contains { $0.lowercased() == "damaged" }

@@ -41,18 +41,13 @@ private func copy(_ service: String, _ shard: String, bytes: Int = 1) -> ShardCo
   @Test(arguments: ["", "{}", #"{"format":1,"stage":"moved","shards":[["n1","..","a",1]]}"#])
   func aDamagedJournalIsRefused(text: String) { #expect(RepairJournal(text) == nil) }
 
-  @Test func aGuessedSettingIsADifference() {
-    let old = json(#"{"properties":[{"name":"description","tokenization":"field"}]}"#)
-    let new = json(#"{"properties":[{"name":"x"},{"name":"description","tokenization":"word"}]}"#)
-    #expect(
-      SettingsDifference.all(old: old, new: new)
-        == [#"properties.description.tokenization is "word" instead of "field""#])
-  }
-
-  @Test func whatARepairChangesIsNoDifference() {
-    let old = json(#"{"description":"a","replicationConfig":{"factor":3,"asyncEnabled":false}}"#)
-    let new = json(#"{"description":"b","replicationConfig":{"factor":3,"asyncEnabled":true}}"#)
-    #expect(SettingsDifference.all(old: old, new: new) == [])
+  @Test(arguments: [(["field"], 1), (["field", "word"], 0), ([], 0)])
+  func aCollectionMustHaveOneOfItsOldSettings(old: [String], differences: Int) {
+    func settings(_ tokenization: String) -> JSONValue {
+      json(#"{"class":"Docs","properties":[{"name":"a","tokenization":"\#(tokenization)"}]}"#)
+    }
+    let found = Inventory.differences(of: settings("word"), from: old.map(settings), nodes: 3)
+    #expect(found.count == differences)
   }
 }
 
