@@ -179,6 +179,9 @@
   ports: [9092]
   schemes: [kafka]
   hints: [KAFKA]
+  data-path: /tmp/kafka-logs
+  data-variable: KAFKA_LOG_DIRS
+  declares-volume: false
   user: appuser
   family: kafka
   name-parts: [kafka]

@@ -33,10 +33,12 @@ package struct ComposePatch: Sendable {
   /// - Complexity: Reads the project a few times per change.
   package init(
     _ changes: [SettingChange], files: [String] = [], environment: [String: String] = [:],
-    readFile: ComposeProject.FileReader
+    environmentFiles: [String]? = nil, readFile: ComposeProject.FileReader
   ) throws(ComposePatchError) {
     let result = withoutActuallyEscaping(readFile) { readFile in
-      let edited = EditedFiles(files: files, environment: environment, readFile: readFile)
+      let edited = EditedFiles(
+        files: files, environment: environment, environmentFiles: environmentFiles,
+        readFile: readFile)
       return Result { () throws(ComposePatchError) in try ComposePatch(changes, edited) }
     }
     self = try result.get()

@@ -85,10 +85,9 @@ struct EditPlanner {
         try settingVariable(use.name, wanted, value, in: origin.file)
       }
     case .unset, .required:
-      let folder = ProjectPath.folder(of: project.files.first ?? "")
       list.attempt(note) { () throws(EditError) in
         try settingVariable(
-          use.name, wanted, value, in: ProjectPath.joined(folder, ".env") ?? ".env")
+          use.name, wanted, value, in: project.environmentFiles.last ?? ".env")
       }
     case .defaulted where !value.contains { "${}".contains($0) }:
       list.attempt(note) { () throws(EditError) in

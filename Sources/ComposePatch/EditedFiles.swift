@@ -12,14 +12,17 @@ struct EditedFiles {
   let first: ComposeProject
 
   init(
-    files: [String], environment: [String: String], readFile: @escaping ComposeProject.FileReader
+    files: [String], environment: [String: String], environmentFiles: [String]?,
+    readFile: @escaping ComposeProject.FileReader
   ) {
     self.files = files
     self.environment = environment
     self.readFile = readFile
     // A reader may unpack an archive each time, and a patch reads the project many times.
     var read: [String: [UInt8]?] = [:]
-    first = ComposeProject(files: files, environment: environment, profiles: ["*"]) { path in
+    first = ComposeProject(
+      files: files, environment: environment, profiles: ["*"], environmentFiles: environmentFiles
+    ) { path in
       let bytes = readFile(path)
       read[path] = .some(bytes)
       return bytes
@@ -34,7 +37,8 @@ struct EditedFiles {
   /// The project as the edited files give it; services of all profiles count.
   var project: ComposeProject {
     ComposeProject(
-      files: files, environment: environment, profiles: ["*"], readFile: { bytes($0) })
+      files: files, environment: environment, profiles: ["*"],
+      environmentFiles: first.environmentFiles, readFile: { bytes($0) })
   }
 
   func text(_ path: String) throws(EditError) -> ComposeText {

@@ -36,6 +36,7 @@ extension ContainerInspection {
     service = isOneOff ? name : labels["com.docker.compose.service"] ?? name
     project = labels["com.docker.compose.project"]
     image = config["Image"].text ?? ""
+    imageID = json["Image"].text ?? ""
     created = Self.time(json["Created"])
     environment = config["Env"].texts
     entrypoint = config["Entrypoint"].texts

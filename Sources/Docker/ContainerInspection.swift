@@ -16,6 +16,8 @@ package struct ContainerInspection: Equatable, Sendable {
   package var project: String?
   /// The configured image (`postgres:15`).
   package var image = ""
+  /// The id of the image that it was made from.
+  package var imageID = ""
   package var created: Timestamp?
   /// `NAME=value`, in the order of the engine.
   package var environment: [String] = []

@@ -14,4 +14,7 @@ package struct ContainerLimits: Equatable, Sendable {
   /// Bytes of `/dev/shm`; the engine's default is 64 MiB.
   var sharedMemory: Int?
   var ulimits: [Ulimit] = []
+
+  /// The soft limit of open files, if one was set.
+  package var openFiles: Int? { ulimits.first { $0.name == "nofile" }?.soft }
 }

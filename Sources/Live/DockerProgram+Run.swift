@@ -15,10 +15,12 @@ extension DockerProgram {
   ///
   /// The environment is passed whole, since compose reads variables from it.
   package func run(
-    _ arguments: [String], environment: [String: String], seconds: Double, limit: Int = 16 << 20
+    _ arguments: [String], environment: [String: String], seconds: Double, limit: Int = 16 << 20,
+    joinsErrors: Bool = true
   ) -> Result {
     let job = ProcessBatch.Job(
-      [name] + arguments, errors: .joined, timeout: seconds, maxOutputBytes: limit)
+      [name] + arguments, errors: joinsErrors ? .joined : .discarded, timeout: seconds,
+      maxOutputBytes: limit)
     let result = ProcessBatch(environment: environment).run(job)
     return Result(status: result.status, output: result.output)
   }

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Diagnosis
 
@@ -15,9 +16,9 @@ struct Activation {
         && text.mountedFiles(of: service).contains { files[$0.path] != nil }
     }
     return [
-      step("Build and recreate", ["up", "-d", "--no-deps", "--build"], rebuilt.map { [$0] } ?? []),
-      step("Recreate", ["up", "-d", "--no-deps"], recreated),
-      step("Restart", ["restart"], restarted.map(\.name)),
+      step("Build and recreate", .recreate(.built), rebuilt.map { [$0] } ?? []),
+      step("Recreate", .recreate(.named), recreated),
+      step("Restart", .restart, restarted.map(\.name)),
     ].compactMap { $0 }
   }
 
@@ -38,18 +39,63 @@ struct Activation {
     }) {
       reached.insert(next.name)
     }
-    return step("Start", ["up", "-d", "--no-recreate"], reached.intersection(down).sorted())
+    return step("Start", .start, reached.intersection(down).sorted())
   }
 
-  private func step(_ verb: String, _ arguments: [String], _ services: [String]) -> Remedy.Step? {
-    guard !services.isEmpty else { return nil }
-    var step = Remedy.Step("\(verb) \(services.joined(separator: ", "))")
-    let names = services.compactMap(ShellWord.quoted)
-    guard names.count == services.count,
-      let compose = evidence.composeCommand
-    else { return step }
-    step.command = ([compose] + arguments + names).joined(separator: " ")
-    step.operation = .compose([arguments + services])
+  /// A step with the services added that live in a namespace of one that it renews.
+  ///
+  /// A container with `network_mode: service:vpn` would otherwise stay in the namespace of the old
+  /// container, running and cut off.
+  func includingSharers(_ step: Remedy.Step) -> Remedy.Step {
+    var step = step
+    let named = step.operations.count
+    var index = 0
+    while index < step.operations.count {
+      let operation = step.operations[index]
+      index += 1
+      guard operation.recreates || operation.action == .restart else { continue }
+      for name in text.project.sharers(of: operation.service.service)
+      where !step.operations.contains(where: { $0.service.service == name }) {
+        guard text.project[service: name]?.isActive == true, let service = evidence.stack[name]
+        else {
+          continue
+        }
+        step.operations.append(
+          evidence.stack.operation(operation.recreates ? .recreate(.named) : .restart, on: service))
+      }
+    }
+    let added = step.operations[named...].map(\.service.service)
+    if !added.isEmpty {
+      step.action += ", and \(added.joined(separator: ", ")) in the same namespace"
+    }
     return step
+  }
+
+  private func step(_ verb: String, _ action: ContainerOperation.Action, _ names: [String])
+    -> Remedy.Step?
+  {
+    guard !names.isEmpty else { return nil }
+    let operations = names.map {
+      evidence.stack.operation(action, on: evidence.stack[$0] ?? KnownService($0))
+    }
+    return Remedy.Step("\(verb) \(names.joined(separator: ", "))", operations: operations)
+  }
+}
+
+extension ComposeProject {
+  /// The services that use the network, process or IPC namespace of a service.
+  func sharers(of name: String) -> [String] {
+    services.filter { service in
+      ["network_mode", "pid", "ipc"].contains { service.node[$0]?.text == "service:\(name)" }
+    }.map(\.name)
+  }
+
+  /// The services that `docker compose restart` restarts together with a service.
+  func followers(of name: String) -> [String] {
+    let restarted = services.filter { service in
+      service.node[path: ["depends_on", name, "restart"]]?.text == "true"
+        || service.links.contains { $0.value.prefix { $0 != ":" } == name }
+    }
+    return (sharers(of: name) + restarted.map(\.name)).distinct()
   }
 }

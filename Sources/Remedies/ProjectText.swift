@@ -4,6 +4,8 @@ package import ComposeFile
 /// The files of a compose project as text, with the lines that configure each service.
 package struct ProjectText {
   let project: ComposeProject
+  /// The path in the project of each file that a bundle keeps under another name.
+  package var movedFiles: [String: String] = [:]
   private let paths: [String]
   private let readFile: ComposeProject.FileReader
 
@@ -28,11 +30,18 @@ package struct ProjectText {
   /// A path of the input as seen from the folder of the compose file.
   func projectPath(_ path: String) -> String {
     let relative = String(path.trimmingPrefix(folder))
+    if let moved = movedFiles[relative] { return moved }
     let isMounted = project.services.flatMap(\.volumes).contains { mount in
       source(of: mount).map { path.isWithin($0) } ?? false
     }
     let isCopy = relative.hasPrefix("files/") && !isMounted && !project.files.contains(path)
     return isCopy ? String(relative.dropFirst("files/".count)) : relative
+  }
+
+  /// The path by which a diff names a file of the input.
+  func shownPath(_ path: String) -> String {
+    let relative = String(path.trimmingPrefix(folder))
+    return movedFiles[relative].map { $0 == relative ? path : $0 } ?? path
   }
 
   // MARK: Reading
@@ -145,7 +154,9 @@ package struct ProjectText {
 
   /// The project as compose reads it with some files edited.
   func project(with edited: [String: [UInt8]]) -> ComposeProject {
-    ComposeProject(files: project.mainFiles, profiles: ["*"]) { edited[$0] ?? readFile($0) }
+    ComposeProject(
+      files: project.mainFiles, profiles: ["*"], environmentFiles: project.environmentFiles
+    ) { edited[$0] ?? readFile($0) }
   }
 
   /// The services whose compose settings differ once some files are edited.

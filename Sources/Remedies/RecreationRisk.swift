@@ -1,28 +1,34 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Findings
 
-/// The risks of restarting or recreating a container, which rule out an automatic remedy.
+/// What restarts and new containers would lose or change, as far as saved evidence shows it.
 struct RecreationRisk {
   let project: ComposeProject
   let evidence: RemedyEvidence
 
-  /// The warnings for the arguments of one `docker compose` call.
-  ///
-  /// `edited` is the project after the remedy: what the remedy itself changes is no surprise.
-  func warnings(for arguments: [String], edited: ComposeProject) -> [String] {
-    let recreates = arguments.first == "up" && !arguments.contains("--no-recreate")
-    guard recreates || arguments.first == "restart" else { return [] }
-    return arguments.dropFirst().compactMap { project[service: $0] }.compactMap { service in
-      inMemory(service)
-        ?? (recreates ? inContainer(service) ?? drift(service, edited[service: service.name]) : nil)
+  /// The obstacles to the operations of one remedy; `edited` is the project after its edits.
+  func obstacles(to operations: [ContainerOperation], edited: ComposeProject) -> [Remedy.Obstacle] {
+    let saved = Set(operations.filter(\.savesData).map(\.service.service))
+    let restarted = operations.filter { $0.action == .restart }
+      .flatMap { project.followers(of: $0.service.service) }
+    let ended = operations.filter { $0.endsProcess && $0.action != .stop }.map(\.service.service)
+    let recreated = operations.filter(\.recreates).map(\.service.service)
+    let losses = (ended + restarted).distinct().filter { !saved.contains($0) }.compactMap { name in
+      let warning = edited[service: name].flatMap { service in
+        inMemory(service) ?? (recreated.contains(name) ? inContainer(service) : nil)
+      }
+      return warning.map { Remedy.Obstacle(.unsavedData, service: name, $0) }
     }
+    let renewed = operations.filter { $0.recreates || $0.action == .update }.map(\.service)
+    return losses + renewed.distinct(by: \.service).compactMap(otherChanges)
   }
 
   /// A warning if the data is on a tmpfs, or in a Redis that is started with `--save ""`.
   private func inMemory(_ service: ComposeService) -> String? {
-    let words = service.command?.value ?? []
+    let words = project[service: service.name]?.command?.value ?? []
     let savesNothing =
       service.productKind == "redis" && words.contains(["--save", ""])
       && !words.contains(["--appendonly", "yes"])
@@ -34,8 +40,10 @@ struct RecreationRisk {
 
   /// A warning if a new container would lose the data, or not find it.
   private func inContainer(_ service: ComposeService) -> String? {
-    let path = evidence.findings.all.lazy.filter { $0.subject?.name == service.name }
+    let path =
+      evidence.findings.all.lazy.filter { $0.subject?.name == service.name }
       .compactMap { $0.values["in-container"]?.first }.first
+      ?? evidence.containers(of: service.name).first?.unmountedData
     if let path { return "A new container of \(service.name) loses the data in \(path)." }
     // These servers find their data by their node name, which defaults to the container's id.
     let variable = ["rabbitmq": "RABBITMQ_NODENAME", "weaviate": "CLUSTER_HOSTNAME"]
@@ -45,37 +53,13 @@ struct RecreationRisk {
     return "\(service.name) has no fixed host name, so a new container does not find its data."
   }
 
-  /// A warning if a new container would also pick up unrelated changes to the files.
-  private func drift(_ service: ComposeService, _ edited: ComposeService?) -> String? {
-    let containers = evidence.containers(of: service.name)
-    guard let container = containers.first else { return nil }
-    var differences: [String] = []
-    if let image = service.image?.value, service.build == nil, !container.image.isEmpty,
-      !container.image.hasPrefix("sha256:"), edited?.image?.value == image,
-      !Self.tagged(container.image).hasSuffix(Self.tagged(image))
-    {
-      differences.append("image")
+  /// What else a new container would pick up from the files.
+  private func otherChanges(_ known: KnownService) -> Remedy.Obstacle? {
+    // The analysed files say nothing about a container that was made from others.
+    let isComparable = known.invocation.flatMap { evidence.stack.invocation?.hasSameFiles(as: $0) }
+    guard isComparable ?? true, let container = evidence.containers(of: known.service).first else {
+      return nil
     }
-    if containers.count > service.replicas?.value ?? 1 { differences.append("number of replicas") }
-    for mount in service.volumes where mount.kind != .anonymous {
-      guard let name = container.volumes[mount.target], let source = mount.source else { continue }
-      let declared = project.root["volumes"]?[source]?["name"]?.text ?? source
-      if !name.hasSuffix(declared) { differences.append("volume at \(mount.target)") }
-    }
-    differences += service.environment.filter { variable in
-      !variable.variables.isEmpty
-        && edited?[environment: variable.name]?.value == variable.value
-        && container.environment[variable.name].map { $0 != variable.value } ?? false
-    }.map(\.name)
-    differences += service.unsetPassThroughs.map(\.value).filter {
-      container.environment[$0] != nil
-    }
-    guard !differences.isEmpty else { return nil }
-    return "A new container of \(service.name) would also get another "
-      + "\(differences.prefix(4).joined(separator: ", ")): the files differ from what runs."
-  }
-
-  private static func tagged(_ image: String) -> String {
-    image.split(separator: "/").last?.contains(":") == true ? image : image + ":latest"
+    return OtherChanges(of: container, in: project).obstacle
   }
 }

@@ -1,3 +1,4 @@
+package import ComposeFile
 package import Diagnosis
 package import Findings
 
@@ -7,7 +8,15 @@ package struct RemedyEvidence {
   package struct Container: Sendable {
     package var service: String
     package var image = ""
+    /// The entrypoint with its arguments.
     package var command: [String] = []
+    package var entrypoint: [String] = []
+    package var user: String?
+    package var mounts: [ObservedService.Mount]?
+    /// Its published ports, each as `port(address:published:target:)` writes it.
+    package var ports: [String]?
+    /// The folder in which its product keeps data, if nothing is mounted that could hold it.
+    package var unmountedData: String?
     package var environment: [String: String] = [:]
     package var workingDirectory: String?
     /// The names of its volumes, by the path that they are mounted at.
@@ -18,6 +27,12 @@ package struct RemedyEvidence {
     package init(service: String) {
       self.service = service
     }
+
+    /// A port mapping in one spelling: `127.0.0.1:8080:80/tcp`, or `:80/tcp` for any host port.
+    package static func port(address: String, published: String, target: String) -> String {
+      (["", "0.0.0.0"].contains(address) ? "" : address + ":")
+        + "\(published == "0" ? "" : published):\(target)"
+    }
   }
 
   package var stack: KnownStack
@@ -25,9 +40,6 @@ package struct RemedyEvidence {
   package var containers: [Container]
   /// The last lines of a service's log.
   var logTail: (_ service: String) -> [String]
-
-  /// `docker compose` with the options that select the project.
-  var composeCommand: String? { StepScope(stack: stack, services: []).command("{compose}") }
 
   func containers(of service: String) -> [Container] { containers.filter { $0.service == service } }
 

@@ -1,3 +1,5 @@
+import Basics
+import ComposeChecks
 import ComposeFile
 import ComposePatch
 package import Diagnosis
@@ -81,7 +83,7 @@ package struct RemedyPlanner {
     // The order of steps on a Weaviate cluster was proven on live servers, and stays.
     let keepsSteps =
       remedy.cause.hasPrefix("weaviate/")
-      || remedy.steps.contains { $0.command?.contains("docker cp ") ?? false }
+      || remedy.operations.contains { if case .copyOut = $0.action { true } else { false } }
     let editors = keepsSteps ? [] : Self.preferred + (remedy.changes.isEmpty ? Self.others : [])
     for editor in editors {
       guard let proposal = editor.proposal(for: fault),
@@ -99,9 +101,14 @@ package struct RemedyPlanner {
         var writer = StepWriter(StepScope(stack: evidence.stack, services: [service]))
         remedy.steps += writer.steps([template])
       }
-      remedy.warn(proposal.danger.map { [$0] } ?? [])
+      if let danger = proposal.danger {
+        remedy.caution = remedy.caution.map { danger + " " + $0 } ?? danger
+      }
       attach(files, note: proposal.note, to: &remedy)
       return files
+    }
+    if !keepsSteps, fault.isOf(.databaseNotPrepared, .connectionRefused, .nameNotResolved) {
+      remedy.changes = text.project.includingSharedVariables(remedy.changes)
     }
     let files = try files([:], remedy.changes)
     guard !files.isEmpty else { return [:] }
@@ -121,7 +128,9 @@ package struct RemedyPlanner {
   {
     var files = edited
     if !changes.isEmpty {
-      let patch = try ComposePatch(changes, files: text.project.mainFiles) {
+      let patch = try ComposePatch(
+        changes, files: text.project.mainFiles, environmentFiles: text.project.environmentFiles
+      ) {
         edited[$0] ?? text.bytes($0)
       }
       for file in patch.files { files[file.path] = file.after }
@@ -136,54 +145,93 @@ package struct RemedyPlanner {
     var patch = ""
     for (path, after) in files.sorted(by: { $0.key < $1.key }) {
       let before = text.bytes(path) ?? []
-      patch += UnifiedDiff.text(path: path, before: before, after: after)
+      patch += UnifiedDiff.text(path: text.shownPath(path), before: before, after: after)
       remedy.files.append(
         Remedy.EditedFile(path: text.projectPath(path), before: before, after: after))
-      remedy.edits += Remedy.Edit.all(in: path, before: before, after: after, note: note)
+      remedy.edits += Remedy.Edit.all(
+        in: text.shownPath(path), before: before, after: after, note: note)
     }
     remedy.patch = patch
-    remedy.file = files.keys.min()
+    remedy.file = files.keys.min().map(text.shownPath)
   }
 
   // MARK: Automatic remedies
 
   private func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], confidence: Confidence) {
-    if files.isEmpty, remedy.steps.contains(where: { $0.operation == .edit }) { return }
-    let calls = remedy.steps.flatMap(\.operation.calls)
-    guard !calls.isEmpty, !remedy.cause.hasPrefix("weaviate/") else { return }
-    let risk = RecreationRisk(project: text.project, evidence: evidence)
+    guard !remedy.operations.isEmpty else { return }
     let edited = files.isEmpty ? text.project : text.project(with: files)
-    let warnings = calls.flatMap { risk.warnings(for: $0, edited: edited) }
-    remedy.warn(warnings)
-    guard remedy.steps.allSatisfy({ $0.operation != .manual }) else { return }
-    let started = Set(calls.joined()).intersection(text.project.services.map(\.name))
-    if let step = activation.startingDependents(of: started) {
-      remedy.steps.insert(
-        step, at: remedy.steps.lastIndex { !$0.operation.calls.isEmpty }.map { $0 + 1 } ?? 0)
+    let changed = files.isEmpty ? [] : text.servicesChanged(by: files)
+    let isComplete = remedy.steps.allSatisfy {
+      $0.operation != .manual && ($0.operation != .edit || !files.isEmpty)
     }
-    remedy.isAutomatic = warnings.isEmpty && confidence >= .likely
+    // What a person edits by hand may be the image.
+    let keepsImages = remedy.steps.allSatisfy { $0.command != nil || $0.operation != .manual }
+    remedy.steps = remedy.steps.map { step in
+      var step = step.operation == .compose ? activation.includingSharers(step) : step
+      for (index, operation) in step.operations.enumerated() {
+        let name = operation.service.service
+        if operation.action == .update, changed.contains(name) {
+          step.operations[index].action = .recreate(.named)
+        } else if case .recreate(.named, let isForced) = operation.action, keepsImages,
+          step.operation == .compose, hasSameImage(name, in: edited)
+        {
+          step.operations[index].action = .recreate(.same, isForced: isForced)
+        }
+      }
+      if step.operation == .compose {
+        step.command = ContainerOperation.command(of: step.operations)
+      }
+      return step
+    }
+    let started = Set(remedy.operations.filter(\.starts).map(\.service.service))
+    if isComplete, let step = activation.startingDependents(of: started) {
+      let last = remedy.steps.lastIndex { $0.operation == .compose }
+      remedy.steps.insert(step, at: last.map { $0 + 1 } ?? 0)
+    }
+    remedy.obstacles = RecreationRisk(project: text.project, evidence: evidence)
+      .obstacles(to: remedy.operations, edited: edited)
+    remedy.isApplicable =
+      isComplete && confidence >= .likely && !remedy.cause.hasPrefix("weaviate/")
+      && !remedy.operations.contains { [.stop, .recreate(.newest)].contains($0.action) }
   }
-}
 
-extension Remedy {
-  fileprivate mutating func warn(_ warnings: [String]) {
-    for warning in warnings where danger?.contains(warning) != true {
-      danger = danger.map { warning + " " + $0 } ?? warning
-    }
+  /// Whether a service has a container, or may have one, and the edits leave its image alone.
+  private func hasSameImage(_ name: String, in edited: ComposeProject) -> Bool {
+    let (before, after) = (text.project[service: name], edited[service: name])
+    return before?.image?.value == after?.image?.value
+      && before?.platform?.value == after?.platform?.value
+      && (evidence.containers.isEmpty || !evidence.containers(of: name).isEmpty)
   }
 }
 
 extension Remedy.Step {
   /// Whether it edits files, or only starts or recreates containers.
   fileprivate var isEditOrStart: Bool {
-    guard case .compose(let calls) = operation else { return operation == .edit }
-    return calls.allSatisfy { $0.first == "up" || $0.first == "start" }
+    operation == .edit
+      || operation == .compose && operations.allSatisfy { $0.starts && $0.action != .restart }
   }
 }
 
-extension Remedy.Operation {
-  /// The arguments of each `docker compose` call.
-  package var calls: [[String]] {
-    if case .compose(let calls) = self { calls } else { [] }
+extension ComposeProject {
+  /// The changes, also for each service that takes a changed variable from the same place.
+  ///
+  /// The value is then corrected in the shared anchor or env file, and not overridden.
+  fileprivate func includingSharedVariables(_ changes: [SettingChange]) -> [SettingChange] {
+    let shared = changes.flatMap { change -> [SettingChange] in
+      let name = String(change.path.trimmingPrefix("environment."))
+      guard let origin = self[service: change.service]?[environment: name]?.origin else {
+        return []
+      }
+      return services.filter { service in
+        let other = service[environment: name]?.origin
+        return service.productKind == nil && other?.file == origin.file
+          && other?.range == origin.range
+      }.map { service in
+        var copy = change
+        copy.service = service.name
+        return copy
+      }
+    }
+    return (changes + shared).distinct { [$0.service, $0.path] }
   }
 }

@@ -1,40 +1,75 @@
 package import Diagnosis
 package import Findings
 
+/// The cause that a repair is for, as later analyses name it.
+package struct RepairedCause: Sendable {
+  private let id: String
+  private let incident: String?
+
+  package init(id: String, incident: String?) {
+    self.id = id
+    self.incident = incident
+  }
+
+  package func matches(_ cause: CauseScore) -> Bool { cause.id == id && cause.incident == incident }
+}
+
 /// Decides from repeated analyses whether a repair has worked.
 package struct RepairProgress {
   package enum Outcome: Sendable {
     case repaired, notRepaired, notShownYet
+    /// The cause is gone, and the stack fails for another one.
+    case otherFault
   }
 
+  private let cause: RepairedCause
   private let since: Timestamp
   private let timeout: Double
+  private let startTimeout: Double
   /// The seconds after the repair since which the stack has been healthy without a break.
   private var healthySince: Double?
   private var failingSince: Double?
+  /// The seconds after the repair since which no service has been starting.
+  private var startedAfter = 0.0
 
   /// The minimum healthy time, since a crash loop looks healthy between crashes.
   private static let minHealthySeconds = 6.0
   /// The minimum failing time, since clients fail briefly after their server is recreated.
   private static let minFailingSeconds = 30.0
 
-  /// `since` is the time at which the last command of the repair ended.
-  package init(since: Timestamp, timeout: Double) {
-    self.since = since
-    self.timeout = timeout
+  /// Begins to judge a repair.
+  ///
+  /// - Parameters:
+  ///   - cause: The cause that the repair is for.
+  ///   - since: The time at which its last command ended.
+  ///   - timeout: The seconds to wait once its services have started.
+  ///   - startTimeout: The seconds to wait in all.
+  package init(of cause: RepairedCause, since: Timestamp, timeout: Double, startTimeout: Double) {
+    (self.cause, self.since) = (cause, since)
+    (self.timeout, self.startTimeout) = (timeout, startTimeout)
   }
 
   /// Takes the next analysis, nil for one that failed, and returns the outcome once it is known.
-  package mutating func observe(_ assessment: Assessment?, after seconds: Double) -> Outcome? {
-    let isHealthy = assessment?.verdict == .healthy || assessment?.verdict == .recovered
+  package mutating func observe(
+    _ assessment: Assessment?, isStarting: Bool = false, after seconds: Double
+  )
+    -> Outcome?
+  {
+    let isHealthy = !isStarting && [.healthy, .recovered].contains(assessment?.verdict)
     let isFailing = assessment.map(isFailing) ?? false
+    if isStarting { startedAfter = seconds }
     healthySince = isHealthy ? healthySince ?? seconds : nil
-    failingSince = isFailing ? failingSince ?? seconds : nil
+    // Clients fail while their server starts, so that time does not count.
+    failingSince = isFailing && !isStarting ? failingSince ?? seconds : nil
+    let causes = assessment?.causes.filter { $0.confidence >= .likely } ?? []
+    let failure: Outcome =
+      causes.isEmpty || causes.contains(where: cause.matches) ? .notRepaired : .otherFault
     if let healthySince, seconds - healthySince >= Self.minHealthySeconds { return .repaired }
-    if let failingSince, seconds - failingSince >= Self.minFailingSeconds { return .notRepaired }
+    if let failingSince, seconds - failingSince >= Self.minFailingSeconds { return failure }
     // The timeout is extended for a stack that has just become healthy.
-    guard seconds >= timeout, !isHealthy else { return nil }
-    return isFailing ? .notRepaired : .notShownYet
+    let end = isStarting ? startTimeout : min(startedAfter + timeout, startTimeout)
+    guard seconds >= end, !isHealthy else { return nil }
+    return isFailing || failure == .otherFault ? failure : .notShownYet
   }
 
   /// Whether there is evidence of a fault that is newer than the repair.

@@ -196,12 +196,13 @@ private final class ReportRedaction {
 
   private func redact(_ remedy: inout Remedy) {
     hide(&remedy.title)
-    hide(&remedy.danger)
+    hide(&remedy.caution)
+    update(&remedy.obstacles) { hide(&$0.warning) }
     update(&remedy.steps) { step in
       hide(&step.action)
       hide(&step.why)
       hide(&step.withoutDiff)
-      if case .compose = step.operation { step.operation = .compose([]) }
+      step.operations = []
       if holdsHiddenValue(step.verify) { step.verify = nil }
       guard holdsHiddenValue(step.command) else { return }
       step.command = nil

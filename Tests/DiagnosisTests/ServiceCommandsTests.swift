@@ -42,10 +42,10 @@ import Testing
     service.isComposed = true
     var stack = KnownStack(services: [service])
     stack.project = "shop"
-    stack.composeOptions = ["-f", "a b.yml"]
+    stack.invocation = ComposeInvocation(project: stack.project, files: ["a b.yml"])
     #expect(
       StepScope(stack: stack, services: ["db"]).command("{up}")
-        == "docker compose -p shop -f 'a b.yml' up -d --no-deps db")
+        == "docker compose -p shop -f 'a b.yml' up -d --no-deps --pull missing db")
   }
 
   @Test(arguments: [

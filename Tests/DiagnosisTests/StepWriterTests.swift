@@ -34,18 +34,6 @@ import Testing
     #expect(steps == [Remedy.Step("Look")])
   }
 
-  @Test func recreatingAServiceIsAutomatic() {
-    let (steps, _) = Self.steps(StepTemplate("Recreate", command: "{up}"))
-    #expect(steps.first?.operation == .compose([["up", "-d", "--no-deps", "app"]]))
-  }
-
-  @Test(arguments: [("{exec} true", false), ("{exec} ls | sh", true), ("rm x", true)])
-  func otherCommandsAreManual(command: String, isMarked: Bool) {
-    var step = StepTemplate("Do it", command: command)
-    step.isAutomatic = isMarked
-    #expect(Self.steps(step).steps.first?.operation == .manual)
-  }
-
   @Test(arguments: [
     (true, Remedy.Step("Migrate", command: "docker compose exec app migrate")),
     (false, Remedy.Step("Migrate: `docker compose exec SERVICE migrate`")),

@@ -21,46 +21,40 @@ import Testing
     base.stack = KnownStack(services: [service])
     var changes = changes
     let text = PassageText(base: base, observations: Observations(base))
-    return UnsavedData(text).saved(
-      commands.map { Remedy.Step("Start", command: $0) }, &changes)
+    var writer = StepWriter(StepScope(stack: base.stack, services: ["db"]))
+    let steps = writer.steps(commands.map { StepTemplate("Do it", command: $0) })
+    return UnsavedData(text).saved(steps, &changes)
   }
 
-  @Test(arguments: [
-    "docker compose up -d db", "docker compose up -d", "docker compose up -d web db; date",
-    "for s in db; do docker compose up -d --no-deps $s && date; done",
-    "docker compose run --rm --entrypoint sh db -c 'mv /data/a /data/b'",
-  ])
+  @Test(arguments: ["{up}", "{up-all}", "{compose} up -d web db; date", "{run:sh} -c 'mv a b'"])
   func dataIsCopiedOutBeforeANewContainer(command: String) {
     #expect(
-      Self.saved(command).first?.command
-        == "docker compose stop db && \(Self.copy) || { docker compose start db; false; }\n"
-        + "docker compose start db")
+      Self.saved(command)[0].operations.map(\.action) == [
+        .copyOut(path: "/data", archive: "db-data.tar")
+      ])
+  }
+
+  @Test func theCopyIsComparedBeforeItIsMounted() throws {
+    let command = try #require(Self.saved("{up}")[0].command)
+    let compared = try #require(command.firstRange(of: "shop-db-1:/data/. - | cmp - db-data.tar"))
+    #expect(command[compared.upperBound...].contains("tar -xpf db-data.tar"))
   }
 
   @Test func dataOfAWeaviateNodeIsCopiedOutToo() {
-    let steps = Self.saved(
-      "docker compose up -d", id: "compose/weaviate/data-path-not-on-volume")
-    #expect(steps.count == 2)
+    #expect(Self.saved("{up-all}", id: "compose/weaviate/data-path-not-on-volume").count == 2)
   }
 
-  @Test func whatWasStoppedBeforeStaysSo() {
-    let steps = Self.saved("docker compose stop db", "docker compose up -d")
-    #expect(steps[1].command == Self.copy + " || false")
+  @Test(arguments: [("{stop}", false), ("{logs}", true)])
+  func onlyWhatRanBeforeIsStartedAgain(first: String, isStarted: Bool) {
+    #expect(Self.saved(first, "{up}")[1].command?.contains("compose start db") == isStarted)
   }
 
-  @Test(arguments: [
-    "docker compose up -d web", "docker compose restart db",
-    "docker compose run --rm -d --entrypoint sleep db 120",
-  ])
+  @Test(arguments: ["{restart}", "{run:df} -h", "echo docker compose up -d"])
   func otherStepsLeaveItWhereItIs(command: String) {
     #expect(Self.saved(command).count == 1)
   }
 
   @Test func aRemedyThatMovesTheDataItselfStaysAsItIs() {
-    #expect(Self.saved("docker compose up -d", changes: [Self.fix]).count == 1)
+    #expect(Self.saved("{up-all}", changes: [Self.fix]).count == 1)
   }
-
-  private static let copy =
-    "docker cp --archive shop-db-1:/data db-data.$$ && "
-    + "{ [ ! -e db-data ] || mv db-data db-data.$(date +%s); } && mv db-data.$$ db-data"
 }

@@ -68,20 +68,20 @@ import Testing
     #expect(try String(contentsOf: file, encoding: .utf8) == then)
   }
 
-  @Test func onlyFilesOutsideOfScratchAndMountsMayBeData() {
-    let changes = ContainerChanges(
-      """
-      C /tmp
-      A /tmp/x
-      A /conf
-      A /conf/a.conf
-      C /app
-      A /app/__pycache__
-      A /app/__pycache__/a.pyc
-      A /app/shop.db
-      D /app/gone
-      """)
-    #expect(changes.possibleData(beside: ["/conf/a.conf"]) == ["/app/shop.db"])
+  @Test func undoRestoresAllRepairsOfOneCommand() throws {
+    let folder = try TemporaryFolder()
+    try folder.write("a.conf", "0")
+    let file = folder.url.appending(path: "a.conf")
+    let journal = FixJournal(["XDG_STATE_HOME": folder.url.path()])
+    for (number, session) in ["earlier", "last", "last"].enumerated() {
+      let edit = FixJournal.Entry.File(
+        path: file.path(), before: Data("\(number)".utf8), after: Data("\(number + 1)".utf8))
+      var entry = FixJournal.Entry(project: "shop", folder: "/shop", files: [edit], commands: [])
+      entry.session = session
+      _ = try journal.write(entry)
+    }
+    _ = try journal.undo("shop")
+    #expect(try String(contentsOf: file, encoding: .utf8) == "1")
   }
 
   @Test(arguments: [

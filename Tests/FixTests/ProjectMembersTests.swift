@@ -19,7 +19,7 @@ import Testing
     var evidence = StackEvidence(product: WeaviateAnalyzer())
     evidence.readFile = { (try? Data(contentsOf: url.appending(path: $0))).map(Array.init) }
     evidence.project = ComposeProject(readFile: evidence.readFile)
-    return ProjectMembers.all(of: evidence, composeFile: url.appending(path: "compose.yaml").path())
+    return ProjectMembers.all(of: evidence, folder: url.appending(path: "").path())
       .filter { $0.name != "compose.yaml" }
   }
 

@@ -1,4 +1,3 @@
-import ComposePatch
 @testable import Diagnosis
 import Findings
 import Remedies
@@ -43,27 +42,66 @@ import Testing
     #expect(Self.remedy { $0.containers[0].image = image }.isAutomatic == isAutomatic)
   }
 
+  @Test(arguments: [("serve --host 127.0.0.1", true), ("serve --old", false)])
+  func anEditThatIsNotDeployedForbidsIt(command: String, isAutomatic: Bool) {
+    let remedy = Self.remedy {
+      $0.containers[0].command = command.split(separator: " ").map(String.init)
+    }
+    #expect(remedy.isAutomatic == isAutomatic)
+    #expect(isAutomatic || remedy.danger?.contains("now 'serve --old', then 'serve --host") == true)
+  }
+
+  @Test(arguments: [([], true), (["127.0.0.1:80:80/tcp"], false)])
+  func aPortThatTheFileNoLongerHasForbidsIt(ports: [String], isAutomatic: Bool) {
+    #expect(Self.remedy { $0.containers[0].ports = ports }.isAutomatic == isAutomatic)
+  }
+
+  @Test func aProductWithoutAnyMountForbidsIt() {
+    let remedy = Self.remedy { $0.containers[0].unmountedData = "/tmp/topics" }
+    #expect(remedy.obstacles.map(\.kind) == [.unsavedData])
+  }
+
+  @Test(arguments: [("network_mode: 'service:api'", "api side"), ("depends_on: [api]", "api")])
+  func aServiceInTheSameNamespaceIsRecreatedToo(setting: String, recreated: String) {
+    var stack = PlannedStack(
+      "api: {image: api, command: serve --host 127.0.0.1}\nside: {image: side, \(setting)}")
+    stack.containers = ["api", "side"].map(RemedyEvidence.Container.init)
+    let remedy = stack.remedy("app/listens-on-loopback", .listensElsewhere, of: "api")
+    #expect(remedy.commands == ["docker compose -p shop up -d --no-deps --pull never \(recreated)"])
+  }
+
   @Test func onlyDependentsThatAreDownAreStarted() {
     let remedy = Self.remedy { stack in
       for index in 1...2 { stack.containers[index].isDown = true }
     }
-    #expect(remedy.commands.last == "docker compose -p shop up -d --no-recreate web")
+    #expect(remedy.commands.last == "docker compose -p shop start web")
   }
 
-  @Test(arguments: [
-    ("a\nB\nc\n", "A\nB\nc\n" as String?), ("A\nb\nc\n", "A\nb\nc\n"), ("X\nb\nc\n", nil),
-  ])
-  func editsOfOneFileMergeUnlessTheyContradict(other: String, merged: String?) {
-    let versions = ["A\nb\nc\n", other].map { Array($0.utf8) }
-    #expect(
-      LineChange.merge(versions, of: Array("a\nb\nc\n".utf8)) == merged.map { Array($0.utf8) })
+  private static func progress(timeout: Double) -> RepairProgress {
+    RepairProgress(
+      of: RepairedCause(id: "a/b", incident: nil), since: Timestamp(nanoseconds: 1),
+      timeout: timeout, startTimeout: 300)
+  }
+
+  @Test(arguments: [(true, nil), (false, RepairProgress.Outcome.notShownYet)])
+  func theWaitGoesOnWhileAServiceIsStarting(isStarting: Bool, outcome: RepairProgress.Outcome?) {
+    var progress = Self.progress(timeout: 60)
+    #expect(progress.observe(nil, isStarting: isStarting, after: 100) == outcome)
+  }
+
+  @Test(arguments: [("a/b", RepairProgress.Outcome.notRepaired), ("c/d", .otherFault)])
+  func aFaultWithAnotherCauseIsToldApart(id: String, outcome: RepairProgress.Outcome) {
+    var progress = Self.progress(timeout: 60)
+    let cause = CauseScore(id: id, confidence: .likely, probability: 1, title: "", explanation: "")
+    let faulty = Assessment(verdict: .faulty, summary: "", causes: [cause])
+    #expect([0.0, 30].map { progress.observe(faulty, after: $0) } == [nil, outcome])
   }
 
   /// The outcome for one verdict every three seconds; the list repeats.
   private static func outcome(_ verdicts: [Assessment.Verdict], lastError: Int64 = 2)
     -> RepairProgress.Outcome?
   {
-    var progress = RepairProgress(since: Timestamp(nanoseconds: 1), timeout: 60)
+    var progress = Self.progress(timeout: 60)
     let cause = CauseScore(
       id: "a/b", confidence: .likely, probability: 1, title: "", explanation: "",
       last: Timestamp(nanoseconds: lastError))
@@ -80,7 +118,7 @@ import Testing
   }
 
   @Test func theTimeoutIsExtendedForAHealthyStack() {
-    var progress = RepairProgress(since: Timestamp(nanoseconds: 1), timeout: 10)
+    var progress = Self.progress(timeout: 10)
     let healthy = Assessment(verdict: .healthy, summary: "")
     let outcomes = [12.0, 20].map { progress.observe(healthy, after: $0) }
     #expect(outcomes == [nil, .repaired])

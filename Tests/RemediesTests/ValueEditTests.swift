@@ -28,7 +28,7 @@ import Testing
   func theClientGetsTheServersLogin(server: String, client: String, wanted: String) {
     let remedy = Self.login(server: server, client: client)
     #expect(remedy.after.hasSuffix("DATABASE_URL: \(wanted)\n"))
-    #expect(remedy.commands == ["docker compose -p shop up -d --no-deps app"])
+    #expect(remedy.commands == ["docker compose -p shop up -d --no-deps --pull never app"])
   }
 
   @Test func aLoginThatAgreesStays() {

@@ -54,7 +54,7 @@ import Testing
     let remedy = Self.full("type: tmpfs, o: size=64m")
     let command = try #require(remedy.commands.first)
     #expect(remedy.after.contains("- objects-disk:/data") && remedy.after.contains("size=64m"))
-    #expect(command.contains("-a /old/. /data </dev/null &&\ndocker compose -p shop up"))
+    #expect(command.contains("diff -r /old \"$1\"' sh /data </dev/null &&\ndocker compose"))
     #expect(remedy.commands.count == 1 && !remedy.isAutomatic)
   }
 

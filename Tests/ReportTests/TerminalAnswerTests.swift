@@ -122,7 +122,7 @@ extension TriageReport {
   @Test(arguments: [(2, true), (9, false)])
   func theDangerIsWholeWhereStepsAreListed(steps: Int, isWhole: Bool) {
     let text = Self.text { report in
-      report.assessment.remedies[0].danger =
+      report.assessment.remedies[0].caution =
         String(repeating: "Keep the volume. ", count: 20) + "Finally."
       report.assessment.remedies[0].steps = (0..<steps).map { .init("Step \($0)") }
     }
@@ -205,7 +205,7 @@ extension TriageReport {
   @Test(arguments: [true, false])
   func onlyTheStartOfAContainerJoinsTheSentenceOfAChange(isStart: Bool) {
     let text = Self.text { report in
-      if isStart { report.assessment.remedies[0].steps[1].operation = .compose([["up", "api"]]) }
+      if isStart { report.assessment.remedies[0].steps[1].operation = .compose }
     }
     #expect(text.contains("fix: Copy the value of line 9 to line 23; then recreate api") == isStart)
     #expect(text.contains("2. Recreate api") == !isStart)

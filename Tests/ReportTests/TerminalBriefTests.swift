@@ -30,7 +30,7 @@ import Testing
     #expect(text.contains("(danger: read the full report)"))
     var harmless = TriageReport.splitCluster
     for index in harmless.assessment.remedies.indices {
-      harmless.assessment.remedies[index].danger = nil
+      harmless.assessment.remedies[index].caution = nil
     }
     let other = TerminalRenderer(columns: width, detail: .brief).render(harmless)
     #expect(!other.contains("danger"))

@@ -93,7 +93,7 @@ import Testing
         ]
         for fact in [
           "data-path", "user", "inner-port", "network-key", "port", "heap", "written-user",
-          "memory-setting", "memory-doubled",
+          "memory-setting", "memory-doubled", "sized-mount",
         ] {
           service.names[fact] = ["x"]
         }

@@ -40,5 +40,6 @@ remedy:
   steps:
     - do: 'In KAFKA_ADVERTISED_LISTENERS, replace localhost with the broker''s service name'
     - do: 'Recreate {kafka.service}'
-      command: '{kafka.up}'
+      operation: recreate
+      of: kafka
 source: 'see the sources of its signatures and checks'

@@ -22,5 +22,5 @@ remedy:
   steps:
     - do: 'Renew the certificate with its issuer, or set the host''s clock if that is wrong'
     - do: 'Restart {service}'
-      command: '{restart}'
+      operation: restart
 source: 'see the sources of its signatures and checks'

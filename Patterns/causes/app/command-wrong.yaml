@@ -47,5 +47,5 @@ remedy:
   steps:
     - do: 'Correct the path in command: or working_dir:, or copy the file into the image in the Dockerfile'
     - do: 'Build and start {service}'
-      command: '{rebuild}'
+      operation: rebuild
 source: 'see the sources of its signatures and checks'

@@ -35,5 +35,5 @@ remedy:
       otherwise:
         - do: 'In the settings of {service}, replace localhost with the other service''s name and container port'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: 'see the sources of its signatures and checks'

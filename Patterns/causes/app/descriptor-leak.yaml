@@ -24,5 +24,5 @@ remedy:
   steps:
     - do: 'Make the program close the files and connections that it opens'
     - do: 'Until then, restart {service} to free the descriptors'
-      command: '{restart}'
+      operation: restart
 source: 'see the sources of its signatures and checks'

@@ -32,5 +32,5 @@ remedy:
   steps:
     - do: 'Correct the path in the settings of {service}, or add the file with COPY in the Dockerfile'
     - do: 'Build and start {service}'
-      command: '{rebuild}'
+      operation: rebuild
 source: 'see the sources of its signatures and checks'

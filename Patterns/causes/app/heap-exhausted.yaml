@@ -92,7 +92,7 @@ remedy:
     - do: 'Raise the program''s heap limit, and keep the container''s memory limit above it'
       unless: [node/heap-exhausted, java/heap-exhausted, php/memory-limit, go/out-of-memory, python/memory-error]
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: '{logs}'
       expect: >-
         the error does not return under the same load. If the heap keeps growing, there is a leak,

@@ -23,5 +23,5 @@ remedy:
   steps:
     - do: 'Add the host names that clients use to {found.variable}; do not write *'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: 'a recording of Django behind nginx'

@@ -59,8 +59,9 @@ remedy:
       otherwise:
         - do: 'Set the bind address of the service to 0.0.0.0 (HOST, --host, BIND, listen_addresses)'
     - do: 'Recreate {peer.service}'
-      command: '{peer.up}'
+      operation: recreate
+      of: peer
       otherwise:
         - do: 'Recreate {service}'
-          command: '{up}'
+          operation: recreate
 source: 'see the sources of its signatures and checks'

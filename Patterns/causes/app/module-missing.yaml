@@ -57,5 +57,5 @@ remedy:
       otherwise:
         - do: 'Add the missing module to the image''s dependencies'
     - do: 'Build and start {service}'
-      command: '{rebuild}'
+      operation: rebuild
 source: 'see the sources of its signatures and checks'

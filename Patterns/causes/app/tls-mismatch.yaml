@@ -35,5 +35,5 @@ remedy:
   steps:
     - do: 'In the client''s URL, use https:// if the server has TLS and http:// if not. In a database URL, change sslmode or ssl='
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: 'see the sources of its signatures and checks'

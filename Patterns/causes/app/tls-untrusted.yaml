@@ -36,5 +36,5 @@ remedy:
   steps:
     - do: 'Install ca-certificates in the image. For a private CA, mount its certificate and set SSL_CERT_FILE to it (Node: NODE_EXTRA_CA_CERTS, Python requests: REQUESTS_CA_BUNDLE)'
     - do: 'Build and start {service}'
-      command: '{rebuild}'
+      operation: rebuild
 source: 'see the sources of its signatures and checks'

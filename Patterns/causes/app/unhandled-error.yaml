@@ -62,5 +62,5 @@ remedy:
   steps:
     - do: 'Correct what the last error of {service} names, in the program or its settings'
     - do: 'Build and start {service}'
-      command: '{rebuild}'
+      operation: rebuild
 source: 'see the sources of its signatures and checks'

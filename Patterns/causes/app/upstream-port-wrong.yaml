@@ -53,5 +53,5 @@ remedy:
       otherwise:
         - do: 'In the client''s settings, use the port that the other service listens on inside its container, not the published one'
     - do: 'Recreate {service}'
-      command: '{recreate}'
+      operation: force-recreate
 source: 'see the sources of its signatures and checks'

@@ -44,7 +44,7 @@ remedy:
     - do: 'Raise PHP''s max_execution_time, for example to 120, in an ini file that is mounted or copied into conf.d'
       when: [php/time-limit]
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: '{logs}'
       expect: 'no timeout for the same request. Move work that takes even longer to a background job'
 source: 'see the sources of its signatures and checks'

@@ -54,5 +54,5 @@ remedy:
         - do: 'Remove the empty folder that Docker created in place of the file'
     - do: 'Put the file at the source path of the mount, or correct that path'
     - do: 'Recreate {service}; starting it is not enough'
-      command: '{recreate}'
+      operation: force-recreate
 source: 'see the sources of its signatures and checks'

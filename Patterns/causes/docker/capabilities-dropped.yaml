@@ -54,7 +54,7 @@ remedy:
     - do: 'Add the capabilities to change file owners, switch users and bind ports below 1024'
       set: {cap_add: '[CHOWN, SETUID, SETGID, NET_BIND_SERVICE]'}
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: '{logs}'
       expect: 'the service starts. Then remove the capabilities that it does not need, one at a time'
 source: 'see the sources of its signatures and checks'

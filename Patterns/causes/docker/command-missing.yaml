@@ -43,5 +43,5 @@ remedy:
   steps:
     - do: 'Install the program in the image, or give its full path in command:'
     - do: 'Build and start {service}'
-      command: '{rebuild}'
+      operation: rebuild
 source: 'see the sources of its signatures and checks'

@@ -57,7 +57,7 @@ remedy:
         do: 'Allow one full CPU'
         command: 'docker update --cpus 1 {container}'
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: 'docker stats --no-stream {container}'
       expect: 'CPU % below its limit'
 source: 'see the sources of its signatures and checks'

@@ -19,7 +19,7 @@ remedy:
     - text: Do not recreate the container before you have copied the data out of it.
   steps:
     - do: Create the container with the new mount
-      command: '{compose} up -d --no-deps {service}'
+      operation: recreate
       check: "docker inspect --format '{{range .Mounts}}{{println .Destination}}{{end}}' {container}"
       expect: 'a line with {found.in-container}'
 source: data folders of Patterns/products

@@ -50,15 +50,16 @@ remedy:
   title: 'Start the service and check that it keeps running'
   steps:
     - do: 'Let {service} go on; it is paused'
-      command: 'docker unpause {container}'
+      operation: unpause
       when: [container/paused]
       for-each: container/paused
     - do: 'Start {peer.service}'
-      command: '{peer.start}'
+      operation: start
+      of: peer
       when: [container/peer-not-running]
       otherwise:
         - do: 'Start {service}'
-          command: '{start}'
+          operation: start
     - do: 'If it does not keep running, its last log lines show why'
       optional: true
 source: 'see the sources of its signatures and checks'

@@ -37,5 +37,5 @@ remedy:
   steps:
     - do: 'Give the host a DNS server that responds, in /etc/resolv.conf or as "dns" in /etc/docker/daemon.json'
     - do: 'Recreate {service} so that it uses the new DNS settings'
-      command: '{recreate}'
+      operation: force-recreate
 source: 'see the sources of its signatures and checks'

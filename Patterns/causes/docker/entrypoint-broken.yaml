@@ -68,5 +68,5 @@ remedy:
   steps:
     - do: 'Give the start script Unix line endings and the executable bit, and check that its path is right'
     - do: 'Build and start {service}'
-      command: '{rebuild}'
+      operation: rebuild
 source: 'see the sources of its signatures and checks'

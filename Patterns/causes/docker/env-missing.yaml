@@ -92,5 +92,5 @@ remedy:
         - do: 'Set {found.variable} for {service}, under environment: or in the .env file that it comes from'
         - do: 'Set the missing variable for {service}, under environment: or in the .env file that it comes from'
     - do: 'Recreate {service}; a restart keeps the old environment'
-      command: '{up}'
+      operation: recreate
 source: 'see the sources of its signatures and checks'

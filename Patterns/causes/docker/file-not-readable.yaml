@@ -59,5 +59,5 @@ remedy:
       otherwise:
         - do: 'Give the container''s user read access to the file, with chown or chmod'
     - do: 'Restart {service}'
-      command: '{restart}'
+      operation: restart
 source: 'see the sources of its signatures and checks'

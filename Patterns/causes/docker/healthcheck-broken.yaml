@@ -66,9 +66,9 @@ remedy:
       otherwise:
         - do: 'In the health check of {service}, use a program that the image has, and the port and path that the service answers on'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
     - do: 'Start the services that waited for it'
-      command: '{start}'
+      operation: start
       when: [container/created-not-started]
       for-each: container/created-not-started
 source: 'see the sources of its signatures and checks'

@@ -36,7 +36,7 @@ remedy:
         do: 'Map host.docker.internal to the host'
         set: {extra_hosts.host.docker.internal: host-gateway}
     - do: 'Recreate the client'
-      command: '{up}'
+      operation: recreate
       check: '{logs}'
       expect: 'it connects'
 source: 'see the sources of its signatures and checks'

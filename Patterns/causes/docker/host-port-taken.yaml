@@ -44,7 +44,7 @@ remedy:
       otherwise:
         - do: 'Change the host port of the mapping (before the colon), or stop the process that uses it'
     - do: 'Start {service}. Clients on the host must use the new port'
-      command: '{compose} up -d --no-deps {service}'
+      operation: recreate
       check: 'docker port {container}'
       expect: 'the new host port'
 source: 'see the sources of its signatures and checks'

@@ -58,5 +58,5 @@ remedy:
   steps:
     - do: 'If the image has the missing files, mount only the folders that you edit, or give the hidden folder its own volume. If it does not, add them to the mounted folder'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: 'see the sources of its signatures and checks'

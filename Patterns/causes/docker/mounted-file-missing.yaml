@@ -51,5 +51,5 @@ remedy:
   steps:
     - do: 'Put the missing file into the mounted folder, or correct the source of the mount'
     - do: 'Recreate {service}'
-      command: '{recreate}'
+      operation: force-recreate
 source: 'see the sources of its signatures and checks'

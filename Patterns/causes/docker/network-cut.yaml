@@ -37,7 +37,7 @@ remedy:
   title: 'Reconnect the container'
   steps:
     - do: 'Recreate the container to attach it to the networks in the compose file; volumes are kept'
-      command: '{recreate}'
+      operation: force-recreate
       check: "docker inspect --format '{{range $name, $_ := .NetworkSettings.Networks}}{{println $name}}{{end}}' {container}"
       expect: 'the networks of the compose file'
 source: 'see the sources of its signatures and checks'

@@ -38,5 +38,5 @@ remedy:
       otherwise:
         - do: 'Add a common network under networks: of both services'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: 'see the sources of its signatures and checks'

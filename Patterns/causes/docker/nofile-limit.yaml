@@ -54,10 +54,12 @@ remedy:
   title: 'Raise the limit of open files'
   apply-fixes-of: [compose/ulimit-nofile-low]
   steps:
-    - do: 'Allow 65536 open files'
-      set: {ulimits.nofile: '65536'}
+    - do: 'Allow {open-files} open files'
+      set: {ulimits.nofile: '{open-files}'}
+      otherwise:
+        - do: 'Raise the limit of open files of the Docker engine, and then ulimits.nofile of {service}'
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: "{exec} sh -c 'ulimit -n'"
-      expect: '65536'
+      expect: 'the new limit'
 source: 'see the sources of its signatures and checks'

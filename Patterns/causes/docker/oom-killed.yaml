@@ -70,5 +70,5 @@ remedy:
       otherwise:
         - do: 'Give {service} a higher memory limit, or the host more memory'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: 'see the sources of its signatures and checks'

@@ -56,7 +56,7 @@ remedy:
     - do: 'Allow 4096 processes and threads'
       set: {'{pids-setting}': '4096'}
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: "docker stats --no-stream --format '{{.Name}} {{.PIDs}}' {container}"
       expect: 'a number below the limit that does not grow without load'
 source: 'see the sources of its signatures and checks'

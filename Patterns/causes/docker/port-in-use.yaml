@@ -74,5 +74,5 @@ remedy:
       otherwise:
         - do: 'Change the port of one listener, or remove network_mode:'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: 'see the sources of its signatures and checks'

@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Under ports, make the right side the port that {service} listens on'
     - do: 'Recreate {service}'
-      command: '{recreate}'
+      operation: force-recreate
 source: 'the listening sockets of the container'

@@ -37,7 +37,7 @@ remedy:
         do: 'Restart it only when it fails'
         command: 'docker update --restart on-failure {container}'
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: "docker inspect --format '{{.State.Status}} {{.State.ExitCode}}' {container}"
       expect: 'exited 0. A service that should keep running must run its program in the foreground'
 source: 'see the sources of its signatures and checks'

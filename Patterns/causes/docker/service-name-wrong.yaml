@@ -57,5 +57,5 @@ remedy:
       otherwise:
         - do: 'In the settings of {service}, replace the unknown host name with the name of a service'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: 'see the sources of its signatures and checks'

@@ -38,11 +38,11 @@ remedy:
         those, do not prune volumes: it is still there.
   steps:
     - do: 'Start {service}'
-      command: '{start}'
+      operation: start
       when: [container/service-down]
       for-each: container/service-down
     - do: 'Create and start {service}; other containers stay as they are'
-      command: '{compose} up -d --no-recreate {service}'
+      command: '{create}'
       when: [container/service-removed]
       for-each: container/service-removed
     - do: 'If it does not keep running, its last log lines show why'

@@ -41,7 +41,7 @@ remedy:
     - do: 'Give /dev/shm 256 MiB'
       set: {shm_size: 256m}
     - do: 'Recreate the container; the volume is kept'
-      command: '{up}'
+      operation: recreate
       check: '{exec} df -h /dev/shm'
       expect: '256M. Restart the clients that do not connect again by themselves'
 source: 'see the sources of its signatures and checks'

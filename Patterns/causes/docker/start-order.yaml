@@ -50,7 +50,7 @@ remedy:
         do: 'Let Docker restart the service when it exits with an error'
         command: 'docker update --restart on-failure {container}'
     - do: 'Start it'
-      command: '{up}'
+      operation: recreate
       check: "docker inspect --format '{{.State.Status}}' {container}"
       expect: 'running'
 source: 'see the sources of its signatures and checks'

@@ -42,7 +42,7 @@ remedy:
     - do: 'Add an init process that forwards the signal, and allow one minute to stop'
       set: {init: 'true', stop_grace_period: 1m}
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: "docker inspect --format '{{.HostConfig.Init}}' {container}"
       expect: 'true. At the next stop, the exit code is 0 or 143 instead of 137'
 source: 'see the sources of its signatures and checks'

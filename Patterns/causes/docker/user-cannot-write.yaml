@@ -55,10 +55,10 @@ remedy:
   title: "Make the container's user the owner of the folder"
   steps:
     - do: 'Make the container''s user the owner of {mount-data}'
-      command: '{root:chown} -R {user} {mount-data}'
-      automatic: true
+      operation: change-owner
+      with: ['{user}', '{mount-data}']
       otherwise:
         - do: 'Make the user that {service} runs as the owner of the folder that it cannot write to'
     - do: 'Restart {service}'
-      command: '{restart}'
+      operation: restart
 source: 'see the sources of its signatures and checks'

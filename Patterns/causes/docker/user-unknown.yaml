@@ -41,7 +41,7 @@ remedy:
     - do: "Run it as the image's default user"
       set: {user: null}
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: '{exec} id'
       expect: 'a uid followed by a name'
 source: 'see the sources of its signatures and checks'

@@ -119,16 +119,13 @@ remedy:
     - do: 'Back up the fixed-size volume before you enlarge it. Writes that did not fit are not in the backup'
       unless: [weaviate/disk/no-space]
       for-each: compose/volume-size-small
-      command: |-
-        [ ! -s {service}-data.tar ] || mv {service}-data.tar {service}-data.tar.$(date +%s)
-        {exec} tar -C {data-path} -cf - . > {service}-data.tar || : > {service}-data.tar; ls -l {service}-data.tar
-      expect: 'a file of more than 0 bytes. If tar reports an error, stop the clients and repeat this step'
+      operation: copy-out
+      with: ['{sized-mount}']
+      expect: 'no output. If cmp reports a difference, stop the clients and repeat this step'
       otherwise: []
-    - do: 'Raise the size of the volume. This shows where it is set'
+    - do: 'Raise the size of the volume, under driver_opts in the compose file'
       when: [compose/volume-size-small]
       unless: [weaviate/disk/no-space]
-      command: 'grep -n -i size {compose-file}'
-      otherwise: []
     - do: 'Free space on the full disk, or enlarge it. This shows what Docker uses, and deletes nothing'
       command: 'docker system df'
       unless: [weaviate/disk/no-space, compose/volume-size-small]
@@ -136,23 +133,23 @@ remedy:
       unless: [weaviate/disk/no-space]
       for-each: compose/volume-size-small
       command: |-
-        if [ -s {service}-data.tar ] && tar -tf {service}-data.tar >/dev/null; then {up}; else echo "there is no backup; nothing was changed"; fi
+        if [ -s {service}-data.tar ] && docker cp {container}:{sized-mount}/. - | cmp - {service}-data.tar; then {up}; else echo "the backup is missing or differs; nothing was changed"; false; fi
       otherwise: []
     - do: 'Restore the saved data'
       unless: [weaviate/disk/no-space]
       for-each: compose/volume-size-small
       why: 'The first container keeps the volume mounted. An in-memory volume loses its data when no container uses it.'
       command: |-
-        room=$({run:df} -Pk {data-path} </dev/null | awk 'NR == 2 { print $4 }')
+        room=$({run:df} -Pk {sized-mount} </dev/null | awk 'NR == 2 { print $4 }')
         if [ -s {service}-data.tar ] && tar -tf {service}-data.tar >/dev/null && [ "${room:-0}" -gt $(($(wc -c < {service}-data.tar) / 1024)) ]; then
           {compose} run --rm -d --no-deps --entrypoint sleep {service} 300 && {stop} &&
-            {run:sh} -c 'cd {data-path} && mkdir before-restore && for f in * .[!.]*; do [ "$f" = before-restore ] || [ ! -e "$f" ] || mv "$f" before-restore/ || exit; done && tar -xf -' < {service}-data.tar &&
+            {run:sh} -c 'cd {sized-mount} && mkdir before-restore && for f in * .[!.]*; do [ "$f" = before-restore ] || [ ! -e "$f" ] || mv "$f" before-restore/ || exit; done && tar -xf -' < {service}-data.tar &&
             {start}
         else echo "there is no backup, or no room for it: nothing was restored. Keep the tar file"; fi
-      check: '{exec} df -h {data-path}'
+      check: '{exec} df -h {sized-mount}'
       expect: 'less than 100%. If no data is missing, you can delete the folder before-restore'
       otherwise: []
     - do: 'If the service does not go on by itself, start it'
-      command: '{start}'
+      operation: start
       unless: [weaviate/disk/no-space, compose/volume-size-small]
 source: 'see the sources of its signatures and checks'

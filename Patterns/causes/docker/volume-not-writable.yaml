@@ -132,13 +132,13 @@ remedy:
         - do: 'Remove ":ro" or read_only from the mount or container that {service} writes to'
           when: [app/read-only, weaviate/disk/read-only-file-system]
         - do: 'Make the container''s user the owner of {mount-data}'
-          command: '{root:chown} -R {user} {mount-data}'
-          automatic: true
+          operation: change-owner
+          with: ['{user}', '{mount-data}']
         - do: 'Make the user that {service} runs as the owner of the folder that it cannot write to'
     - do: 'Make the root file system {read-only-root} writable'
       when: [compose/data-volume-read-only]
       set: {read_only: null}
       otherwise: []
     - do: 'Recreate {service}'
-      command: '{recreate}'
+      operation: force-recreate
 source: 'see the sources of its signatures and checks'

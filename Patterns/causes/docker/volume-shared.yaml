@@ -60,7 +60,7 @@ remedy:
   apply-fixes-of: [compose/volume-shared]
   steps:
     - do: 'Stop {service}, which should not have this volume'
-      command: '{stop}'
+      operation: stop
     - do: 'Give it its own volume'
       set: {}
       otherwise:
@@ -74,7 +74,7 @@ remedy:
       command: '{cluster:verify} --names'
       otherwise: []
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: '{logs}'
       expect: 'both log that they are ready'
     - do: Check for one cluster whose replicas agree and whose objects can be read

@@ -41,5 +41,5 @@ remedy:
       when: [compose/platform-differs]
       set: {platform: null}
     - do: 'Build or pull the image for the host''s architecture, then start {service}'
-      command: '{compose} pull --ignore-buildable {service} && {rebuild}'
+      operation: pull
 source: 'see the sources of its signatures and checks'

@@ -37,7 +37,7 @@ remedy:
       set: {environment.discovery.type: single-node}
       why: 'Several nodes need discovery.seed_hosts instead and, at the first start only, cluster.initial_master_nodes.'
     - do: 'Recreate the container'
-      command: '{up}'
+      operation: recreate
       check: '{logs}'
       expect: 'started'
 source: 'see the sources of its signatures and checks'

@@ -34,7 +34,7 @@ remedy:
       check: 'sysctl vm.max_map_count'
       expect: '262144'
     - do: 'Start it'
-      command: '{up}'
+      operation: recreate
       check: '{logs}'
       expect: 'started'
 source: 'see the sources of its signatures and checks'

@@ -46,7 +46,7 @@ remedy:
       otherwise:
         - do: 'Make the member list contain each ETCD_NAME with its ETCD_INITIAL_ADVERTISE_PEER_URLS'
     - do: 'Recreate that member'
-      command: '{up}'
+      operation: recreate
       check: '{exec} etcdctl member list'
       expect: 'all members, each started'
 source: 'see the sources of its signatures and checks'

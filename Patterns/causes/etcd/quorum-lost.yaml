@@ -39,7 +39,8 @@ remedy:
     not empty any volume.
   steps:
     - do: 'Start all members; running containers stay as they are'
-      command: '{start-all}'
+      operation: create
+      for-each: etcd
       check: '{etcd.exec} etcdctl endpoint health'
       expect: 'is healthy'
 source: 'see the sources of its signatures and checks'

@@ -47,7 +47,8 @@ remedy:
       set: {environment.ETCD_QUOTA_BACKEND_BYTES: '8589934592'}
       of: etcd
     - do: 'Recreate the container; the volume is kept'
-      command: '{etcd.up}'
+      operation: recreate
+      of: etcd
     - do: 'Disarm the alarm'
       command: '{etcd.exec} etcdctl alarm disarm'
       check: '{etcd.exec} etcdctl alarm list'

@@ -39,14 +39,12 @@ remedy:
     Do not empty a member's volume while the others have no quorum. Never empty the volumes of two
     members.
   steps:
-    - do: "Back up the member's data before you change anything"
-      command: |-
-        [ ! -s {service}-data.tar ] || mv {service}-data.tar {service}-data.tar.$(date +%s)
-        {stop}
-        {run:tar} -C {data-path} -cf - . > {service}-data.tar
-      otherwise:
-        do: 'Stop the member, before anything is changed'
-        command: '{stop}'
+    - do: 'Stop the member, before anything is changed'
+      operation: stop
+    - do: "Back up the member's data"
+      operation: copy-out
+      with: ['{data-path}']
+      otherwise: []
     - do: 'Mount the member''s correct volume; it often still exists next to the one from an earlier cluster'
       why: 'Only if it is gone: remove the member (etcdctl member remove), add it again (member add), and start it empty with ETCD_INITIAL_CLUSTER_STATE=existing.'
 source: 'see the sources of its signatures and checks'

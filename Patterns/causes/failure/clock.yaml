@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Synchronize the host''s clock; containers use the same one'
     - do: 'Restart {service}'
-      command: '{restart}'
+      operation: restart
 source: the words that programs use for this kind of fault

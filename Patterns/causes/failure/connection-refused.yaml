@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Use the other service''s name and its container port; inside a container, localhost is the container itself. Start that service if it is down'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Stop the other process that uses the data. Remove a lock only when nothing else uses the data'
     - do: 'Restart {service}'
-      command: '{restart}'
+      operation: restart
 source: the words that programs use for this kind of fault

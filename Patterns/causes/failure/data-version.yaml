@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Copy the data, then set the image''s tag back to the version that wrote it'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

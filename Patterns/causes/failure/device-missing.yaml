@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Pass the device to {service} under devices:, with its path on the host'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

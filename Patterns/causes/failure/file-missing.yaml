@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Add the file, or correct its path in the mount or in the settings of {service}'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

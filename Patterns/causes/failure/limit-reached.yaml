@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Raise the limit that the error names, or reduce the usage'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Let {service} listen on 0.0.0.0, on the port that its clients and ports: use'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

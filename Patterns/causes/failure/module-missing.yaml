@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Install the module in the image, or use an image that has it'
     - do: 'Build and start {service}'
-      command: '{rebuild}'
+      operation: rebuild
 source: the words that programs use for this kind of fault

@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Use the name of a service, and put both services on one network'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Let {service} wait for the other service: depends_on with condition: service_healthy'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

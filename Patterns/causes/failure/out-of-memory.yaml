@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Give {service} a higher memory limit, or let it use less'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

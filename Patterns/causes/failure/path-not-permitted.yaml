@@ -15,13 +15,13 @@ remedy:
   title: "Make the container's user the owner of the folder"
   steps:
     - do: 'Make the image''s user the owner of {mount-data}'
-      command: '{root:chown} -R {found.owner} {mount-data}'
-      automatic: true
+      operation: change-owner
+      with: ['{found.owner}', '{mount-data}']
       otherwise:
         - do: 'Make the container''s user the owner of {mount-data}'
-          command: '{root:chown} -R {user} {mount-data}'
-          automatic: true
+          operation: change-owner
+          with: ['{user}', '{mount-data}']
         - do: 'Make the user that {service} runs as the owner of the path'
     - do: 'Restart {service}'
-      command: '{restart}'
+      operation: restart
 source: the words that programs use for this kind of fault

@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Stop the process that uses the port, or give {service} another one'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

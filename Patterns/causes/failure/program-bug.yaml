@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Run a version of the image that does not have this bug'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

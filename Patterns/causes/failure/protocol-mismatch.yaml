@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Use the same protocol and version on both sides'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Change the rule that the error names, so that it allows the request'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Correct the setting that {service} refuses'
     - do: 'Recreate {service}'
-      command: '{recreate}'
+      operation: force-recreate
 source: the words that programs use for this kind of fault

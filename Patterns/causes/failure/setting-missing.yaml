@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Give {service} the setting that the error names'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

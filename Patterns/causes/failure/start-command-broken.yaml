@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Correct the entrypoint or command, in the compose file or the Dockerfile'
     - do: 'Build and start {service}'
-      command: '{rebuild}'
+      operation: rebuild
 source: the words that programs use for this kind of fault

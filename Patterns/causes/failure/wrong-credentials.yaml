@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Give {service} the user and password that the server has stored. Changing the server''s variable does not change the stored password'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

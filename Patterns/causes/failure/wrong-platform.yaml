@@ -16,5 +16,5 @@ remedy:
   steps:
     - do: 'Use an image for the host''s CPU architecture'
     - do: 'Recreate {service}'
-      command: '{up}'
+      operation: recreate
 source: the words that programs use for this kind of fault

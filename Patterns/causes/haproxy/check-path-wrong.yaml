@@ -32,5 +32,6 @@ remedy:
   steps:
     - do: 'In haproxy.cfg, give "option httpchk" a path that the servers answer with 200'
     - do: 'Restart {haproxy.service}'
-      command: '{haproxy.restart}'
+      operation: restart
+      of: haproxy
 source: 'see the sources of its signatures and checks'

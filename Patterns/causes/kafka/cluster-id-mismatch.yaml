@@ -40,7 +40,8 @@ remedy:
         do: 'Check which id the data has, and set CLUSTER_ID to it on all brokers'
         command: "{kafka.run:sh} -c 'cat $(find / -name meta.properties -not -path \"/proc/*\" 2>/dev/null)'"
     - do: 'Recreate the container; the volume is kept'
-      command: '{kafka.up}'
+      operation: recreate
+      of: kafka
       check: '{kafka.logs}'
       expect: 'started'
 source: 'see the sources of its signatures and checks'

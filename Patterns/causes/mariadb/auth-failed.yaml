@@ -48,7 +48,8 @@ remedy:
       otherwise:
         - do: 'Give the client the user and password that the server has stored'
     - do: 'Recreate {client.service}'
-      command: '{client.up}'
+      operation: recreate
+      of: client
       otherwise:
         - do: 'Recreate the client'
 source: 'see the sources of its signatures and checks'

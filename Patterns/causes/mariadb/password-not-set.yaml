@@ -30,5 +30,6 @@ remedy:
   steps:
     - do: 'Set MARIADB_ROOT_PASSWORD for {mariadb.service}; keep the value in .env, and do not commit that file'
     - do: 'Recreate {mariadb.service}'
-      command: '{mariadb.up}'
+      operation: recreate
+      of: mariadb
 source: 'see the sources of its signatures and checks'

@@ -40,7 +40,7 @@ remedy:
     - do: 'Check whether the volume has data. If it is empty, you can use the image mongo:4.4 on this CPU'
       command: '{run:ls} -la /data/db'
     - do: 'Start it'
-      command: '{up}'
+      operation: recreate
       check: '{logs}'
       expect: 'Waiting for connections'
 source: 'see the sources of its signatures and checks'

@@ -31,5 +31,6 @@ remedy:
   steps:
     - do: 'In mosquitto.conf, add "listener 1883" and either a password_file or "allow_anonymous true". Mount the file at /mosquitto/config/mosquitto.conf'
     - do: 'Recreate {mosquitto.service}'
-      command: '{mosquitto.recreate}'
+      operation: force-recreate
+      of: mosquitto
 source: 'see the sources of its signatures and checks'

@@ -23,5 +23,6 @@ remedy:
   steps:
     - do: 'Set "client_max_body_size 100m;" in the server block of the nginx configuration'
     - do: 'Restart {nginx.service}'
-      command: '{nginx.restart}'
+      operation: restart
+      of: nginx
 source: 'see the sources of its signatures and checks'

@@ -36,5 +36,6 @@ remedy:
       check: '{nginx.run:nginx} -t'
       expect: 'syntax is ok'
     - do: 'Restart {nginx.service}'
-      command: '{nginx.restart}'
+      operation: restart
+      of: nginx
 source: 'see the sources of its signatures and checks'

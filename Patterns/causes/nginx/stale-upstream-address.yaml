@@ -27,8 +27,9 @@ remedy:
   title: 'Reload nginx to resolve the name again'
   steps:
     - do: 'Reload nginx, which resolves all names again'
-      command: '{nginx.exec} nginx -s reload'
-      automatic: true
+      operation: run
+      of: nginx
+      with: [nginx, -s, reload]
     - do: 'To resolve names at run time, give nginx "resolver 127.0.0.11 valid=10s;" and a variable in proxy_pass'
       optional: true
 source: 'see the sources of its signatures and checks'

@@ -40,5 +40,6 @@ remedy:
       otherwise:
         - do: 'In the nginx configuration, use the port that the upstream listens on inside its container'
     - do: 'Restart {nginx.service}'
-      command: '{nginx.restart}'
+      operation: restart
+      of: nginx
 source: 'see the sources of its signatures and checks'

@@ -24,5 +24,6 @@ remedy:
   steps:
     - do: 'Set "proxy_read_timeout 600s;" in the server block of the nginx configuration'
     - do: 'Restart {nginx.service}'
-      command: '{nginx.restart}'
+      operation: restart
+      of: nginx
 source: 'see the sources of its signatures and checks'

@@ -33,5 +33,6 @@ remedy:
   steps:
     - do: 'Start the server with a higher limit (command: postgres -c max_connections=200), or make the sum of the clients'' pool sizes smaller than the limit'
     - do: 'Recreate {postgres.service}'
-      command: '{postgres.up}'
+      operation: recreate
+      of: postgres
 source: 'see the sources of its signatures and checks'

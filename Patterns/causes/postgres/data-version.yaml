@@ -40,7 +40,8 @@ remedy:
         do: 'Check which version created the data, and set the image to that major version'
         command: "{postgres.run:sh} -c 'cat $(find /var/lib/postgresql -name PG_VERSION | head -1)'"
     - do: 'Recreate the container; the volume is kept'
-      command: '{postgres.up}'
+      operation: recreate
+      of: postgres
       check: '{postgres.sql} -c "select version()"'
       expect: 'the old version, with all data'
     - do: 'To upgrade later: dump everything to a file, then import it into the new version on a new volume'

@@ -35,11 +35,15 @@ remedy:
     Do not delete the volume to reset the password: it also contains your data.
   steps:
     - do: 'Set the role''s password to the server''s POSTGRES_PASSWORD'
-      command: |-
-        {postgres.exec} sh -c '[ -n "$POSTGRES_PASSWORD" ] && printenv POSTGRES_PASSWORD POSTGRES_PASSWORD | psql -U "${POSTGRES_USER:-postgres}" -d postgres -c "\password"'
+      operation: run
+      of: postgres
+      with:
+        - sh
+        - -c
+        - '[ -n "$POSTGRES_PASSWORD" ] && printenv POSTGRES_PASSWORD POSTGRES_PASSWORD | psql -U "${POSTGRES_USER:-postgres}" -d postgres -c "\password"'
       why: 'Clients that still use the old password will need the new one.'
-      automatic: true
     - do: 'Restart {client.service}'
-      command: '{client.restart}'
+      operation: restart
+      of: client
       otherwise: []
 source: 'see the sources of its signatures and checks'

@@ -38,5 +38,6 @@ remedy:
   steps:
     - do: 'Set POSTGRES_PASSWORD for {postgres.service}; keep the value in .env, and do not commit that file'
     - do: 'Recreate {postgres.service}'
-      command: '{postgres.up}'
+      operation: recreate
+      of: postgres
 source: 'see the sources of its signatures and checks'

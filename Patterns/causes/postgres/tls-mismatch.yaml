@@ -36,7 +36,8 @@ remedy:
       otherwise:
         - do: 'In the settings of the client, change sslmode=require to sslmode=prefer'
     - do: 'Recreate {client.service}'
-      command: '{client.up}'
+      operation: recreate
+      of: client
       otherwise:
         - do: 'Recreate the client'
 source: 'see the sources of its signatures and checks'

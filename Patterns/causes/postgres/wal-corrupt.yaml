@@ -29,12 +29,13 @@ remedy:
     backup. Run it on a copy, and then dump the data into a new server.
   steps:
     - do: 'Stop the server to prevent further writes'
-      command: '{postgres.stop}'
+      operation: stop
+      of: postgres
     - do: 'Save the volume as it is'
-      command: |-
-        [ ! -s postgres-damaged.tar ] || mv postgres-damaged.tar postgres-damaged.tar.$(date +%s)
-        {postgres.run:tar} -C /var/lib/postgresql -cf - . > postgres-damaged.tar
-      check: 'ls -l postgres-damaged.tar'
+      operation: copy-out
+      of: postgres
+      with: ['{postgres.data-path}']
+      check: 'ls -l {postgres.service}-data.tar'
       expect: 'a file about as large as the data'
     - do: 'Check for disk errors. If there are any, restore to a different disk'
       command: 'sudo dmesg | grep -i -E "i/o error|ext4|xfs|nvme|ata[0-9]" | tail'

@@ -32,5 +32,6 @@ remedy:
       check: '{prometheus.run:promtool} check config /etc/prometheus/prometheus.yml'
       expect: 'SUCCESS'
     - do: 'Restart {prometheus.service}'
-      command: '{prometheus.restart}'
+      operation: restart
+      of: prometheus
 source: 'see the sources of its signatures and checks'

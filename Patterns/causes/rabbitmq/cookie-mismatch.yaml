@@ -37,7 +37,7 @@ remedy:
   steps:
     - do: 'Give all nodes the same cookie: the same RABBITMQ_ERLANG_COOKIE, and the same content in /var/lib/rabbitmq/.erlang.cookie (mode 400, owner rabbitmq)'
     - do: 'Recreate the nodes'
-      command: '{recreate}'
+      operation: force-recreate
       for-each: rabbitmq
       check: '{exec} rabbitmqctl cluster_status'
       expect: 'all nodes are listed under Running Nodes'

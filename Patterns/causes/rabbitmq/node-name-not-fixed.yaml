@@ -46,7 +46,8 @@ remedy:
     - do: 'Set hostname: to the old host name. It follows rabbit@ in the name of the largest folder that this lists'
       command: '{rabbitmq.exec} sh -c ''du -s /var/lib/rabbitmq/mnesia/rabbit@*'''
     - do: 'Recreate {rabbitmq.service}'
-      command: '{rabbitmq.up}'
+      operation: recreate
+      of: rabbitmq
       check: '{rabbitmq.exec} rabbitmqctl list_queues name messages'
       expect: 'the old queues'
 source: 'see the sources of its signatures and checks'

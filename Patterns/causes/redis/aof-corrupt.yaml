@@ -31,19 +31,21 @@ remedy:
     The repair deletes everything after the damaged entry. Keep the backup file.
   steps:
     - do: 'Stop Redis'
-      command: '{redis.stop}'
+      operation: stop
+      of: redis
     - do: 'Save its files'
-      command: |-
-        [ ! -s redis-data.tar ] || mv redis-data.tar redis-data.tar.$(date +%s)
-        {redis.run:tar} -C /data -cf - . > redis-data.tar
-      check: 'ls -l redis-data.tar'
+      operation: copy-out
+      of: redis
+      with: [/data]
+      check: 'ls -l {redis.service}-data.tar'
       expect: 'a file that is not empty'
     - do: 'Check where the damage is. Everything after it will be deleted'
       command: "{redis.run:sh} -c 'for file in /data/appendonlydir/*.manifest /data/appendonly.aof; do [ ! -e \"$file\" ] || redis-check-aof \"$file\"; done'"
     - do: 'Repair them'
       command: "{redis.run:sh} -c 'for file in /data/appendonlydir/*.manifest /data/appendonly.aof; do [ ! -e \"$file\" ] || yes | redis-check-aof --fix \"$file\"; done'"
     - do: 'Start it'
-      command: '{redis.start}'
+      operation: start
+      of: redis
       check: '{redis.redis-cli} dbsize'
       expect: 'the number of keys'
 source: 'see the sources of its signatures and checks; for the remedy, redis/redis src/redis-check-aof.c @4f8cdc2a'

@@ -38,7 +38,8 @@ remedy:
   steps:
     - do: 'Give the client the password of the server; in a URL, special characters must be percent-encoded'
     - do: 'Recreate {client.service}'
-      command: '{client.up}'
+      operation: recreate
+      of: client
       otherwise:
         - do: 'Recreate the client'
 source: 'see the sources of its signatures and checks'

@@ -33,7 +33,8 @@ remedy:
       otherwise:
         do: 'Set the image back to the version that wrote the file, or to a later one'
     - do: 'Recreate the container; the volume is kept'
-      command: '{redis.up}'
+      operation: recreate
+      of: redis
       check: '{redis.redis-cli} dbsize'
       expect: 'the number of keys'
 source: 'see the sources of its signatures and checks'

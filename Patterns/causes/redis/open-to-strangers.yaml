@@ -39,7 +39,8 @@ remedy:
         do: 'Check where the port is published, and remove that entry from ports:'
         command: 'docker port {redis.container}'
     - do: 'Recreate the container from its image; the volume is kept'
-      command: '{redis.recreate}'
+      operation: force-recreate
+      of: redis
       check: '{redis.redis-cli} config get dir'
       expect: /data
     - do: "Look for Redis keys that you do not recognize. The attacker's keys contain cron jobs or SSH keys"

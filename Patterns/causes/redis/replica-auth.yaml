@@ -26,7 +26,7 @@ remedy:
   steps:
     - do: 'Add the master''s password to the replica''s command, with the option --masterauth'
     - do: 'Recreate the replica'
-      command: '{up}'
+      operation: recreate
       check: '{redis.redis-cli} info replication'
       expect: 'master_link_status:up'
 source: 'see the sources of its signatures and checks'

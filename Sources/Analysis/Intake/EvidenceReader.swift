@@ -148,12 +148,17 @@ package struct EvidenceReader {
     return try? file.contents(limit: 4 << 20).bytes
   }
 
-  /// The paths that the services of the compose file name under `env_file`.
+  /// The paths that services name under `env_file`, and those that `--env-file` named.
   var environmentFilesOfServices: Set<String> {
-    let files = Self.projectFiles(intake.files(.composeFile).map(\.path))
-    guard !files.isEmpty else { return [] }
-    let services = ComposeProject(files: files, readFile: fileReader).services
-    return Set(services.flatMap(\.environmentFiles).map(\.path))
+    guard !intake.files(.composeFile).isEmpty else { return [] }
+    let containers = intake.files(.inspect).flatMap { file in
+      (try? ContainerInspection.list(json: file.contents(limit: Self.maxFileBytes).bytes)) ?? []
+    }
+    var (inputs, problems): ([TriageReport.Input], [String]) = ([], [])
+    guard let project = composeProject(ProjectLabels(containers), &inputs, &problems) else {
+      return []
+    }
+    return Set(project.services.flatMap(\.environmentFiles).map(\.path) + project.environmentFiles)
   }
 
   package func composeProject(
@@ -161,12 +166,21 @@ package struct EvidenceReader {
   ) -> ComposeProject? {
     let files = intake.files(.composeFile)
     guard !files.isEmpty else { return nil }
-    let chosen = Self.projectFiles(files.map(\.path))
-    let folder = chosen.first?.folderPrefix ?? ""
-    let project = ComposeProject(
-      files: chosen,
-      environmentFiles: labels.environmentFiles(in: folder) { fileReader($0) != nil },
-      folder: labels.name ?? folder.lastPathPart,
+    let found = Self.projectFiles(files.map(\.path))
+    let folder = found.first?.folderPrefix ?? ""
+    let invocation = labels.name == nil ? nil : labels.invocation
+    func paths(_ files: [String]) -> [String?] {
+      labels.paths(of: files, in: folder) { fileReader($0) != nil }
+    }
+    let labelled = paths(invocation?.files ?? [])
+    let chosen = labelled.isEmpty || labelled.contains(nil) ? found : labelled.compactMap { $0 }
+    // Compose did not read `.env` if it was given other files, so that is no substitute for them.
+    let variables = invocation?.environmentFiles.map(paths)
+    for (name, path) in zip(invocation?.environmentFiles ?? [], variables ?? []) where path == nil {
+      problems.append("\(name), from which compose took its variables, is not in the input")
+    }
+    let project = labels.project(
+      files: chosen, environmentFiles: variables?.compactMap { $0 }, folder: folder.lastPathPart,
       readFile: fileReader)
     for file in files {
       let isUsed = project.files.contains(file.path)

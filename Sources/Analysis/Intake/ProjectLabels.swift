@@ -1,54 +1,69 @@
-import Diagnosis
+import Basics
+import Findings
+package import ComposeFile
+package import Diagnosis
 package import Docker
 
-/// The start options of a compose project, from container labels
-/// (`docker/compose pkg/api/labels.go`).
+extension ContainerInspection {
+  /// How compose made the container; nil if it did not.
+  package var invocation: ComposeInvocation? { ComposeInvocation(labels: labels) }
+}
+
+/// What the labels of some containers say about their compose project.
 package struct ProjectLabels {
   /// The project's name; nil without containers, and where they are of several projects.
   package let name: String?
-  /// What `--env-file` named; nil for `.env`.
-  package let environmentFiles: [String]?
-  /// The compose files, in order; empty where the labels name none.
-  let files: [String]
-  /// The folder that the project was started in; empty where the labels name none.
-  package let folder: String
+  /// The invocation whose files are analysed: that with the most files, and of those the newest.
+  package let invocation: ComposeInvocation?
+  /// The number of containers of each service.
+  private let counts: [String: Int]
 
   package init(_ inspections: [ContainerInspection]) {
     let names = Set(inspections.compactMap(\.project))
     name = names.count == 1 ? names.first : nil
-    func label(_ key: String) -> String? {
-      let full = "com.docker.compose.project." + key
-      return inspections.lazy.compactMap { $0.labels[full] }.first { !$0.isEmpty }
+    let first = inspections.lazy.compactMap(\.project).first
+    let own = inspections.filter { $0.project == first && !$0.isOneOff }
+    func rank(_ container: ContainerInspection) -> (Int, Int64) {
+      (container.invocation?.files.count ?? 0, container.created?.nanoseconds ?? 0)
     }
-    folder = label("working_dir") ?? ""
-    files = label("config_files")?.split(separator: ",").map(String.init) ?? []
-    environmentFiles =
-      names.count == 1
-      ? label("environment_file")?.split(separator: ",").map(String.init) : nil
+    invocation = own.max { rank($0) < rank($1) }?.invocation
+    counts = Dictionary(grouping: own, by: \.service).mapValues(\.count)
   }
 
-  /// The compose options that select the project's original files; nil if the labels lack them.
-  var composeOptions: [String]? {
-    guard name != nil, !files.isEmpty else { return nil }
-    let names = files.map(relative)
-    let isFound =
-      KnownStack.standardFiles.contains(names[0]) && names.count <= 2
-      && names.dropFirst().allSatisfy {
-        KnownStack.standardFiles.contains($0.replacing(".override.", with: "."))
-          && $0.contains(".override.")
-      }
-    let variables = (environmentFiles ?? []).map(relative)
-    return (isFound ? [] : names.flatMap { ["-f", $0] })
-      + (variables == [".env"] ? [] : variables.flatMap { ["--env-file", $0] })
+  /// The folder that the project was started in; empty where the labels name none.
+  package var folder: String { invocation?.folder ?? "" }
+
+  /// The profiles that were active, which no label names: one of each service with a container.
+  package func profiles(in project: ComposeProject) -> [String] {
+    project.services.filter { counts[$0.name] != nil }.compactMap(\.profiles.first?.value)
+      .distinct().sorted()
   }
 
-  /// The environment files in a copy of the project's folder; nil where it does not have them all.
-  func environmentFiles(in copy: String, exists: (String) -> Bool) -> [String]? {
-    let files = environmentFiles?.map { copy + relative($0) }
-    return files.flatMap { $0.allSatisfy(exists) ? $0 : nil }
+  /// The services with more containers than the files say; fewer may be all that was selected.
+  func scale(in project: ComposeProject?) -> [String: Int] {
+    counts.filter { $0.value > project?[service: $0.key]?.replicas?.value ?? 1 }
   }
 
-  private func relative(_ file: String) -> String {
-    file.hasPrefix(folder + "/") ? String(file.dropFirst(folder.count + 1)) : file
+  /// Reads a project with the profiles that its containers show.
+  package func project(
+    files: [String], environment: [String: String] = [:], environmentFiles: [String]?,
+    folder: String?, readFile: ComposeProject.FileReader
+  ) -> ComposeProject {
+    func read(_ profiles: [String]) -> ComposeProject {
+      ComposeProject(
+        files: files, environment: environment, profiles: profiles,
+        environmentFiles: environmentFiles, folder: name ?? folder, readFile: readFile)
+    }
+    let project = read([])
+    let isComplete = project.services.allSatisfy { $0.isActive || counts[$0.name] == nil }
+    return isComplete ? project : read(profiles(in: project))
+  }
+
+  /// Finds some of the labelled files in a bundle or a copy of the project folder.
+  ///
+  /// - Returns: Their paths in the input; nil for one that is not there.
+  func paths(of files: [String], in copy: String, exists: (String) -> Bool) -> [String?] {
+    let names = invocation?.bundleNames ?? [:]
+    return files.map { file in [names[file] ?? file, file].map { copy + $0 }.first(where: exists) }
   }
 }

@@ -1,8 +1,8 @@
-import Docker
+package import Docker
 
 extension ContainerInspection {
   /// The entries of the environment that have a value, in their order.
-  var assignments: [(name: String, value: String)] {
+  package var assignments: [(name: String, value: String)] {
     environment.compactMap { entry in
       entry.firstIndex(of: "=").map { (String(entry[..<$0]), String(entry[$0...].dropFirst())) }
     }

@@ -20,6 +20,8 @@ extension StackFacts {
         var service = Self.service(name, written[name], containers[name], logged: products[name])
         service.keepsDataInMemory =
           written[name].flatMap { project?.keepsDataInMemory($0) } ?? false
+        service.names["sized-mount"] = written[name].flatMap(sizedMount).map { [$0] }
+        service.names["open-files"] = openFiles(written[name], containers[name]).map { ["\($0)"] }
         service.names["node"] = identity.node.map { [$0] }
         if let endpoint = identity.endpoint { service.names["endpoint"] = [endpoint] }
         return service
@@ -27,9 +29,31 @@ extension StackFacts {
     stack.composeFile = project?.mainFiles.first.map { $0.lastPathPart ?? $0 }
     let labels = ProjectLabels(inspections.filter { !$0.service.contains("/") })
     stack.project = labels.name ?? project?.name?.value
-    stack.composeOptions = labels.composeOptions
+    stack.invocation = labels.name == nil ? nil : labels.invocation
+    stack.profiles = project.map(labels.profiles) ?? []
+    stack.scale = labels.scale(in: project)
     stack.names["services"] = services.map(\.service)
     return stack
+  }
+
+  /// The path of the only volume with a fixed size, which a new size empties.
+  private func sizedMount(of service: ComposeService) -> String? {
+    let sized = service.volumes.filter { mount in
+      project?.volumes.first { $0.name == mount.source }?.driverOptions["o"]?.contains("size=")
+        ?? false
+    }
+    return sized.count == 1 ? sized[0].target : nil
+  }
+
+  /// A higher limit of open files that the host can grant; nil if there is none.
+  private func openFiles(_ written: ComposeService?, _ container: ContainerInspection?) -> Int? {
+    let current =
+      written?.ulimits.first { $0.name == "nofile" }?.soft ?? container?.limits.openFiles
+    let doubled = min(max(current ?? 0, 0), 1 << 19) * 2
+    // Linux gives every process a hard limit of at least 4096, unless somebody lowered it.
+    let wanted = maxOpenFiles.map { min($0, max(65536, doubled)) } ?? max(4096, doubled)
+    let isKnown = current != nil || maxOpenFiles != nil
+    return isKnown ? (wanted > current ?? 0 ? wanted : nil) : 65536
   }
 
   private static func service(
@@ -40,6 +64,10 @@ extension StackFacts {
     // `docker compose` in this folder does not know the services of other projects.
     service.isComposed = (written != nil || container?.project != nil) && !name.contains("/")
     service.image = written?.image?.value ?? container?.image
+    service.runningImage = container?.image
+    service.invocation = container?.invocation
+    service.isBuilt = written?.build != nil
+    service.hasPullPolicy = written?.node["pull_policy"] != nil
     let named = written?.image?.value ?? container?.ownImage
     service.product = named.flatMap(ImageProduct.of) ?? logged
     service.environment =
@@ -56,10 +84,8 @@ extension StackFacts {
         address: port.hostAddress, published: "\(published.lowerBound)",
         inner: "\(port.target.lowerBound)", networkProtocol: port.networkProtocol)
     }
-    if let folder = service.product.flatMap({ folders[$0] }) {
-      service.names["data-path"] = [folder]
-      service.names["product-data-path"] = [folder]
-    }
+    service.dataFolder = dataLocation(written, container)?.path
+    if let folder = service.dataFolder { service.names["data-path"] = [folder] }
     service.names["written-user"] = written?.user.map { [$0.value] }
     if let user = written?.user?.value ?? container?.user, !user.isEmpty {
       service.names["user"] = [user]
@@ -67,6 +93,18 @@ extension StackFacts {
       service.names["user"] = [user]
     }
     return service
+  }
+
+  /// Where a service keeps its data; the settings of its container count before those of the file.
+  static func dataLocation(_ written: ComposeService?, _ container: ContainerInspection?)
+    -> DataLocation?
+  {
+    let variables =
+      container?.assignments ?? written?.environment.map { ($0.name, $0.value) } ?? []
+    return DataLocation(
+      written, image: written?.image?.value ?? container?.ownImage ?? "",
+      variables: Dictionary(variables) { $1 },
+      mounts: container?.mounts.map(\.destination) ?? written?.volumes.map(\.target) ?? [])
   }
 
   private static func names(
@@ -135,13 +173,6 @@ extension StackFacts {
         && !system.contains { mount.source == "/\($0)" || mount.source.hasPrefix("/\($0)/") }
     }
   }
-
-  /// Where the official image of a product keeps its data.
-  private static let folders = [
-    "postgres": "/var/lib/postgresql/data", "redis": "/data", "mariadb": "/var/lib/mysql",
-    "rabbitmq": "/var/lib/rabbitmq", "mongodb": "/data/db", "prometheus": "/prometheus",
-    "elasticsearch": "/usr/share/elasticsearch/data", "mosquitto": "/mosquitto/data",
-  ]
 
   /// The account that the official image of a product runs it as.
   private static let accounts = [

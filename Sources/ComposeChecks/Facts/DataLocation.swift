@@ -1,4 +1,36 @@
+import Basics
 package import ComposeFile
+
+/// Where a product keeps its data, by its image and settings.
+package struct DataLocation: Equatable, Sendable {
+  package var path: String
+  /// Whether the image declares a volume there, so that a new container gets the data.
+  package var hasDeclaredVolume: Bool
+
+  /// Returns nil where the product, or its folder in this packaging, is not known.
+  ///
+  /// - Parameters:
+  ///   - service: The service as written, if there is a file.
+  ///   - image: The name of its image.
+  ///   - variables: The variables of its container, which include those of the image.
+  ///   - mounts: The paths at which something is mounted.
+  package init?(
+    _ service: ComposeService?, image: String, variables: [String: String], mounts: [String]
+  ) {
+    let reference = ImageReference(image)
+    let product = service == nil ? Product.byImage[reference.name] : service?.product
+    let set = product?.dataVariable.flatMap { variables[$0] }.flatMap {
+      $0.hasPrefix("/") ? $0 : nil
+    }
+    // Another packaging may use another folder, which would then be the one that is mounted.
+    let usual = product?.dataPath.flatMap { path in
+      mounts.isEmpty || mounts.contains { path.isWithin($0) } ? path : nil
+    }
+    guard let path = set ?? service?.dataPath ?? usual else { return nil }
+    self.path = path
+    hasDeclaredVolume = product?.declaresVolume == true && path == product?.dataPath
+  }
+}
 
 extension ComposeService {
   /// Where the server keeps its data; nil when the service is no known server.

@@ -38,7 +38,11 @@ struct Healthchecks: ComposeCheck {
 
   private func weaviateFix(_ service: ComposeService) -> [SettingChange] {
     guard let node = WeaviateNode(service), let port = node.restPort else { return [] }
-    let url = "http://127.0.0.1:\(port)/v1/.well-known/live"
+    // A check of readiness must not become one of mere liveness.
+    let test = service.node["healthcheck"]?["test"]
+    let words = [test?.text].compactMap { $0 } + (test?.items.compactMap(\.text) ?? [])
+    let state = words.contains { $0.contains("/.well-known/ready") } ? "ready" : "live"
+    let url = "http://127.0.0.1:\(port)/v1/.well-known/\(state)"
     return [
       SettingChange(
         service: service.name, path: "healthcheck.test",

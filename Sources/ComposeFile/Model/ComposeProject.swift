@@ -11,6 +11,8 @@ package struct ComposeProject: Sendable {
   package var files: [String] = []
   /// The files that make the project, the later ones override; what a patch is made for.
   package var mainFiles: [String] = []
+  /// The files from which variables are interpolated: `.env`, or what `--env-file` named.
+  package var environmentFiles: [String] = []
   /// In the order of the files.
   package var services: [ComposeService] = []
   package var volumes: [TopLevelResource] = []
@@ -66,6 +68,7 @@ package struct ComposeProject: Sendable {
     warnings += loader.warnings
     self.files = loader.files
     mainFiles = paths
+    self.environmentFiles = environmentFiles
     let active =
       profiles + (scope["COMPOSE_PROFILES"]?.text.split(separator: ",").map(String.init) ?? [])
     // Without a named profile, the empty profile is active.

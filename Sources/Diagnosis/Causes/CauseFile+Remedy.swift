@@ -28,7 +28,9 @@ extension CauseFile {
 
   private static let stepKeys = [
     "do", "why", "command", "check", "expect", "verify", "set", "of", "for-each", "otherwise",
-    "when", "unless", "versions", "automatic", "optional",
+    "when", "unless", "versions", "optional", "operation", "with",
+    // Older files have it; no `command` is automatic.
+    "automatic",
   ]
 
   private func step(_ node: YAMLNode) throws(CauseFileError) -> StepTemplate {
@@ -46,10 +48,26 @@ extension CauseFile {
       if case .sequence = node.content { return try steps(node) }
       return [try self.step(node)]
     }
-    step.isAutomatic = node["automatic"]?.text == "true"
+    step.operation = try operation(node)
     step.isOptional = node["optional"]?.text == "true"
     step.condition = try condition(node)
     return step
+  }
+
+  private func operation(_ step: YAMLNode) throws(CauseFileError) -> OperationTemplate? {
+    guard let node = step["operation"] else { return nil }
+    guard let name = node.text.flatMap(OperationTemplate.Name.init) else {
+      let names = OperationTemplate.Name.allCases.map(\.rawValue).joined(separator: ", ")
+      throw error(at: node, "expected one of \(names)")
+    }
+    let operation = OperationTemplate(name: name, arguments: strings(step["with"]))
+    guard operation.hasValidArguments else {
+      throw error(at: node, "`with` has the wrong number of arguments for \(name.rawValue)")
+    }
+    guard step["command"] == nil else {
+      throw error(at: node, "a step has an operation or a command, not both")
+    }
+    return operation
   }
 
   /// Parses setting paths below the service with their values; null removes a setting.
@@ -65,8 +83,10 @@ extension CauseFile {
     }
   }
 
-  /// Rewrites the older placeholders `CONTAINER` and `SERVICE` as `{container}` and `{service}`.
+  /// Rewrites the older placeholders `CONTAINER` and `SERVICE` as `{container}` and `{service}`,
+  /// and the spelled-out form of `{up-all}`.
   private static func withPlaceholders(_ command: String) -> String {
+    if command == "{compose} up -d" { return "{up-all}" }
     var result = ""
     var word = ""
     for character in command + "\n" {

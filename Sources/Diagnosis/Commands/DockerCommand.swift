@@ -13,7 +13,10 @@ enum DockerCommand {
   /// Options of `exec` and `run` that take a value.
   private static let valueOptions: Set<String> = [
     "-u", "--user", "-w", "--workdir", "-e", "--env", "-v", "--volume", "--network",
-    "--volumes-from",
+    "--volumes-from", "--pull",
+  ]
+  private static let projectOptions: Set<String> = [
+    "-p", "-f", "--env-file", "--project-directory", "--profile",
   ]
   private static let flags: Set<String> = ["-i", "-t", "-it", "-T", "--no-deps", "--rm"]
 
@@ -28,7 +31,8 @@ enum DockerCommand {
     let rest = words.dropFirst()
     if verb == "compose" {
       var rest = rest
-      while ["-p", "-f", "--env-file"].contains(rest.first) { rest = rest.dropFirst(2) }
+      if rest.first == "--compatibility" { rest = rest.dropFirst() }
+      while projectOptions.contains(rest.first ?? "") { rest = rest.dropFirst(2) }
       guard let verb = rest.first else { return false }
       if verb == "config" { return !rest.contains { $0 == "-o" || $0.hasPrefix("--output") } }
       if composeReaders.contains(verb) { return true }

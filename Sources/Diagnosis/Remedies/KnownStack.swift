@@ -9,6 +9,13 @@ package struct KnownService: Equatable, Sendable {
   package var isComposed = false
   package var product: String?
   package var image: String?
+  /// The image that its container was made from, by name.
+  package var runningImage: String?
+  /// How compose made its container; nil without one.
+  package var invocation: ComposeInvocation?
+  /// Whether the compose file can build its image, and whether it says when to pull it.
+  package var isBuilt = false
+  package var hasPullPolicy = false
   /// Nil without a compose file or inspect output.
   package var environment: [String: String]?
   /// The arguments of its start command.
@@ -16,6 +23,8 @@ package struct KnownService: Equatable, Sendable {
   package var mounts: [Mount] = []
   /// Whether its data is on a tmpfs.
   package var keepsDataInMemory = false
+  /// The folder with its data, where its product is known.
+  package var dataFolder: String?
   package var hasReadOnlyRoot = false
   package var ports: [Port] = []
   /// Further placeholder values: `port`, `endpoint`, `node`, `volume`, `data-path` and so on.
@@ -59,8 +68,11 @@ package struct KnownStack: Equatable, Sendable {
   package var composeFile: String?
   /// The name of the compose project, where labels or the compose file give it.
   package var project: String?
-  /// The options `-f` and `--env-file` with their values, where compose would not find the files.
-  package var composeOptions: [String]?
+  /// How compose made the containers whose files were analysed; nil without labels.
+  package var invocation: ComposeInvocation?
+  /// The active profiles, and the services that run more containers than written.
+  package var profiles: [String] = []
+  package var scale: [String: Int] = [:]
   /// Placeholder values for the whole stack.
   package var names: [String: [String]] = [:]
   /// Shared shell snippets by name; they may contain placeholders.
@@ -80,12 +92,22 @@ package struct KnownStack: Equatable, Sendable {
       ?? services.first { $0.names["node"] == [name] }
   }
 
-  /// The arguments before a compose subcommand, with the project name if known.
-  package var compose: [String] {
-    func isPlain(_ word: String) -> Bool { ShellWord.isPlain(word) && ShellWord.isSafe(word) }
-    let name = project.flatMap { isPlain($0) ? ["-p", $0] : nil } ?? []
-    let file = composeFile.flatMap { Self.standardFiles.contains($0) ? nil : ["-f", $0] }
-    return ["docker", "compose"] + name + (composeOptions ?? file ?? [])
+  /// The arguments before a compose subcommand for the whole project; empty if one is unsafe.
+  package var compose: [String] { compose(for: nil) }
+
+  /// The same for one service.
+  func compose(for service: KnownService?) -> [String] {
+    invocation(of: service).options().map { ["docker", "compose"] + $0 } ?? []
+  }
+
+  /// How compose made a service's container, or else would make it.
+  package func invocation(of service: KnownService?) -> ComposeInvocation {
+    var result = service?.invocation ?? invocation ?? ComposeInvocation(project: project)
+    if result.files.isEmpty, let composeFile, !Self.standardFiles.contains(composeFile) {
+      result.files = [composeFile]
+    }
+    (result.profiles, result.scale) = (profiles, scale)
+    return result
   }
 
   /// Whether a compose file or a label identifies the project.

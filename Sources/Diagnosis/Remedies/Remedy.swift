@@ -13,6 +13,8 @@ package struct Remedy: Equatable, Sendable {
     package var withoutDiff: String?
     /// What `fix --apply` does for the step.
     package var operation = Operation.manual
+    /// What the step does to containers, also if a person runs its command.
+    package var operations: [ContainerOperation] = []
 
     package init(
       _ action: String, why: String? = nil, command: String? = nil, verify: String? = nil
@@ -32,15 +34,34 @@ package struct Remedy: Equatable, Sendable {
     case optional
     /// The remedy's edits are written.
     case edit
-    /// `docker compose` is run on the project, once for each list of arguments.
-    case compose([[String]])
+    /// Its operations are carried out.
+    case compose
+  }
+
+  /// Something that a repair would change or lose besides the fault; only the user can accept it.
+  package struct Obstacle: Equatable, Sendable {
+    package enum Kind: Sendable {
+      /// A new container would also differ in other settings, or in its image.
+      case otherChanges
+      /// Data is only in the container or in its memory.
+      case unsavedData
+    }
+
+    package var kind: Kind
+    package var service: String
+    package var warning: String
+
+    package init(_ kind: Kind, service: String, _ warning: String) {
+      (self.kind, self.service, self.warning) = (kind, service, warning)
+    }
   }
 
   /// The id of the cause that it removes.
   package var cause: String
   package var title: String
   /// A warning about what the obvious repair would lose or break; nil if nothing.
-  package var danger: String?
+  package var caution: String?
+  package var obstacles: [Obstacle] = []
   package var steps: [Step]
   /// The settings to change; the compose module turns them into a diff.
   package var changes: [SettingChange]
@@ -50,8 +71,8 @@ package struct Remedy: Equatable, Sendable {
   package var file: String?
   /// The lines that the diff changes.
   package var edits: [Edit] = []
-  /// Whether `fix --apply` carries it out.
-  package var isAutomatic = false
+  /// Whether `fix --apply` can carry out all steps, once no obstacle is left.
+  package var isApplicable = false
   /// The edited files with their secrets, for `fix --apply`; a redacted report has none.
   package var files: [EditedFile] = []
 
@@ -61,11 +82,28 @@ package struct Remedy: Equatable, Sendable {
   ) {
     self.cause = cause
     self.title = title
-    self.danger = danger
+    caution = danger
     self.steps = steps
     self.changes = changes
     self.patch = patch
     self.file = file
+  }
+
+  /// Whether `fix --apply` carries it out.
+  package var isAutomatic: Bool {
+    get { isApplicable && obstacles.isEmpty }
+    set { isApplicable = newValue }
+  }
+
+  /// The warnings of the obstacles, and then the caution; nil if there is none.
+  package var danger: String? {
+    let texts = obstacles.map(\.warning).distinct() + [caution].compactMap { $0 }
+    return texts.isEmpty ? nil : texts.joined(separator: " ")
+  }
+
+  /// What the steps that the repair needs do to containers, in order.
+  package var operations: [ContainerOperation] {
+    steps.filter { $0.operation != .optional }.flatMap(\.operations)
   }
 
   /// Points the steps to the identical diff of an earlier remedy.
@@ -88,6 +126,16 @@ extension Remedy.Step {
   /// The end of an action whose change is in the diff.
   package static let diffSuffix: String = "apply the diff below"
 
+  /// A step of operations; it is manual if one of them needs a shell or lacks a name.
+  package init(_ action: String, operations: [ContainerOperation]) {
+    self.init(action, command: ContainerOperation.command(of: operations))
+    self.operations = operations
+    if command != nil, ContainerOperation.calls(of: operations) != nil { operation = .compose }
+  }
+
+  /// Whether the remedy's edits are written in this step.
+  package var appliesEdits: Bool { operation == .edit || action.hasSuffix(Self.diffSuffix) }
+
   mutating func replaceDiffSuffix(with text: String) {
     if action.hasSuffix(Self.diffSuffix) { action = action.dropLast(Self.diffSuffix.count) + text }
   }
@@ -100,12 +148,8 @@ extension Remedy.Step {
     var one = first
     one.command = lines(steps.compactMap(\.command))
     one.verify = lines(steps.compactMap(\.verify))
-    one.operation = steps.dropFirst().reduce(first.operation) { joined, step in
-      guard case .compose(let before) = joined, case .compose(let more) = step.operation else {
-        return joined == step.operation ? joined : .manual
-      }
-      return .compose(before + more.filter { !before.contains($0) })
-    }
+    one.operations = steps.flatMap(\.operations)
+    if steps.contains(where: { $0.operation != first.operation }) { one.operation = .manual }
     return [one]
   }
 

@@ -11,12 +11,11 @@ struct RemedyWriter {
     var writer = StepWriter(scope, changes: fixes(plan), applies: text.holds)
     var steps = writer.steps(plan.steps)
     var changes = writer.changes
-    // As in `docker compose stop db`.
+    let names = plan.steps.filter { $0.otherwise == nil && text.holds($0.condition) }
+      .flatMap(\.commandNames)
     let stops =
-      steps.contains { $0.command?.contains(" stop ") ?? false }
-      || plan.steps.contains { $0.command?.contains("{cluster:set-aside}") ?? false }
-      || !scope.stack.isComposed
-        && plan.steps.contains { $0.command?.contains("{compose} stop ") ?? false }
+      steps.flatMap(\.operations).contains { $0.action == .stop } || names.contains("compose")
+      || plan.steps.contains { $0.commandNames.contains("cluster:set-aside") }
     if !writer.missing.isEmpty, stops {
       steps = [Self.gatheringStep(for: writer.missing, scope)]
       changes = []
@@ -30,7 +29,7 @@ struct RemedyWriter {
       steps = [ProductFix(fix).step(scope)]
       title = steps[0].action
     }
-    let unsaved = UnsavedData(text)
+    let unsaved = UnsavedData(text, savedBy: plan.fixesOf)
     steps = unsaved.saved(steps, &changes)
     steps = Self.applyingDiffOnce(scope.stack.apiKey?.prependingExport(to: steps, scope) ?? steps)
     let danger = [unsaved.warning, text.joined(plan.danger)].filter { !$0.isEmpty }

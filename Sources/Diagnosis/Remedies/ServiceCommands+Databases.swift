@@ -3,17 +3,20 @@
 /// Names and passwords are read from the container, so that none appears in a report.
 extension ServiceCommands {
   /// `psql`, `mysql` or `mariadb`: options and statements can follow.
-  var sql: String? {
+  ///
+  /// An administrative session uses the database `postgres`, which exists whatever POSTGRES_DB says.
+  func sql(isAdministrative: Bool) -> String? {
     switch service.product {
     case "postgres":
       guard let environment = service.environment else {
+        let database = isAdministrative ? "postgres" : "\"${POSTGRES_DB:-postgres}\""
         return exec([
-          "sh", "-c",
-          "psql -U \"${POSTGRES_USER:-postgres}\" -d \"${POSTGRES_DB:-postgres}\" \"$@\"", "sh",
+          "sh", "-c", "psql -U \"${POSTGRES_USER:-postgres}\" -d \(database) \"$@\"", "sh",
         ])
       }
       let user = environment["POSTGRES_USER"] ?? "postgres"
-      return exec(["psql", "-U", user, "-d", environment["POSTGRES_DB"] ?? user])
+      let database = isAdministrative ? "postgres" : environment["POSTGRES_DB"] ?? user
+      return exec(["psql", "-U", user, "-d", database])
     case "mariadb":
       let program = service.image?.contains("mariadb") == false ? "mysql" : "mariadb"
       let password = "$(printenv MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD | head -1)"

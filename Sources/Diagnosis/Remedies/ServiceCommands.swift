@@ -18,17 +18,20 @@ struct ServiceCommands {
     case "exec": return exec([])
     case "logs": return verb("logs", "--tail", "50")
     case "all-logs": return verb("logs")
-    case "start", "stop", "restart": return verb(name)
-    case "up": return up()
-    case "up-all": return service.isComposed ? command(stack.compose + ["up", "-d"]) : nil
-    case "start-all":
-      return service.isComposed ? command(stack.compose + ["up", "-d", "--no-recreate"]) : nil
-    case "recreate": return up("--force-recreate")
-    case "rebuild": return up("--build")
+    case "start": return command(.start)
+    case "create": return command(.create)
+    case "stop": return command(.stop)
+    case "restart": return command(.restart)
+    case "up": return command(.recreate(.named))
+    case "recreate": return command(.recreate(.named, isForced: true))
+    case "rebuild": return command(.recreate(.built))
+    case "up-all": return upAll([])
+    case "start-all": return upAll(["--no-recreate"])
     case "container": return container
     case "image": return image
     case "listeners": return listeners
-    case "sql": return sql
+    case "sql": return sql(isAdministrative: false)
+    case "admin-sql": return sql(isAdministrative: true)
     case "redis-cli": return redis
     default: return nil
     }
@@ -39,7 +42,7 @@ struct ServiceCommands {
   /// The container's name, or a substitution that prints its id if only the compose file is known.
   var container: String? {
     if service.container == nil, service.isComposed {
-      return command(stack.compose + ["ps", "--all", "--quiet", service.service])
+      return compose(["ps", "--all", "--quiet", service.service])
         .map { "\"$(\($0))\"" }
     }
     return service.container.flatMap(ShellWord.quoted)
@@ -58,14 +61,14 @@ struct ServiceCommands {
   }
 
   private func verb(_ verb: String, _ options: String...) -> String? {
-    if service.isComposed { return command(stack.compose + [verb] + options + [service.service]) }
+    if service.isComposed { return compose([verb] + options + [service.service]) }
     return service.container.flatMap { command(["docker", verb] + options + [$0]) }
   }
 
   /// An `exec` command with these arguments.
   func exec(_ words: [String]) -> String? {
     if service.isComposed {
-      return command(stack.compose + ["exec", "-T", service.service] + words)
+      return compose(["exec", "-T", service.service] + words)
     }
     return service.container.flatMap { command(["docker", "exec", "-i", $0] + words) }
   }
@@ -73,32 +76,44 @@ struct ServiceCommands {
   /// A program in a new container with the same volumes: it works while the service does not.
   private func run(_ program: String, _ user: [String]) -> String? {
     if service.isComposed {
-      return command(
-        stack.compose + ["run", "--rm", "--no-deps", "-T"] + user
-          + ["--entrypoint", program, service.service])
+      return compose(service.composeRun + user + ["--entrypoint", program, service.service])
     }
     guard let container, let program = ShellWord.quoted(program), let image else { return nil }
     let start = ["docker", "run", "--rm", "-i"] + user + ["--volumes-from", container]
     return (start + ["--entrypoint", program, image]).joined(separator: " ")
   }
 
-  /// Applies the compose file to this service alone: a dependency that is recreated may lose data.
-  private func up(_ options: String...) -> String? {
-    guard service.isComposed else { return nil }
-    return command(stack.compose + ["up", "-d", "--no-deps"] + options + [service.service])
+  private func command(_ action: ContainerOperation.Action) -> String? {
+    ContainerOperation.command(of: [stack.operation(action, on: service)])
+  }
+
+  private func upAll(_ options: [String]) -> String? {
+    guard stack.isComposed, !stack.compose.isEmpty else { return nil }
+    let invocation = stack.invocation(of: nil)
+    let keeping = invocation.options(for: .named, []) + invocation.scaleOptions()
+    return ShellWord.line(stack.compose + ["up", "-d"] + options + keeping)
   }
 
   // MARK: Words
 
+  /// `docker compose` with the options of the service's container, and more arguments.
+  private func compose(_ words: [String]) -> String? {
+    let prefix = stack.compose(for: service)
+    guard !prefix.isEmpty, let start = ShellWord.line(prefix), let rest = command(words) else {
+      return nil
+    }
+    return start + " " + rest
+  }
+
   /// Quotes and joins arguments; nil if one from the input is unsafe.
-  func command(_ words: [String]) -> String? {
+  private func command(_ words: [String]) -> String? {
     let quoted = words.compactMap { Self.options.contains($0) ? $0 : ShellWord.quoted($0) }
     return quoted.count == words.count ? quoted.joined(separator: " ") : nil
   }
 
   /// Options that this type writes itself, and that may therefore begin with a hyphen.
   private static let options: Set<String> = [
-    "-f", "-d", "-c", "-i", "-p", "-T", "-U", "--rm", "--no-deps", "--entrypoint", "--tail",
-    "--all", "--quiet", "--force-recreate", "--no-recreate", "--build", "--user", "--env-file",
+    "-d", "-c", "-i", "-T", "-U", "--rm", "--no-deps", "--entrypoint", "--tail", "--all",
+    "--quiet", "--user", "--pull",
   ]
 }

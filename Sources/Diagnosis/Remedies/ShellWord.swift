@@ -14,6 +14,17 @@ package enum ShellWord {
       + "'"
   }
 
+  /// Joins the words of a command; nil if one has a control character.
+  ///
+  /// A word may be an option, so the caller checks values of the input with `isSafe`.
+  package static func line(_ words: [String]) -> String? {
+    let quoted = words.compactMap { word in
+      word.utf8.allSatisfy { $0.isAlphanumeric(or: "-=_.") } && !word.isEmpty
+        ? word : Self.quoted(word)
+    }
+    return quoted.count == words.count ? quoted.joined(separator: " ") : nil
+  }
+
   private static let unsafeCategories: [Unicode.GeneralCategory] = [
     .control, .format, .lineSeparator, .paragraphSeparator,
   ]

@@ -35,9 +35,12 @@ package struct StepScope {
         return service(as: role).flatMap { self[String(name[name.index(after: dot)...]), of: $0] }
       }
     }
+    if name == "up-all" || name == "start-all" {
+      return ServiceCommands(stack: stack, service: KnownService(""))[name]
+    }
     if name == "compose" {
-      let commands = ServiceCommands(stack: stack, service: KnownService(""))
-      return stack.isComposed ? commands.command(stack.compose).map(ShellPiece.command) : nil
+      guard stack.isComposed, !stack.compose.isEmpty else { return nil }
+      return ShellWord.line(stack.compose).map(ShellPiece.command)
     }
     if let service = service(as: nil), let value = self[name, of: service] { return value }
     return piece(stack.names[name] ?? (name == "compose-file" ? file : nil) ?? other(name) ?? [])
@@ -109,7 +112,7 @@ package struct StepScope {
     guard !mount.isReadOnly, !isShared else { return false }
     guard mount.isOfHost else { return true }
     let parts = mount.source.split(separator: "/")
-    let folders = (found["data"] ?? []) + (service.names["product-data-path"] ?? [])
+    let folders = (found["data"] ?? []) + [service.dataFolder].compactMap { $0 }
     return parts.first == "." && parts.count > 1 && !parts.contains("..")
       && folders.contains(mount.target)
   }

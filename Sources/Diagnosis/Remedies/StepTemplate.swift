@@ -2,7 +2,10 @@
 package struct StepTemplate: Sendable {
   package var action: String
   package var why: String?
+  /// Shell text, which only a person runs.
   package var command: String?
+  /// What the step does to the service; `fix --apply` can carry it out.
+  package var operation: OperationTemplate?
   /// A command that verifies the step, and its expected output.
   package var check: String?
   package var expected: String?
@@ -10,7 +13,7 @@ package struct StepTemplate: Sendable {
   ///
   /// Those that findings propose take precedence. Nil if the step changes none.
   package var settings: [Setting]?
-  /// The role of the service whose settings change, such as `peer` or `postgres`.
+  /// The role of the service that is changed, such as `peer` or `postgres`.
   var owner: String?
   /// The list that the step is repeated for.
   package var list: String?
@@ -19,8 +22,6 @@ package struct StepTemplate: Sendable {
   /// Nil: the action as a plain sentence. An empty list leaves the step out.
   var otherwise: [StepTemplate]?
   package var condition = Cause.Condition()
-  /// Whether `fix --apply` may run its command, which must be plain `docker compose` calls.
-  package var isAutomatic = false
   /// Whether it is advice that the repair does not depend on.
   var isOptional = false
 
@@ -30,15 +31,8 @@ package struct StepTemplate: Sendable {
     package var value: String?
   }
 
-  /// Whether its command only starts, restarts or recreates a service, or is marked as automatic.
-  var mayRunUnattended: Bool {
-    guard let command else { return false }
-    guard case .name(let name)? = StepText(command).parts.first, command == "{\(name)}" else {
-      return isAutomatic
-    }
-    let verb = name.split(separator: ".").last.map(String.init) ?? name
-    return isAutomatic || ["up", "recreate", "restart", "start", "start-all"].contains(verb)
-  }
+  /// The placeholders of its command.
+  var commandNames: [String] { command.map { StepText($0).names } ?? [] }
 
   /// Whether it or one of its fallbacks changes settings.
   var changesSettings: Bool {

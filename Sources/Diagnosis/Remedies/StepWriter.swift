@@ -63,29 +63,22 @@ package struct StepWriter {
     var step = Remedy.Step(
       StepText(template.action).prose(scope), why: template.why.map { StepText($0).prose(scope) },
       verify: verification(template, scope))
-    if let command = template.command {
+    if let written = template.operation {
+      let operation = try written.operation(on: template.owner, scope)
+      let filled = Remedy.Step(step.action, operations: [operation])
+      guard filled.command != nil else { throw UnknownName(name: "container") }
+      (step.command, step.operation, step.operations) = (
+        filled.command, filled.operation, filled.operations
+      )
+    } else if let command = template.command {
       step.command = try StepText(command).command(scope)
+      step.operations = template.commandNames.flatMap(scope.operations(ofPlaceholder:))
     } else {
       // Without a command, the action must name everything.
       step.action = try Self.text(template.action, scope)
     }
-    if template.isOptional {
-      step.operation = .optional
-    } else if template.mayRunUnattended, let calls = step.command.flatMap(composeCalls) {
-      step.operation = .compose(calls)
-    }
+    if template.isOptional { step.operation = .optional }
     return step
-  }
-
-  /// The arguments of each line after `docker compose` and its project; nil for other shell text.
-  private func composeCalls(_ command: String) -> [[String]]? {
-    let parsed = ShellCommands(command)
-    let prefix = scope.stack.compose
-    guard parsed.isParsed, parsed.outputFiles.isEmpty,
-      parsed.commands.count == command.split(separator: "\n").count,
-      parsed.commands.allSatisfy({ $0.starts(with: prefix) })
-    else { return nil }
-    return parsed.commands.map { Array($0.dropFirst(prefix.count)) }
   }
 
   /// The check with its expected output as a shell comment, so that both can be pasted.

@@ -16,13 +16,15 @@ struct UnsavedData {
   /// Services whose data is on a tmpfs.
   private let inMemory: [String]
 
-  init(_ text: PassageText) {
+  /// `savedBy` lists the findings whose data the remedy moves to a volume itself.
+  init(_ text: PassageText, savedBy: [String] = []) {
     stack = text.base.stack
     let findings = text.observations.findings([
       "compose/data-path-not-on-volume", "compose/weaviate/data-path-not-on-volume",
       "compose/data-beside-volume",
     ])
-    locations = findings.compactMap { finding -> DataLocation? in
+    locations = findings.filter { !savedBy.contains($0.id) }.compactMap {
+      finding -> DataLocation? in
       guard let path = finding.values["in-container"]?.first,
         let service = finding.subject.flatMap({ text.base.stack[$0.name] })
       else { return nil }
@@ -51,78 +53,62 @@ struct UnsavedData {
         lost.contains { Self.recreates(step, $0.service) }
       })
     else { return steps }
-    // Running nodes are started again: later steps may query them, or replace one at a time.
-    let isStopped = steps[..<first].contains { $0.command?.contains(" stop ") ?? false }
-    var names: [String] = []
+    let stopped = steps[..<first].flatMap(\.operations).filter { $0.action == .stop }
+    var step = Remedy.Step(
+      "",
+      why: "It is on no volume and would be deleted with the container. What is written after "
+        + "this is not in the copy, so let nothing write until the next steps are done.")
     var commands: [String] = []
-    var checks: [String] = []
+    var folders: [String] = []
     for location in lost {
-      let service = ServiceCommands(stack: stack, service: location.service)
-      let folder = "\(location.service.service)-data"
-      guard let container = service.container, let from = ShellWord.quoted(location.path),
-        let to = ShellWord.quoted(folder), case .command(let stop) = service["stop"],
-        case .command(let start) = service["start"]
+      let name = location.service.service
+      let isStopped = stopped.contains { $0.service.service == name }
+      let copy = stack.operation(
+        .copyOut(path: location.path, archive: "\(name)-data.tar"), on: location.service)
+      guard let folder = ShellWord.quoted("\(name)-data"),
+        let command = command(for: copy, into: folder, isStopped: isStopped)
       else { continue }
       changes.append(
         SettingChange(
-          service: location.service.service, path: "volumes.\(location.path)",
-          value: "./\(folder):\(location.path)"))
-      names.append(location.service.service)
-      // Into a folder that exists, the copy would go one level too deep.
-      let aside = "{ [ ! -e \(to) ] || mv \(to) \(to).$(date +%s); }"
-      let copy =
-        "docker cp --archive \(container):\(from) \(to).$$ && \(aside) && mv \(to).$$ \(to)"
-      // `set -e` ends a script only at the last command of a line, so a failure is repeated there.
-      commands.append(
-        isStopped ? "\(copy) || false" : "\(stop) && \(copy) || { \(start); false; }\n\(start)")
-      checks.append(to)
+          service: name, path: "volumes.\(location.path)", value: "./\(name)-data:\(location.path)")
+      )
+      step.operations.append(copy)
+      commands.append(command)
+      folders.append(folder)
     }
-    guard !names.isEmpty else { return steps }
-    var result = steps
-    result.insert(
-      Remedy.Step(
-        "Copy the data of \(names.joined(separator: ", ")) out, and mount the copy: "
-          + Remedy.Step.diffSuffix,
-        why:
-          "It is on no volume and would be deleted with the container. What is written after this "
-          + "is not in the copy, so let nothing write until the next steps are done.",
-        command: commands.joined(separator: "\n"),
-        verify: "ls \(checks.joined(separator: " "))   # expected: the files of each"),
-      at: first)
-    return result
+    guard !commands.isEmpty else { return steps }
+    let names = step.operations.map(\.service.service).joined(separator: ", ")
+    step.action = "Copy the data of \(names) out, and mount the copy: \(Remedy.Step.diffSuffix)"
+    step.command = commands.joined(separator: "\n")
+    step.verify = "ls \(folders.joined(separator: " "))   # expected: the files of each"
+    return steps[..<first] + [step] + steps[first...]
   }
 
-  // MARK: New containers
+  /// The commands that copy the data while the service is stopped, and unpack the compared copy.
+  private func command(for copy: ContainerOperation, into folder: String, isStopped: Bool)
+    -> String?
+  {
+    func text(_ action: ContainerOperation.Action) -> String? {
+      ContainerOperation.command(of: [stack.operation(action, on: copy.service)])
+    }
+    guard let save = text(copy.action), let stop = text(.stop), let start = text(.start) else {
+      return nil
+    }
+    let unpack = """
+      [ ! -e \(folder) ] || mv \(folder) \(folder).$(date +%s)
+      mkdir \(folder) && tar -xpf \(folder).tar --numeric-owner -C \(folder) || false
+      """
+    // Running nodes are started again: later steps may query them, or replace one at a time.
+    return isStopped
+      ? "\(save)\n\(unpack)"
+      : "\(stop)\n{ \(save); } || { \(start); false; }\n\(start)\n\(unpack)"
+  }
 
+  /// Whether a step may create the service again, or looks for its data in another container.
   private static func recreates(_ step: Remedy.Step, _ service: KnownService) -> Bool {
-    step.command?.split(separator: "\n").contains { recreates($0, service) } ?? false
-  }
-
-  /// The `logtriage cluster` commands that recreate nodes, or work on their volumes.
-  private static let repairs: [String] = [
-    "set-aside", "start", "restart", "save", "copy-raft", "repair-shards", "repair-disk",
-    "restore-names",
-  ]
-
-  /// Whether a line creates the service again, or looks for its data in another container.
-  ///
-  /// `docker compose up -d db` does, and so does `docker compose run --rm --entrypoint sh db …`.
-  private static func recreates(_ line: Substring, _ service: KnownService) -> Bool {
-    service.product == "weaviate" && !line.contains("--from-container")
-      && repairs.contains { line.hasPrefix("logtriage cluster \($0) ") }
-      || line.hasPrefix("logtriage cluster writable ") && line.hasSuffix(" \(service.service)")
-      || line.ranges(of: " up -d").contains { covers(service, in: line[$0.upperBound...]) }
-      || ["sh", "tar"].contains { program in
-        line.ranges(of: " --entrypoint \(program) ").contains {
-          covers(service, in: line[$0.upperBound...])
-        }
-      }
-  }
-
-  /// Whether a command's arguments cover a service: by its name, by a variable, or by naming none.
-  private static func covers(_ service: KnownService, in arguments: Substring) -> Bool {
-    let names = arguments.prefix { !";&|".contains($0) }.split(separator: " ")
-      .filter { !$0.hasPrefix("-") }
-    return names.isEmpty || names.contains { $0 == service.service || $0.contains("$") }
+    step.operations.contains { operation in
+      operation.service.service == service.service
+        && (operation.recreates || [.update, .useVolumes].contains(operation.action))
+    }
   }
 }

@@ -9,6 +9,8 @@ package struct ContainerCheck: Codable, Equatable, Sendable {
   package var listeners: [ListeningSocket]?
   /// The user of its main process.
   package var user: ProcessUser?
+  /// The hard limit of open files of the engine's process that started it.
+  package var engineOpenFiles: Int?
   /// Its root folder, mounts and entrypoint, by their paths in the container.
   package var paths: [String: PathCheck] = [:]
 

@@ -59,10 +59,19 @@ struct HostCheck {
     if hasHostIDs {
       check.user = HostFiles.text(folder + "/status").flatMap { ProcessUser(procStatus: $0) }
     }
+    check.engineOpenFiles = number("PPid:", in: folder + "/status").flatMap { parent in
+      number("Max open files", in: "\(proc)/\(parent)/limits")
+    }
     for path in container.scratchPaths where HostFiles.hasNoLinks(path, below: folder + "/root") {
       guard let space = HostFiles.space(folder + "/root" + path) else { continue }
       check.paths[path, default: PathCheck()].space = space
     }
+  }
+
+  /// The last number in the line of a file that begins with a name.
+  private func number(_ name: String, in path: String) -> Int? {
+    let line = HostFiles.text(path)?.split(separator: "\n").first { $0.hasPrefix(name) }
+    return line?.split(whereSeparator: \.isWhitespace).compactMap { Int($0) }.last
   }
 
   /// Whether any layer has an entry below a path; nil where a layer cannot be read.

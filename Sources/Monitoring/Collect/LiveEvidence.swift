@@ -3,17 +3,9 @@ import Basics
 import ComposeChecks
 import ComposeFile
 import Docker
-import EvidenceFiles
 import Live
-import LogStream
 import Weaviate
 import WeaviateTriage
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// Collects a stack's evidence, other than logs, from a running engine and running nodes.
 package struct LiveEvidence {
@@ -74,48 +66,23 @@ package struct LiveEvidence {
 
   // MARK: Compose
 
-  /// The labels that compose puts on its containers (`docker/compose pkg/api/labels.go`).
-  private static let filesLabel = "com.docker.compose.project.config_files"
-  private static let folderLabel = "com.docker.compose.project.working_dir"
-
-  /// The compose files of the containers, as far as they are on this machine.
-  static func composeFiles(_ inspections: [ContainerInspection]) -> [String] {
-    for container in inspections {
-      guard let list = container.labels[filesLabel] else { continue }
-      let folder = container.labels[folderLabel] ?? ""
-      // Compose 2 writes absolute paths, which may contain commas.
-      let names =
-        list.hasPrefix("/")
-        ? list.dropFirst().split(separator: ",/").map { "/\($0)" }
-        : list.split(separator: ",").map(String.init)
-      let files = names.map { file in
-        file.hasPrefix("/") || folder.isEmpty ? file : "\(folder)/\(file)"
-      }
-      let found = files.filter { FileManager.default.isReadableFile(atPath: $0) }
-      if !found.isEmpty, found.count == files.count { return found }
-    }
-    return []
+  /// The files that the user named, or else those that the containers were made from.
+  func projectFiles(_ inspections: [ContainerInspection]) -> LocalProjectFiles? {
+    let labels = ProjectLabels(inspections)
+    return LocalProjectFiles(named: composeFiles, labels) ?? LocalProjectFiles(labels)
   }
 
   private func readCompose(
     _ inspections: [ContainerInspection], into evidence: inout StackEvidence
   ) {
-    let files = composeFiles.isEmpty ? Self.composeFiles(inspections) : composeFiles
-    guard let first = files.first else { return }
-    let folder = first.folderPrefix
-    let names = files.map { String($0.trimmingPrefix(folder)) }
-    let read: ComposeProject.FileReader = { path in
-      let fullPath = path.hasPrefix("/") ? path : folder + path
-      return (try? DescriptorSource(path: fullPath).bytes(limit: 4 << 20)).map(PlainText.utf8)
-    }
-    let labels = ProjectLabels(inspections)
-    let project = ComposeProject(
-      files: names, environment: environment, environmentFiles: labels.environmentFiles,
-      folder: labels.name ?? folder.lastPathPart, readFile: read)
+    guard let files = projectFiles(inspections) else { return }
+    let project = ProjectLabels(inspections).project(
+      files: files.composeFiles, environment: environment, environmentFiles: files.environmentFiles,
+      folder: files.folder.lastPathPart, readFile: files.read)
     evidence.notices += project.warnings.prefix(20).map { "\($0)" }
     guard !project.services.isEmpty else { return }
     evidence.project = project
-    evidence.readFile = read
+    evidence.readFile = files.read
   }
 
   // MARK: Nodes

@@ -9,15 +9,14 @@ enum ProjectMembers {
   private static let maxMountedBytes = 8 << 20
 
   /// The compose files, what they include, their env files and the configuration that they mount.
-  static func all(of evidence: StackEvidence, composeFile: String?) -> [SupportBundle.Member] {
-    guard let project = evidence.project, let composeFile else { return [] }
-    let folder = composeFile.lastIndex(of: "/").map { String(composeFile[..<$0]) } ?? "."
+  static func all(of evidence: StackEvidence, folder: String?) -> [SupportBundle.Member] {
+    guard let project = evidence.project, let folder else { return [] }
     let single = project.services.flatMap(\.volumes).compactMap {
       mount -> (path: String, target: String)? in
       guard mount.kind == .bind, let path = mount.source, path.hasPrefix("./") else { return nil }
       return (String(path.dropFirst(2)), mount.target)
     }
-    let mounted = single + EditableFiles(project: project, folder: folder).all
+    let mounted = single + EditableFiles(project: project, folder: folder + ".").all
     // `POSTGRES_PASSWORD_FILE: /run/secrets/x` marks that file as a secret.
     let named = Set(
       project.services.flatMap(\.environment).filter { $0.name.hasSuffix("_FILE") }.map(\.value))
@@ -35,7 +34,7 @@ enum ProjectMembers {
       else { return nil }
       return SupportBundle.Member(name: path, bytes: bytes, isSecret: secret.contains(path))
     }
-    var members = (project.files + [".env"] + envFiles).compactMap(member)
+    var members = (project.files + project.environmentFiles + envFiles).compactMap(member)
     var room = maxMountedBytes
     for (path, _) in mounted {
       guard let file = member(path), file.bytes.count <= room else { continue }

@@ -2,7 +2,7 @@ package import Analysis
 package import Diagnosis
 package import Docker
 package import Redaction
-import Remedies
+import Findings
 import ReportModel
 
 /// One analysis, as `fix` needs it.
@@ -19,6 +19,8 @@ package struct FixDiagnosis {
 
   /// The causes whose steps come from a `.logtriage` folder.
   package var untrusted: Set<String> = []
+  /// The kinds of obstacles that the user has accepted.
+  package var accepted: Set<Remedy.Obstacle.Kind> = []
 
   package var isBroken: Bool { assessment.isBroken }
 
@@ -32,30 +34,61 @@ package struct FixDiagnosis {
       }.map(\.service))
   }
 
-  /// Takes remedies out of the automatic ones that would recreate a container with data in it.
-  package mutating func withholdDataLosingRemedies(_ site: ProjectSite) {
-    for (index, remedy) in assessment.remedies.enumerated() {
-      let recreated = remedy.steps.flatMap(\.operation.calls)
-        .filter { $0.first == "up" && !$0.contains("--no-recreate") }.joined()
-      let reasons = containers.filter { recreated.contains($0.service) }
-        .compactMap(site.unsavedData)
-      guard let reason = reasons.first else { continue }
-      let warning = redactor.redact("\(reason). A new container would not have it.")
-      assessment.remedies[index].isAutomatic = false
-      shown.remedies[index].isAutomatic = false
-      shown.remedies[index].danger = [warning, shown.remedies[index].danger].compactMap { $0 }
-        .joined(separator: " ")
+  /// The services that run without a crash, and have not passed their first check or opened their port.
+  package var starting: Set<String> {
+    let checked = containers.filter { $0.state.health?.status == "starting" }.map(\.service)
+    let failing = assessment.services.filter { $0.state == .failing }.map(\.name)
+    return notListening.union(checked).intersection(running).subtracting(failing)
+  }
+
+  /// The services whose containers run, and not merely between two crashes.
+  package var running: Set<String> {
+    let byService = Dictionary(grouping: containers, by: \.service)
+    return Set(
+      byService.filter { _, own in
+        own.allSatisfy { container in
+          let uptime = checks.first { $0.container == container.name }?.uptimeSeconds ?? 0
+          return container.state.status == "running"
+            && (container.restartCount == 0 || uptime >= Self.steadySeconds)
+        }
+      }.keys)
+  }
+
+  /// The uptime after which a container that has been restarted counts as running.
+  private static let steadySeconds = 60
+
+  /// The cause that a remedy repairs.
+  package func cause(ofRemedy index: Int) -> CauseScore? {
+    let id = assessment.remedies[index].cause
+    let earlier = assessment.remedies[..<index].count { $0.cause == id }
+    return assessment.causes.filter { $0.id == id }.dropFirst(earlier).first
+  }
+
+  /// The indices of the remedies that repair the first cause of an incident.
+  ///
+  /// A further cause may be a symptom of the first, so only a fresh diagnosis can tell.
+  package var leadingRemedies: [Int] {
+    var incidents: Set<String?> = []
+    return assessment.remedies.indices.filter {
+      incidents.insert(cause(ofRemedy: $0)?.incident).inserted
     }
+  }
+
+  /// The obstacles to a remedy that the user has not accepted, without secrets.
+  package func obstacles(toRemedy index: Int) -> [Remedy.Obstacle] {
+    shown.remedies[index].obstacles.filter { !accepted.contains($0.kind) }
+  }
+
+  /// Whether `fix --apply` may carry out a remedy.
+  package func canApply(remedy index: Int) -> Bool {
+    assessment.remedies[index].isApplicable && obstacles(toRemedy: index).isEmpty
   }
 }
 
 extension FixDiagnosis {
   package init(_ reading: BundleReading, isRunning: Bool, redacts: Bool) {
     let report = reading.outcome.report
-    let inspect = reading.intake.files(.inspect).first.flatMap {
-      try? ContainerInspection.list(json: $0.contents(limit: 32 << 20).bytes)
-    }
-    containers = isRunning ? inspect ?? [] : []
+    containers = isRunning ? reading.containers : []
     let checks = reading.intake.files(.checks).first.flatMap {
       try? ChecksFile(json: $0.contents(limit: 32 << 20).bytes)
     }
@@ -68,5 +101,36 @@ extension FixDiagnosis {
     shown = redacts ? report.redacted(by: &redactor).assessment : assessment
     problems = reading.outcome.problems
     self.checks = checks?.containers ?? []
+  }
+}
+
+extension BundleReading {
+  fileprivate var containers: [ContainerInspection] {
+    intake.files(.inspect).first.flatMap {
+      try? ContainerInspection.list(json: $0.contents(limit: 32 << 20).bytes)
+    } ?? []
+  }
+
+  /// Adds to the remedies of a running stack the obstacles that its engine and compose show.
+  package mutating func reviewRemedies(_ environment: [String: String], isStrict: Bool) {
+    let remedies = outcome.report.assessment.remedies
+    guard remedies.contains(where: { !$0.operations.isEmpty }),
+      let site = try? ProjectSite(containers, environment)
+    else { return }
+    outcome.report.assessment.remedies = RepairReview(site, isStrict: isStrict).reviewed(remedies)
+  }
+}
+
+extension Remedy.Obstacle.Kind {
+  /// The option of `fix` that accepts it.
+  package var option: String {
+    self == .otherChanges ? "--with-other-changes" : "--discard-unsaved"
+  }
+
+  /// What the user has to decide.
+  package var decision: String {
+    self == .otherChanges
+      ? "Take those changes back, or decide to deploy them too"
+      : "Save that data (docker cp), or decide that it may be lost"
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Live
 import Platform
 
@@ -31,6 +32,8 @@ package struct FixJournal {
     package var files: [File]
     /// The commands that brought the edits into effect.
     var commands: [String]
+    /// The same for all repairs of one command; older entries have none.
+    package var session: String?
 
     package init(project: String, folder: String, files: [File], commands: [String]) {
       self.project = project
@@ -81,26 +84,35 @@ package struct FixJournal {
   package func undo(_ target: String) throws(FixFailure) -> [String] {
     let resolvedTarget = FolderProject.resolved(target)
     let names = folder.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0) } ?? []
-    for path in names.sorted(by: >).map({ "\(folder ?? "")/\($0)" }) {
-      guard let json = Self.contents(path),
-        let entry = try? JSONDecoder().decode(Entry.self, from: json),
-        entry.folder == resolvedTarget || entry.project == target
-      else { continue }
-      if let file = entry.files.first(where: {
-        ![$0.after, $0.before].contains(Self.contents($0.path))
-      }) {
-        throw FixFailure(
-          reason:
-            "\(file.path) has changed since the fix; its old text is in \(path), as base64")
+    let all = names.sorted(by: >).compactMap { name -> (entry: Entry, path: String)? in
+      let path = "\(folder ?? "")/\(name)"
+      return Self.contents(path).flatMap { try? JSONDecoder().decode(Entry.self, from: $0) }.map {
+        ($0, path)
       }
-      guard restore(entry, at: path) else {
-        throw FixFailure(reason: "the files cannot be written")
-      }
-      return entry.files.map { "restored \($0.path)" }
-        + ["The containers still run with the edit. To take it back there too:"]
-        + entry.commands.map { "  " + $0 }
+    }.filter { $0.entry.folder == resolvedTarget || $0.entry.project == target }
+    guard let last = all.first else {
+      throw FixFailure(
+        reason: "no edit of \(target == "." ? "this folder" : target) is left to undo")
     }
-    throw FixFailure(reason: "no edit of \(target == "." ? "this folder" : target) is left to undo")
+    let undone = last.entry.session.map { id in all.filter { $0.entry.session == id } } ?? [last]
+    // All files are compared before the first is written.
+    var texts: [String: Data] = [:]
+    for (entry, path) in undone {
+      for file in entry.files {
+        guard [file.after, file.before].contains(texts[file.path] ?? Self.contents(file.path))
+        else {
+          throw FixFailure(
+            reason: "\(file.path) has changed since the fix; its old text is in \(path), as base64")
+        }
+        texts[file.path] = file.before
+      }
+    }
+    guard undone.allSatisfy({ restore($0.entry, at: $0.path) }) else {
+      throw FixFailure(reason: "the files cannot be written")
+    }
+    return texts.keys.sorted().map { "restored \($0)" }
+      + ["The containers still run with the edit. To take it back there too:"]
+      + undone.flatMap(\.entry.commands).distinct().map { "  " + $0 }
   }
 
   package static func contents(_ path: String) -> Data? {

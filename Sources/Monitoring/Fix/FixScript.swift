@@ -1,14 +1,20 @@
 import Analysis
+import Basics
 import Diagnosis
 import ReportModel
 
 /// The remedies of a diagnosis as a commented shell script.
+///
+/// The script runs all steps of one remedy, or nothing. The other remedies are comments.
 package struct FixScript {
   private let diagnosis: FixDiagnosis
+  /// The command line that gave the script.
+  private let fixCommand: String
   private static let width = 96
 
-  package init(_ diagnosis: FixDiagnosis) {
+  package init(_ diagnosis: FixDiagnosis, fixCommand: String = "logtriage fix") {
     self.diagnosis = diagnosis
+    self.fixCommand = fixCommand
   }
 
   package var text: String {
@@ -20,50 +26,95 @@ package struct FixScript {
       let risks = assessment.risks.map { "RISK: \($0.explanation) [\($0.id)]" }
       return Self.joined(([start + assessment.summary] + risks).flatMap { Self.comment($0) })
     }
-    let folder = ShellWord.quoted(ProjectLabels(diagnosis.containers).folder)
-    let hasCommands = assessment.remedies.contains { remedy in
-      remedy.patch != nil || remedy.steps.contains { $0.command != nil }
+    let chosen = diagnosis.leadingRemedies.first { hindrance(toRemedy: $0) == nil }
+    var parts: [[String]] = []
+    if let chosen {
+      let folder = ShellWord.quoted(ProjectLabels(diagnosis.containers).folder)
+      parts.append([
+        folder.map { "cd \($0) || exit" } ?? "# Run this in the folder of the compose file.",
+        "set -e   # each step relies on the one before it",
+      ])
+      parts.append(lines(ofRemedy: chosen, isRun: true) + check(ofRemedy: chosen))
     }
-    let start = folder.map { "cd \($0) || exit" } ?? "# Run this in the folder of the compose file."
-    let parts = assessment.remedies.map { remedy in
-      let isShownOnly = diagnosis.untrusted.contains(remedy.cause)
-      return lines(of: remedy).map { isShownOnly && !$0.hasPrefix("#") ? "#    \($0)" : $0 }
+    for index in assessment.remedies.indices where index != chosen {
+      let isLater = chosen != nil || !diagnosis.leadingRemedies.contains(index)
+      let note =
+        isLater
+        ? "Not run: this may follow from the fault above. Repair that, and run \(fixCommand) again."
+        : hindrance(toRemedy: index) ?? ""
+      parts.append(lines(ofRemedy: index, isRun: false) + (note.isEmpty ? [] : Self.comment(note)))
     }
-    return Self.joined(Array(((hasCommands ? [[start]] : []) + parts).joined(separator: [""])))
+    return Self.joined(Array(parts.joined(separator: [""])))
   }
 
-  private func lines(of remedy: Remedy) -> [String] {
+  /// The steps of one remedy, as `fix --apply` shows them before it asks.
+  package func plan(ofRemedy index: Int) -> String {
+    Self.joined(lines(ofRemedy: index, isRun: true))
+  }
+
+  /// Why a script cannot run all steps of a remedy; nil if it can, and empty if none has a command.
+  private func hindrance(toRemedy index: Int) -> String? {
+    let remedy = diagnosis.shown.remedies[index]
+    let steps = remedy.steps.filter { $0.operation != .optional }
+    // Sentences after the last command hold nothing up.
+    guard let last = steps.lastIndex(where: { $0.command != nil || $0.appliesEdits }) else {
+      return ""
+    }
+    if diagnosis.untrusted.contains(remedy.cause) {
+      return "Not run: these steps come from the project's own rules. Read them first."
+    }
+    let kinds = diagnosis.obstacles(toRemedy: index).map(\.kind).distinct()
+    if !kinds.isEmpty {
+      let options = diagnosis.accepted.union(kinds).map(\.option).sorted().joined(separator: " ")
+      return "Not run. " + kinds.map { $0.decision + ". " }.joined()
+        + "To go on: \(fixCommand) \(options)"
+    }
+    let hasPatch = editLines(of: remedy).first?.hasPrefix("#") == false
+    if !hasPatch, !diagnosis.assessment.remedies[index].files.isEmpty {
+      return
+        "Not run: the edit cannot be printed as a diff. If it holds a secret, --no-redact prints it."
+    }
+    let isWhole = steps[...last].allSatisfy {
+      $0.appliesEdits ? hasPatch : $0.command != nil || $0.operation == .edit
+    }
+    return isWhole
+      ? nil : "Not run: a step has no command. Follow all steps by hand, in this order."
+  }
+
+  /// The command that shows whether the repair has worked, unless the remedy ends with its own.
+  private func check(ofRemedy index: Int) -> [String] {
+    let operations = diagnosis.assessment.remedies[index].operations
+    guard operations.last?.action != .verify else { return [] }
+    let name = operations.lazy.compactMap { $0.invocation?.project ?? $0.service.container }.first
+    let words = ["logtriage"] + [name.flatMap(ShellWord.quoted)].compactMap { $0 } + ["--wait"]
+    return ["# Check the result", words.joined(separator: " ")]
+  }
+
+  private func lines(ofRemedy index: Int, isRun: Bool) -> [String] {
+    let remedy = diagnosis.shown.remedies[index]
     let title = diagnosis.shown.causes.first { $0.id == remedy.cause }?.title ?? remedy.title
     var lines = Self.comment("\(title) [\(remedy.cause)]")
     if let danger = remedy.danger { lines += Self.comment("DANGER: \(danger)") }
-    // Each step relies on the one before it: a new container must not follow a failed copy.
-    if remedy.steps.count(where: { $0.command != nil && $0.operation != .optional }) > 1
-      || remedy.steps.contains(where: { $0.command?.hasPrefix("logtriage cluster ") == true })
-    {
-      lines.append("set -e   # after a failure, go on with the line that failed")
-    }
     var edits = editLines(of: remedy)
-    // After a step that the script cannot do, running the next ones at once would be too early.
-    // A remedy that only its danger keeps from being automatic waits for a decision as well.
-    var isPending = !remedy.isAutomatic && remedy.steps.allSatisfy { $0.operation != .manual }
+    if !isRun, edits.first?.hasPrefix("#") == false { edits = edits.map { "#    \($0)" } }
+    // Where no step names the diff, all steps rely on it.
+    if !remedy.steps.contains(where: \.appliesEdits) { lines += edits }
     for (index, step) in remedy.steps.enumerated() {
-      let action = step.action.replacing(": apply the diff below", with: "")
+      let action = step.action.replacing(": " + Remedy.Step.diffSuffix, with: "")
       lines += Self.comment("\(index + 1). \(action)")
       if let why = step.why { lines += Self.comment(why, indent: "   ") }
-      if step.operation == .edit || step.action.hasSuffix("apply the diff below") {
-        isPending = isPending || edits.first?.hasPrefix("#") == true
+      lines += Self.split(step.command).map {
+        isRun && step.operation != .optional ? $0 : "#    \($0)"
+      }
+      if step.appliesEdits {
         lines += edits
         edits = []
-      } else if step.command == nil, step.operation != .optional {
-        isPending = true
       }
-      let isSkipped = isPending || step.operation == .optional
-      lines += Self.split(step.command).map { isSkipped ? "#    \($0)" : $0 }
       lines += Self.split(step.verify).enumerated().map {
         ($0.offset == 0 ? "#    check: " : "#      ") + $0.element
       }
     }
-    return lines + edits
+    return lines
   }
 
   /// The diff as input of `patch`, or the changed lines as comments where it cannot be printed.

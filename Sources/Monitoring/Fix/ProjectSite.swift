@@ -1,42 +1,40 @@
 import Analysis
-import Basics
+package import Diagnosis
 package import Docker
 package import Live
 
 /// A running compose project with local files, on which `fix --apply` acts.
 package struct ProjectSite {
   package let name: String
-  /// The folder of the first compose file, to which the paths of edits are relative.
+  /// The project folder, to which the paths of edits are relative.
   package let folder: String
-  /// `compose` with the options that select the project, whatever the current folder is.
-  package let compose: [String]
+  let containers: [ContainerInspection]
+  private let invocation: ComposeInvocation
   private let program: DockerProgram
   private let environment: [String: String]
 
   /// Long enough for a build, or for a dependency to become healthy.
   private static let commandSeconds = 600.0
-  private static let maxCheckedFiles = 24
 
   package init(_ containers: [ContainerInspection], _ environment: [String: String])
     throws(FixFailure)
   {
     let labels = ProjectLabels(containers)
-    let files = LiveEvidence.composeFiles(containers)
-    guard let name = labels.name, let first = files.first else {
+    guard let name = labels.name, let files = LocalProjectFiles(labels),
+      let invocation = labels.invocation
+    else {
       throw FixFailure(
         reason: "--apply needs one running compose project whose files are on this machine; run it "
           + "in the folder of the compose file", kind: .usage)
     }
-    self.name = name
-    folder = FolderProject.resolved(first.lastIndex(of: "/").map { String(first[...$0]) } ?? ".")
-    compose =
-      ["compose", "-p", name]
-      + (labels.folder.isEmpty ? [] : ["--project-directory", labels.folder])
-      + files.flatMap { ["-f", $0] }
-      + (labels.environmentFiles ?? []).flatMap { ["--env-file", $0] }
+    (self.name, self.containers, self.invocation) = (name, containers, invocation)
+    folder = FolderProject.resolved(files.folder)
     program = DockerProgram(environment: environment)
-    // That variable would make `up` delete the containers of services that the files do not have.
-    self.environment = environment.merging(["COMPOSE_REMOVE_ORPHANS": "false"]) { $1 }
+    // The first variable would make `up` delete the containers of services that the files do not
+    // have; the others make compose's messages readable.
+    self.environment = environment.merging([
+      "COMPOSE_REMOVE_ORPHANS": "false", "COMPOSE_PROGRESS": "plain", "COMPOSE_ANSI": "never",
+    ]) { $1 }
   }
 
   /// The resolved path of an edited file; nil if it is outside the folder, also through a link.
@@ -45,62 +43,30 @@ package struct ProjectSite {
     return resolvedPath.hasPrefix(folder + "/") ? resolvedPath : nil
   }
 
-  /// Runs `docker compose` on the project.
+  /// Runs `docker` with the variables of the user's shell, which compose reads.
   package func run(_ arguments: [String]) -> DockerProgram.Result {
-    program.run(compose + arguments, environment: environment, seconds: Self.commandSeconds)
+    run(arguments, seconds: Self.commandSeconds)
   }
 
-  // MARK: Unsaved data
-
-  /// Why a new container would lose data; nil where the container has written none into itself.
-  func unsavedData(in container: ContainerInspection) -> String? {
-    // Some storage drivers compare every file of the image.
-    let diff = program.run(["diff", container.id], environment: environment, seconds: 180)
-    guard diff.status == 0 else {
-      return "\(container.service) may hold data that is on no volume (\(diff.lastLine))"
-    }
-    let paths = ContainerChanges(String(decoding: diff.output, as: UTF8.self))
-      .possibleData(beside: container.mounts.map(\.destination))
-    // The archive of an empty file or folder is one header and the closing blocks.
-    let filled = paths.enumerated().first { index, path in
-      guard index < Self.maxCheckedFiles else { return true }
-      let archive = program.run(
-        ["cp", "\(container.id):\(path)", "-"], environment: environment, seconds: 30, limit: 4096)
-      return archive.status == nil || archive.output.count > 1536
-    }
-    return filled.map { "\(container.service) holds \($0.element), which is on no volume" }
-  }
-}
-
-/// What `docker diff` lists of a container.
-struct ContainerChanges {
-  private let paths: [String]
-
-  /// Folders of temporary data that a program recreates at each start.
-  private static let scratch = [
-    "/tmp", "/run", "/dev", "/etc", "/var/run", "/var/tmp", "/var/cache", "/var/log", "/var/lock",
-  ]
-  private static let scratchNames: Set<Substring> = [
-    "__pycache__", ".cache", ".npm", "cache", "tmp", "log", "logs", "node_modules",
-  ]
-  private static let scratchEndings = [".pid", ".log", ".pyc", ".sock", ".lock", "autosave.json"]
-
-  init(_ text: String) {
-    paths = text.split(separator: "\n").filter { $0.hasPrefix("A /") || $0.hasPrefix("C /") }
-      .map { String($0.dropFirst(2)) }
+  func run(_ arguments: [String], seconds: Double, limit: Int = 16 << 20) -> DockerProgram.Result {
+    program.run(arguments, environment: environment, seconds: seconds, limit: limit)
   }
 
-  /// The files and empty folders that were added or changed, other than scratch and mount points.
-  ///
-  /// `A /app/shop.db` may be data; `A /app/__pycache__/a.pyc` is not.
-  func possibleData(beside mounts: [String]) -> [String] {
-    let parents = Set(paths.map { $0[..<($0.lastIndex(of: "/") ?? $0.startIndex)] })
-    return paths.filter { path in
-      !parents.contains(path[...])
-        && !(Self.scratch + mounts).contains { path.isWithin($0) }
-        && !mounts.contains { $0.hasPrefix(path + "/") }
-        && Self.scratchNames.isDisjoint(with: path.split(separator: "/"))
-        && !Self.scratchEndings.contains(where: path.hasSuffix)
+  /// The standard output of `docker` alone; nil if it fails.
+  func output(of arguments: [String], seconds: Double) -> [UInt8]? {
+    let result = program.run(
+      arguments, environment: environment, seconds: seconds, joinsErrors: false)
+    return result.status == 0 ? result.output : nil
+  }
+
+  /// Why compose refuses the files that some operations need; nil if it accepts them.
+  package func refusal(of operations: [ContainerOperation]) -> String? {
+    let used = Set(operations.compactMap(\.invocation))
+    for invocation in used.isEmpty ? [self.invocation] : used {
+      let result = run(
+        ["compose"] + (invocation.options(isAbsolute: true) ?? []) + ["config", "--quiet"])
+      if result.status != 0 { return result.lastLine }
     }
+    return nil
   }
 }

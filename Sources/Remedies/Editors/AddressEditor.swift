@@ -37,7 +37,10 @@ enum AddressEditor: Editor {
           return Proposal(
             action: "Change \(name):\(port) to \(name):\(right)",
             note: "\(peer.name) listens on \(right)",
-            files: fault.text.files(with: replacing(name, port, "\(name):\(right)", in: lines)))
+            files: fault.text.files(
+              with: replacing(
+                name, port, "\(name):\(right)",
+                in: lines + sharing(peers, fault) { $0.name != peer.name })))
         }
       }
     }
@@ -59,9 +62,13 @@ enum AddressEditor: Editor {
           return (listens ? port : target(of: port, in: peer)).map { "\(peer.name):\($0)" }
         }
         guard targets.count == 1 else { continue }
+        // For a service that listens on the port, or is the target, localhost is right.
+        let shared = sharing(peers, fault) {
+          !fault.possiblePorts(of: $0).contains(port) && !targets[0].hasPrefix($0.name + ":")
+        }.filter { other in lines.contains { $0.hasSameSetting(as: other) } }
         return Proposal(
           action: "Change \(host):\(port) to \(targets[0])", note: "this is the container itself",
-          files: fault.text.files(with: replacing(host, port, targets[0], in: lines)))
+          files: fault.text.files(with: replacing(host, port, targets[0], in: lines + shared)))
       }
     }
     return nil
@@ -83,7 +90,11 @@ enum AddressEditor: Editor {
       guard let right = nearest ?? (listeners.count == 1 ? listeners[0].name : nil) else {
         continue
       }
-      let changed = lines.compactMap { line -> SettingLine? in
+      let shared = sharing(peers, fault) {
+        $0.name != right && $0.extraHosts.isEmpty && $0.links.isEmpty
+      }
+      .filter { other in lines.contains { $0.hasSameSetting(as: other) } }
+      let changed = (lines + shared).compactMap { line -> SettingLine? in
         let ranges = line.hosts(named: host).map {
           $0.range.lowerBound..<line.text.index($0.range.lowerBound, offsetBy: host.count)
         }
@@ -95,6 +106,13 @@ enum AddressEditor: Editor {
         files: fault.text.files(with: changed))
     }
     return nil
+  }
+
+  /// The lines of other clients, which may have the same wrong address.
+  private static func sharing(
+    _ peers: [ComposeService], _ fault: Fault, where isClient: (ComposeService) -> Bool
+  ) -> [SettingLine] {
+    peers.filter { $0.networkMode == nil && isClient($0) }.flatMap(fault.programLines)
   }
 
   /// The container port behind a port that a service publishes on the host.
@@ -109,6 +127,13 @@ enum AddressEditor: Editor {
       let ranges = line.hosts(named: host).filter { $0.port == port }.map(\.range)
       return ranges.isEmpty ? nil : line.replacing(ranges, with: address)
     }
+  }
+}
+
+extension SettingLine {
+  /// Whether two lines say the same, whatever their indentation.
+  fileprivate func hasSameSetting(as other: SettingLine) -> Bool {
+    text.drop(while: \.isWhitespace) == other.text.drop(while: \.isWhitespace)
   }
 }
 

@@ -10,7 +10,13 @@ enum LoginEditor: Editor {
     let concerned = Set(fault.services.map(\.name))
     let all = CheckedStack(fault.project).loginCorrections
     let ofClients = all.filter { concerned.contains($0.client) }
-    let corrections = ofClients.isEmpty ? all.filter { concerned.contains($0.server) } : ofClients
+    let failing = ofClients.isEmpty ? all.filter { concerned.contains($0.server) } : ofClients
+    // A client that has not tried yet is as wrong as one that was refused with the same value.
+    let corrections = all.filter { correction in
+      failing.contains {
+        $0.server == correction.server && $0.variable.value == correction.variable.value
+      }
+    }
     guard let first = corrections.first else { return nil }
     let fileSuffix =
       first.source.source == first.variable.origin.file ? "" : " of \(first.source.source)"
@@ -26,7 +32,7 @@ enum LoginEditor: Editor {
     let isValid = corrections.allSatisfy {
       after[service: $0.client]?[environment: $0.variable.name]?.value == $0.value
     }
-    if isValid, clients.isSuperset(of: fault.text.servicesChanged(by: files)) {
+    if isValid, !fault.text.servicesChanged(by: files).contains(first.server) {
       proposal.files = files
     } else {
       proposal.changes = corrections.map { .environment($0.client, $0.variable.name, $0.value) }

@@ -53,8 +53,14 @@ enum MemoryVolumeEditor: Editor {
         fault.project.services.flatMap(\.volumes).count(where: { $0.source == name }) == 1,
         !fault.project.volumes.contains(where: { $0.name == name + "-disk" }),
         containers.count == 1, !containers[0].isDown, let old = containers[0].volumes[mount.target],
-        let command = move(old, to: mount.target, service, fault)
+        let known = fault.evidence.stack[service.name]
       else { continue }
+      let move = Remedy.Step(
+        "Copy the data to the new volume; only if the copy is equal, recreate \(service.name)",
+        operations: [
+          fault.evidence.stack.operation(.moveVolume(old, path: mount.target), on: known)
+        ])
+      guard move.command != nil else { continue }
       return Proposal(
         action: "Give \(service.name) a volume on disk instead of the tmpfs \(name)",
         note: "a tmpfs, and full",
@@ -65,28 +71,8 @@ enum MemoryVolumeEditor: Editor {
         ],
         danger: "\(name) is in memory: do not stop or recreate \(service.name) before the copy. "
           + "What \(service.name) could not write to the full volume is not in the copy.",
-        activation: Remedy.Step(
-          "Copy the data to the new volume; only if that succeeds, recreate \(service.name)",
-          command: command))
+        activation: move)
     }
     return nil
-  }
-
-  /// The command that copies the volume and recreates the service.
-  ///
-  /// A paused container writes nothing during the copy, and keeps the tmpfs mounted.
-  private static func move(
-    _ volume: String, to target: String, _ service: ComposeService, _ fault: Fault
-  ) -> String? {
-    guard let compose = fault.evidence.composeCommand,
-      let name = ShellWord.quoted(service.name), let old = ShellWord.quoted(volume + ":/old:ro"),
-      let new = ShellWord.quoted(target)
-    else { return nil }
-    return """
-      \(compose) pause \(name) &&
-      \(compose) run --rm --no-deps -T --user 0 -v \(old) --entrypoint cp \(name) -a /old/. \(new) </dev/null &&
-      \(compose) up -d --no-deps \(name) ||
-      \(compose) unpause \(name)
-      """
   }
 }

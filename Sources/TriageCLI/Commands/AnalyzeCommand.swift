@@ -152,7 +152,7 @@ struct AnalyzeCommand: Command {
         // For a running stack, relative times count from now.
         command.analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
         command.lostLogs = bundle.problems.filter { $0.hasPrefix("logs/") }
-        var outcome = command.run([bundle.path], terminal)
+        var outcome = command.run([bundle.path], terminal, isRunning: true)
         outcome.errors += bundle.problems.warningLines
         return outcome
       }
@@ -165,7 +165,9 @@ struct AnalyzeCommand: Command {
     }
   }
 
-  private func run(_ paths: [String], _ terminal: Terminal) -> CommandLineProgram.Outcome {
+  private func run(_ paths: [String], _ terminal: Terminal, isRunning: Bool = false)
+    -> CommandLineProgram.Outcome
+  {
     var options = options
     if paths.contains("-") { options.fix = nil }
     if paths.contains("-"), terminal.inputIsTerminal {
@@ -174,6 +176,7 @@ struct AnalyzeCommand: Command {
     do {
       var reading = try knowledge.analyze(paths, analysis, terminal: terminal)
       reading.outcome.report.markIncomplete(by: lostLogs)
+      if isRunning { reading.reviewRemedies(terminal.environment, isStrict: false) }
       let delivery = ReportDelivery(
         options: options, output: output, explained: analysis.explained, paths: paths)
       var outcome = delivery.outcome(reading, knowledge, terminal)

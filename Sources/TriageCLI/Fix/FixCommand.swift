@@ -13,9 +13,15 @@ struct FixCommand: Command {
         "--apply", summary: "edit the files, recreate or restart what must be, and check the result"
       ),
       OptionSyntax("--yes", summary: "apply without asking"),
+      OptionSyntax(
+        "--with-other-changes",
+        summary: "go on although a new container gets other edits or another image too"),
+      OptionSyntax("--discard-unsaved", summary: "go on although data outside of volumes is lost"),
       OptionSyntax("--undo", summary: "restore the files that the last --apply edited"),
       OptionSyntax(
-        "--timeout", .seconds(1...3600), summary: "how long to wait for the result (default: 60)"),
+        "--timeout", .seconds(1...3600),
+        summary:
+          "how long to wait for the result (default: 60, and up to 300 while a service starts)"),
       OptionSyntax.exec,
       OptionSyntax("--no-redact", summary: "print passwords and keys in diffs and commands"),
       OptionSyntax.patterns,
@@ -24,8 +30,9 @@ struct FixCommand: Command {
       "INPUT is what analyze takes; without it, the compose project in the current folder. Without "
         + "--apply nothing is changed.",
       "--apply needs a running compose project whose files are on this machine. It applies only "
-        + "confirmed and likely causes. It never deletes or moves data, and never recreates a "
-        + "container that holds unsaved data: such steps stay in the script, behind their warning.",
+        + "confirmed and likely causes, one at a time. It stops where a new container would also get "
+        + "other changes, or would lose data, and says how to go on. If a service that ran cannot "
+        + "start after the repair, it goes back.",
     ],
     examples: [
       "logtriage fix samples/postgres-wrong-password", "logtriage fix --apply",
@@ -57,21 +64,18 @@ struct FixCommand: Command {
       return usageError("--yes needs --apply")
     }
     let source = try FixSource(words, terminal)
-    var diagnosis = try source.diagnose()
-    if let site = try? ProjectSite(diagnosis.containers, terminal.environment) {
-      diagnosis.withholdDataLosingRemedies(site)
-    }
+    let diagnosis = try source.diagnose(isReviewed: true)
     guard words.has("--apply") else {
       let isKnown = !diagnosis.shown.remedies.isEmpty || !diagnosis.isBroken
       let status: ExitStatus = isKnown ? .nothingFound : .found
       return (
-        FixScript(diagnosis).text, diagnosis.problems.warningLines,
+        FixScript(diagnosis, fixCommand: source.commandLine).text, diagnosis.problems.warningLines,
         (diagnosis.problems.isEmpty ? status : .incomplete).rawValue
       )
     }
     var session = FixSession(
       source: source, commandContext: commandContext, needsConfirmation: !words.has("--yes"),
-      timeout: words["--timeout"].flatMap(Double.init) ?? 60)
+      timeout: words["--timeout"].flatMap(Double.init))
     return session.apply(diagnosis)
   }
 }

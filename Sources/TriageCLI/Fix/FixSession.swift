@@ -1,5 +1,5 @@
 import Analysis
-import ComposePatch
+import Basics
 import Diagnosis
 import Findings
 import Live
@@ -15,102 +15,142 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// `fix --apply`: shows the repair, asks, edits, runs the commands and waits for the result.
+/// `fix --apply`: shows the repair of one cause, asks, edits, runs the operations and waits for the
+/// result. A fault that is then still there, or new, is offered next.
 struct FixSession {
   let source: FixSource
   let commandContext: CommandContext
   let needsConfirmation: Bool
-  /// Seconds to wait for the result.
-  let timeout: Double
+  /// Seconds to wait for the result; nil waits longer while a service is starting.
+  let timeout: Double?
   /// What could not be written while the command ran.
   var output = ""
+  /// The changes so far, each as a phrase.
+  var done: [String] = []
+  /// The copies of the files that were edited, the newest last.
+  var journalled: [(entry: FixJournal.Entry, path: String)] = []
+  var redactor = Redactor()
+  /// Marks the copies of one command, so that `--undo` restores them together.
+  let id: String = UUID().uuidString
 
-  private static let pauseSeconds = 2.0
+  private static let maxRepairs = 8
 
   mutating func apply(_ diagnosis: FixDiagnosis) -> CommandLineProgram.Outcome {
-    var redactor = diagnosis.redactor
     do {
       let status = try run(diagnosis)
       return (output, "", status.rawValue)
     } catch {
+      printUndoHint()
       return (output, "error: \(redactor.redact(error.reason))\n", error.status.rawValue)
     }
   }
 
-  private mutating func run(_ diagnosis: FixDiagnosis) throws(FixFailure) -> ExitStatus {
-    let site = try ProjectSite(diagnosis.containers, commandContext.environment)
-    printLine(FixScript(diagnosis).text)
-    guard !diagnosis.assessment.remedies.isEmpty else {
-      return diagnosis.isBroken ? .found : .nothingFound
-    }
-    let remedies = applicable(diagnosis)
-    guard !remedies.isEmpty else {
-      printLine("NOT APPLIED  Nothing was changed.")
+  private mutating func run(_ first: FixDiagnosis) throws(FixFailure) -> ExitStatus {
+    var diagnosis = first
+    var tried: [RepairedCause] = []
+    while true {
+      redactor = diagnosis.redactor
+      let site = try ProjectSite(diagnosis.containers, commandContext.environment)
+      guard let index = Self.next(in: diagnosis, after: tried) else {
+        printLine(FixScript(diagnosis, fixCommand: source.commandLine).text)
+        return refuse(diagnosis)
+      }
+      let remedy = diagnosis.assessment.remedies[index]
+      printLine(FixScript(diagnosis).plan(ofRemedy: index))
+      _ = try files(of: remedy, site)
+      guard try isAgreed(remedy, site) else {
+        printLine("NOT APPLIED  Nothing \(done.isEmpty ? "" : "more ")was changed.")
+        printUndoHint()
+        return .found
+      }
+      if needsConfirmation { try requireSameObstacles(diagnosis, index, site) }
+      // From here on Ctrl-C ends the command between two steps, with a word on what was done.
+      Interruption.hold()
+      guard !Interruption.isRequested else { return interrupted() }
+      // The files are compared again, since the prompt may have waited a long time.
+      try edit(try files(of: remedy, site), remedy, site)
+      let cause = RepairedCause(
+        id: remedy.cause, incident: diagnosis.cause(ofRemedy: index)?.incident)
+      tried.append(cause)
+      let failure = run(remedy.operations, site)
+      guard !Interruption.isRequested else { return interrupted(failure == nil ? nil : remedy) }
+      let result = failure == nil ? wait(for: remedy, cause) : nil
+      guard !Interruption.isRequested else { return interrupted() }
+      if let result, result.outcome == .repaired {
+        printLine("REPAIRED  \(result.summary)")
+        return .nothingFound
+      }
+      let fresh = try? source.diagnose(isReviewed: true)
+      if result?.outcome == .otherFault, let fresh, tried.count < Self.maxRepairs,
+        Self.next(in: fresh, after: tried) != nil
+      {
+        printLine("\nNEXT FAULT  \(remedy.cause) is repaired, and the stack has another fault.\n")
+        diagnosis = fresh
+        continue
+      }
+      if let result, result.outcome == .notShownYet {
+        printLine(
+          "NOT SHOWN YET  \(result.summary)\nTry what failed once more, then run logtriage.")
+        printUndoHint()
+        return .incomplete
+      }
+      printLine("NOT REPAIRED  \(failure ?? result?.summary ?? "")")
+      let started = remedy.operations.filter(\.starts).map(\.service.service)
+      let stopped = diagnosis.running.intersection(started).subtracting(fresh?.running ?? [])
+      if fresh != nil, !stopped.isEmpty { goBack(from: remedy, stopped: stopped.sorted(), site) }
+      printUndoHint()
       return .found
     }
-    var calls: [[String]] = []
-    for call in remedies.flatMap(\.steps).flatMap(\.operation.calls) where !calls.contains(call) {
-      calls.append(call)
-    }
-    _ = try files(of: remedies, site)
-    guard try isAgreed(remedies, site) else {
-      printLine("NOT APPLIED  Nothing was changed.")
-      return .found
-    }
-    // The files are compared again, since the prompt may have waited a long time.
-    try edit(try files(of: remedies, site), calls, site)
-    var redactor = diagnosis.redactor
-    for call in calls {
-      let line = redactor.redact("docker compose -p \(site.name) " + Self.shellText(call))
-      printLine("running \(line)")
-      let result = site.run(call)
-      guard result.status != 0 else { continue }
-      printLine("NOT REPAIRED  \(redactor.redact(result.lastLine))")
-      if remedies.contains(where: { !$0.files.isEmpty }) { printLine(Self.undoHint) }
-      return .found
-    }
-    return wait(for: remedies)
   }
 
   // MARK: Before the change
 
-  /// The automatic remedies whose edits fit together.
-  private mutating func applicable(_ diagnosis: FixDiagnosis) -> [Remedy] {
-    var chosen: [Remedy] = []
-    for remedy in diagnosis.assessment.remedies {
-      if !remedy.isAutomatic {
-        printLine("\nnot applied: \(remedy.cause): its steps need your decision")
-      } else if Self.merged(chosen + [remedy]) == nil {
-        printLine("\nnot applied: \(remedy.cause): another fix edits the same line")
+  /// The remedy to apply: the first automatic one of an incident that has not been tried.
+  private static func next(in diagnosis: FixDiagnosis, after tried: [RepairedCause]) -> Int? {
+    diagnosis.leadingRemedies.first { index in
+      diagnosis.canApply(remedy: index)
+        && !tried.contains { diagnosis.cause(ofRemedy: index).map($0.matches) ?? true }
+    }
+  }
+
+  /// Says for each remedy what keeps it from being applied, and how to go on.
+  private mutating func refuse(_ diagnosis: FixDiagnosis) -> ExitStatus {
+    guard !diagnosis.assessment.remedies.isEmpty else {
+      return diagnosis.isBroken ? .found : .nothingFound
+    }
+    for index in diagnosis.leadingRemedies {
+      let remedy = diagnosis.shown.remedies[index]
+      let kinds = diagnosis.obstacles(toRemedy: index).map(\.kind).distinct()
+      printLine("\nnot applied: \(remedy.cause)")
+      if remedy.isApplicable {
+        for kind in kinds { printLine("  \(kind.decision).") }
+        let options = diagnosis.accepted.union(kinds).map(\.option).sorted()
+        printLine("  To go on: \(source.commandLine) --apply \(options.joined(separator: " "))")
       } else {
-        chosen.append(remedy)
+        let step = remedy.steps.firstIndex { $0.operation == .manual }.map { $0 + 1 }
+        printLine(
+          step.map { "  Step \($0) is yours to decide or to run; follow the steps above." }
+            ?? "  Read the steps above, and run them yourself if you agree.")
+        printLine("  To get them as a script: \(source.commandLine)")
       }
     }
-    return chosen
+    printLine("NOT APPLIED  Nothing was changed.")
+    return .found
   }
 
-  /// One edit of each file for all remedies; nil where two contradict each other.
-  private static func merged(_ remedies: [Remedy]) -> [Remedy.EditedFile]? {
-    let groups = Dictionary(grouping: remedies.flatMap(\.files), by: \.path)
-    let files = groups.sorted { $0.key < $1.key }.compactMap { path, versions in
-      LineChange.merge(versions.map(\.after), of: versions[0].before).map {
-        Remedy.EditedFile(path: path, before: versions[0].before, after: $0)
-      }
-    }
-    return files.count == groups.count ? files : nil
-  }
-
-  private func files(of remedies: [Remedy], _ site: ProjectSite) throws(FixFailure)
+  private func files(of remedy: Remedy, _ site: ProjectSite) throws(FixFailure)
     -> [FixJournal.Entry.File]
   {
     var files: [FixJournal.Entry.File] = []
-    for file in Self.merged(remedies) ?? [] {
+    for file in remedy.files {
       guard let resolvedPath = site.resolvedPath(of: file.path) else {
-        throw FixFailure(reason: "\(file.path) lies outside of \(site.folder)", kind: .notApplied)
+        throw FixFailure(
+          reason: "\(file.path) lies outside of \(site.folder); make the edit by hand",
+          kind: .notApplied)
       }
       guard FixJournal.contents(resolvedPath) == Data(file.before) else {
         throw FixFailure(
-          reason: "\(file.path) has changed since the analysis; nothing was changed, run it again",
+          reason: "\(file.path) has changed since the analysis; it was not edited, run it again",
           kind: .notApplied)
       }
       files.append(.init(path: resolvedPath, before: Data(file.before), after: Data(file.after)))
@@ -118,86 +158,46 @@ struct FixSession {
     return files
   }
 
-  private func isAgreed(_ remedies: [Remedy], _ site: ProjectSite) throws(FixFailure) -> Bool {
+  private func isAgreed(_ remedy: Remedy, _ site: ProjectSite) throws(FixFailure) -> Bool {
     guard needsConfirmation else { return true }
     guard commandContext.terminal.inputIsTerminal, commandContext.writeOutput != nil else {
       throw FixFailure(reason: "there is no terminal to ask on; use --yes", kind: .usage)
     }
-    let causes = remedies.map(\.cause).joined(separator: ", ")
-    CommandLineProgram.writeError(SanitizedText.lines("\nApply \(causes) to \(site.name)? [y/N] "))
+    CommandLineProgram.writeError(
+      SanitizedText.lines("\nApply \(remedy.cause) to \(site.name)? [y/N] "))
     return ["y", "yes"].contains(readLine()?.lowercased())
   }
 
-  // MARK: The change
-
-  private mutating func edit(
-    _ files: [FixJournal.Entry.File], _ calls: [[String]], _ site: ProjectSite
-  ) throws(FixFailure) {
-    guard !files.isEmpty else { return }
-    let journal = FixJournal(commandContext.environment)
-    let entry = FixJournal.Entry(
-      project: site.name, folder: site.folder, files: files,
-      commands: calls.filter { ["up", "restart"].contains($0.first) }.map {
-        Self.shellText(["docker"] + site.compose + $0)
-      })
-    let copies = try journal.write(entry)
-    let check = site.run(["config", "--quiet"])
-    guard check.status == 0 else {
-      let state = journal.restore(entry, at: copies) ? "were restored" : "are saved in \(copies)"
-      throw FixFailure(
-        reason: "compose does not accept the project (\(check.lastLine)); the files \(state)",
-        kind: .notApplied)
-    }
-    printLine("\n" + files.map { "edited \($0.path)" }.joined(separator: "\n"))
-  }
-
-  // MARK: The result
-
-  private static let undoHint = "logtriage fix --undo restores the files."
-
-  private mutating func wait(for remedies: [Remedy]) -> ExitStatus {
-    let start = ContinuousClock.now
-    var progress = RepairProgress(since: .systemTime, timeout: timeout)
-    let started = Set(remedies.flatMap(\.steps).flatMap(\.operation.calls).joined())
-    var summary = "The engine does not answer."
-    var outcome: RepairProgress.Outcome?
-    printLine("waiting for the result, at most \(Int(timeout)) s")
-    while outcome == nil {
-      Poller.sleep(seconds: Self.pauseSeconds)
-      let seconds = (ContinuousClock.now - start) / .seconds(1)
-      let diagnosis = try? source.diagnose()
-      if let shown = diagnosis?.shown {
-        summary = shown.summary + (shown.causes.first.map { " [\($0.id)]" } ?? "")
-      }
-      var assessment = diagnosis?.assessment
-      // A server that is still starting logs no error, and has not shown that it works.
-      if diagnosis?.isBroken == false,
-        let name = diagnosis?.notListening.intersection(started).min()
-      {
-        summary = "\(name) does not listen on its published port yet."
-        assessment = nil
-      }
-      outcome = progress.observe(assessment, after: seconds)
-    }
-    let hint = remedies.contains { !$0.files.isEmpty } ? "\n" + Self.undoHint : ""
-    switch outcome {
-    case .repaired:
-      printLine("REPAIRED  \(summary)")
-      return .nothingFound
-    case .notRepaired:
-      printLine("NOT REPAIRED  \(summary)\(hint)")
-      return .found
-    case .notShownYet, nil:
-      printLine("NOT SHOWN YET  \(summary)\nTry what failed once more, then run logtriage.\(hint)")
-      return .incomplete
+  /// Fails if files were edited, or data was written, while the question waited.
+  private func requireSameObstacles(_ diagnosis: FixDiagnosis, _ index: Int, _ site: ProjectSite)
+    throws(FixFailure)
+  {
+    let now = RepairReview(site, isStrict: true).reviewed([diagnosis.assessment.remedies[index]])
+    if let new = now.flatMap(\.obstacles).first(where: { !diagnosis.accepted.contains($0.kind) }) {
+      throw FixFailure(reason: "\(new.warning) The repair was not begun.", kind: .notApplied)
     }
   }
 
-  private static func shellText(_ words: [String]) -> String {
-    words.map { $0.hasPrefix("-") ? $0 : ShellWord.quoted($0) ?? "''" }.joined(separator: " ")
+  // MARK: Output
+
+  mutating func printUndoHint() {
+    guard let project = journalled.last?.entry.project else { return }
+    printLine("logtriage fix --undo \(ShellWord.quoted(project) ?? ".") restores the files.")
   }
 
-  private mutating func printLine(_ text: String) {
+  /// Says what was done before Ctrl-C, and which commands finish a remedy that was begun.
+  private mutating func interrupted(_ begun: Remedy? = nil) -> ExitStatus {
+    printLine("\nINTERRUPTED  " + (done.isEmpty ? "Nothing was changed." : "This was done:"))
+    for change in done { printLine("  " + change) }
+    if let command = begun.flatMap({ ContainerOperation.command(of: $0.operations) }) {
+      printLine("To finish the repair, in the project's folder:")
+      for line in command.split(separator: "\n") { printLine("  " + redactor.redact(String(line))) }
+    }
+    printUndoHint()
+    return .incomplete
+  }
+
+  mutating func printLine(_ text: String) {
     let lines = SanitizedText.lines(text.hasSuffix("\n") ? text : text + "\n")
     guard let writeOutput = commandContext.writeOutput else { return output += lines }
     _ = writeOutput(Array(WorkflowCommands.defused(lines).utf8))

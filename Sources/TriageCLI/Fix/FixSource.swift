@@ -22,11 +22,18 @@ struct FixSource {
   private let terminal: Terminal
   private let redacts: Bool
   private let allowsExec: Bool
+  private let accepted: Set<Remedy.Obstacle.Kind>
+  /// The command that diagnoses the same input again.
+  let commandLine: String
 
   init(_ words: CommandWords, _ terminal: Terminal) throws {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
+    accepted = Set([.otherChanges, .unsavedData].filter { words.has($0.option) })
+    commandLine =
+      FixInvocation(operands: words.operands, patterns: words.all("--patterns"))?.commandLine
+      ?? "logtriage fix"
     // With --apply, standard input is for the confirmation, not for a log.
     let paths = words.operands.isEmpty && words.has("--apply") ? ["."] : words.operands
     if paths.count == 1, FolderProject.isProject(paths[0]) {
@@ -46,14 +53,17 @@ struct FixSource {
       inputs: input.ruleLocations(operands: words.operands))
   }
 
-  func diagnose() throws(FixFailure) -> FixDiagnosis {
+  /// Analyses the input; the review asks the engine what the remedies would change besides.
+  func diagnose(isReviewed: Bool) throws(FixFailure) -> FixDiagnosis {
     switch input {
     case .paths(let paths): return try diagnose(paths, isRunning: false).get()
     case .running(var stack, _):
       stack.allowsExec = allowsExec
       let result: Result<FixDiagnosis, FixFailure>
       do {
-        result = try stack.withBundle { diagnose([$0.path], isRunning: true) }
+        result = try stack.withBundle {
+          diagnose([$0.path], isRunning: true, isReviewed: isReviewed)
+        }
       } catch {
         guard let fallback else { throw FixFailure(reason: error.reason) }
         result = diagnose(fallback, isRunning: false)
@@ -62,11 +72,15 @@ struct FixSource {
     }
   }
 
-  private func diagnose(_ paths: [String], isRunning: Bool) -> Result<FixDiagnosis, FixFailure> {
+  private func diagnose(_ paths: [String], isRunning: Bool, isReviewed: Bool = false) -> Result<
+    FixDiagnosis, FixFailure
+  > {
     do {
-      let reading = try knowledge.analyze(paths, terminal: terminal)
+      var reading = try knowledge.analyze(paths, terminal: terminal)
+      if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
       var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
       diagnosis.untrusted = knowledge.untrustedCauses(in: diagnosis.assessment)
+      diagnosis.accepted = accepted
       return .success(diagnosis)
     } catch {
       let reason = error.messages.joined(separator: "; ")

@@ -1,0 +1,146 @@
+import Basics
+
+/// Operations as arguments of `docker`, and as shell text.
+extension ContainerOperation {
+  /// One call of `docker`; calls with the same `words` can name their services together.
+  private struct Call {
+    var words: [String]
+    var services: [String] = []
+  }
+
+  /// The calls of `docker` that carry out some operations; nil if one needs a shell or lacks a name.
+  package static func calls(of operations: [ContainerOperation], isAbsolute: Bool = false)
+    -> [[String]]?
+  {
+    var calls: [Call] = []
+    for operation in operations {
+      guard let call = operation.call(isAbsolute: isAbsolute) else { return nil }
+      if let last = calls.indices.last, calls[last].words == call.words {
+        calls[last].services = (calls[last].services + call.services).distinct()
+      } else {
+        calls.append(call)
+      }
+    }
+    return calls.map { $0.words + $0.services }
+  }
+
+  /// The shell text for some operations, run in the project folder; nil if one lacks a name.
+  package static func command(of operations: [ContainerOperation]) -> String? {
+    let lines =
+      calls(of: operations)?.map { ShellWord.line(["docker"] + $0) }
+      ?? operations.map {
+        $0.script ?? calls(of: [$0]).flatMap { ShellWord.line(["docker"] + $0[0]) }
+      }
+    let known = lines.compactMap { $0 }
+    return known.isEmpty || known.count < lines.count ? nil : known.joined(separator: "\n")
+  }
+
+  private func call(isAbsolute: Bool) -> Call? {
+    let name = invocation == nil ? service.container : service.service
+    let prefix =
+      invocation.map { $0.options(isAbsolute: isAbsolute).map { ["compose"] + $0 } } ?? []
+    guard let name, ShellWord.isSafe(name), let prefix else { return nil }
+    switch action {
+    case .recreate(let image, let isForced):
+      guard let invocation else { return nil }
+      let options =
+        (isForced ? ["--force-recreate"] : []) + invocation.options(for: image, [service])
+      let words = prefix + ["up", "-d", "--no-deps"] + options + invocation.scaleOptions(of: name)
+      return Call(words: words, services: [name])
+    case .create:
+      guard let invocation else { return nil }
+      // Compose scales the dependencies too, whatever it is told about recreating.
+      let options = invocation.options(for: .named, []) + invocation.scaleOptions()
+      return Call(words: prefix + ["up", "-d", "--no-recreate"] + options, services: [name])
+    case .start: return Call(words: prefix + ["start"], services: [name])
+    case .restart: return Call(words: prefix + ["restart"], services: [name])
+    case .stop: return Call(words: prefix + ["stop"], services: [name])
+    case .unpause: return Call(words: prefix + ["unpause"], services: [name])
+    case .changeOwner(let owner, let path): return asRoot("chown", [owner, path], prefix)
+    case .changeMode(let mode, let path): return asRoot("chmod", [mode, path], prefix)
+    case .run(let arguments):
+      return Call(words: prefix + ["exec", invocation == nil ? "-i" : "-T", name] + arguments)
+    case .copyOut, .moveVolume, .update, .useVolumes, .verify: return nil
+    }
+  }
+
+  /// A recursive change by a new container with the same volumes, which works while the service
+  /// does not.
+  private func asRoot(_ program: String, _ values: [String], _ compose: [String]) -> Call? {
+    guard values.allSatisfy(ShellWord.isSafe) else { return nil }
+    // `compose run` would not get the anonymous volumes, and would ask for a fixed address.
+    if let container = service.container, let image = service.runningImage {
+      guard ShellWord.isSafe(container), ShellWord.isSafe(image) else { return nil }
+      let start = ["run", "--rm", "--pull", "never", "--network", "none", "--user", "0"]
+      return Call(
+        words: start + ["--volumes-from", container, "--entrypoint", program, image, "-R"] + values)
+    }
+    guard invocation != nil else { return nil }
+    let start = compose + service.composeRun + ["--user", "root", "--entrypoint", program]
+    return Call(words: start + [service.service, "-R"] + values)
+  }
+
+  /// The shell text of an operation that takes several commands.
+  private var script: String? {
+    let compose = invocation?.options().flatMap { ShellWord.line(["docker", "compose"] + $0) }
+    guard let name = ShellWord.quoted(service.service) else { return nil }
+    switch action {
+    case .copyOut(let path, let archive):
+      let container =
+        service.container.flatMap(ShellWord.quoted)
+        ?? compose.map { "\"$(\($0) ps --all --quiet \(name))\"" }
+      guard let container, let from = ShellWord.quoted(path + "/."),
+        let file = ShellWord.quoted(archive)
+      else { return nil }
+      let read = "docker cp \(container):\(from) -"
+      // `set -e` ends a script only at the last command of a line, so a failure is repeated there.
+      return """
+        [ ! -s \(file) ] || mv \(file) \(file).$(date +%s)
+        \(read) > \(file) && \(read) | cmp - \(file) || false
+        """
+    case .moveVolume(let volume, let path):
+      var recreation = self
+      recreation.action = .recreate(.same)
+      guard let compose, let old = ShellWord.quoted(volume + ":/old:ro"),
+        let new = ShellWord.quoted(path), let run = ShellWord.line(service.composeRun),
+        let up = Self.command(of: [recreation])
+      else { return nil }
+      // A paused container writes nothing during the copy, and keeps a tmpfs mounted.
+      return """
+        \(compose) pause \(name) &&
+        \(compose) \(run) --user 0 -v \(old) --entrypoint sh \(name) -c 'cp -a /old/. "$1" && diff -r /old "$1"' sh \(new) </dev/null &&
+        \(up) ||
+        { \(compose) unpause \(name); false; }
+        """
+    default: return nil
+    }
+  }
+}
+
+extension ComposeInvocation {
+  /// The options of `up` that decide on pulling and building, against the files' `pull_policy`.
+  func options(for image: ContainerOperation.Image, _ services: [KnownService]) -> [String] {
+    // In podman-compose, `--pull` takes no value.
+    func pull(_ policy: String) -> [String] { program == .podman ? [] : ["--pull", policy] }
+    switch image {
+    case .same: return pull("never") + (services.contains(where: \.isBuilt) ? ["--no-build"] : [])
+    case .named: return pull("missing")
+    case .built: return pull("missing") + ["--build"]
+    case .newest: return pull("always") + ["--build"]
+    }
+  }
+
+  /// The options of `up` that keep the number of containers, of one service or of all.
+  func scaleOptions(of service: String? = nil) -> [String] {
+    scale.filter { (service ?? $0.key) == $0.key && ShellWord.isSafe($0.key) }
+      .sorted { $0.key < $1.key }.flatMap { ["--scale", "\($0.key)=\($0.value)"] }
+  }
+}
+
+extension KnownService {
+  /// `run` with the options for a passing container of this service alone.
+  var composeRun: [String] {
+    // Older releases of compose lack `run --pull`, so it is given only where it is needed.
+    ["run", "--rm", "--no-deps", "-T"] + (hasPullPolicy ? ["--pull", "never"] : [])
+  }
+}

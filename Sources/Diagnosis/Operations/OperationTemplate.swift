@@ -1,0 +1,98 @@
+/// The `operation` of a step in a cause file, with its arguments from `with`.
+package struct OperationTemplate: Sendable {
+  package enum Name: String, CaseIterable, Sendable {
+    case recreate, rebuild, pull, create, start, restart, stop, unpause, run
+    case forceRecreate = "force-recreate"
+    case changeOwner = "change-owner"
+    case changeMode = "change-mode"
+    case copyOut = "copy-out"
+  }
+
+  package var name: Name
+  /// Each is a literal word, or one placeholder.
+  package var arguments: [String] = []
+
+  /// Whether the number of arguments fits the operation.
+  var hasValidArguments: Bool {
+    switch name {
+    case .changeOwner, .changeMode: arguments.count == 2
+    case .copyOut: arguments.count == 1
+    case .run: !arguments.isEmpty
+    default: arguments.isEmpty
+    }
+  }
+
+  /// The operation on the service with a role; throws for a name that is not known.
+  func operation(on role: String?, _ scope: StepScope) throws(UnknownName) -> ContainerOperation {
+    guard let service = scope.service(as: role), hasValidArguments else {
+      throw UnknownName(name: role ?? "service")
+    }
+    var words: [String] = []
+    for argument in arguments { words.append(try Self.word(argument, scope)) }
+    let action: ContainerOperation.Action =
+      switch name {
+      case .recreate: .recreate(.named)
+      case .forceRecreate: .recreate(.named, isForced: true)
+      case .rebuild: .recreate(.built)
+      case .pull: .recreate(.newest)
+      case .create: .create
+      case .start: .start
+      case .restart: .restart
+      case .stop: .stop
+      case .unpause: .unpause
+      case .run: .run(words)
+      case .changeOwner: .changeOwner(words[0], path: words[1])
+      case .changeMode: .changeMode(words[0], path: words[1])
+      case .copyOut: .copyOut(path: words[0], archive: "\(service.service)-data.tar")
+      }
+    return scope.stack.operation(action, on: service)
+  }
+
+  private static func word(_ argument: String, _ scope: StepScope) throws(UnknownName) -> String {
+    let parts = StepText(argument).parts
+    guard parts.count == 1, case .name(let name) = parts[0] else { return argument }
+    guard case .words(let words) = scope[name], let word = words.first, ShellWord.isSafe(word)
+    else { throw UnknownName(name: name) }
+    return word
+  }
+}
+
+extension StepScope {
+  /// The `logtriage cluster` commands that recreate nodes, or work on their volumes.
+  private static let volumeCommands: Set<String> = [
+    "set-aside", "start", "restart", "save", "copy-raft", "repair-shards", "repair-disk",
+    "restore-names", "writable",
+  ]
+
+  /// What a placeholder of a `command` does to containers; the text around it is never read.
+  func operations(ofPlaceholder name: String) -> [ContainerOperation] {
+    func each(_ actions: ContainerOperation.Action..., where isMeant: (KnownService) -> Bool)
+      -> [ContainerOperation]
+    {
+      stack.services.filter(isMeant).flatMap { service in
+        actions.map { stack.operation($0, on: service) }
+      }
+    }
+    // Any verb may follow `{compose}`.
+    if name == "compose" { return each(.update, .stop, where: \.isComposed) }
+    if name == "up-all" { return each(.update, where: \.isComposed) }
+    if name.hasPrefix("cluster:") {
+      let verb = String(name.dropFirst("cluster:".count))
+      let nodes = stack.names["weaviate.services"] ?? []
+      let isNode: (KnownService) -> Bool = { nodes.contains($0.service) }
+      if verb == "verify" { return each(.verify, where: isNode) }
+      return Self.volumeCommands.contains(verb) ? each(.useVolumes, .update, where: isNode) : []
+    }
+    let parts = name.split(separator: ".", maxSplits: 1).map(String.init)
+    let actions: [String: ContainerOperation.Action] = [
+      "up": .recreate(.named), "recreate": .recreate(.named, isForced: true),
+      "rebuild": .recreate(.built), "start": .start, "restart": .restart, "stop": .stop,
+      "run:sh": .useVolumes, "run:tar": .useVolumes, "root:sh": .useVolumes,
+      "root:tar": .useVolumes,
+    ]
+    guard let action = parts.last.flatMap({ actions[$0] }),
+      let service = service(as: parts.count == 2 ? parts[0] : nil)
+    else { return [] }
+    return [stack.operation(action, on: service)]
+  }
+}

@@ -1,0 +1,51 @@
+import Analysis
+import Basics
+import Diagnosis
+import EvidenceFiles
+import LogStream
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// The files of a compose project on this machine, under the names that a bundle gives them.
+struct LocalProjectFiles {
+  /// The project folder, with a closing slash; empty for the current folder.
+  let folder: String
+  let composeFiles: [String]
+  /// Nil for `.env`.
+  let environmentFiles: [String]?
+  /// The real path of each of those files.
+  private let paths: [String: String]
+
+  /// The files that the containers were made from; nil unless all are on this machine.
+  init?(_ labels: ProjectLabels) {
+    guard let invocation = labels.invocation, let first = invocation.files.first,
+      invocation.files.allSatisfy({
+        FileManager.default.isReadableFile(atPath: invocation.absolute($0))
+      })
+    else { return nil }
+    let names = invocation.bundleNames
+    folder = invocation.folder.isEmpty ? first.folderPrefix : invocation.folder + "/"
+    composeFiles = invocation.files.compactMap { names[$0] }
+    environmentFiles = invocation.environmentFiles?.compactMap { names[$0] }
+    paths = Dictionary(names.map { ($0.value, invocation.absolute($0.key)) }) { first, _ in first }
+  }
+
+  /// The files that the user named; nil for none.
+  init?(named files: [String], _ labels: ProjectLabels) {
+    guard let folder = files.first?.folderPrefix else { return nil }
+    let labelled = LocalProjectFiles(labels)
+    self.folder = folder
+    composeFiles = files.map { String($0.trimmingPrefix(folder)) }
+    environmentFiles = labelled?.environmentFiles
+    paths = labelled?.paths.filter { labelled?.environmentFiles?.contains($0.key) == true } ?? [:]
+  }
+
+  func read(_ name: String) -> [UInt8]? {
+    let path = paths[name] ?? (name.hasPrefix("/") ? name : folder + name)
+    return (try? DescriptorSource(path: path).bytes(limit: 4 << 20)).map(PlainText.utf8)
+  }
+}

@@ -1,0 +1,128 @@
+import Basics
+package import ComposeFile
+package import Diagnosis
+
+/// The settings in which a new container would differ from the present one before any repair.
+package struct OtherChanges {
+  /// One setting with its old and new value; nil where there is none.
+  package struct Change: Equatable, Sendable {
+    package var setting: String
+    package var old: String?
+    package var new: String?
+
+    /// Whether a named volume is replaced by another.
+    package var isOfVolume = false
+
+    package init(_ setting: String, old: String?, new: String?) {
+      (self.setting, self.old, self.new) = (setting, old, new)
+    }
+  }
+
+  private let service: String
+  package var changes: [Change] = []
+
+  private static let maxListed = 6
+  private static let maxValueCharacters = 200
+
+  /// Compares a container with the project that compose would make it from.
+  package init(of container: RemedyEvidence.Container, in project: ComposeProject) {
+    service = container.service
+    guard let written = project[service: service] else { return }
+    let arguments = Array(container.command.dropFirst(container.entrypoint.count))
+    let isNamed = !container.image.isEmpty && !container.image.hasPrefix("sha256:")
+    let observed = ObservedService(
+      service: service, image: isNamed ? container.image : nil,
+      command: arguments.isEmpty ? nil : arguments, mounts: container.mounts)
+    changes = project.differences(from: [observed]).map { difference in
+      let setting = difference.path.replacing("volumes.", with: "mount at ")
+      var change = Change(setting, old: difference.observed, new: difference.written)
+      if let mount = written.volumes.first(where: { "volumes.\($0.target)" == difference.path }),
+        mount.kind == .volume
+      {
+        change.isOfVolume = true
+        let name = mount.source.flatMap { project.root[path: ["volumes", $0, "name"]]?.text }
+        if let name { change.new = "\(name):\(mount.target)" + (mount.isReadOnly ? ":ro" : "") }
+      }
+      return change
+    }
+    changes += Self.variables(written, container) + Self.process(written, container)
+    changes += Self.removedMounts(written, container) + Self.ports(written, container)
+  }
+
+  /// The changes as an obstacle to a repair; nil if there are none.
+  package var obstacle: Remedy.Obstacle? {
+    guard !changes.isEmpty else { return nil }
+    func text(_ value: String?) -> String {
+      guard let value else { return "none" }
+      // A part of a secret would not be recognised as one, so a long value is left out whole.
+      return value.count > Self.maxValueCharacters ? "a long value" : "'\(value)'"
+    }
+    let list = changes.map { change in
+      SecretName.isSecret(change.setting)
+        ? "\(change.setting) (not shown)"
+        : "\(change.setting) (now \(text(change.old)), then \(text(change.new)))"
+    }
+    return Remedy.Obstacle(
+      .otherChanges, service: service,
+      "A new container of \(service) would also get another \(list.listed(max: Self.maxListed)).")
+  }
+
+  private static func variables(_ written: ComposeService, _ container: RemedyEvidence.Container)
+    -> [Change]
+  {
+    guard !container.environment.isEmpty else { return [] }
+    let wanted: [(name: String, value: String?)] =
+      written.environment.map { ($0.name, $0.value) }
+      + written.unsetPassThroughs.map { ($0.value, nil) }
+    return wanted.filter { container.environment[$0.name] != $0.value }.map {
+      Change($0.name, old: container.environment[$0.name], new: $0.value)
+    }
+  }
+
+  private static func process(_ written: ComposeService, _ container: RemedyEvidence.Container)
+    -> [Change]
+  {
+    let entrypoint = container.entrypoint.joined(separator: " ")
+    return [
+      Change(
+        "entrypoint", old: entrypoint.isEmpty ? nil : entrypoint,
+        new: written.entrypoint?.value.joined(separator: " ")),
+      Change("user", old: container.user, new: written.user?.value),
+      Change("working_dir", old: container.workingDirectory, new: written.workingDirectory?.value),
+    ].filter { $0.old != nil && $0.new != nil && $0.old != $0.new }
+  }
+
+  /// The folders and named volumes that the files no longer mount.
+  private static func removedMounts(
+    _ written: ComposeService, _ container: RemedyEvidence.Container
+  )
+    -> [Change]
+  {
+    // Compose mounts these too, at paths that the service need not spell out.
+    let hasOthers = ["secrets", "configs", "volumes_from"].contains { written.node[$0] != nil }
+    return (hasOthers ? [] : container.mounts ?? []).filter { mount in
+      let isAnonymous = mount.source.count == 64 && mount.source.allSatisfy(\.isHexDigit)
+      return mount.kind != "tmpfs" && !isAnonymous && written.mount(holding: mount.target) == nil
+    }.map { Change("mount at \($0.target)", old: $0.source, new: nil) }
+  }
+
+  private static func ports(_ written: ComposeService, _ container: RemedyEvidence.Container)
+    -> [Change]
+  {
+    // How the engine lists a range differs between releases.
+    guard let old = container.ports.map(Set.init),
+      written.ports.allSatisfy({ $0.target.count == 1 && $0.published?.count ?? 1 == 1 })
+    else { return [] }
+    let new = Set(
+      written.ports.map { port in
+        RemedyEvidence.Container.port(
+          address: port.hostAddress ?? "",
+          published: port.published.map { "\($0.lowerBound)" } ?? "",
+          target: "\(port.target.lowerBound)/\(port.networkProtocol)")
+      })
+    func text(_ ports: Set<String>) -> String? {
+      ports.isEmpty ? nil : ports.sorted().joined(separator: " ")
+    }
+    return old == new ? [] : [Change("set of ports", old: text(old), new: text(new))]
+  }
+}

@@ -1,0 +1,115 @@
+import Testing
+
+@testable import Diagnosis
+
+@Suite struct ContainerOperationTests {
+  private static func invocation(_ labels: [String: String]) -> ComposeInvocation? {
+    let known = [
+      "project": "shop", "project.working_dir": "/srv", "project.config_files": "/srv/compose.yaml",
+    ]
+    let all = known.merging(labels) { $1 }.map { ("com.docker.compose.\($0.key)", $0.value) }
+    return ComposeInvocation(labels: Dictionary(uniqueKeysWithValues: all))
+  }
+
+  @Test(arguments: [
+    ([:], "-p shop -f compose.yaml"),
+    (
+      ["project.config_files": "/srv/a,b.yaml,/opt/prod.yaml"],
+      "-p shop -f a,b.yaml -f /opt/prod.yaml"
+    ),
+    (
+      ["project.config_files": "/srv/deploy/a.yaml"],
+      "-p shop --project-directory . -f deploy/a.yaml"
+    ),
+    (["project.environment_file": "/srv/prod.env"], "-p shop -f compose.yaml --env-file prod.env"),
+    (["version": "1.29.2", "project.config_files": "a.yml"], "--compatibility -p shop -f a.yml"),
+  ])
+  func theLabelsGiveTheOptions(labels: [String: String], options: String) {
+    #expect(Self.invocation(labels)?.options()?.joined(separator: " ") == options)
+  }
+
+  @Test func aFileThatLooksLikeAnOptionGivesNone() {
+    #expect(Self.invocation(["project.config_files": "/srv/--help"])?.options() == nil)
+  }
+
+  @Test func filesOfOneNameStayApartInABundle() {
+    let files = "/srv/deploy/compose.yaml,/srv/compose.yaml,/opt/prod.yaml"
+    #expect(
+      Self.invocation(["project.config_files": files])?.bundleNames == [
+        "deploy/compose.yaml": "1-compose.yaml", "compose.yaml": "compose.yaml",
+        "/opt/prod.yaml": "prod.yaml",
+      ])
+  }
+
+  private static func command(
+    _ action: ContainerOperation.Action, change: (inout KnownStack) -> Void = { _ in }
+  ) -> String? {
+    var service = KnownService("api")
+    (service.isComposed, service.container, service.runningImage) = (true, "shop-api-1", "api:1")
+    var stack = KnownStack(services: [service])
+    change(&stack)
+    return ContainerOperation.command(of: [stack.operation(action, on: stack.services[0])])
+  }
+
+  @Test func aContainerIsRecreatedFromItsOwnFiles() {
+    let command = Self.command(.recreate(.same)) { stack in
+      stack.invocation = ComposeInvocation(files: ["a.yaml"])
+      stack.services[0].invocation = ComposeInvocation(files: ["b.yaml"])
+    }
+    #expect(command == "docker compose -f b.yaml up -d --no-deps --pull never api")
+  }
+
+  @Test(arguments: [(ContainerOperation.Image.same, "--no-build api"), (.built, "--build api")])
+  func anImageIsBuiltOnlyIfThatIsTheRepair(image: ContainerOperation.Image, end: String) {
+    #expect(
+      Self.command(.recreate(image)) { $0.services[0].isBuilt = true }?.hasSuffix(end) == true)
+  }
+
+  @Test(arguments: [
+    (ContainerOperation.Action.recreate(.same), "never --scale api=2 api"),
+    (.create, "missing --scale api=2 --scale worker=3 api"),
+  ])
+  func replicasStay(action: ContainerOperation.Action, end: String) {
+    #expect(Self.command(action) { $0.scale = ["api": 2, "worker": 3] }?.hasSuffix(end) == true)
+  }
+
+  @Test func podmanComposeGetsNoOptionThatItLacks() {
+    var invocation = ComposeInvocation(files: ["deploy/a.yaml"])
+    (invocation.folder, invocation.program) = ("/srv", .podman)
+    #expect(
+      Self.command(.recreate(.same)) { $0.invocation = invocation }
+        == "docker compose -f deploy/a.yaml up -d --no-deps api")
+  }
+
+  @Test func aModeIsChangedOnTheVolumesOfTheContainer() {
+    let end = "--volumes-from shop-api-1 --entrypoint chmod api:1 -R u+w /data"
+    #expect(Self.command(.changeMode("u+w", path: "/data"))?.hasSuffix(end) == true)
+  }
+
+  @Test func anOwnerThatLooksLikeAnOptionGivesNoCommand() {
+    #expect(Self.command(.changeOwner("--reference=/", path: "/data")) == nil)
+  }
+
+  @Test(arguments: [
+    ("operation: restart", Remedy.Operation.compose), ("command: '{restart}'", .manual),
+    ("command: '{exec} true', automatic: true", .manual),
+  ])
+  func onlyAnOperationIsAutomatic(keys: String, kind: Remedy.Operation) throws {
+    var service = KnownService("api")
+    service.isComposed = true
+    var writer = StepWriter(StepScope(stack: KnownStack(services: [service]), services: ["api"]))
+    let step = try #require(writer.steps(try Self.steps(keys)).first)
+    #expect(step.operation == kind && step.command != nil)
+  }
+
+  @Test(arguments: ["operation: delete", "operation: run", "operation: stop, command: ls"])
+  func aWrongOperationIsAnError(keys: String) {
+    #expect(throws: CauseFileError.self) { try Self.steps(keys) }
+  }
+
+  private static func steps(_ keys: String) throws -> [StepTemplate] {
+    let text =
+      "title: t\nevidence: [{finding: a/b, strength: always}]\nremedy: {title: t, steps: [{do: d, \(keys)}]}"
+    return try CauseFile.read(Array(text.utf8), id: "a/b", path: "a.yaml").remedy?.steps ?? []
+  }
+}

@@ -1,0 +1,57 @@
+@testable import Diagnosis
+@testable import Monitoring
+import Redaction
+import Testing
+
+@Suite struct FixScriptTests {
+  private static func remedy(_ cause: String, _ commands: String?...) -> Remedy {
+    var edit = Remedy.Step("Edit")
+    edit.operation = .edit
+    let steps = commands.map { Remedy.Step("Do it", command: $0) }
+    return Remedy(cause: cause, title: "", steps: steps + [edit], patch: "+new\n")
+  }
+
+  /// The lines that run, without those that every script has.
+  private static func commands(_ remedies: Remedy..., accepted: Set<Remedy.Obstacle.Kind> = [])
+    -> [Substring]
+  {
+    let causes = remedies.map {
+      CauseScore(
+        id: $0.cause, confidence: .likely, probability: 1, title: "", explanation: "",
+        incident: "db")
+    }
+    let assessment = Assessment(verdict: .faulty, summary: "", causes: causes, remedies: remedies)
+    let diagnosis = FixDiagnosis(
+      assessment: assessment, shown: assessment, redactor: Redactor(), accepted: accepted)
+    return FixScript(diagnosis).text.split(separator: "\n").filter {
+      !$0.hasPrefix("#") && !$0.hasPrefix("set -e")
+    }
+  }
+
+  @Test func aWholeScriptEndsWithItsCheck() {
+    #expect(
+      Self.commands(Self.remedy("a/b", "save")) == [
+        "save", "patch -p1 --forward <<'DIFF'", "+new", "DIFF", "logtriage --wait",
+      ])
+  }
+
+  @Test func noEditRunsBesideAStepWithoutACommand() {
+    #expect(Self.commands(Self.remedy("a/b", nil, "save")) == [])
+  }
+
+  @Test func aFurtherCauseOfTheIncidentIsNotRepaired() {
+    let commands = Self.commands(Self.remedy("a/b", "first"), Self.remedy("c/d", "second"))
+    #expect(commands.contains("first") && !commands.contains("second"))
+  }
+
+  @Test func aFurtherCauseDoesNotStandInForTheFirst() {
+    #expect(Self.commands(Self.remedy("a/b", nil), Self.remedy("c/d", "second")) == [])
+  }
+
+  @Test(arguments: [(Remedy.Obstacle.Kind.otherChanges, true), (.unsavedData, false)])
+  func anObstacleStopsTheScriptUnlessItsKindIsAccepted(accepted: Remedy.Obstacle.Kind, runs: Bool) {
+    var remedy = Self.remedy("a/b", "save")
+    remedy.obstacles = [Remedy.Obstacle(.otherChanges, service: "db", "It differs.")]
+    #expect(Self.commands(remedy, accepted: [accepted]).isEmpty != runs)
+  }
+}
