@@ -95,7 +95,7 @@ import TestSupport
       title: Behind
       prior: frequent
       evidence: [{finding: behind, strength: always, decisive: true}]
-      remedy: {title: Restart, steps: [{do: Restart it, command: '{restart}'}]}
+      remedy: {title: Restart, steps: [{do: Restart it, operation: restart}]}
       """)
     let knowledge = try TriageKnowledge(
       [:], adding: isAutomatic ? ["\(other.path)/own"] : [], inputs: [folder.path])
