@@ -95,10 +95,12 @@ package struct Probe: Sendable {
     var waiting = nodes
     var pause = 0.02
     while true {
+      let sent = (ContinuousClock.now - acknowledged) / .seconds(1)
       let responses = read(waiting)
       let elapsed = (ContinuousClock.now - acknowledged) / .seconds(1)
       for (node, response) in zip(waiting, responses) {
-        report.afterWrite[node] = visibility(response, after: elapsed)
+        // A slow answer of one node is no lag of another.
+        report.afterWrite[node] = visibility(response, after: sent + response.seconds)
       }
       // Only nodes that return 404 are polled again; an unreachable one would keep failing.
       waiting = waiting.filter { report.afterWrite[$0] == .absent }

@@ -43,22 +43,23 @@ package enum ProbePlan: Equatable, Sendable {
     let record = ProbeRecord(
       collection: collection, tenant: tenant,
       property: schema.textProperties.first(where: NodeQuery.isPlain))
-    let watched = schema.factor == 1 ? [holder(schema, tenant, cluster, nodes)] : nodes
+    let holders = holders(schema, tenant, cluster) ?? nodes
+    // At factor 1 a server ignores `node_name` and shows the record for any name. No response says
+    // which of several shards gets an id.
+    let watched = schema.factor == 1 && holders.count != 1 ? [ProbeRecord.unknownHolder] : holders
     return .ready(record, through: through, nodes: watched, factor: schema.factor)
   }
 
-  /// The node that holds a record without replication.
-  ///
-  /// At factor 1 a server ignores `node_name` and shows the record for any name, so the holder is
-  /// taken from the shards. No response says which of several shards gets an id.
-  private static func holder(
-    _ schema: CollectionSchema, _ tenant: String?, _ cluster: ClusterView, _ nodes: [String]
-  ) -> String {
+  /// The nodes that hold the record's shards; nil unless all replicas are listed.
+  private static func holders(_ schema: CollectionSchema, _ tenant: String?, _ cluster: ClusterView)
+    -> [String]?
+  {
     let shards = (Placement(cluster).collections.first { $0.name == schema.name }?.shards ?? [])
       .filter { tenant == nil || $0.name == tenant }
-    let areAllListed = shards.count >= (tenant == nil ? schema.desiredShards ?? 1 : 1)
-    let holders = Set(areAllListed && !shards.isEmpty ? shards.flatMap(\.nodes) : nodes)
-    return holders.count == 1 ? holders.joined() : ProbeRecord.unknownHolder
+    guard shards.count >= max(1, tenant == nil ? schema.desiredShards ?? 1 : 1),
+      shards.allSatisfy({ $0.nodes.count >= schema.factor })
+    else { return nil }
+    return Set(shards.flatMap(\.nodes)).sorted()
   }
 
   private static func requireOneCluster(_ cluster: ClusterView, _ settings: ProbeSettings)
