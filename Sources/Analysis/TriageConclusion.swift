@@ -35,9 +35,10 @@ package struct TriageConclusion {
     var product = evidence.product
     var findings = product.examine(
       evidence, logs: pass.logs, logged: pass.matcher.findings, stated: stateFindings(evidence))
-    let stack = StackFacts(
+    var stack = StackFacts(
       project: evidence.project, inspections: engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
+    stack.maxOpenFiles = engine.checks.values.compactMap(\.engineOpenFiles).min()
     let nodes = Set(product.nodes.map(\.service))
     let ignored = IgnoreList(knowledge.ignored, evidence.project, knowledge.causes)
     var assessed = assess(findings, evidence, pass, clusterNodes: nodes, ignored)

@@ -91,7 +91,7 @@ package struct RemedyPlanner {
       else { continue }
       var step = Remedy.Step("\(proposal.action): \(Remedy.Step.diffSuffix)")
       step.withoutDiff = proposal.action
-      step.operation = .edit
+      step.kind = .edit
       remedy.title = proposal.action
       remedy.changes = proposal.changes
       let next =
@@ -113,7 +113,7 @@ package struct RemedyPlanner {
     let files = try files([:], remedy.changes)
     guard !files.isEmpty else { return [:] }
     if !keepsSteps, remedy.steps.allSatisfy(\.isEditOrStart) {
-      let edits = remedy.steps.filter { $0.operation == .edit }
+      let edits = remedy.steps.filter { $0.kind == .edit }
       if !edits.isEmpty { remedy.steps = edits + activation.steps(for: files, rebuilt: nil) }
     }
     attach(files, note: "", to: &remedy)
@@ -162,30 +162,30 @@ package struct RemedyPlanner {
     let edited = files.isEmpty ? text.project : text.project(with: files)
     let changed = files.isEmpty ? [] : text.servicesChanged(by: files)
     let isComplete = remedy.steps.allSatisfy {
-      $0.operation != .manual && ($0.operation != .edit || !files.isEmpty)
+      $0.kind != .manual && ($0.kind != .edit || !files.isEmpty)
     }
     // What a person edits by hand may be the image.
-    let keepsImages = remedy.steps.allSatisfy { $0.command != nil || $0.operation != .manual }
+    let keepsImages = remedy.steps.allSatisfy { $0.command != nil || $0.kind != .manual }
     remedy.steps = remedy.steps.map { step in
-      var step = step.operation == .compose ? activation.includingSharers(step) : step
+      var step = step.kind == .automatic ? activation.includingSharers(step) : step
       for (index, operation) in step.operations.enumerated() {
         let name = operation.service.service
         if operation.action == .update, changed.contains(name) {
           step.operations[index].action = .recreate(.named)
         } else if case .recreate(.named, let isForced) = operation.action, keepsImages,
-          step.operation == .compose, hasSameImage(name, in: edited)
+          step.kind == .automatic, hasSameImage(name, in: edited)
         {
           step.operations[index].action = .recreate(.same, isForced: isForced)
         }
       }
-      if step.operation == .compose {
+      if step.kind == .automatic {
         step.command = ContainerOperation.command(of: step.operations)
       }
       return step
     }
     let started = Set(remedy.operations.filter(\.starts).map(\.service.service))
     if isComplete, let step = activation.startingDependents(of: started) {
-      let last = remedy.steps.lastIndex { $0.operation == .compose }
+      let last = remedy.steps.lastIndex { $0.kind == .automatic }
       remedy.steps.insert(step, at: last.map { $0 + 1 } ?? 0)
     }
     remedy.obstacles = RecreationRisk(project: text.project, evidence: evidence)
@@ -207,8 +207,8 @@ package struct RemedyPlanner {
 extension Remedy.Step {
   /// Whether it edits files, or only starts or recreates containers.
   fileprivate var isEditOrStart: Bool {
-    operation == .edit
-      || operation == .compose && operations.allSatisfy { $0.starts && $0.action != .restart }
+    kind == .edit
+      || kind == .automatic && operations.allSatisfy { $0.starts && $0.action != .restart }
   }
 }
 

@@ -91,15 +91,15 @@ import Testing
   }
 
   @Test(arguments: [
-    ("operation: restart", Remedy.Operation.compose), ("command: '{restart}'", .manual),
+    ("operation: restart", Remedy.StepKind.automatic), ("command: '{restart}'", .manual),
     ("command: '{exec} true', automatic: true", .manual),
   ])
-  func onlyAnOperationIsAutomatic(keys: String, kind: Remedy.Operation) throws {
+  func onlyAnOperationIsAutomatic(keys: String, kind: Remedy.StepKind) throws {
     var service = KnownService("api")
     service.isComposed = true
     var writer = StepWriter(StepScope(stack: KnownStack(services: [service]), services: ["api"]))
     let step = try #require(writer.steps(try Self.steps(keys)).first)
-    #expect(step.operation == kind && step.command != nil)
+    #expect(step.kind == kind && step.command != nil)
   }
 
   @Test(arguments: ["operation: delete", "operation: run", "operation: stop, command: ls"])

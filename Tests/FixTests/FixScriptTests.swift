@@ -6,7 +6,7 @@ import Testing
 @Suite struct FixScriptTests {
   private static func remedy(_ cause: String, _ commands: String?...) -> Remedy {
     var edit = Remedy.Step("Edit")
-    edit.operation = .edit
+    edit.kind = .edit
     let steps = commands.map { Remedy.Step("Do it", command: $0) }
     return Remedy(cause: cause, title: "", steps: steps + [edit], patch: "+new\n")
   }

@@ -205,7 +205,7 @@ extension TriageReport {
   @Test(arguments: [true, false])
   func onlyTheStartOfAContainerJoinsTheSentenceOfAChange(isStart: Bool) {
     let text = Self.text { report in
-      if isStart { report.assessment.remedies[0].steps[1].operation = .compose }
+      if isStart { report.assessment.remedies[0].steps[1].kind = .automatic }
     }
     #expect(text.contains("fix: Copy the value of line 9 to line 23; then recreate api") == isStart)
     #expect(text.contains("2. Recreate api") == !isStart)

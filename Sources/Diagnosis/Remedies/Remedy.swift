@@ -12,7 +12,7 @@ package struct Remedy: Equatable, Sendable {
     /// The action in words, for a step whose diff could not be made or shown.
     package var withoutDiff: String?
     /// What `fix --apply` does for the step.
-    package var operation = Operation.manual
+    package var kind: StepKind = .manual
     /// What the step does to containers, also if a person runs its command.
     package var operations: [ContainerOperation] = []
 
@@ -27,7 +27,7 @@ package struct Remedy: Equatable, Sendable {
   }
 
   /// How a step is carried out.
-  package enum Operation: Equatable, Sendable {
+  package enum StepKind: Equatable, Sendable {
     /// A person has to do it, so the remedy is not automatic.
     case manual
     /// Advice for later; the repair does not depend on it.
@@ -35,7 +35,7 @@ package struct Remedy: Equatable, Sendable {
     /// The remedy's edits are written.
     case edit
     /// Its operations are carried out.
-    case compose
+    case automatic
   }
 
   /// Something that a repair would change or lose besides the fault; only the user can accept it.
@@ -103,7 +103,7 @@ package struct Remedy: Equatable, Sendable {
 
   /// What the steps that the repair needs do to containers, in order.
   package var operations: [ContainerOperation] {
-    steps.filter { $0.operation != .optional }.flatMap(\.operations)
+    steps.filter { $0.kind != .optional }.flatMap(\.operations)
   }
 
   /// Points the steps to the identical diff of an earlier remedy.
@@ -130,11 +130,11 @@ extension Remedy.Step {
   package init(_ action: String, operations: [ContainerOperation]) {
     self.init(action, command: ContainerOperation.command(of: operations))
     self.operations = operations
-    if command != nil, ContainerOperation.calls(of: operations) != nil { operation = .compose }
+    if command != nil, ContainerOperation.calls(of: operations) != nil { kind = .automatic }
   }
 
   /// Whether the remedy's edits are written in this step.
-  package var appliesEdits: Bool { operation == .edit || action.hasSuffix(Self.diffSuffix) }
+  package var appliesEdits: Bool { kind == .edit || action.hasSuffix(Self.diffSuffix) }
 
   mutating func replaceDiffSuffix(with text: String) {
     if action.hasSuffix(Self.diffSuffix) { action = action.dropLast(Self.diffSuffix.count) + text }
@@ -149,7 +149,7 @@ extension Remedy.Step {
     one.command = lines(steps.compactMap(\.command))
     one.verify = lines(steps.compactMap(\.verify))
     one.operations = steps.flatMap(\.operations)
-    if steps.contains(where: { $0.operation != first.operation }) { one.operation = .manual }
+    if steps.contains(where: { $0.kind != first.kind }) { one.kind = .manual }
     return [one]
   }
 

@@ -24,7 +24,7 @@ struct RemedyWriter {
     // The product's own fix is more specific than the steps of the failure class.
     if let fix = scope.found["fix"]?.first,
       plan.steps.isEmpty && plan.fixesOf.isEmpty
-        || score.id.hasPrefix("failure/") && steps.contains(where: { $0.operation == .manual })
+        || score.id.hasPrefix("failure/") && steps.contains(where: { $0.kind == .manual })
     {
       steps = [ProductFix(fix).step(scope)]
       title = steps[0].action

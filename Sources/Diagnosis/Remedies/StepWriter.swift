@@ -67,8 +67,8 @@ package struct StepWriter {
       let operation = try written.operation(on: template.owner, scope)
       let filled = Remedy.Step(step.action, operations: [operation])
       guard filled.command != nil else { throw UnknownName(name: "container") }
-      (step.command, step.operation, step.operations) = (
-        filled.command, filled.operation, filled.operations
+      (step.command, step.kind, step.operations) = (
+        filled.command, filled.kind, filled.operations
       )
     } else if let command = template.command {
       step.command = try StepText(command).command(scope)
@@ -77,7 +77,7 @@ package struct StepWriter {
       // Without a command, the action must name everything.
       step.action = try Self.text(template.action, scope)
     }
-    if template.isOptional { step.operation = .optional }
+    if template.isOptional { step.kind = .optional }
     return step
   }
 
@@ -120,7 +120,7 @@ package struct StepWriter {
     } else {
       step.action = "\(action): \(Remedy.Step.diffSuffix)"
       step.withoutDiff = prose
-      step.operation = .edit
+      step.kind = .edit
       changes += wanted.filter { !changes.contains($0) }
     }
     return step
@@ -151,7 +151,7 @@ package struct StepWriter {
   {
     if !missing.contains(unknown.lastPart) { missing.append(unknown.lastPart) }
     var step = Remedy.Step(StepText(template.action).prose(scope))
-    if template.isOptional { step.operation = .optional }
+    if template.isOptional { step.kind = .optional }
     return step
   }
 }

@@ -55,7 +55,7 @@ package struct FixScript {
   /// Why a script cannot run all steps of a remedy; nil if it can, and empty if none has a command.
   private func hindrance(toRemedy index: Int) -> String? {
     let remedy = diagnosis.shown.remedies[index]
-    let steps = remedy.steps.filter { $0.operation != .optional }
+    let steps = remedy.steps.filter { $0.kind != .optional }
     // Sentences after the last command hold nothing up.
     guard let last = steps.lastIndex(where: { $0.command != nil || $0.appliesEdits }) else {
       return ""
@@ -75,7 +75,7 @@ package struct FixScript {
         "Not run: the edit cannot be printed as a diff. If it holds a secret, --no-redact prints it."
     }
     let isWhole = steps[...last].allSatisfy {
-      $0.appliesEdits ? hasPatch : $0.command != nil || $0.operation == .edit
+      $0.appliesEdits ? hasPatch : $0.command != nil || $0.kind == .edit
     }
     return isWhole
       ? nil : "Not run: a step has no command. Follow all steps by hand, in this order."
@@ -104,7 +104,7 @@ package struct FixScript {
       lines += Self.comment("\(index + 1). \(action)")
       if let why = step.why { lines += Self.comment(why, indent: "   ") }
       lines += Self.split(step.command).map {
-        isRun && step.operation != .optional ? $0 : "#    \($0)"
+        isRun && step.kind != .optional ? $0 : "#    \($0)"
       }
       if step.appliesEdits {
         lines += edits

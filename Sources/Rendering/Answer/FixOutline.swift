@@ -21,7 +21,7 @@ struct FixOutline {
   private static let maxDiffLines = 5
 
   init(_ remedy: Remedy) {
-    let needed = remedy.steps.filter { $0.operation != .optional }
+    let needed = remedy.steps.filter { $0.kind != .optional }
     let isShort =
       needed.count <= Self.maxSteps
       && needed.map(\.action.count).reduce(0, +) <= Self.maxActionCharacters
@@ -38,7 +38,7 @@ struct FixOutline {
         let end = step.action.firstRange(of: ". ")?.lowerBound ?? step.action.endIndex
         step.action.insert(contentsOf: ", as marked", at: end)
       }
-      let hasDiff = isDiffShort && !changes.isEmpty && step.operation == .edit
+      let hasDiff = isDiffShort && !changes.isEmpty && step.kind == .edit
       step.action.replace(Self.diffHint, with: hasDiff ? "" : ": apply the diff")
       return step
     }
@@ -54,12 +54,12 @@ struct FixOutline {
   /// Whether the steps are one change, and the starts of containers that bring it into effect.
   var isOneChange: Bool {
     !steps.isEmpty
-      && steps.dropFirst().allSatisfy { if case .compose = $0.operation { true } else { false } }
+      && steps.dropFirst().allSatisfy { $0.kind == .automatic }
   }
 
   /// The diff for the first step that edits, or else for the last step; empty for any other.
   func diff(below step: Remedy.Step) -> [String] {
-    step == steps.first { $0.operation == .edit } ?? steps.last ? diff : []
+    step == steps.first { $0.kind == .edit } ?? steps.last ? diff : []
   }
 
   /// Whether a diff or a command is shown below a step.

@@ -127,7 +127,7 @@ struct FixSession {
         let options = diagnosis.accepted.union(kinds).map(\.option).sorted()
         printLine("  To go on: \(source.commandLine) --apply \(options.joined(separator: " "))")
       } else {
-        let step = remedy.steps.firstIndex { $0.operation == .manual }.map { $0 + 1 }
+        let step = remedy.steps.firstIndex { $0.kind == .manual }.map { $0 + 1 }
         printLine(
           step.map { "  Step \($0) is yours to decide or to run; follow the steps above." }
             ?? "  Read the steps above, and run them yourself if you agree.")
