@@ -44,11 +44,11 @@ rules:
     meaning: The client logs in as a role that this cluster never got, often because the volume was made with another POSTGRES_USER.
     fix: Create the role, or let the client and the health check use the name in POSTGRES_USER.
     source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
-  - match: 'psql:/docker-entrypoint-initdb.d/{script}: ERROR:'
+  - match: 'psql:/docker-entrypoint-initdb.d/{script}:{line}: ERROR:'
     class: database-not-prepared
     object: /docker-entrypoint-initdb.d/{script}
     meaning: A script of the first start failed, so the database is only half prepared; it is not tried again on later starts.
-    fix: 'Correct the script, then run the rest of it by hand: the image runs its scripts only at the first start.'
+    fix: 'The image runs its scripts only at the first start. Correct {script}, take out what has already run, and run it with `{sql} -1 -v ON_ERROR_STOP=1 -f /docker-entrypoint-initdb.d/{script}`.'
     source: seen in public reports
   - match: 'database "{database}" does not exist'
     class: database-not-prepared

@@ -32,7 +32,7 @@ remedy:
     - do: Remove the network
       command: 'docker network rm {network}'
     - do: Create the network and the containers again; the volumes are kept
-      command: '{compose} up -d --force-recreate'
+      command: '{compose} up -d --pull missing --force-recreate'
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

@@ -40,6 +40,6 @@ remedy:
   steps:
     - do: Start Weaviate with its profile
       for-each: compose/weaviate/profile-inactive
-      command: '{compose} --profile {found.profile} up -d {service}'
+      command: '{compose} --profile {found.profile} up -d --pull missing {service}'
     - do: Add COMPOSE_PROFILES={found.profile} to .env, so that later starts include it
 source: see the sources of its signatures and checks

@@ -11,6 +11,11 @@ package struct FixScript {
   /// The command line that gave the script.
   private let fixCommand: String
   private static let width = 96
+  /// Applies a diff unless it is applied already, for scripts of `logtriage cluster` commands, which
+  /// can be run again from their first line.
+  private static let patchOnce =
+    #"{ d=$(cat); printf '%s\n' "$d" | patch -p1 -R -f -F0 --dry-run >/dev/null || "#
+    + #"printf '%s\n' "$d" | patch -p1 --forward; }"#
 
   package init(_ diagnosis: FixDiagnosis, fixCommand: String = "logtriage fix") {
     self.diagnosis = diagnosis
@@ -121,7 +126,9 @@ package struct FixScript {
   private func editLines(of remedy: Remedy) -> [String] {
     if let patch = remedy.patch, SanitizedText.lines(patch) == patch, !patch.contains("\u{fffd}") {
       // Every line of a diff begins with a mark, so none can end the here-document.
-      return ["patch -p1 --forward <<'DIFF'"] + Self.split(patch) + ["DIFF"]
+      let isRepeatable = remedy.steps.contains { $0.command?.hasPrefix("logtriage ") == true }
+      let start = isRepeatable ? Self.patchOnce : "patch -p1 --forward"
+      return ["\(start) <<'DIFF'"] + Self.split(patch) + ["DIFF"]
     }
     guard !remedy.edits.isEmpty else { return [] }
     let lines = remedy.edits.flatMap { edit -> [String] in
