@@ -124,11 +124,11 @@ remedy:
   title: Keep one node's data, join the others to it, and copy back their data
   danger:
     - text: >-
-        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
-        them again at the end; pause all others first.
-    - text: >-
         Do not just add the settings and restart: the separate histories would be merged, and
         collections would be lost without an error. Do not upgrade first either.
+    - text: >-
+        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
+        them again at the end; pause all others first.
     - text: >-
         Keep the folders before-repair until you are sure that nothing is missing. A deleted object
         comes back if an old node still has it.

@@ -44,11 +44,11 @@ remedy:
   title: Keep one cluster, join the others to it, and copy back their data
   danger:
     - text: >-
-        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
-        them again at the end; pause all others first.
-    - text: >-
         Do not keep restarting the nodes, and do not upgrade: any start can merge the separate
         histories and lose collections without an error.
+    - text: >-
+        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
+        them again at the end; pause all others first.
     - text: >-
         Keep the folders before-repair until you are sure that nothing is missing. A deleted object
         comes back if an old node still has it.
