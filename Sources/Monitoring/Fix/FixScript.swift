@@ -68,12 +68,6 @@ package struct FixScript {
     if diagnosis.untrusted.contains(remedy.cause) {
       return "Not run: these steps come from the project's own rules. Read them first."
     }
-    let kinds = diagnosis.obstacles(toRemedy: index).map(\.kind).distinct()
-    if !kinds.isEmpty {
-      let options = diagnosis.accepted.union(kinds).map(\.option).sorted().joined(separator: " ")
-      return "Not run. " + kinds.map { $0.decision + ". " }.joined()
-        + "To go on: \(fixCommand) \(options)"
-    }
     let hasPatch = editLines(of: remedy).first?.hasPrefix("#") == false
     if !hasPatch, !diagnosis.assessment.remedies[index].files.isEmpty {
       return
@@ -82,8 +76,16 @@ package struct FixScript {
     let isWhole = steps[...last].allSatisfy {
       $0.appliesEdits ? hasPatch : $0.command != nil || $0.kind == .edit
     }
-    return isWhole
-      ? nil : "Not run: a step has no command. Follow all steps by hand, in this order."
+    guard isWhole else {
+      return "Not run: a step has no command. Follow all steps by hand, in this order."
+    }
+    let kinds = diagnosis.obstacles(toRemedy: index).map(\.kind).distinct()
+    if !kinds.isEmpty {
+      let options = diagnosis.accepted.union(kinds).map(\.option).sorted().joined(separator: " ")
+      return "Not run. " + kinds.map { $0.decision + ". " }.joined()
+        + "To go on: \(fixCommand) \(options)"
+    }
+    return nil
   }
 
   /// The command that shows whether the repair has worked, unless the remedy ends with its own.
