@@ -7,7 +7,9 @@ import Live
 import Remedies
 
 /// Asks the engine and compose what a remedy's new containers would change or lose besides the
-/// fault. It changes nothing.
+/// fault.
+///
+/// It changes nothing.
 package struct RepairReview {
   private let site: ProjectSite
   /// Whether a check that does not end in time is an obstacle, as it must be before a change.

@@ -16,7 +16,9 @@ import Foundation
 #endif
 
 /// `fix --apply`: shows the repair of one cause, asks, edits, runs the operations and waits for the
-/// result. A fault that is then still there, or new, is offered next.
+/// result.
+///
+/// A fault that is then still there, or new, is offered next.
 struct FixSession {
   let source: FixSource
   let commandContext: CommandContext
