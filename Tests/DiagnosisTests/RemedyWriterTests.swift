@@ -38,6 +38,22 @@ import Testing
     #expect(commands.count == 2)
   }
 
+  @Test func aRemedyForDataOnNoVolumeSavesItIfNoSettingCanMoveIt() {
+    let finding = Finding(
+      id: "compose/data-path-not-on-volume", kind: .compose, severity: .info, title: "t",
+      subject: .service("db"), values: ["in-container": ["/data"]])
+    var base = EvidenceBase(findings: FindingSet([finding]))
+    base.stack = KnownStack(services: [KnownService("db")])
+    base.stack.services[0].isComposed = true
+    let plan = Cause.RemedyPlan(
+      title: "Repair it", fixesOf: [finding.id], steps: [StepTemplate("Up", command: "{up-all}")])
+    let score = CauseScore(
+      id: "a/b", confidence: .likely, probability: 1, title: "", explanation: "")
+    let remedy = RemedyWriter(text: PassageText(base: base, observations: Observations(base)))
+      .remedy(plan, for: score)
+    #expect(remedy.operations.first?.savesData == true)
+  }
+
   @Test func aRemedyThatIsKnownStopsAndStarts() {
     let commands = Self.commands(
       StepTemplate("Stop it", command: "{stop}"), StepTemplate("Start it", command: "{start}"))

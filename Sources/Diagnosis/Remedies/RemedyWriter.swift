@@ -29,7 +29,7 @@ struct RemedyWriter {
       steps = [ProductFix(fix).step(scope)]
       title = steps[0].action
     }
-    let unsaved = UnsavedData(text, savedBy: plan.fixesOf)
+    let unsaved = UnsavedData(text)
     steps = unsaved.saved(steps, &changes)
     steps = Self.applyingDiffOnce(scope.stack.apiKey?.prependingExport(to: steps, scope) ?? steps)
     let danger = [unsaved.warning, text.joined(plan.danger)].filter { !$0.isEmpty }

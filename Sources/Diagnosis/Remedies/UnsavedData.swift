@@ -16,14 +16,13 @@ struct UnsavedData {
   /// Services whose data is on a tmpfs.
   private let inMemory: [String]
 
-  /// `savedBy` lists the findings whose data the remedy moves to a volume itself.
-  init(_ text: PassageText, savedBy: [String] = []) {
+  init(_ text: PassageText) {
     stack = text.base.stack
     let findings = text.observations.findings([
       "compose/data-path-not-on-volume", "compose/weaviate/data-path-not-on-volume",
       "compose/data-beside-volume",
     ])
-    locations = findings.filter { !savedBy.contains($0.id) }.compactMap {
+    locations = findings.compactMap {
       finding -> DataLocation? in
       guard let path = finding.values["in-container"]?.first,
         let service = finding.subject.flatMap({ text.base.stack[$0.name] })
