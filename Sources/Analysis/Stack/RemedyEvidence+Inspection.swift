@@ -22,7 +22,7 @@ extension RemedyEvidence.Container {
       Self.port(address: $0.hostAddress, published: $0.hostPort, target: $0.containerPort)
     }
     if let data = StackFacts.dataLocation(written, inspection), !data.hasDeclaredVolume,
-      !inspection.mounts.contains(where: \.isWritable)
+      inspection.mount(holding: data.path) == nil, !inspection.mounts.contains(where: \.isWritable)
     {
       unmountedData = data.path
     }
