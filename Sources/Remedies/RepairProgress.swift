@@ -51,12 +51,15 @@ package struct RepairProgress {
 
   /// Takes the next analysis, nil for one that failed, and returns the outcome once it is known.
   package mutating func observe(
-    _ assessment: Assessment?, isStarting: Bool = false, after seconds: Double
+    _ assessment: Assessment?, isStarting: Bool = false, hasCrashed: Bool = false,
+    after seconds: Double
   )
     -> Outcome?
   {
-    let isHealthy = !isStarting && [.healthy, .recovered].contains(assessment?.verdict)
-    let isFailing = assessment.map(isFailing) ?? false
+    let isHealthy =
+      !isStarting && !hasCrashed && [.healthy, .recovered].contains(assessment?.verdict)
+    // A service may crash before the command that started it has ended.
+    let isFailing = hasCrashed || assessment.map(isFailing) ?? false
     if isStarting { startedAfter = seconds }
     healthySince = isHealthy ? healthySince ?? seconds : nil
     // Clients fail while their server starts, so that time does not count.

@@ -124,6 +124,13 @@ import Testing
     #expect(outcomes == [nil, .repaired])
   }
 
+  @Test(arguments: [(true, RepairProgress.Outcome.notRepaired), (false, nil)])
+  func aCrashCountsEvenIfItCameBeforeTheWait(hasCrashed: Bool, outcome: RepairProgress.Outcome?) {
+    var progress = Self.progress(timeout: 60)
+    let outcomes = [0.0, 30].map { progress.observe(nil, hasCrashed: hasCrashed, after: $0) }
+    #expect(outcomes == [nil, outcome])
+  }
+
   @Test func aCrashLoopIsNotRepaired() {
     #expect(Self.outcome([.faulty, .healthy]) == .notRepaired)
   }

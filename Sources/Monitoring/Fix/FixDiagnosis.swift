@@ -54,6 +54,11 @@ package struct FixDiagnosis {
       }.keys)
   }
 
+  /// The services with a container that has ended with an error, and does not run again yet.
+  package var crashed: Set<String> {
+    Set(containers.filter { $0.state.status != "running" && $0.state.exitCode != 0 }.map(\.service))
+  }
+
   /// The uptime after which a container that has been restarted counts as running.
   private static let steadySeconds = 60
 

@@ -93,7 +93,8 @@ extension FixSession {
       let starting = diagnosis.flatMap { $0.starting.intersection(started).min() }
       if let starting { summary = "\(starting) is still starting." }
       if let outcome = progress.observe(
-        diagnosis?.assessment, isStarting: starting != nil, after: seconds)
+        diagnosis?.assessment, isStarting: starting != nil,
+        hasCrashed: diagnosis?.crashed.isDisjoint(with: started) == false, after: seconds)
       {
         return (outcome, summary)
       }
