@@ -220,7 +220,7 @@ class Stack:
 
     def new_container(self, rest, options):
         rest = options.get("--volumes-from", rest[:1]) + rest[1:]
-        if options.get("--entrypoint") == ["cp"]:
+        if any(word.startswith("cp -a /old/.") for word in rest):
             if self.fails == "cp": return {"status": 1}
             self.note("copy", options["-v"][0]); return {}
         if "-v" in options: return self.inside(options["-v"][0].split(":")[0], options["--entrypoint"] + rest[1:])

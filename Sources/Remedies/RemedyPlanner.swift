@@ -80,10 +80,11 @@ package struct RemedyPlanner {
   private func edit(_ remedy: inout Remedy, _ fault: Fault) throws(ComposePatchError)
     -> [String: [UInt8]]
   {
-    // The order of steps on a Weaviate cluster was proven on live servers, and stays.
+    // The order of steps on a Weaviate cluster was proven on live servers, and stays. So does a
+    // step that copies data out and mounts the copy.
     let keepsSteps =
       remedy.cause.hasPrefix("weaviate/")
-      || remedy.operations.contains { if case .copyOut = $0.action { true } else { false } }
+      || remedy.steps.contains { $0.appliesEdits && $0.operations.contains(where: \.savesData) }
     let editors = keepsSteps ? [] : Self.preferred + (remedy.changes.isEmpty ? Self.others : [])
     for editor in editors {
       guard let proposal = editor.proposal(for: fault),
