@@ -44,7 +44,7 @@ remedy:
       check: '{redis.redis-cli} config get dir'
       expect: /data
     - do: "Look for Redis keys that you do not recognize. The attacker's keys contain cron jobs or SSH keys"
-      command: '{redis.redis-cli} --scan --count 100 | head -50'
+      command: '{redis.redis-cli} --scan | head -50'
     - do: 'Check the host for cron jobs and SSH keys that you do not recognize'
       command: |-
         crontab -l
