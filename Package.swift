@@ -93,7 +93,7 @@ let package = Package(
     module("Diagnosis", ["Basics", "Findings", "Health", "Platform", "YAML"]),
     module(
       "Remedies",
-      ["Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings"]),
+      ["Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings", "Health"]),
     module("ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
     module(
       "Rendering", ["Basics", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
@@ -157,7 +157,7 @@ let package = Package(
     tests("LiveTests", ["Docker", "Findings", "Live", "LogStream"]),
     tests("HealthTests", ["Findings", "Health"]),
     tests("FailuresTests", ["Failures", "Findings", "Health", "Rules", "YAML"]),
-    tests("DiagnosisTests", ["Diagnosis", "Findings", "Health"]),
+    tests("DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies"]),
     tests(
       "RemediesTests",
       ["ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings", "Remedies"]),
@@ -174,8 +174,8 @@ let package = Package(
       "TriageCLITests",
       [
         "Analysis", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings",
-        "Live", "LogStream", "Monitoring", "Platform", "Redaction", "Rendering", "ReportModel",
-        "Rules", "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
+        "Live", "LogStream", "Monitoring", "Platform", "Redaction", "Remedies", "Rendering",
+        "ReportModel", "Rules", "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

@@ -5,6 +5,7 @@ import Docker
 import Failures
 import Findings
 import LogStream
+import Remedies
 import ReportModel
 import Rules
 import Templates
@@ -57,7 +58,7 @@ package struct TriageConclusion {
     base.stack = stack.known(findings)
     product.complete(&base, findings, evidence)
 
-    var assessment = Diagnostician(causes).assess(base)
+    var assessment = Diagnostician(causes, writer: RemedyWriter()).assess(base)
     var notices = evidence.notices
     notices += unchecked.prefix(4).map { "\($0.what) was not observable; --exec may decide" }
     notices += product.complete(&assessment)

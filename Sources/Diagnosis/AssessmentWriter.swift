@@ -7,10 +7,15 @@ struct AssessmentWriter {
   private let library: CauseLibrary
   private let base: EvidenceBase
   private let diagnoses: [IncidentDiagnosis]
+  private let writer: (any AdviceWriter)?
   /// The findings of the whole stack.
   private let observations: Observations
 
-  init(library: CauseLibrary, base: EvidenceBase, diagnoses: [IncidentDiagnosis]) {
+  init(
+    library: CauseLibrary, base: EvidenceBase, diagnoses: [IncidentDiagnosis],
+    writer: (any AdviceWriter)?
+  ) {
+    self.writer = writer
     self.library = library
     self.base = base
     self.diagnoses = diagnoses
@@ -48,7 +53,8 @@ struct AssessmentWriter {
           causes[index].service = diagnosis.service(of: causes[index], changes: [])
             .flatMap { base.health.services[$0]?.isDown == true ? nil : $0 }
         }
-        return NextCheckChoice(library: library, text: text(of: diagnosis)).best(causes)
+        return NextCheckChoice(library: library, text: text(of: diagnosis), writer: writer).best(
+          causes)
       }.first ?? (isOpen ? WantedEvidence(base: base).check : nil)
     return result
   }
@@ -60,7 +66,7 @@ struct AssessmentWriter {
     for diagnosis in diagnoses {
       for var cause in diagnosis.causes {
         let plan = cause.isAccepted ? library.cause(cause.id)?.remedy : nil
-        let remedy = plan.map { RemedyWriter(text: text(of: diagnosis)).remedy($0, for: cause) }
+        let remedy = plan.flatMap { writer?.remedy($0, for: cause, text(of: diagnosis)) }
         cause.service = diagnosis.service(of: cause, changes: remedy?.changes ?? [])
         if cause.isAccepted, let name = cause.incident ?? cause.service {
           cause.incident = health.addProvenFault(cause.title, of: name, since: cause.first)

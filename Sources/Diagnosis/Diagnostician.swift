@@ -3,8 +3,11 @@ import Findings
 /// Finds the cause of each incident, with a confidence.
 package struct Diagnostician {
   let library: CauseLibrary
+  private let writer: (any AdviceWriter)?
 
-  package init(_ library: CauseLibrary) {
+  /// Without a writer, an assessment has no remedies and no check of a cause.
+  package init(_ library: CauseLibrary, writer: (any AdviceWriter)? = nil) {
+    self.writer = writer
     self.library = library
   }
 
@@ -12,6 +15,7 @@ package struct Diagnostician {
   package func assess(_ base: EvidenceBase) -> Assessment {
     let scorer = CauseScorer(library: library)
     let diagnoses = IncidentScope.all(in: base).map { IncidentDiagnosis($0, scorer) }
-    return AssessmentWriter(library: library, base: base, diagnoses: diagnoses).assessment
+    return AssessmentWriter(library: library, base: base, diagnoses: diagnoses, writer: writer)
+      .assessment
   }
 }

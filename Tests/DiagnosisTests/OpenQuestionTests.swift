@@ -1,4 +1,5 @@
 import Findings
+import Remedies
 import Testing
 
 @testable import Diagnosis
@@ -115,7 +116,7 @@ import Testing
     service.container = "stack_a_1"
     var base = EvidenceBase(findings: FindingSet([finding("f")]), inputs: ["logs"])
     base.stack = KnownStack(services: [service])
-    return Diagnostician(CauseLibrary(causes)).assess(base).nextCheck
+    return Diagnostician(CauseLibrary(causes), writer: RemedyWriter()).assess(base).nextCheck
   }
 
   @Test func theCheckSeparatesTheLeadingCauseFromItsRival() throws {

@@ -1,4 +1,5 @@
 @testable import Diagnosis
+@testable import Remedies
 import Rules
 @testable import WeaviateTriage
 import Foundation

@@ -20,6 +20,7 @@ extension StackFacts {
         var service = Self.service(name, written[name], containers[name], logged: products[name])
         service.keepsDataInMemory =
           written[name].flatMap { project?.keepsDataInMemory($0) } ?? false
+        service.dependencies = Self.dependencies(of: name, in: written)
         service.names["sized-mount"] = written[name].flatMap(sizedMount).map { [$0] }
         service.names["open-files"] = openFiles(written[name], containers[name]).map { ["\($0)"] }
         service.names["node"] = identity.node.map { [$0] }
@@ -34,6 +35,19 @@ extension StackFacts {
     stack.scale = labels.scale(in: project)
     stack.names["services"] = services.map(\.service)
     return stack
+  }
+
+  private static func dependencies(of name: String, in services: [String: ComposeService])
+    -> Set<String>
+  {
+    var found: Set<String> = []
+    var open = [name]
+    while let next = open.popLast() {
+      open += (services[next]?.dependencies.map(\.service) ?? []).filter {
+        found.insert($0).inserted
+      }
+    }
+    return found
   }
 
   /// The path of the only volume with a fixed size, which a new size empties.

@@ -89,7 +89,7 @@ package struct Cause: Sendable {
     package var title: String
     package var danger: [Passage] = []
     /// Ids of findings whose setting changes make the diff.
-    var fixesOf: [String] = []
+    package var fixesOf: [String] = []
     package var steps: [StepTemplate] = []
     package var limit: Limit?
   }

@@ -1,19 +1,24 @@
 import Basics
-import Findings
+package import Findings
 
 /// Chooses the passages that apply to a run and fills in what they refer to.
 ///
 /// `{weaviate.endpoints}` is a fact of the run; `{finding-id:value}` lists the values that a
 /// finding captured; `{finding-id}` lists its subjects. What is not known reads as `…`.
-struct PassageText {
-  let base: EvidenceBase
+package struct PassageText {
+  package let base: EvidenceBase
   let observations: Observations
 
-  func joined(_ passages: [Cause.Passage]) -> String {
+  /// The current findings with some ids, each of which may be `prefix/*`.
+  package func findings(_ patterns: [String]) -> [Finding] {
+    observations.findings(patterns.flatMap(observations.ids))
+  }
+
+  package func joined(_ passages: [Cause.Passage]) -> String {
     passages.filter { holds($0.condition) }.map { filled($0.text) }.joined(separator: " ")
   }
 
-  func holds(_ condition: Cause.Condition) -> Bool {
+  package func holds(_ condition: Cause.Condition) -> Bool {
     guard observations.containsAny(condition.when),
       !condition.unless.contains(where: observations.contains)
     else { return false }
@@ -27,7 +32,7 @@ struct PassageText {
   }
 
   /// Replaces the placeholders of a text; line breaks of prose become blanks.
-  func filled(_ text: String) -> String {
+  package func filled(_ text: String) -> String {
     var result = ""
     var rest = Substring(text)
     while let open = rest.firstIndex(of: "{") {
@@ -49,7 +54,7 @@ struct PassageText {
   }
 
   /// The values of a placeholder: a fact of the run, or captured values; nil if unknown.
-  func values(_ name: String) -> [String]? {
+  package func values(_ name: String) -> [String]? {
     if let fact = base.facts[name] { return [fact] }
     let parts = name.split(separator: ":", maxSplits: 1).map(String.init)
     let findings = (observations.current[parts[0]] ?? []) + (observations.ended[parts[0]] ?? [])

@@ -9,6 +9,7 @@ import Platform
 struct NextCheckChoice {
   let library: CauseLibrary
   let text: PassageText
+  let writer: (any AdviceWriter)?
 
   /// The true and false positive rates of a check.
   private static let truePositiveRate = 0.95
@@ -85,18 +86,15 @@ struct NextCheckChoice {
   // MARK: The command
 
   private func check(of hypothesis: Hypothesis, beside others: [Hypothesis]) -> NextCheck? {
-    guard let check = library.cause(hypothesis.id)?.nextCheck else { return nil }
-    let scope = StepScope(
-      hypothesis.score?.supporting ?? [], subjects: hypothesis.score?.subjects ?? [],
-      faulty: hypothesis.score?.service, text)
-    guard let command = scope.command(check.command), ReadOnlyCommand.isReadOnly(command)
+    guard let check = library.cause(hypothesis.id)?.nextCheck,
+      let command = writer?.command(of: check, for: hypothesis.score, text)
     else { return nil }
     let separated = others.filter { other in
       other.id != hypothesis.id
         && chance(of: hypothesis.id, given: other.id) <= Self.falsePositiveRate
     }
     return NextCheck(
-      command: text.base.stack.apiKey?.prependingExport(to: command, scope) ?? command,
+      command: command,
       separates: [hypothesis.id] + separated.prefix(3).map(\.id),
       why: text.filled(check.why))
   }

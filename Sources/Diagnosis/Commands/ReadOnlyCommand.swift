@@ -2,9 +2,9 @@
 ///
 /// It uses an allowlist of programs and their arguments. Unknown commands are rejected, including
 /// those that captured values have turned into something else.
-enum ReadOnlyCommand {
+package enum ReadOnlyCommand {
   /// Whether a command line is known to change no container, file or data.
-  static func isReadOnly(_ text: String) -> Bool { isReadOnly(text, depth: 0) }
+  package static func isReadOnly(_ text: String) -> Bool { isReadOnly(text, depth: 0) }
 
   private static func isReadOnly(_ text: String, depth: Int) -> Bool {
     guard depth < 4, text.utf8.count < 4000 else { return false }

@@ -128,8 +128,8 @@ package struct FixScript {
   private func editLines(of remedy: Remedy) -> [String] {
     if let patch = remedy.patch, SanitizedText.lines(patch) == patch, !patch.contains("\u{fffd}") {
       // Every line of a diff begins with a mark, so none can end the here-document.
-      let isRepeatable = remedy.steps.contains { $0.command?.hasPrefix("logtriage ") == true }
-      let start = isRepeatable ? Self.patchOnce : "patch -p1 --forward"
+      let start =
+        remedy.steps.contains(where: \.isResumable) ? Self.patchOnce : "patch -p1 --forward"
       return ["\(start) <<'DIFF'"] + Self.split(patch) + ["DIFF"]
     }
     guard !remedy.edits.isEmpty else { return [] }

@@ -2,6 +2,7 @@ import Analysis
 package import Diagnosis
 package import Docker
 package import Live
+import Remedies
 
 /// A running compose project with local files, on which `fix --apply` acts.
 package struct ProjectSite {

@@ -68,7 +68,35 @@ extension ClusterRepair {
   func up(_ nodes: [RepairNode], alone: Bool = false) throws {
     guard isComposed else { return try start(nodes) }
     let verb: [String] = ["up", "-d", "--pull", "never", "--no-build"] + grace(nodes)
-    try docker(prefix + verb + (alone ? ["--no-deps"] : []) + nodes.services, isCleanup: true)
+    let scale = try scaleOptions(of: alone ? Set(nodes.services) : withDependencies(nodes.services))
+    try docker(
+      prefix + verb + (alone ? ["--no-deps"] : []) + scale + nodes.services, isCleanup: true)
+  }
+
+  private func withDependencies(_ services: [String]) -> Set<String> {
+    var found = Set(services)
+    var open = services
+    while let next = open.popLast() {
+      let needed: [String: JSONValue] = config["services"]?[next]?["depends_on"]?.members ?? [:]
+      open += needed.keys.filter { config["services"]?[$0] != nil && found.insert($0).inserted }
+    }
+    return found
+  }
+
+  /// The options that keep `up` from removing the containers that `--scale` has added.
+  private func scaleOptions(of services: Set<String>) throws -> [String] {
+    let label = "com.docker.compose"
+    let list: [String] = [
+      "ps", "--all", "--filter", "label=\(label).project=\(project)", "--filter",
+      "label=\(label).oneoff=False", "--format", "{{.Label \"\(label).service\"}}",
+    ]
+    let containers = try docker(list, isCleanup: true).lines
+    return services.sorted().flatMap { name -> [String] in
+      let service: JSONValue? = config["services"]?[name]
+      let written: Int = (service?["scale"] ?? service?["deploy"]?["replicas"])?.integer ?? 1
+      let count: Int = containers.count { $0 == name }
+      return count > written ? ["--scale", "\(name)=\(count)"] : []
+    }
   }
 
   func isRunning(_ node: RepairNode) throws -> Bool {

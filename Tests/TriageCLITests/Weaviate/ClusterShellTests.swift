@@ -1,4 +1,5 @@
 import Diagnosis
+@testable import Remedies
 @testable import WeaviateTriage
 import Foundation
 import TestSupport

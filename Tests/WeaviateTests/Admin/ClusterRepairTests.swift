@@ -11,8 +11,11 @@ private final class FakeHost: RepairHost, NodeTransport {
   /// The change after which a signal comes.
   let signalAfter: String?
 
-  init(fileSystem: String = "/dev/sda", signalAfter: String? = nil) {
-    (self.fileSystem, self.signalAfter) = (fileSystem, signalAfter)
+  /// The service of each container of the project.
+  let containers: [String]
+
+  init(fileSystem: String = "/dev/sda", signalAfter: String? = nil, containers: [String] = []) {
+    (self.fileSystem, self.signalAfter, self.containers) = (fileSystem, signalAfter, containers)
   }
 
   func repair(isConfirmed: Bool = true) throws -> ClusterRepair {
@@ -23,9 +26,11 @@ private final class FakeHost: RepairHost, NodeTransport {
 
   func docker(_ call: EngineCall) -> String {
     let words = call.arguments.filter { $0 != "compose" }
-    let node = #"{"image":"a/weaviate:1","ports":[{"target":8080,"published":"1"}]}"#
+    let node =
+      #"{"image":"a/weaviate:1","ports":[{"target":8080,"published":"1"}],"depends_on":{"db":{}}}"#
     if words[0] == "config" { return #"{"services":{"a":\#(node),"b":\#(node),"db":{}}}"# }
     if words.contains("df") { return "Filesystem\n\(fileSystem) 100 10 90 10% /data\n" }
+    if words.contains("--filter") { return containers.joined(separator: "\n") }
     if words[0] == "logs" || words[0] == "ps" { return "" }
     if words.contains("--help") { return "--pull" }
     let change = words.contains("sleep") ? "hold" : words.joined(separator: " ")
@@ -60,6 +65,13 @@ private final class FakeHost: RepairHost, NodeTransport {
     let host = FakeHost()
     try host.repair().up(host.repair().nodes)
     #expect(host.made == ["up -d --pull never --no-build -t 60 a b"])
+  }
+
+  @Test(arguments: [(false, "--scale db=2 a b"), (true, "--no-deps a b")])
+  func aStartKeepsTheContainersOfWhatItStarts(alone: Bool, end: String) throws {
+    let host = FakeHost(containers: ["a", "db", "db", "app", "app"])
+    try host.repair().up(host.repair().nodes, alone: alone)
+    #expect(host.made == ["up -d --pull never --no-build -t 60 \(end)"])
   }
 
   @Test func nodesThatHaveJoinedKeepTheirAddresses() throws {

@@ -2,6 +2,7 @@ import Findings
 import Testing
 
 @testable import Diagnosis
+@testable import Remedies
 
 @Suite struct StepWriterTests {
   private static func stack(composed: Bool = true) -> KnownStack {

@@ -14,16 +14,16 @@ package struct StepTemplate: Sendable {
   /// Those that findings propose take precedence. Nil if the step changes none.
   package var settings: [Setting]?
   /// The role of the service that is changed, such as `peer` or `postgres`.
-  var owner: String?
+  package var owner: String?
   /// The list that the step is repeated for.
   package var list: String?
   /// Fallbacks for an unknown placeholder; the first that can be filled is used.
   ///
   /// Nil: the action as a plain sentence. An empty list leaves the step out.
-  var otherwise: [StepTemplate]?
+  package var otherwise: [StepTemplate]?
   package var condition = Cause.Condition()
   /// Whether it is advice that the repair does not depend on.
-  var isOptional = false
+  package var isOptional = false
 
   package struct Setting: Sendable {
     package var path: String
@@ -32,10 +32,10 @@ package struct StepTemplate: Sendable {
   }
 
   /// The placeholders of its command.
-  var commandNames: [String] { command.map { StepText($0).names } ?? [] }
+  package var commandNames: [String] { command.map { StepText($0).names } ?? [] }
 
   /// Whether it or one of its fallbacks changes settings.
-  var changesSettings: Bool {
+  package var changesSettings: Bool {
     settings != nil || (otherwise ?? []).contains(where: \.changesSettings)
   }
 }

@@ -1,4 +1,5 @@
 import Basics
+import Diagnosis
 import Findings
 
 /// Adds backup steps before a container is recreated whose data is on no volume.
@@ -18,7 +19,7 @@ struct UnsavedData {
 
   init(_ text: PassageText) {
     stack = text.base.stack
-    let findings = text.observations.findings([
+    let findings = text.findings([
       "compose/data-path-not-on-volume", "compose/weaviate/data-path-not-on-volume",
       "compose/data-beside-volume",
     ])

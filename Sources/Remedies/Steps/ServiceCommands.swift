@@ -1,3 +1,5 @@
+import Diagnosis
+
 /// Builds the commands for one service.
 ///
 /// With a compose file or its labels they use `docker compose`, else the container's name. A log's

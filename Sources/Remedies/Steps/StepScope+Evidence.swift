@@ -1,4 +1,5 @@
 import Basics
+import Diagnosis
 import Findings
 import Health
 
@@ -7,7 +8,7 @@ extension StepScope {
   ///
   /// `faulty` is the service where the change is to be made, if known.
   init(_ supporting: [String], subjects: [Subject], faulty: String? = nil, _ text: PassageText) {
-    let findings = text.observations.findings(supporting)
+    let findings = text.findings(supporting)
     let named = findings.compactMap(\.subject) + subjects
     var services = named.filter { [.service, .container, .node].contains($0.kind) }
       .map { text.base.stack[$0.name]?.service ?? $0.name }.distinct()

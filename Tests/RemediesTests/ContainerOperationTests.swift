@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Diagnosis
+@testable import Remedies
 
 @Suite struct ContainerOperationTests {
   private static func invocation(_ labels: [String: String]) -> ComposeInvocation? {
@@ -70,7 +71,11 @@ import Testing
     (.create, "missing --scale api=2 --scale worker=3 api"),
   ])
   func replicasStay(action: ContainerOperation.Action, end: String) {
-    #expect(Self.command(action) { $0.scale = ["api": 2, "worker": 3] }?.hasSuffix(end) == true)
+    let command = Self.command(action) {
+      $0.scale = ["api": 2, "worker": 3, "unrelated": 4]
+      $0.services[0].dependencies = ["worker"]
+    }
+    #expect(command?.hasSuffix(end) == true)
   }
 
   @Test func podmanComposeGetsNoOptionThatItLacks() {

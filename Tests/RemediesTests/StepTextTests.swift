@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Diagnosis
+@testable import Remedies
 
 @Suite struct StepTextTests {
   private static func scope(_ name: String) -> StepScope {

@@ -13,6 +13,8 @@ package struct KnownService: Equatable, Sendable {
   package var runningImage: String?
   /// How compose made its container; nil without one.
   package var invocation: ComposeInvocation?
+  /// The services that compose starts before it, directly or not.
+  package var dependencies: Set<String> = []
   /// Whether the compose file can build its image, and whether it says when to pull it.
   package var isBuilt = false
   package var hasPullPolicy = false
@@ -30,6 +32,20 @@ package struct KnownService: Equatable, Sendable {
   /// Further placeholder values: `port`, `endpoint`, `node`, `volume`, `data-path` and so on.
   package var names: [String: [String]] = [:]
 
+  /// A port that the service publishes.
+  package struct Port: Equatable, Sendable {
+    /// The address of the host that it is bound to; nil for all.
+    package var address: String?
+    package var published: String
+    package var inner: String
+    package var networkProtocol: String
+
+    package init(address: String?, published: String, inner: String, networkProtocol: String) {
+      (self.address, self.published) = (address, published)
+      (self.inner, self.networkProtocol) = (inner, networkProtocol)
+    }
+  }
+
   /// A volume or bind mount, as written in the compose file.
   package struct Mount: Equatable, Sendable {
     package var source: String
@@ -37,7 +53,9 @@ package struct KnownService: Equatable, Sendable {
     package var isReadOnly: Bool
 
     /// Whether the source is a host path, such as `./init.sql`, and not a volume name.
-    var isOfHost: Bool { source.contains("/") || source.hasPrefix(".") || source.hasPrefix("~") }
+    package var isOfHost: Bool {
+      source.contains("/") || source.hasPrefix(".") || source.hasPrefix("~")
+    }
 
     package init(source: String, target: String, isReadOnly: Bool) {
       self.source = source
@@ -51,7 +69,7 @@ package struct KnownService: Equatable, Sendable {
   }
 
   /// The mount that holds a path; without one the first that is read-only.
-  func mount(holding path: String?) -> Mount? {
+  package func mount(holding path: String?) -> Mount? {
     guard let path else { return mounts.first(where: \.isReadOnly) }
     return mounts.filter { path.isWithin($0.target) }
       .max { $0.target.utf8.count < $1.target.utf8.count }
@@ -96,7 +114,7 @@ package struct KnownStack: Equatable, Sendable {
   package var compose: [String] { compose(for: nil) }
 
   /// The same for one service.
-  func compose(for service: KnownService?) -> [String] {
+  package func compose(for service: KnownService?) -> [String] {
     invocation(of: service).options().map { ["docker", "compose"] + $0 } ?? []
   }
 
@@ -111,7 +129,7 @@ package struct KnownStack: Equatable, Sendable {
   }
 
   /// Whether a compose file or a label identifies the project.
-  var isComposed: Bool { composeFile != nil || services.contains(where: \.isComposed) }
+  package var isComposed: Bool { composeFile != nil || services.contains(where: \.isComposed) }
 
   /// The names under which compose finds its file without `-f`.
   package static let standardFiles: [String] = [

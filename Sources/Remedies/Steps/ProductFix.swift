@@ -1,3 +1,5 @@
+import Diagnosis
+
 /// The `fix:` of a product file: a sentence that may hold commands in backquotes.
 ///
 /// ``Test a change before the restart: `docker compose -f {compose-file} run …` ``

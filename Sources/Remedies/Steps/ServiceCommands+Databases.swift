@@ -1,3 +1,5 @@
+import Diagnosis
+
 /// Commands that run a database's client as its superuser.
 ///
 /// Names and passwords are read from the container, so that none appears in a report.

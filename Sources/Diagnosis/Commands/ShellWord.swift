@@ -30,21 +30,13 @@ package enum ShellWord {
   ]
 
   /// Whether a text is safe in a command once it is quoted.
-  static func isSafe(_ text: String) -> Bool {
+  package static func isSafe(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.count <= 1000 && text.first != "-"
       && !text.unicodeScalars.contains { unsafeCategories.contains($0.properties.generalCategory) }
   }
 
   /// Whether the text needs no escaping in a shell, SQL or JSON.
-  static func isPlain(_ text: String) -> Bool {
+  package static func isPlain(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.allSatisfy { $0.isAlphanumeric(or: "_-./:@%+,") }
   }
-}
-
-/// The value of a placeholder in a command.
-enum ShellPiece: Equatable {
-  /// Untrusted values; each is quoted.
-  case words([String])
-  /// Shell text that was built of quoted words.
-  case command(String)
 }

@@ -2,6 +2,7 @@ import Findings
 import Testing
 
 @testable import Diagnosis
+@testable import Remedies
 
 @Suite struct APIKeyTests {
   private static var scope: StepScope {

@@ -1,27 +1,7 @@
+import Diagnosis
+
 /// Settings of a service with one part changed and all else kept.
 extension KnownService {
-  /// A port that the service publishes.
-  package struct Port: Equatable, Sendable {
-    /// The address of the host that it is bound to; nil for all.
-    var address: String?
-    var published: String
-    var inner: String
-    var networkProtocol: String
-
-    package init(address: String?, published: String, inner: String, networkProtocol: String) {
-      (self.address, self.published) = (address, published)
-      (self.inner, self.networkProtocol) = (inner, networkProtocol)
-    }
-
-    /// The mapping with a host port of the engine's choice.
-    ///
-    /// Without its address a private port would become public.
-    var onAnyPort: String {
-      let host = address.map { $0.contains(":") && !$0.hasPrefix("[") ? "[\($0)]::" : "\($0)::" }
-      return (host ?? "") + inner + (networkProtocol == "tcp" ? "" : "/\(networkProtocol)")
-    }
-  }
-
   /// The mapping of a host port; nil where an edit by its inner port could hit another one.
   func port(published: String?) -> Port? {
     let matches = ports.filter { published == nil || $0.published == published }
@@ -52,5 +32,15 @@ extension KnownService {
       return nil
     }
     return "\(name):\(parts.joined(separator: "-"))"
+  }
+}
+
+extension KnownService.Port {
+  /// The mapping with a host port of the engine's choice.
+  ///
+  /// Without its address a private port would become public.
+  var onAnyPort: String {
+    let host = address.map { $0.contains(":") && !$0.hasPrefix("[") ? "[\($0)]::" : "\($0)::" }
+    return (host ?? "") + inner + (networkProtocol == "tcp" ? "" : "/\(networkProtocol)")
   }
 }

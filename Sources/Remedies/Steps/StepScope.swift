@@ -1,3 +1,5 @@
+package import Diagnosis
+
 /// The placeholder values for the steps of one remedy.
 package struct StepScope {
   package var stack: KnownStack

@@ -1,4 +1,5 @@
 import Basics
+package import Diagnosis
 
 /// Operations as arguments of `docker`, and as shell text.
 extension ContainerOperation {
@@ -45,12 +46,15 @@ extension ContainerOperation {
       guard let invocation else { return nil }
       let options =
         (isForced ? ["--force-recreate"] : []) + invocation.options(for: image, [service])
-      let words = prefix + ["up", "-d", "--no-deps"] + options + invocation.scaleOptions(of: name)
+      let words =
+        prefix + ["up", "-d", "--no-deps"] + options + invocation.scaleOptions(of: [name])
       return Call(words: words, services: [name])
     case .create:
       guard let invocation else { return nil }
       // Compose scales the dependencies too, whatever it is told about recreating.
-      let options = invocation.options(for: .named, []) + invocation.scaleOptions()
+      let options =
+        invocation.options(for: .named, [])
+        + invocation.scaleOptions(of: service.dependencies.union([name]))
       return Call(words: prefix + ["up", "-d", "--no-recreate"] + options, services: [name])
     case .start: return Call(words: prefix + ["start"], services: [name])
     case .restart: return Call(words: prefix + ["restart"], services: [name])
@@ -130,9 +134,11 @@ extension ComposeInvocation {
     }
   }
 
-  /// The options of `up` that keep the number of containers, of one service or of all.
-  func scaleOptions(of service: String? = nil) -> [String] {
-    scale.filter { (service ?? $0.key) == $0.key && ShellWord.isSafe($0.key) }
+  /// The options of `up` that keep the number of containers, of some services or of all.
+  ///
+  /// Compose refuses `--scale` for a service that the command does not start.
+  func scaleOptions(of services: Set<String>? = nil) -> [String] {
+    scale.filter { services?.contains($0.key) != false && ShellWord.isSafe($0.key) }
       .sorted { $0.key < $1.key }.flatMap { ["--scale", "\($0.key)=\($0.value)"] }
   }
 }

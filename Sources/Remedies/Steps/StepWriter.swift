@@ -1,3 +1,4 @@
+package import Diagnosis
 package import Findings
 
 /// Writes the steps of a remedy with the stack's own names.
@@ -73,6 +74,7 @@ package struct StepWriter {
     } else if let command = template.command {
       step.command = try StepText(command).command(scope)
       step.operations = template.commandNames.flatMap(scope.operations(ofPlaceholder:))
+      step.isResumable = template.commandNames.contains { $0.hasPrefix("cluster:") }
     } else {
       // Without a command, the action must name everything.
       step.action = try Self.text(template.action, scope)

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Diagnosis
+@testable import Remedies
 
 @Suite struct ServiceCommandsTests {
   private static func command(_ name: String, _ change: (inout KnownService) -> Void) -> String? {

@@ -2,6 +2,7 @@ import Findings
 import Testing
 
 @testable import Diagnosis
+@testable import Remedies
 
 @Suite struct UnsavedDataTests {
   private static let fix = SettingChange(

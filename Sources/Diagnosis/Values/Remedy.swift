@@ -15,6 +15,8 @@ package struct Remedy: Equatable, Sendable {
     package var kind: StepKind = .manual
     /// What the step does to containers, also if a person runs its command.
     package var operations: [ContainerOperation] = []
+    /// Whether its command continues where an earlier run of it has ended.
+    package var isResumable = false
 
     package init(
       _ action: String, why: String? = nil, command: String? = nil, verify: String? = nil
@@ -126,34 +128,10 @@ extension Remedy.Step {
   /// The end of an action whose change is in the diff.
   package static let diffSuffix: String = "apply the diff below"
 
-  /// A step of operations; it is manual if one of them needs a shell or lacks a name.
-  package init(_ action: String, operations: [ContainerOperation]) {
-    self.init(action, command: ContainerOperation.command(of: operations))
-    self.operations = operations
-    if command != nil, ContainerOperation.calls(of: operations) != nil { kind = .automatic }
-  }
-
   /// Whether the remedy's edits are written in this step.
   package var appliesEdits: Bool { kind == .edit || action.hasSuffix(Self.diffSuffix) }
 
-  mutating func replaceDiffSuffix(with text: String) {
+  package mutating func replaceDiffSuffix(with text: String) {
     if action.hasSuffix(Self.diffSuffix) { action = action.dropLast(Self.diffSuffix.count) + text }
-  }
-
-  /// Merges steps that differ only in their commands.
-  static func joined(_ steps: [Remedy.Step]) -> [Remedy.Step] {
-    guard let first = steps.first, steps.allSatisfy({ $0.action == first.action }) else {
-      return steps
-    }
-    var one = first
-    one.command = lines(steps.compactMap(\.command))
-    one.verify = lines(steps.compactMap(\.verify))
-    one.operations = steps.flatMap(\.operations)
-    if steps.contains(where: { $0.kind != first.kind }) { one.kind = .manual }
-    return [one]
-  }
-
-  private static func lines(_ texts: [String]) -> String? {
-    texts.isEmpty ? nil : texts.distinct().joined(separator: "\n")
   }
 }

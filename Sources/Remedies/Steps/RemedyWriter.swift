@@ -1,14 +1,28 @@
 import Basics
+package import Diagnosis
 import Findings
 
 /// Writes the remedy of a cause for the stack at hand.
-struct RemedyWriter {
-  let text: PassageText
+package struct RemedyWriter: AdviceWriter {
+  package init() {}
 
-  func remedy(_ plan: Cause.RemedyPlan, for score: CauseScore) -> Remedy {
+  package func command(of check: Cause.Check, for score: CauseScore?, _ text: PassageText)
+    -> String?
+  {
+    let scope = StepScope(
+      score?.supporting ?? [], subjects: score?.subjects ?? [], faulty: score?.service, text)
+    guard let command = scope.command(check.command), ReadOnlyCommand.isReadOnly(command)
+    else { return nil }
+    return scope.stack.apiKey?.prependingExport(to: command, scope) ?? command
+  }
+
+  package func remedy(_ plan: Cause.RemedyPlan, for score: CauseScore, _ text: PassageText)
+    -> Remedy
+  {
     let scope = StepScope(
       score.supporting, subjects: score.subjects, faulty: score.service, text)
-    var writer = StepWriter(scope, changes: fixes(plan), applies: text.holds)
+    let fixes = text.findings(plan.fixesOf).flatMap(\.fixes).distinct { [$0.service, $0.path] }
+    var writer = StepWriter(scope, changes: fixes, applies: text.holds)
     var steps = writer.steps(plan.steps)
     var changes = writer.changes
     let names = plan.steps.filter { $0.otherwise == nil && text.holds($0.condition) }
@@ -66,11 +80,5 @@ struct RemedyWriter {
       result[index].replaceDiffSuffix(with: "the same diff does it")
     }
     return result
-  }
-
-  /// The setting changes that findings propose, one for each setting.
-  private func fixes(_ plan: Cause.RemedyPlan) -> [SettingChange] {
-    text.observations.findings(plan.fixesOf.flatMap(text.observations.ids)).flatMap(\.fixes)
-      .distinct { [$0.service, $0.path] }
   }
 }

@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Diagnosis
+@testable import Remedies
 
 /// A remedy changes the part of a setting that is wrong, and nothing beside it.
 @Suite struct ChangedSettingTests {

@@ -2,6 +2,7 @@ import Findings
 import Testing
 
 @testable import Diagnosis
+@testable import Remedies
 
 @Suite struct RemedyWriterTests {
   private static func commands(_ steps: StepTemplate..., file: String? = nil) -> [String?] {
@@ -13,8 +14,9 @@ import Testing
     let score = CauseScore(
       id: "db/broken", confidence: .likely, probability: 1, title: "It is broken", explanation: "",
       subjects: [.service("db")])
-    return RemedyWriter(text: PassageText(base: base, observations: Observations(base)))
-      .remedy(plan, for: score).steps.map(\.command)
+    return RemedyWriter().remedy(
+      plan, for: score, PassageText(base: base, observations: Observations(base))
+    ).steps.map(\.command)
   }
 
   @Test func nothingIsStoppedWhenTheStepsAfterItCannotBeWritten() {
@@ -49,8 +51,8 @@ import Testing
       title: "Repair it", fixesOf: [finding.id], steps: [StepTemplate("Up", command: "{up-all}")])
     let score = CauseScore(
       id: "a/b", confidence: .likely, probability: 1, title: "", explanation: "")
-    let remedy = RemedyWriter(text: PassageText(base: base, observations: Observations(base)))
-      .remedy(plan, for: score)
+    let remedy = RemedyWriter().remedy(
+      plan, for: score, PassageText(base: base, observations: Observations(base)))
     #expect(remedy.operations.first?.savesData == true)
   }
 
