@@ -1,5 +1,6 @@
 import Foundation
 import Live
+import TestSupport
 
 /// A shell script in place of `docker`, in a folder of its own.
 final class ScriptedEngine {
@@ -9,13 +10,8 @@ final class ScriptedEngine {
   static let stamp = "2026-01-02T03:04:05.000000000Z"
 
   init(_ script: String) throws {
-    try write("script", "#!/bin/sh\necho \"$@\" >> '\(folder.path())/invocations'\n\(script)\n")
-    // A file that this process wrote cannot be run while another test's child inherits it open.
-    let install = Process()
-    install.executableURL = URL(filePath: "/usr/bin/install")
-    install.arguments = ["script", "docker"].map { folder.appending(path: $0).path() }
-    try install.run()
-    install.waitUntilExit()
+    try write("docker", "#!/bin/sh\necho \"$@\" >> '\(folder.path())/invocations'\n\(script)\n")
+    try Executable.make(folder.appending(path: "docker").path())
   }
 
   deinit { try? FileManager.default.removeItem(at: folder) }

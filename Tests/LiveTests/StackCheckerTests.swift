@@ -29,7 +29,7 @@ import Testing
         "exec cat") printf 'sl local_address rem_address st\\n0: 00000000:0050 00000000:0000 0A 0\\n' ;;
       esac
       """)
-    _ = try folder.shell("chmod +x '\(folder.path)/docker'")
+    try Executable.make(folder.path + "/docker")
     (container.id, container.name) = ("abc", "api")
     container.state.isRunning = true
     container.mounts = [

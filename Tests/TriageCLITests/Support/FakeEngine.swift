@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// A folder with a program that responds like `docker`, from files that a test writes.
 struct FakeEngine {
@@ -39,8 +40,7 @@ struct FakeEngine {
       esac
 
       """)
-    try FileManager.default.setAttributes(
-      [.posixPermissions: 0o755], ofItemAtPath: folder.appending(path: "docker").path())
+    try Executable.make(folder.appending(path: "docker").path())
   }
 
   private func write(_ name: String, _ text: String) throws {

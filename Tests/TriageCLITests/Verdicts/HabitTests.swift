@@ -46,7 +46,7 @@ import Testing
 
       """)
     let docker = folder.path + "/docker"
-    try FileManager.default.setAttributes([.posixPermissions: 0o700], ofItemAtPath: docker)
+    try Executable.make(docker)
     let terminal = Terminal(environment: ["LOGTRIAGE_DOCKER": docker], outputIsTerminal: false)
     let input = try AnalyzeInput.of(["."], terminal, in: folder.path)
     withExtendedLifetime(folder) { #expect(Self.isRunning(input) == hasContainers) }
