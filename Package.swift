@@ -82,7 +82,10 @@ let package = Package(
     module("Templates", ["Basics", "Findings", "LogStream", "Redaction"]),
     module("ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
     module("ComposePatch", ["Basics", "ComposeFile", "Findings", "YAML"]),
-    module("ComposeChecks", ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "YAML"]),
+    module("StackModel", ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "YAML"]),
+    module(
+      "ComposeChecks",
+      ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "StackModel", "YAML"]),
     module("Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
     module("WeaviateAdmin", ["Basics", "JSON", "Platform", "Weaviate"]),
     module(
@@ -90,10 +93,13 @@ let package = Package(
 
     module("Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),
 
-    module("Diagnosis", ["Basics", "Findings", "Health", "Platform", "YAML"]),
+    module("Diagnosis", ["Basics", "Findings", "Health", "Platform", "StackModel", "YAML"]),
     module(
       "Remedies",
-      ["Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings", "Health"]),
+      [
+        "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings",
+        "Health", "StackModel",
+      ]),
     module("ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
     module(
       "Rendering", ["Basics", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
@@ -103,21 +109,21 @@ let package = Package(
       [
         "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles",
         "Failures", "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction",
-        "Remedies", "Rendering", "ReportModel", "Rules", "Templates", "YAML",
+        "Remedies", "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
       ]),
     module(
       "WeaviateTriage",
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
-        "Findings", "JSON", "Rendering", "ReportModel", "Weaviate", "WeaviateAdmin",
+        "Findings", "JSON", "Rendering", "ReportModel", "StackModel", "Weaviate", "WeaviateAdmin",
       ]),
     module(
       "Monitoring",
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures", "Findings", "Health", "Live", "LogImport", "LogStream",
-        "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "Weaviate",
-        "WeaviateTriage",
+        "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "StackModel",
+        "Weaviate", "WeaviateTriage",
       ]),
     module(
       "TriageKit",
@@ -131,7 +137,7 @@ let package = Package(
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures", "Findings", "JSON", "Live", "LogStream", "Matching",
         "Monitoring", "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules",
-        "Templates", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",
+        "StackModel", "Templates", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
@@ -151,7 +157,7 @@ let package = Package(
     tests("TemplatesTests", ["Findings", "LogStream", "Templates"]),
     tests(
       "ComposeTests",
-      ["ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "WeaviateTriage"]),
+      ["ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "StackModel", "WeaviateTriage"]),
     tests("WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin"]),
     tests("DockerTests", ["Docker", "Findings"]),
     tests("LiveTests", ["Docker", "Findings", "Live", "LogStream"]),
@@ -160,7 +166,10 @@ let package = Package(
     tests("DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies"]),
     tests(
       "RemediesTests",
-      ["ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings", "Remedies"]),
+      [
+        "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings", "Remedies",
+        "StackModel",
+      ]),
     tests(
       "FixTests",
       [

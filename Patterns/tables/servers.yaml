@@ -1,5 +1,5 @@
 # Servers that the checks of compose files and the causes know, by their images' Dockerfiles and documentation.
-# `Product.swift` in the module ComposeChecks describes the keys. Where several rows fit, the first one wins.
+# `Product.swift` in the module StackModel describes the keys. Where several rows fit, the first one wins.
 - kind: postgres
   title: PostgreSQL
   images: [postgres, postgresql, postgis, pgvector, timescaledb]

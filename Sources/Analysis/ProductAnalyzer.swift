@@ -2,6 +2,7 @@ package import ComposeChecks
 package import Diagnosis
 package import Findings
 package import ReportModel
+import StackModel
 
 /// Knowledge of one clustered product that patterns cannot hold: its API, members and settings.
 ///

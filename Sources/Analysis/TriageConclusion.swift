@@ -8,6 +8,7 @@ import LogStream
 import Remedies
 import ReportModel
 import Rules
+import StackModel
 import Templates
 import YAML
 

@@ -1,5 +1,6 @@
 package import ComposeFile
 package import Findings
+import StackModel
 
 /// Checks of compose files that run together.
 package struct CheckList: Sendable {
@@ -39,7 +40,7 @@ package struct CheckList: Sendable {
     in project: ComposeProject, readFile: ComposeProject.FileReader? = nil,
     hasAllFiles: Bool = false
   ) -> FindingSet {
-    let stack = CheckedStack(project, readFile: readFile, hasAllFiles: hasAllFiles)
+    let stack = Stack(project, readFile: readFile, hasAllFiles: hasAllFiles)
     return FindingSet(checks.flatMap { $0.findings(in: stack) })
   }
 }

@@ -1,5 +1,6 @@
 package import ComposeFile
 package import Findings
+import StackModel
 
 /// A stable id of a compose check with what it means.
 package struct CheckRule: Hashable, Sendable {

@@ -1,4 +1,5 @@
 package import Findings
+package import StackModel
 
 /// A check of a compose project, with one rule or a few related ones.
 package protocol ComposeCheck: Sendable {
@@ -6,5 +7,5 @@ package protocol ComposeCheck: Sendable {
   static var rules: [CheckRule] { get }
 
   /// The faults and risks in a stack; empty if there are none or they cannot be determined.
-  func findings(in stack: CheckedStack) -> [Finding]
+  func findings(in stack: Stack) -> [Finding]
 }

@@ -3,6 +3,7 @@ import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Findings
+import StackModel
 
 /// One accepted cause with everything that an editor may consult.
 struct Fault {

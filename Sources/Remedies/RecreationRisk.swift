@@ -3,6 +3,7 @@ import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Findings
+import StackModel
 
 /// What restarts and new containers would lose or change, as far as saved evidence shows it.
 struct RecreationRisk {

@@ -4,6 +4,7 @@ import ComposeFile
 import ComposePatch
 package import Diagnosis
 import Findings
+import StackModel
 
 /// Completes the remedies of an assessment with edits, and decides which of them are automatic.
 package struct RemedyPlanner {

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 import Testing
 
 /// The edit of a network needs the finding that a proxy and its upstream share none.

@@ -3,6 +3,7 @@ import ComposeFile
 import Diagnosis
 import Findings
 import Remedies
+import StackModel
 import Testing
 
 @Suite struct VolumeEditTests {

@@ -4,6 +4,7 @@ import ComposeFile
 import Docker
 import Findings
 import Rules
+import StackModel
 
 /// Finds services whose data volume is mounted at a path that their product does not use.
 ///

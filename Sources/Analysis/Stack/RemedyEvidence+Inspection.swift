@@ -2,6 +2,7 @@ import ComposeChecks
 package import ComposeFile
 package import Docker
 package import Remedies
+import StackModel
 
 extension RemedyEvidence.Container {
   /// Takes what remedies need from the engine's description of a container.

@@ -4,6 +4,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import StackModel
 
 extension StackFacts {
   /// The names available to commands, taken from the compose file, then inspect, then logs and API.

@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Compares the logins of clients with the accounts of their servers.
 struct Credentials: ComposeCheck {
@@ -14,7 +15,7 @@ struct Credentials: ComposeCheck {
     "A client logs in to RabbitMQ as guest, who may only come from the broker's own container.")
   static let rules = [differ, database, guest]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { client in
       stack.connections(of: client).flatMap { connection -> [Finding] in
         guard let target = stack.service(called: connection.endpoint.host, by: client),
@@ -30,7 +31,7 @@ struct Credentials: ComposeCheck {
 
   private func credentials(
     _ connection: ClientConnection, _ target: ComposeService, _ accounts: ServerAccounts,
-    _ stack: CheckedStack
+    _ stack: Stack
   ) -> Finding? {
     let isUnset = connection.user?.isUnset ?? false || connection.password?.isUnset ?? false
     guard !isUnset, !accounts.isOpenEnded else { return nil }
@@ -59,7 +60,7 @@ struct Credentials: ComposeCheck {
   /// The editable line of the client's password, if it is a literal in the first compose file that
   /// no other service shares.
   private func ownLine(
-    _ part: ClientConnection.Part, _ client: ComposeService, _ stack: CheckedStack
+    _ part: ClientConnection.Part, _ client: ComposeService, _ stack: Stack
   ) -> [String: [String]] {
     guard let origin = client[environment: part.variable]?.origin,
       client[environment: part.variable]?.written == nil,

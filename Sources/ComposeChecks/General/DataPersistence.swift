@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks that the data of servers outlives their containers.
 struct DataPersistence: ComposeCheck {
@@ -14,7 +15,7 @@ struct DataPersistence: ComposeCheck {
     "A host folder holds the data of a server that does not run as root and may not own it.")
   static let rules = [notOnVolume, besidePath, owner]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.compactMap { service in
       guard WeaviateNode(service) == nil, let product = service.officialProduct,
         let path = service.dataPath

@@ -1,5 +1,6 @@
 import ComposeFile
 package import Findings
+import StackModel
 
 /// Checks that health checks can succeed.
 struct Healthchecks: ComposeCheck {
@@ -17,7 +18,7 @@ struct Healthchecks: ComposeCheck {
     "The list of the health check lacks CMD or CMD-SHELL, or has a whole command as one word.")
   static let rules = [command, port, awaited, form]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { [command($0), port($0), form($0)].compactMap { $0 } }
       + stack.services.flatMap { awaited($0, stack) }
   }
@@ -97,7 +98,7 @@ struct Healthchecks: ComposeCheck {
       value: "[" + quoted.joined(separator: ", ") + "]")
   }
 
-  private func awaited(_ service: ComposeService, _ stack: CheckedStack) -> [Finding] {
+  private func awaited(_ service: ComposeService, _ stack: Stack) -> [Finding] {
     service.dependencies.filter { $0.condition == .healthy }.compactMap { dependency in
       guard let target = stack.service(named: dependency.service) else { return nil }
       let isOff = target.healthcheck?.test == .disabled

@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks for settings that work, but make failures more likely or harder to diagnose.
 struct Hygiene: ComposeCheck {
@@ -17,7 +18,7 @@ struct Hygiene: ComposeCheck {
     "compose/database-published", "A database's port is published on every address of the host.")
   static let rules = [latest, secret, logs, driver, platform, published]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [latest(service), secret(service), logs(service), published(service)].compactMap { $0 }
     } + platforms(stack)
@@ -63,7 +64,7 @@ struct Hygiene: ComposeCheck {
       at: [service.logging.map { $0.origin.evidence(text: "logging:") }])
   }
 
-  private func platforms(_ stack: CheckedStack) -> [Finding] {
+  private func platforms(_ stack: Stack) -> [Finding] {
     let set = stack.services.filter { $0.platform?.value.isEmpty == false }
     guard Set(set.compactMap(\.platform?.value)).count > 1, let first = set.first else { return [] }
     return set.dropFirst().filter { $0.platform?.value != first.platform?.value }.map { service in

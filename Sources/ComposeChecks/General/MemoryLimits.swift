@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Compares container memory limits with the heap sizes and needs of their programs.
 struct MemoryLimits: ComposeCheck {
@@ -18,7 +19,7 @@ struct MemoryLimits: ComposeCheck {
     "compose/heap-small", "A runtime's own heap limit is below 128 MiB.")
   static let rules = [heap, low, noMaximum, order, small]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [heap(service), low(service), redis(service), order(service), small(service)]
         .compactMap { $0 }

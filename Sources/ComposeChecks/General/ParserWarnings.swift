@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Reports the parser's warnings: what compose rejects, and what was not read.
 struct ParserWarnings: ComposeCheck {
@@ -25,7 +26,7 @@ struct ParserWarnings: ComposeCheck {
     unreadable, keyTwice, unknownKey, wrongType, wrongValue, reference, noServices, notRead,
   ]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     var groups: [(rule: CheckRule, warnings: [ComposeWarning])] = []
     var indexByKey: [String: Int] = [:]
     for warning in stack.project.warnings {

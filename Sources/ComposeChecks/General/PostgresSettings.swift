@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Compares the settings of database servers with those of their clients.
 struct PostgresSettings: ComposeCheck {
@@ -16,7 +17,7 @@ struct PostgresSettings: ComposeCheck {
     "compose/shm-small", "The shared memory of a database is below the engine's 64 MiB.")
   static let rules = [pool, tls, password, shm]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { server in
       [pool(server, stack), password(server), shm(server)].compactMap { $0 }
     }
@@ -32,7 +33,7 @@ struct PostgresSettings: ComposeCheck {
     "MAX_THREADS",
   ]
 
-  private func pool(_ server: ComposeService, _ stack: CheckedStack) -> Finding? {
+  private func pool(_ server: ComposeService, _ stack: Stack) -> Finding? {
     guard server.product?.kind == "postgres",
       let maximum = server.serverSetting("max_connections").flatMap({ Int($0) })
     else { return nil }
@@ -60,7 +61,7 @@ struct PostgresSettings: ComposeCheck {
   private static let requiringModes: Set<String> = ["require", "verify-ca", "verify-full"]
 
   private func tls(
-    _ connection: ClientConnection, _ client: ComposeService, _ stack: CheckedStack
+    _ connection: ClientConnection, _ client: ComposeService, _ stack: Stack
   ) -> Finding? {
     guard let server = stack.service(called: connection.endpoint.host, by: client) else {
       return nil

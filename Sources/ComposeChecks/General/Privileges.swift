@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks for missing and excessive container privileges.
 struct Privileges: ComposeCheck {
@@ -14,7 +15,7 @@ struct Privileges: ComposeCheck {
     "compose/docker-socket", "A container controls the engine through its socket.")
   static let rules = [dropped, readOnlyRoot, privileged, socket]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [dropped(service), readOnlyRoot(service), privileged(service), socket(service)]
         .compactMap { $0 }

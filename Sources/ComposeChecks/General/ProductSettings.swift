@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Settings of well-known servers that do not work in a stack.
 struct ProductSettings: ComposeCheck {
@@ -23,7 +24,7 @@ struct ProductSettings: ComposeCheck {
     "A service is told to listen on its own loopback, where no other container reaches it.")
   static let rules = [discovery, kafka, kafkaCluster, mosquitto, eviction, packet, loopback]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [
         discovery(service), kafka(service, stack), mosquitto(service), eviction(service),
@@ -53,7 +54,7 @@ struct ProductSettings: ComposeCheck {
       fixes: [.environment(service.name, "discovery.type", "single-node")])
   }
 
-  private func kafka(_ service: ComposeService, _ stack: CheckedStack) -> Finding? {
+  private func kafka(_ service: ComposeService, _ stack: Stack) -> Finding? {
     let name = "KAFKA_ADVERTISED_LISTENERS"
     guard service.networkMode == nil,
       let variable = service[environment: name]
@@ -69,7 +70,7 @@ struct ProductSettings: ComposeCheck {
       at: [variable.evidence, client.evidence], values: ["peer": [client.name]])
   }
 
-  private func clusterIds(_ stack: CheckedStack) -> [Finding] {
+  private func clusterIds(_ stack: Stack) -> [Finding] {
     let brokers = stack.services.compactMap { service in
       (service[environment: "CLUSTER_ID"] ?? service[environment: "KAFKA_KRAFT_CLUSTER_ID"])
         .flatMap { service.product?.kind == "kafka" ? (service, $0) : nil }
@@ -124,7 +125,7 @@ struct ProductSettings: ComposeCheck {
   }
 
   /// Detects a service with clients or ports that listens on its loopback: `BIND: '127.0.0.1:80'`.
-  private func loopback(_ service: ComposeService, _ stack: CheckedStack) -> Finding? {
+  private func loopback(_ service: ComposeService, _ stack: Stack) -> Finding? {
     guard service.networkMode == nil else { return nil }
     let names = [
       "BIND", "BIND_ADDR", "BIND_ADDRESS", "LISTEN_HOST", "LISTEN_ADDR", "HOST", "BIND_HOST",

@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks the scripts, mount sources and env files that services need.
 struct ProjectFilesPresent: ComposeCheck {
@@ -13,7 +14,7 @@ struct ProjectFilesPresent: ComposeCheck {
     "compose/env-file-missing", "A file named under env_file or label_file is not there.")
   static let rules = [crlf, source, environment]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     guard let readFile = stack.readFile else { return [] }
     let isComplete =
       stack.hasAllFiles
@@ -27,7 +28,7 @@ struct ProjectFilesPresent: ComposeCheck {
   }
 
   private func scripts(
-    _ service: ComposeService, _ stack: CheckedStack, _ readFile: ComposeProject.FileReader
+    _ service: ComposeService, _ stack: Stack, _ readFile: ComposeProject.FileReader
   ) -> [Finding] {
     let mounted = stack.mountedFiles(of: service).map { ($0.path, $0.bytes) }
     let built = service.builtScripts(readFile).compactMap { path in
@@ -75,7 +76,7 @@ struct ProjectFilesPresent: ComposeCheck {
     return dot != last.startIndex && (1...5).contains(ending.count) && !last.hasSuffix(".d")
   }
 
-  private func environment(_ service: ComposeService, _ stack: CheckedStack) -> [Finding] {
+  private func environment(_ service: ComposeService, _ stack: Stack) -> [Finding] {
     func missing(_ files: [EnvironmentFile], _ key: String, _ remedy: String) -> [Finding] {
       files.filter { !$0.exists && $0.isRequired }.map { file in
         Self.environment.finding(

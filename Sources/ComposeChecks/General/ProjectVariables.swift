@@ -1,6 +1,7 @@
 import Basics
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks for unset variables, stray quotes and unescaped dollar signs.
 struct ProjectVariables: ComposeCheck {
@@ -21,7 +22,7 @@ struct ProjectVariables: ComposeCheck {
     "A secret has a `$` that compose takes for the start of a variable's name.")
   static let rules = [unset, required, passThrough, quotes, dollar]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       unset(service) + passThrough(service) + quotes(service) + dollar(service)
     } + required(stack) + elsewhere(stack.project)
@@ -111,7 +112,7 @@ struct ProjectVariables: ComposeCheck {
     }
   }
 
-  private func required(_ stack: CheckedStack) -> [Finding] {
+  private func required(_ stack: Stack) -> [Finding] {
     let wanted = stack.project.variables.compactMap { use -> (VariableUse, String)? in
       guard case .required(let message) = use.outcome else { return nil }
       return (use, message)

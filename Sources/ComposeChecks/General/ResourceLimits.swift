@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Limits of the container other than memory.
 struct ResourceLimits: ComposeCheck {
@@ -15,7 +16,7 @@ struct ResourceLimits: ComposeCheck {
     "compose/stop-signal-kill", "The stop signal is SIGKILL, which no program can handle.")
   static let rules = [files, cpu, processes, grace, signal]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [files(service), cpu(service), processes(service), grace(service), signal(service)]
         .compactMap { $0 }

@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks for settings that contradict each other, and for required ones that are missing.
 struct SettingConflicts: ComposeCheck {
@@ -13,7 +14,7 @@ struct SettingConflicts: ComposeCheck {
     "compose/secret-without-source", "A secret or config does not say where its content is.")
   static let rules = [image, together, restart, source]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [image(service), modes(service), restart(service)].compactMap { $0 } + limits(service)
     } + sources(stack.project)

@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Volumes that two services use although only one may.
 struct SharedVolumes: ComposeCheck {
@@ -13,7 +14,7 @@ struct SharedVolumes: ComposeCheck {
     "A server's data volume is a tmpfs or has a size limit of a few megabytes.")
   static let rules = [shared, readOnly, tiny]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     var firstUser: [String: (service: ComposeService, mount: VolumeMount)] = [:]
     var found: [Finding] = []
     let spare = spare(stack)
@@ -38,7 +39,7 @@ struct SharedVolumes: ComposeCheck {
   }
 
   /// The only declared volume that is not mounted, which one of the two probably had before.
-  private func spare(_ stack: CheckedStack) -> String? {
+  private func spare(_ stack: Stack) -> String? {
     let used = Set(stack.project.services.flatMap(\.volumes).compactMap(\.source))
     let unused = stack.project.volumes.map(\.name).filter { !used.contains($0) }
     return unused.count == 1 ? unused[0] : nil
@@ -67,7 +68,7 @@ struct SharedVolumes: ComposeCheck {
   }
 
   private func tiny(
-    _ service: ComposeService, _ mount: VolumeMount, _ stack: CheckedStack
+    _ service: ComposeService, _ mount: VolumeMount, _ stack: Stack
   ) -> Finding? {
     guard mount.kind == .volume, let name = mount.source,
       let volume = stack.project.volumes.first(where: { $0.name == name })

@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks dependencies and restart policies.
 struct StartOrder: ComposeCheck {
@@ -19,14 +20,14 @@ struct StartOrder: ComposeCheck {
     "compose/depends-on-cycle", "Services depend on each other in a circle.")
   static let rules = [condition, restart, oneShot, unknown, inactive, cycle]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       waits(service, stack) + named(service, stack)
         + [restart(service, stack), oneShot(service, stack)].compactMap { $0 }
     } + cycles(stack)
   }
 
-  private func waits(_ service: ComposeService, _ stack: CheckedStack) -> [Finding] {
+  private func waits(_ service: ComposeService, _ stack: Stack) -> [Finding] {
     service.dependencies.compactMap { dependency in
       let evidence = dependency.origin.evidence(text: "depends_on: \(dependency.service)")
       guard let target = stack.service(named: dependency.service) else {
@@ -46,7 +47,7 @@ struct StartOrder: ComposeCheck {
   }
 
   private func unknown(
-    _ name: String, _ service: ComposeService, _ stack: CheckedStack, named key: String,
+    _ name: String, _ service: ComposeService, _ stack: Stack, named key: String,
     at origin: SettingOrigin
   ) -> Finding {
     let others = stack.project.services.map(\.name).filter { $0 != service.name }
@@ -62,7 +63,7 @@ struct StartOrder: ComposeCheck {
   }
 
   /// Findings for unknown services in `links`, `volumes_from` and `service:` references.
-  private func named(_ service: ComposeService, _ stack: CheckedStack) -> [Finding] {
+  private func named(_ service: ComposeService, _ stack: Stack) -> [Finding] {
     var names = service.links.map { (String($0.value.prefix { $0 != ":" }), "links", $0.origin) }
     for item in service.node["volumes_from"]?.texts ?? []
     where !item.value.hasPrefix("container:") {
@@ -102,7 +103,7 @@ struct StartOrder: ComposeCheck {
       at: [evidence], values: ["peer": [target.name]])
   }
 
-  private func restart(_ service: ComposeService, _ stack: CheckedStack) -> Finding? {
+  private func restart(_ service: ComposeService, _ stack: Stack) -> Finding? {
     guard service.restart == nil || service.restart?.value == "no",
       service.node["deploy"]?["restart_policy"] == nil, !stack.awaitedToEnd.contains(service.name),
       !service.looksOneShot
@@ -113,7 +114,7 @@ struct StartOrder: ComposeCheck {
       at: [service.restart.map { $0.origin.evidence(text: "restart: \($0.value)") }])
   }
 
-  private func oneShot(_ service: ComposeService, _ stack: CheckedStack) -> Finding? {
+  private func oneShot(_ service: ComposeService, _ stack: Stack) -> Finding? {
     guard let restart = service.restart, ["always", "unless-stopped"].contains(restart.value)
     else { return nil }
     let isAwaited = stack.awaitedToEnd.contains(service.name)
@@ -133,7 +134,7 @@ struct StartOrder: ComposeCheck {
   /// Reports each dependency cycle once, at the service by which it was entered.
   ///
   /// - Complexity: O(services + dependencies); walks without recursion, however long a chain is.
-  private func cycles(_ stack: CheckedStack) -> [Finding] {
+  private func cycles(_ stack: Stack) -> [Finding] {
     var found: [Finding] = []
     var isDone: Set<String> = []
     for start in stack.services where !isDone.contains(start.name) {

@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Names that services use and that must be declared at the top level of the files.
 struct UndeclaredNames: ComposeCheck {
@@ -15,7 +16,7 @@ struct UndeclaredNames: ComposeCheck {
     "A volume's name is one letter, which compose takes for a drive of Windows.")
   static let rules = [volume, network, grant, drive]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     let project = stack.project
     let volumes = project.volumes.map(\.name)
     let networks = project.networks.map(\.name) + ["default"]

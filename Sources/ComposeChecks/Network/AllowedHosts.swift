@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks that lists of allowed hosts have the names by which the stack reaches a service.
 struct AllowedHosts: ComposeCheck {
@@ -11,7 +12,7 @@ struct AllowedHosts: ComposeCheck {
 
   private static let loopback = ["localhost", "127.0.0.1"]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.compactMap { service in
       guard let list = service.environment.first(where: { $0.name.hasSuffix("ALLOWED_HOSTS") })
       else { return nil }
@@ -31,7 +32,7 @@ struct AllowedHosts: ComposeCheck {
   }
 
   /// The Host headers that a service gets, directly or through one proxy.
-  private func requestedNames(of service: ComposeService, _ stack: CheckedStack) -> [String] {
+  private func requestedNames(of service: ComposeService, _ stack: Stack) -> [String] {
     func published(_ service: ComposeService) -> [String] {
       service.ports.isEmpty ? [] : Self.loopback
     }
@@ -48,7 +49,7 @@ struct AllowedHosts: ComposeCheck {
   }
 
   /// Whether a proxy forwards its clients' Host header; nginx needs `proxy_set_header Host $host;`.
-  private func forwardsHost(_ client: ComposeService, _ stack: CheckedStack) -> Bool {
+  private func forwardsHost(_ client: ComposeService, _ stack: Stack) -> Bool {
     guard !stack.proxyConnections(of: client).isEmpty else { return false }
     guard client.product?.kind == "nginx" else { return true }
     return stack.mountedFiles(of: client).flatMap(\.lines).contains { _, text in

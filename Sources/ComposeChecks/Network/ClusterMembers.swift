@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Member lists and shared secrets of clustered servers other than Weaviate.
 struct ClusterMembers: ComposeCheck {
@@ -18,7 +19,7 @@ struct ClusterMembers: ComposeCheck {
     "RabbitMQ keeps data on a volume under a node name that changes with the container.")
   static let rules = [etcd, etcdLists, quota, cookie, hostname]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     let members = stack.services.filter { $0.product?.kind == "etcd" }
     let brokers = stack.services.filter { $0.product?.kind == "rabbitmq" }
     return members.flatMap { [etcd($0, members), quota($0)].compactMap { $0 } }

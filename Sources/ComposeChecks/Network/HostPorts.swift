@@ -1,5 +1,6 @@
 import ComposeFile
 package import Findings
+import StackModel
 
 /// Ports on the host and in shared network namespaces.
 struct HostPorts: ComposeCheck {
@@ -18,12 +19,12 @@ struct HostPorts: ComposeCheck {
     "compose/container-name-twice", "Two services want one container name.")
   static let rules = [twice, replicas, namespace, notListening, name]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     published(stack) + stack.services.compactMap(replicas) + namespaces(stack)
       + stack.services.flatMap(notListening) + names(stack)
   }
 
-  private func published(_ stack: CheckedStack) -> [Finding] {
+  private func published(_ stack: Stack) -> [Finding] {
     let all = stack.services.flatMap { service in
       service.ports.filter { $0.published != nil }.map { (service, $0) }
     }.prefix(512)
@@ -58,7 +59,7 @@ struct HostPorts: ComposeCheck {
   }
 
   /// Services on the host's network, and services on the network of another service.
-  private func namespaces(_ stack: CheckedStack) -> [Finding] {
+  private func namespaces(_ stack: Stack) -> [Finding] {
     var groups: [String: [ComposeService]] = [:]
     for service in stack.services {
       switch service.networkMode?.value {
@@ -117,7 +118,7 @@ struct HostPorts: ComposeCheck {
     }
   }
 
-  private func names(_ stack: CheckedStack) -> [Finding] {
+  private func names(_ stack: Stack) -> [Finding] {
     var first: [String: ComposeService] = [:]
     return stack.services.compactMap { service in
       guard let name = service.containerName else { return nil }

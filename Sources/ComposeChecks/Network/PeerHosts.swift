@@ -1,5 +1,6 @@
 package import ComposeFile
 package import Findings
+import StackModel
 
 /// Checks the hosts that clients are configured to connect to.
 struct PeerHosts: ComposeCheck {
@@ -19,7 +20,7 @@ struct PeerHosts: ComposeCheck {
   /// The variables whose unknown hosts another check reports.
   let skippedVariables: Set<String>
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { client in
       stack.connections(of: client).compactMap { connection in
         if let target = stack.service(called: connection.endpoint.host, by: client) {
@@ -32,7 +33,7 @@ struct PeerHosts: ComposeCheck {
     }
   }
 
-  private func unknown(_ connection: ClientConnection, _ stack: CheckedStack) -> Finding? {
+  private func unknown(_ connection: ClientConnection, _ stack: Stack) -> Finding? {
     let host = connection.endpoint.host
     let client = connection.client
     guard connection.endpoint.isPlainName, !stack.mayResolve(host, client),
@@ -60,7 +61,7 @@ struct PeerHosts: ComposeCheck {
       fixes: wanted.map { connection.change(host: $0) } ?? [])
   }
 
-  private func gateway(_ connection: ClientConnection, _ stack: CheckedStack) -> Finding? {
+  private func gateway(_ connection: ClientConnection, _ stack: Stack) -> Finding? {
     let client = connection.client
     guard !stack.mayResolve(connection.endpoint.host, client) else { return nil }
     let intended = service(for: connection, stack)
@@ -73,7 +74,7 @@ struct PeerHosts: ComposeCheck {
       fixes: intended.map { connection.change(host: $0.name) } ?? [])
   }
 
-  private func localhost(_ connection: ClientConnection, _ stack: CheckedStack) -> Finding? {
+  private func localhost(_ connection: ClientConnection, _ stack: Stack) -> Finding? {
     let client = connection.client
     guard client.networkMode == nil, connection.endpoint.host != "0.0.0.0",
       let target = service(for: connection, stack), target.name != client.name,
@@ -90,7 +91,7 @@ struct PeerHosts: ComposeCheck {
   }
 
   /// The only other service that runs the product that a connection implies.
-  private func service(for connection: ClientConnection, _ stack: CheckedStack) -> ComposeService? {
+  private func service(for connection: ClientConnection, _ stack: Stack) -> ComposeService? {
     let others = stack.services.filter { $0.name != connection.client.name }
     guard let product = connection.product else {
       guard connection.endpoint.host == "host.docker.internal",
@@ -106,7 +107,7 @@ struct PeerHosts: ComposeCheck {
   }
 
   private func disjoint(
-    _ connection: ClientConnection, _ target: ComposeService, _ stack: CheckedStack
+    _ connection: ClientConnection, _ target: ComposeService, _ stack: Stack
   ) -> Finding? {
     guard target.name != connection.client.name, !stack.canReach(connection.client, target) else {
       return nil

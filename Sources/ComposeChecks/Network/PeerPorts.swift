@@ -1,5 +1,6 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks the ports that clients are configured to connect to.
 struct PeerPorts: ComposeCheck {
@@ -8,7 +9,7 @@ struct PeerPorts: ComposeCheck {
     "A client asks a service of the stack on a port where that service does not listen.")
   static let rules = [differs]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { client in
       stack.connections(of: client).compactMap { connection in
         stack.service(called: connection.endpoint.host, by: client)

@@ -4,6 +4,7 @@ import ComposeChecks
 import ComposeFile
 import Docker
 import Live
+import StackModel
 import Weaviate
 import WeaviateTriage
 

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Corrects the host or the port by which a client addresses another service.
 enum AddressEditor: Editor {

@@ -2,13 +2,14 @@ import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Findings
+import StackModel
 
 /// Gives clients the login that their server is set up with.
 enum LoginEditor: Editor {
   static func proposal(for fault: Fault) -> Proposal? {
     guard fault.isOf(.wrongCredentials) else { return nil }
     let concerned = Set(fault.services.map(\.name))
-    let all = CheckedStack(fault.project).loginCorrections
+    let all = Stack(fault.project).loginCorrections
     let ofClients = all.filter { concerned.contains($0.client) }
     let failing = ofClients.isEmpty ? all.filter { concerned.contains($0.server) } : ofClients
     // A client that has not tried yet is as wrong as one that was refused with the same value.

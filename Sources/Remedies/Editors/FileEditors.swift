@@ -2,6 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Findings
+import StackModel
 
 /// Gives a start script Unix line ends.
 ///

@@ -3,6 +3,7 @@ import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Findings
+import StackModel
 
 /// Corrects the program, the port or the path of a service's health check.
 enum HealthCheckEditor: Editor {

@@ -3,6 +3,7 @@ import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Findings
+import StackModel
 
 /// Raises a container's memory limit above its program's configured heap or cache size.
 ///

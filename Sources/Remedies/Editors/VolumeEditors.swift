@@ -2,6 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Findings
+import StackModel
 
 /// Corrects the source of a bind mount that is missing or empty: `./site.yml` for `./site.yaml`.
 enum MountSourceEditor: Editor {

@@ -8,6 +8,7 @@ import EvidenceFiles
 import Findings
 import Live
 import Rules
+import StackModel
 import Weaviate
 import WeaviateTriage
 import YAML

@@ -1,5 +1,6 @@
 package import ComposeChecks
 import Findings
+import StackModel
 
 /// A check of the Weaviate services in a compose project, with one rule or a few related ones.
 protocol WeaviateCheck: Sendable {
@@ -7,7 +8,7 @@ protocol WeaviateCheck: Sendable {
   static var rules: [CheckRule] { get }
 
   /// The faults and risks in the clusters of a stack; a single node is a cluster too.
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding]
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding]
 }
 
 extension CheckList {
@@ -27,7 +28,7 @@ private struct WeaviateChecks: ComposeCheck {
     NodeReplication(), NodeModules(), NodeValues(), NodeMemory(), NodeAccess(), NodeSwitches(),
   ]
 
-  func findings(in stack: CheckedStack) -> [Finding] {
+  func findings(in stack: Stack) -> [Finding] {
     let clusters = WeaviateCluster.all(in: stack.services)
     return Self.checks.flatMap { $0.findings(in: clusters, stack) }
   }

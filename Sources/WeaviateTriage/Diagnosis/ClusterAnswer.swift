@@ -2,6 +2,7 @@ import Basics
 import ComposeChecks
 import Diagnosis
 import Findings
+import StackModel
 import Weaviate
 
 /// Puts into an assessment what only the cluster shows: which node is at fault, and what is lost.

@@ -2,6 +2,7 @@ import Analysis
 import ComposeChecks
 import Docker
 import Findings
+import StackModel
 import Weaviate
 
 /// Relates Weaviate's logged errors to its schema, its settings and its history.

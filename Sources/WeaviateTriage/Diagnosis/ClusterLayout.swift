@@ -2,6 +2,7 @@ import Analysis
 import ComposeChecks
 package import Docker
 package import Findings
+import StackModel
 package import Weaviate
 
 /// The Weaviate services that are meant to be one cluster, by compose file, inspect or logs.

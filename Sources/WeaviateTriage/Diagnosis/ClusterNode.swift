@@ -3,6 +3,7 @@ import ComposeChecks
 import Diagnosis
 import Docker
 import Findings
+import StackModel
 import Weaviate
 
 /// One Weaviate node with everything that a command about it needs.

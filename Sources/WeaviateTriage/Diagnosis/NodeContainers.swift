@@ -2,6 +2,7 @@ import Basics
 import ComposeChecks
 import Docker
 import Findings
+import StackModel
 import Weaviate
 
 /// Checks the containers of the nodes as they are, whatever the compose file says now.

@@ -6,6 +6,7 @@ import Docker
 package import Findings
 import JSON
 package import ReportModel
+import StackModel
 package import Weaviate
 
 /// The `ProductAnalyzer` for Weaviate.

@@ -1,5 +1,6 @@
 @testable import WeaviateTriage
 @testable import ComposeChecks
+@testable import StackModel
 @testable import ComposePatch
 import Findings
 import TestSupport

@@ -1,4 +1,5 @@
 @testable import ComposeChecks
+@testable import StackModel
 import Findings
 import Testing
 

@@ -1,5 +1,6 @@
 import ComposeChecks
 @testable import WeaviateTriage
+import StackModel
 import Testing
 
 @Suite struct WeaviateVersionTests {

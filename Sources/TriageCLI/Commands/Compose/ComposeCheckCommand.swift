@@ -2,6 +2,7 @@ import Basics
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 import WeaviateTriage
 
 /// `logtriage compose check FILE`: what is wrong or fragile in a compose file.

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks the address that a node advertises to its peers.
 struct AdvertisedAddress: WeaviateCheck {
@@ -18,7 +19,7 @@ struct AdvertisedAddress: WeaviateCheck {
     "CLUSTER_IN_LOCALHOST is meant for several nodes on one address, never for containers.")
   static let rules = [loopback, bind, invalid, localhost]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.filter(\.isMultiNode).flatMap(\.nodes).flatMap { node in
       [
         address(node, "CLUSTER_ADVERTISE_ADDR", Self.loopback),

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks which node founds the gossip cluster, and whether all others reach it.
 struct GossipFounder: WeaviateCheck {
@@ -21,7 +22,7 @@ struct GossipFounder: WeaviateCheck {
     "What lets the founding node find the others again when it alone was restarted.")
   static let rules = [unsetEverywhere, unset, selfOnly, founder, rejoin]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
       if cluster.nodes.allSatisfy({ $0.setting("CLUSTER_JOIN") == nil }) {
         return cluster.nodes.dropFirst().map { unset(Self.unsetEverywhere, $0, cluster) }
@@ -31,7 +32,7 @@ struct GossipFounder: WeaviateCheck {
   }
 
   /// Nodes outside the founder's gossip group although all their CLUSTER_JOIN entries are valid.
-  private func alone(_ cluster: WeaviateCluster, _ stack: CheckedStack) -> [Finding] {
+  private func alone(_ cluster: WeaviateCluster, _ stack: Stack) -> [Finding] {
     let nodes = cluster.nodes
     let byHost = WeaviateCluster.indexByHost(nodes)
     var groups = DisjointSets(count: nodes.count)

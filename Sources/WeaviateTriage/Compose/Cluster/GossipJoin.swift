@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// CLUSTER_JOIN against the services and the gossip ports that it names.
 struct GossipJoin: WeaviateCheck {
@@ -18,14 +19,14 @@ struct GossipJoin: WeaviateCheck {
     "CLUSTER_JOIN has blanks, quotes, empty entries or a URL instead of host:port.")
   static let rules = [hostUnknown, notWeaviate, portWrong, malformed]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { findings($0, cluster, stack) }
     }
   }
 
   private func findings(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: CheckedStack
+    _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: Stack
   ) -> [Finding] {
     guard let setting = node.setting("CLUSTER_JOIN") else { return [] }
     if let bad = setting.list.first(where: Self.isMalformed) {
@@ -63,7 +64,7 @@ struct GossipJoin: WeaviateCheck {
   }
 
   private func problem(
-    _ entry: GossipEntry, _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: CheckedStack
+    _ entry: GossipEntry, _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: Stack
   ) -> Finding? {
     guard let target = stack.service(called: entry.host, by: node.service) else {
       return unknownHost(entry, node, cluster, stack)
@@ -89,7 +90,7 @@ struct GossipJoin: WeaviateCheck {
   }
 
   private func unknownHost(
-    _ entry: GossipEntry, _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: CheckedStack
+    _ entry: GossipEntry, _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: Stack
   ) -> Finding? {
     let isPlainName = Endpoint(host: entry.host).isPlainName
     guard isPlainName, !stack.mayResolve(entry.host, node.service) else { return nil }

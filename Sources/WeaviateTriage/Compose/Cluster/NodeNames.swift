@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// CLUSTER_HOSTNAME: fixed, and one per node.
 struct NodeNames: WeaviateCheck {
@@ -14,7 +15,7 @@ struct NodeNames: WeaviateCheck {
     "One Weaviate service runs as several containers, which share its name and volume.")
   static let rules = [unset, duplicate, shared]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       let wanted = cluster.wanted.hostnames
       return zip(cluster.nodes, wanted).flatMap { node, name -> [Finding] in

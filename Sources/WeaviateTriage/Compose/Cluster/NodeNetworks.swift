@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Networks that a node is on and its peers are not.
 ///
@@ -15,12 +16,12 @@ struct NodeNetworks: WeaviateCheck {
     "All networks of a node have public subnets, so gossip finds no address to advertise.")
   static let rules = [publicSubnet, notShared]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).compactMap { publicSubnet($0, stack) }
       + clusters.filter(\.isMultiNode).flatMap { unshared($0) + unreachable($0, stack) }
   }
 
-  private func publicSubnet(_ node: WeaviateNode, _ stack: CheckedStack) -> Finding? {
+  private func publicSubnet(_ node: WeaviateNode, _ stack: Stack) -> Finding? {
     let subnets = node.service.networks.map { attachment in
       stack.project.networks.first { $0.name == attachment.name }?
         .node[path: ["ipam", "config"]]?.items.first?["subnet"]
@@ -46,7 +47,7 @@ struct NodeNetworks: WeaviateCheck {
   }
 
   /// Nodes that share no network with the founder.
-  private func unreachable(_ cluster: WeaviateCluster, _ stack: CheckedStack) -> [Finding] {
+  private func unreachable(_ cluster: WeaviateCluster, _ stack: Stack) -> [Finding] {
     let founder = cluster.nodes[cluster.founderIndex].service
     return cluster.nodes.map(\.service)
       .filter { $0.name != founder.name && !stack.canReach($0, founder) }

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Weaviate services that clients name and that compose does not start by default.
 struct NodeProfiles: WeaviateCheck {
@@ -9,7 +10,7 @@ struct NodeProfiles: WeaviateCheck {
     "A client names a Weaviate service whose profile is not enabled by the project's files.")
   static let rules = [inactive]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     stack.project.services.compactMap { service in
       guard !service.isActive, WeaviateNode(service) != nil, let profile = service.profiles.first,
         !stack.clients(of: service).isEmpty

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Replication settings of the nodes of a cluster.
 struct NodeReplication: WeaviateCheck {
@@ -21,7 +22,7 @@ struct NodeReplication: WeaviateCheck {
     "A setting that all nodes of a cluster must share is not the same on all of them.")
   static let rules = [async, aboveNodes, aboveMaximum, auth, settings]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in
         [async(node, cluster), aboveNodes(node, cluster), aboveMaximum(node)].compactMap { $0 }

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// The releases that the nodes of a cluster run.
 struct NodeVersions: WeaviateCheck {
@@ -14,7 +15,7 @@ struct NodeVersions: WeaviateCheck {
     "A restart of this release can delete the objects of a collection that was made again.")
   static let rules = [mixed, knownBad, wipes]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.filter(\.isMultiNode).flatMap { cluster in
       mixed(cluster) + cluster.nodes.compactMap(knownBad)
     } + clusters.filter { !$0.isMultiNode }.flatMap(\.nodes).compactMap(wipes)

@@ -1,6 +1,7 @@
 import Basics
 import ComposeChecks
 import Findings
+import StackModel
 
 /// Checks RAFT_BOOTSTRAP_EXPECT against RAFT_JOIN.
 struct RaftBootstrapExpect: WeaviateCheck {
@@ -24,7 +25,7 @@ struct RaftBootstrapExpect: WeaviateCheck {
     "The number of voters is even, which tolerates no more failures than one voter fewer.")
   static let rules = [invalid, aboveList, aboveNodes, low, differs, even]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       let nodes = cluster.nodes.filter(\.usesRaft)
       return nodes.compactMap { invalid($0, cluster) ?? size($0, cluster) }

@@ -2,6 +2,7 @@ import Basics
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks the RAFT_JOIN lists against the node names and against each other.
 struct RaftJoinContent: WeaviateCheck {
@@ -22,7 +23,7 @@ struct RaftJoinContent: WeaviateCheck {
     "RAFT_JOIN lists a name twice, which ends the process at start.")
   static let rules = [names, differs, incomplete, malformed, repeated]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster -> [Finding] in
       let nodes = cluster.nodes.filter(\.usesRaft)
       let invalid = nodes.compactMap { malformed($0, cluster) ?? repeated($0, cluster) }

@@ -1,5 +1,6 @@
 import ComposeChecks
 import Findings
+import StackModel
 
 /// Detects cluster nodes without RAFT_JOIN.
 struct RaftJoinUnset: WeaviateCheck {
@@ -14,7 +15,7 @@ struct RaftJoinUnset: WeaviateCheck {
     restarting can merge separate histories and lose schema silently.
     """
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.filter(\.isMultiNode).flatMap { cluster in
       cluster.nodes.filter { $0.usesRaft && $0.setting("RAFT_JOIN") == nil }
         .map { finding($0, cluster) }

@@ -1,5 +1,6 @@
 import ComposeChecks
 import Findings
+import StackModel
 
 /// RAFT ports that are not the same on all nodes.
 struct RaftPorts: WeaviateCheck {
@@ -10,7 +11,7 @@ struct RaftPorts: WeaviateCheck {
 
   private static let ports = [("RAFT_PORT", 8300), ("RAFT_INTERNAL_RPC_PORT", 8301)]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
       let nodes = cluster.nodes.filter(\.usesRaft)
       guard !nodes.contains(where: { $0.isOn("CLUSTER_IN_LOCALHOST") }) else { return [] }

@@ -1,5 +1,6 @@
 import ComposeChecks
 import ComposeFile
+import StackModel
 
 /// The correct node names and RAFT_JOIN list of a cluster.
 struct WantedMembership {

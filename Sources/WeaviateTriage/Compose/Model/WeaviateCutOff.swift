@@ -1,4 +1,5 @@
 import ComposeChecks
+import StackModel
 
 /// The first Weaviate releases that contain a change.
 ///

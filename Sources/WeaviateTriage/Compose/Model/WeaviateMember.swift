@@ -1,5 +1,6 @@
 import ComposeChecks
 import ComposeFile
+import StackModel
 
 /// A Weaviate node according to the compose file, for comparison with live nodes.
 package struct WeaviateMember: Equatable, Sendable {

@@ -1,4 +1,5 @@
 import ComposeChecks
+import StackModel
 
 /// A Weaviate module that needs a service or a storage location.
 struct WeaviateModule: Sendable {

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 extension WeaviateNode {
   /// The fixed node name: CLUSTER_HOSTNAME or the compose file's `hostname`; nil: the container id.

@@ -1,5 +1,6 @@
 import ComposeChecks
 import Findings
+import StackModel
 
 /// Reports correct settings as neutral findings, which rule out causes.
 ///
@@ -19,7 +20,7 @@ struct CorrectSettings: WeaviateCheck {
     "Every entry of CLUSTER_JOIN has the gossip port of the node that it names.")
   static let rules = [raftJoin, unsetEverywhere, hostnames, joinHosts, joinPorts]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     // Of several independent nodes, one with a name proves nothing about the others.
     let single = clusters.flatMap(\.nodes).count == 1 ? clusters.flatMap(names) : []
     return single
@@ -78,7 +79,7 @@ struct CorrectSettings: WeaviateCheck {
     ]
   }
 
-  private func hosts(_ cluster: WeaviateCluster, _ stack: CheckedStack) -> [Finding] {
+  private func hosts(_ cluster: WeaviateCluster, _ stack: Stack) -> [Finding] {
     let joining = cluster.nodes.filter { !$0.joinEntries.isEmpty }
     let areKnown = joining.allSatisfy { node in
       node.joinEntries.allSatisfy { entry in

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Checks a node's authentication, authorization and listening address.
 struct NodeAccess: WeaviateCheck {
@@ -29,7 +30,7 @@ struct NodeAccess: WeaviateCheck {
     "RBAC is on and anonymous access too, with which the release does not start.")
   static let rules = [host, scheme, anonymous, open, keys, both, root, login]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       [command(node), anonymous(node), open(node), keys(node), roles(node), login(node)]
         .compactMap { $0 }

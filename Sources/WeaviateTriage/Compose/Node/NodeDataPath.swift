@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Whether a node's data lies on a volume that survives its container.
 struct NodeDataPath: WeaviateCheck {
@@ -15,7 +16,7 @@ struct NodeDataPath: WeaviateCheck {
     "PERSISTENCE_DATA_PATH is unset on a release (before 1.24) that does not start without it.")
   static let rules = [notOnVolume, network, required]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       [notOnVolume(node), network(node, stack), required(node)].compactMap { $0 }
     }
@@ -52,7 +53,7 @@ struct NodeDataPath: WeaviateCheck {
     target.split(separator: "/").last?.contains(".") ?? false
   }
 
-  private func network(_ node: WeaviateNode, _ stack: CheckedStack) -> Finding? {
+  private func network(_ node: WeaviateNode, _ stack: Stack) -> Finding? {
     guard let mount = node.service.mount(holding: node.dataPath), let name = mount.source,
       let volume = stack.project.volumes.first(where: { $0.name == name }),
       let type = volume.driverOptions["type"], ["nfs", "nfs4", "cifs", "smb3"].contains(type)

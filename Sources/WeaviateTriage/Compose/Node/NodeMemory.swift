@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Memory and disk settings of a node.
 struct NodeMemory: WeaviateCheck {
@@ -18,7 +19,7 @@ struct NodeMemory: WeaviateCheck {
     "vm.max_map_count cannot be set per container; the engine refuses it.")
   static let rules = [unlimited, invalid, disk, mapCount]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       [unlimited(node), invalid(node), disk(node), mapCount(node)].compactMap { $0 }
     }

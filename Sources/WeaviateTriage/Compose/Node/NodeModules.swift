@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Modules, and where their services are.
 struct NodeModules: WeaviateCheck {
@@ -32,7 +33,7 @@ struct NodeModules: WeaviateCheck {
     hostUnknown, localhost, port, endpoint, notEnabled, unused, fileBackup, backupPath,
   ]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in
         modules(node, stack)
@@ -41,7 +42,7 @@ struct NodeModules: WeaviateCheck {
     }
   }
 
-  private func modules(_ node: WeaviateNode, _ stack: CheckedStack) -> [Finding] {
+  private func modules(_ node: WeaviateNode, _ stack: Stack) -> [Finding] {
     let enabled = Set(node.enabledModules)
     return WeaviateModule.all.flatMap { module -> [Finding] in
       let settings = module.variables.compactMap(node.setting)
@@ -67,7 +68,7 @@ struct NodeModules: WeaviateCheck {
   /// The services that may be a module's: not those that run, or are named for, another module.
   private func candidates(
     _ module: WeaviateModule, _ setting: WeaviateSetting, _ node: WeaviateNode,
-    _ stack: CheckedStack
+    _ stack: Stack
   ) -> [String] {
     let taken = WeaviateModule.all.filter(\.isService).flatMap(\.variables)
       .filter { $0 != setting.variable }.compactMap(node.setting)
@@ -91,7 +92,7 @@ struct NodeModules: WeaviateCheck {
 
   private func service(
     _ node: WeaviateNode, _ module: WeaviateModule, _ setting: WeaviateSetting,
-    _ stack: CheckedStack
+    _ stack: Stack
   ) -> Finding? {
     guard let end = Endpoint.all(in: setting.text, allowsBareHost: true).first else { return nil }
     let values = ["module": [module.name], "host": [end.host]]

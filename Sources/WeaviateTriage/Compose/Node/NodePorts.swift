@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// The ports on which one node listens, against each other.
 struct NodePorts: WeaviateCheck {
@@ -20,7 +21,7 @@ struct NodePorts: WeaviateCheck {
     "A port for traffic between nodes is published on the host.")
   static let rules = [dataClash, dataNotNext, inside, advertised, published]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       [dataPort(node)].compactMap { $0 } + clashes(node)
         + [advertised(node), published(node)].compactMap { $0 }

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Proxy variables that also catch the traffic inside the stack.
 ///
@@ -16,14 +17,14 @@ struct NodeProxies: WeaviateCheck {
 
   private static let privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       [own(node, stack)].compactMap { $0 }
         + stack.clients(of: node.service).compactMap { client($0, of: node, stack) }
     }
   }
 
-  private func own(_ node: WeaviateNode, _ stack: CheckedStack) -> Finding? {
+  private func own(_ node: WeaviateNode, _ stack: Stack) -> Finding? {
     guard let proxy = ProxySettings(node.service) else { return nil }
     let modules = stack.connections(of: node.service).map(\.endpoint.host).filter { host in
       host != proxy.host && stack.service(called: host, by: node.service) != nil
@@ -37,7 +38,7 @@ struct NodeProxies: WeaviateCheck {
   }
 
   private func client(
-    _ service: ComposeService, of node: WeaviateNode, _ stack: CheckedStack
+    _ service: ComposeService, of node: WeaviateNode, _ stack: Stack
   ) -> Finding? {
     guard WeaviateNode(service) == nil, let proxy = ProxySettings(service) else { return nil }
     let hosts = stack.connections(of: service).map(\.endpoint.host)

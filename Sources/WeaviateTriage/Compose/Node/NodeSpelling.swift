@@ -2,6 +2,7 @@ import ComposeChecks
 import ComposeFile
 import ComposePatch
 import Findings
+import StackModel
 
 /// Detects variables that the server ignores because of a slightly wrong name: `COHERE_API_KEY`.
 struct NodeSpelling: WeaviateCheck {
@@ -10,7 +11,7 @@ struct NodeSpelling: WeaviateCheck {
     "A variable is unknown to the server and resembles one that it reads and that is not set.")
   static let rules = [misspelled]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       node.misspellings.map { variable, intended in
         // An env_file is often shared with the application, which has its own names.

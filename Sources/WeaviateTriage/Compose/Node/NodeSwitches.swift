@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Switches for tests and rescue work that do harm when they are left on.
 struct NodeSwitches: WeaviateCheck {
@@ -27,7 +28,7 @@ struct NodeSwitches: WeaviateCheck {
     "The health check asks a path that needs a key, so it always fails.")
   static let rules = [recovery, detection, maintenance, logLevel, timeout, deadlock, needsKey]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in
         [

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Detects values that the server cannot parse, or interprets unexpectedly.
 struct NodeValues: WeaviateCheck {
@@ -15,7 +16,7 @@ struct NodeValues: WeaviateCheck {
     "compose/weaviate/ignored-variable", "A variable has no effect on this release.")
   static let rules = [invalid, boolean, ignored]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: CheckedStack) -> [Finding] {
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       invalid(node) + booleans(node) + [ignored(node)].compactMap { $0 }
     }

@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Errors of authentication and authorization.
 extension WeaviateErrorSettings {

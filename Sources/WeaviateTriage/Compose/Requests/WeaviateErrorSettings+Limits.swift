@@ -1,6 +1,7 @@
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Errors of configured limits; the fix doubles a limit, or raises it to what was queried for.
 extension WeaviateErrorSettings {

@@ -2,6 +2,7 @@ import ComposeChecks
 import ComposeFile
 import ComposePatch
 import Findings
+import StackModel
 
 /// Errors of modules, their providers, and features that are switched off.
 extension WeaviateErrorSettings {

@@ -2,6 +2,7 @@ import Basics
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Links errors that Weaviate returned or logged to the settings that cause them.
 ///
@@ -9,14 +10,14 @@ import Findings
 /// is known. Most of these settings are right until a request needs more, so they are checked only
 /// when their error was logged, by a node or by a client.
 struct WeaviateErrorSettings {
-  let stack: CheckedStack
+  let stack: Stack
   private let clusters: [WeaviateCluster]
   private let logged: FindingSet
 
   init(
     _ project: ComposeProject, logged: FindingSet, readFile: @escaping ComposeProject.FileReader
   ) {
-    stack = CheckedStack(project, readFile: readFile)
+    stack = Stack(project, readFile: readFile)
     clusters = WeaviateCluster.all(in: stack.services)
     self.logged = logged
   }

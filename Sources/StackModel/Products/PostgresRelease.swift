@@ -4,7 +4,7 @@ extension ComposeService {
   /// The major release of an image that is PostgreSQL's own or made from it; nil for others.
   ///
   /// Derived images name it behind `pg`: `pg18`, `0.8.1-pg18-trixie`.
-  var postgresMajor: Int? {
+  package var postgresMajor: Int? {
     guard let image = imageReference, let tag = image.tag, officialProduct?.kind == "postgres"
     else { return nil }
     if let start = tag.firstRange(of: "pg")?.upperBound {

@@ -1,35 +1,35 @@
-import ComposeFile
-import Findings
+package import ComposeFile
+package import Findings
 
 /// The accounts and databases that a server image creates from its environment.
-struct ServerAccounts {
+package struct ServerAccounts {
   /// A password with the setting that gives it.
-  struct Secret {
-    var name: String
-    var value: String
+  package struct Secret {
+    package var name: String
+    package var value: String
     /// Before interpolation, so that a fix can refer to the same variable.
-    var written: String?
-    var evidence: Evidence
-    var isFromOption = false
+    package var written: String?
+    package var evidence: Evidence
+    package var isFromOption = false
   }
 
-  struct Account {
-    var name: String
+  package struct Account {
+    package var name: String
     /// Nil when the password is not in the file.
-    var password: Secret?
-    var evidence: Evidence
+    package var password: Secret?
+    package var evidence: Evidence
   }
 
-  let kind: String
-  var users: [Account] = []
-  var databases: [String] = []
-  var databaseEvidence: Evidence
+  package let kind: String
+  package var users: [Account] = []
+  package var databases: [String] = []
+  package var databaseEvidence: Evidence
   /// Whether init scripts can create more accounts and databases:
   /// `./i.sql:/docker-entrypoint-initdb.d/i.sql`.
-  let isOpenEnded: Bool
+  package let isOpenEnded: Bool
 
   /// Nil when the service is no server whose accounts are known from the file.
-  init?(_ service: ComposeService) {
+  package init?(_ service: ComposeService) {
     guard let product = service.product else { return nil }
     kind = product.kind
     databaseEvidence = service.evidence

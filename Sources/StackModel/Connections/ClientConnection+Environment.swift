@@ -3,7 +3,7 @@ import Findings
 
 extension ComposeService {
   /// The peers that the environment names: `KAFKA_BROKERS: 'k:9092'`, a URL, or a group.
-  var clientConnections: [ClientConnection] {
+  package var clientConnections: [ClientConnection] {
     environment.prefix(512).flatMap { variable -> [ClientConnection] in
       guard !variable.value.isEmpty, !OwnAddress.isOwn(variable.name) else { return [] }
       if let group = ClientGroup(variable.name) {

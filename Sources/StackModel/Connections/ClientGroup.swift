@@ -1,19 +1,19 @@
-import ComposeFile
+package import ComposeFile
 
 /// A group of variables that together name one peer: `DB_HOST`, `DB_PORT`, `DB_USER`.
-struct ClientGroup {
-  enum Role: CaseIterable {
+package struct ClientGroup {
+  package enum Role: CaseIterable {
     case port, user, password, database
   }
 
   /// The part before HOST: `DB`, `PG`, `WORDPRESS_DB`; never empty.
-  let prefix: String
+  package let prefix: String
   private let separator: String
 
   private static let hostWords = ["HOST_NAME", "HOSTNAME", "HOST", "SERVER", "ADDRESS", "ADDR"]
 
   /// Nil when the name is not that of a host.
-  init?(_ variable: String) {
+  package init?(_ variable: String) {
     let name = variable.uppercased()
     guard let word = Self.hostWords.first(where: { name.hasSuffix($0) }) else { return nil }
     let before = name.dropLast(word.count)
@@ -24,14 +24,14 @@ struct ClientGroup {
   }
 
   /// Whether the prefix alone identifies a peer, as `DB` does.
-  var impliesPeer: Bool {
+  package var impliesPeer: Bool {
     let words = prefix.split(separator: "_").map(String.init)
     return words.contains { ["DB", "DATABASE", "CACHE", "QUEUE", "BROKER", "SMTP"].contains($0) }
       || Product.implied(hint: prefix) != nil
   }
 
   /// The other variables of the group, by role.
-  func siblings(in environment: [EnvironmentVariable]) -> [Role: EnvironmentVariable] {
+  package func siblings(in environment: [EnvironmentVariable]) -> [Role: EnvironmentVariable] {
     var found: [Role: EnvironmentVariable] = [:]
     for role in Role.allCases {
       let names = Self.words(role).map { prefix + separator + $0 }

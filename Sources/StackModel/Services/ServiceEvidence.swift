@@ -33,7 +33,7 @@ extension SettingOrigin {
   }
 
   /// The origin as evidence with a column, for errors that make compose reject the file.
-  func evidenceWithColumn(_ text: String) -> Evidence {
+  package func evidenceWithColumn(_ text: String) -> Evidence {
     var evidence = evidence(text: text)
     evidence.column = column
     return evidence

@@ -21,7 +21,7 @@ extension ComposeService {
   }
 
   /// Whether an option without a value is given.
-  func hasOption(_ name: String) -> Bool {
+  package func hasOption(_ name: String) -> Bool {
     commandWords.flatMap(Self.words).contains { $0 == name || $0.hasPrefix(name + "=") }
   }
 

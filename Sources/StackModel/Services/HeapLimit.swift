@@ -1,19 +1,19 @@
 import ComposeFile
-import Findings
+package import Findings
 
 /// A program's configured limit for its heap or cache.
-struct HeapLimit {
+package struct HeapLimit {
   /// The option or variable that sets it.
-  var name: String
-  var bytes: Int
+  package var name: String
+  package var bytes: Int
   /// Whether it limits a language runtime's heap, and not a server's cache.
-  var isRuntime = true
-  var evidence: Evidence
+  package var isRuntime = true
+  package var evidence: Evidence
 }
 
 extension ComposeService {
   /// The limit that the file sets for the program's own memory; nil when it sets none.
-  var heapLimit: HeapLimit? {
+  package var heapLimit: HeapLimit? {
     javaHeap ?? nodeHeap ?? goLimit ?? redisMaximum ?? postgresBuffers
   }
 
@@ -75,7 +75,7 @@ extension ComposeService {
   }
 
   /// A PostgreSQL setting given as `-c name=value` or `--name=value`.
-  func serverSetting(_ name: String) -> String? {
+  package func serverSetting(_ name: String) -> String? {
     let dashed = name.replacing("_", with: "-")
     if let value = option("--" + dashed) ?? option("--" + name) { return value.trimmingQuotes }
     let words = commandWords.flatMap { $0.split(separator: " ").map(String.init) }

@@ -15,7 +15,7 @@ package struct LoginCorrection: Sendable {
   package var source: Evidence
 }
 
-extension CheckedStack {
+extension Stack {
   /// The logins that differ from those of their servers, or are missing from a URL.
   package var loginCorrections: [LoginCorrection] {
     services.flatMap { connections(of: $0) }.compactMap(correction)

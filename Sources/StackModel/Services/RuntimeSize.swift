@@ -17,7 +17,7 @@ package enum RuntimeSize {
   }
 
   /// PostgreSQL's memory settings: a plain number counts pages of 8 KiB.
-  static func postgresBytes(_ text: String) -> Int? {
+  package static func postgresBytes(_ text: String) -> Int? {
     if let pages = Int(text) {
       let (bytes, overflow) = pages.multipliedReportingOverflow(by: 8192)
       return overflow ? nil : bytes

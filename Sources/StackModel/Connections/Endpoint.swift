@@ -4,16 +4,16 @@ import ComposeFile
 /// An address in a client's setting: a URL, `host:port`, or libpq's `host=… dbname=…`.
 package struct Endpoint: Equatable, Sendable {
   /// In lower case, without `jdbc:`; nil for `host:port`.
-  var scheme: String?
-  var user: String?
+  package var scheme: String?
+  package var user: String?
   /// Not redacted; it must never reach a finding's text.
-  var password: String?
+  package var password: String?
   package var host: String
   package var port: Int?
   /// The first part of the path or the `dbname`: the database, where the scheme has databases.
-  var database: String?
+  package var database: String?
   /// What follows `?`, by key in lower case.
-  var options: [String: String] = [:]
+  package var options: [String: String] = [:]
 }
 
 extension Endpoint {

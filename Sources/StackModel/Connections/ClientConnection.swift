@@ -1,33 +1,33 @@
-import ComposeFile
-import Findings
+package import ComposeFile
+package import Findings
 
 /// A connection that a service's environment or mounted proxy file configures.
 package struct ClientConnection {
   /// The setting that a part of the address was read from.
-  struct Part {
+  package struct Part {
     /// The environment variable; empty for a setting in a file.
-    var variable: String
-    var text: String
-    var evidence: Evidence
+    package var variable: String
+    package var text: String
+    package var evidence: Evidence
     /// Whether interpolation left it empty because a variable is not set.
-    var isUnset = false
+    package var isUnset = false
   }
 
-  let client: ComposeService
+  package let client: ComposeService
   package var endpoint: Endpoint
   /// What names the host: a URL, a host, or `host:port`.
-  var host: Part
-  var port: Part?
-  var user: Part?
-  var password: Part?
-  var database: Part?
+  package var host: Part
+  package var port: Part?
+  package var user: Part?
+  package var password: Part?
+  package var database: Part?
   /// The product that the scheme or the variable names imply.
-  var product: Product?
+  package var product: Product?
 }
 
 extension ClientConnection {
   /// The change that points the client to another host or port; empty for settings in files.
-  func change(host: String? = nil, port: Int? = nil) -> [SettingChange] {
+  package func change(host: String? = nil, port: Int? = nil) -> [SettingChange] {
     guard !self.host.variable.isEmpty else { return [] }
     if let port, host == nil, let part = self.port, part.variable != self.host.variable {
       return [.environment(client.name, part.variable, "\(port)")]

@@ -13,7 +13,7 @@ extension ComposeService {
   }
 
   /// The service that a link calls `host`, from `links: ["db:database"]`.
-  func linkTarget(of host: String) -> String? {
+  package func linkTarget(of host: String) -> String? {
     for link in links {
       let sides = link.value.split(separator: ":", maxSplits: 1)
       if sides.count == 2, sides[1] == host { return String(sides[0]) }
@@ -22,7 +22,7 @@ extension ComposeService {
   }
 
   /// The names by which containers of other projects are linked.
-  var externalLinks: [String] {
+  package var externalLinks: [String] {
     (node["external_links"]?.texts ?? []).compactMap {
       $0.value.split(separator: ":").last.map(String.init)
     }

@@ -8,7 +8,7 @@ extension ComposeService {
   ]
 
   /// Whether the command is a one-off task and starts no server: `python manage.py migrate`.
-  var looksOneShot: Bool {
+  package var looksOneShot: Bool {
     let all = (command?.value ?? []).flatMap {
       $0.split(whereSeparator: { " ;&".contains($0) }).map(String.init)
     }
@@ -22,7 +22,7 @@ extension ComposeService {
   }
 
   /// Whether the container only offers a shell or idles: `sleep infinity`.
-  var isPlainShell: Bool {
+  package var isPlainShell: Bool {
     let words = commandWords
     guard let first = words.first?.split(separator: "/").last else { return false }
     if ["sleep", "tail"].contains(first) { return true }
@@ -36,7 +36,7 @@ extension ComposeService {
   ]
 
   /// Whether the program waits for its peers: `./wait-for-it.sh db:5432 -- serve`.
-  var waitsItself: Bool {
+  package var waitsItself: Bool {
     let text = commandWords.joined(separator: " ")
     return Self.waitCommands.contains { text.contains($0) }
       || environment.contains { variable in

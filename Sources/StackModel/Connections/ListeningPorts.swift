@@ -1,17 +1,17 @@
 import Basics
-import ComposeFile
-import Findings
+package import ComposeFile
+package import Findings
 
 /// The ports on which a service listens inside its container, according to the compose file.
-struct ListeningPorts {
-  let ports: Set<Int>
+package struct ListeningPorts {
+  package let ports: Set<Int>
   /// The default port for clients.
-  let main: Int?
+  package let main: Int?
   /// Whether another port can be ruled out.
-  let isComplete: Bool
+  package let isComplete: Bool
   /// Whether the ports come from a known image or the server's own settings.
-  let isSure: Bool
-  let evidence: Evidence
+  package let isSure: Bool
+  package let evidence: Evidence
 
   /// The variables in which an application usually gets its own port: `PORT: 5000`.
   private static let ownVariables = [
@@ -19,7 +19,7 @@ struct ListeningPorts {
   ]
 
   /// Nil when nothing is known.
-  init?(_ service: ComposeService) {
+  package init?(_ service: ComposeService) {
     let declared = service.declaredPorts
     if let weaviate = WeaviateNode(service) {
       ports = declared.union(weaviate.listeners.map(\.port))
@@ -59,13 +59,13 @@ struct ListeningPorts {
 
 extension ComposeService {
   /// Whether a variable may move its port, such as `GRPC_PORT`.
-  var setsPort: Bool {
+  package var setsPort: Bool {
     environment.contains { $0.name.contains("PORT") || $0.name.contains("LISTEN") }
   }
 
   /// Whether a configuration file is mounted, which can change ports:
   /// `./n.conf:/etc/nginx/nginx.conf`.
-  var mountsConfiguration: Bool {
+  package var mountsConfiguration: Bool {
     !configs.isEmpty
       || volumes.contains { mount in
         let last = mount.target.lastPathPart ?? ""

@@ -3,40 +3,40 @@ import ComposeFile
 import YAML
 
 /// A known server program: a row of `Patterns/tables/servers.yaml`.
-struct Product: Sendable {
+package struct Product: Sendable {
   /// One word: `postgres`; families with one protocol share it (`mariadb` is a `mysql`).
-  let kind: String
+  package let kind: String
   /// The display name.
-  let title: String
+  package let title: String
   /// The last parts of image names.
-  let images: Set<String>
+  package let images: Set<String>
   /// The default ports of the image, the main one first.
-  let ports: [Int]
+  package let ports: [Int]
   /// URL schemes of its clients.
-  let schemes: Set<String>
+  package let schemes: Set<String>
   /// Words at the front of clients' variables: `PG` of `PGHOST`.
-  let hints: Set<String>
+  package let hints: Set<String>
   /// Where the official image keeps its data, and whether it declares a volume there.
-  let dataPath: String?
-  let declaresVolume: Bool
+  package let dataPath: String?
+  package let declaresVolume: Bool
   /// The variable or option that moves the data.
-  let dataVariable: String?
+  package let dataVariable: String?
   /// The capabilities that the official image's start needs when it starts as root.
-  let capabilities: Set<String>
+  package let capabilities: Set<String>
   /// Programs that the official image does not have, but that health checks often call.
-  let lacks: Set<String>
+  package let lacks: Set<String>
   /// The user that the image runs as; nil when it starts as root.
-  let user: String?
+  package let user: String?
   /// The programs by which an overridden command still is the server; empty where any command is.
-  let programs: [String]
+  package let programs: [String]
   /// The prefix of the signatures and causes that apply to it.
-  let family: String?
+  package let family: String?
   /// Parts of image names by which any packaging of it is known.
-  let nameParts: [String]
+  package let nameParts: [String]
   /// What the server's own lines have, and its messages lack when a client repeats them: `] FATAL:`.
-  let logMarks: [String]
+  package let logMarks: [String]
 
-  static let all: [Product] = BuiltInPatterns.table("servers").map(Product.init)
+  package static let all: [Product] = BuiltInPatterns.table("servers").map(Product.init)
 
   private init(_ row: YAMLNode) {
     func list(_ key: String) -> [String] { row[key]?.texts ?? [] }
@@ -53,7 +53,7 @@ struct Product: Sendable {
 
 extension ComposeService {
   /// The product that the service runs, official image or another packaging of it.
-  var product: Product? {
+  package var product: Product? {
     guard let name = imageReference?.name, let product = Product.byImage[name] else { return nil }
     return runs(product) ? product : nil
   }
@@ -71,7 +71,7 @@ extension ComposeService {
   }
 
   /// The product, if the image is the official or vendor one, whose data paths are known.
-  var officialProduct: Product? {
+  package var officialProduct: Product? {
     guard let image = imageReference, let product else { return nil }
     if image.isOfficial { return product }
     return Product.vendorNamespaces.contains(image.namespace) ? product : nil
@@ -80,7 +80,7 @@ extension ComposeService {
 
 extension Product {
   /// Namespaces whose images are the vendor's own, or made from the official ones.
-  static let vendorNamespaces: Set<String> = [
+  package static let vendorNamespaces: Set<String> = [
     "pgvector", "postgis", "timescale",
     "clickhouse", "coreos", "docker.elastic.co/elasticsearch", "gcr.io/etcd-development", "grafana",
     "minio", "prom", "quay.io/coreos", "quay.io/minio", "quay.io/prometheus", "qdrant",
@@ -88,7 +88,7 @@ extension Product {
   ]
 
   /// The product whose clients use a URL scheme or a variable such as `REDIS_URL`; nil if none.
-  static func implied(scheme: String? = nil, hint: String) -> Product? {
+  package static func implied(scheme: String? = nil, hint: String) -> Product? {
     if let scheme {
       let base = scheme.split(separator: "+").first.map(String.init) ?? scheme
       let product = all.first { $0.schemes.contains(scheme) || $0.schemes.contains(base) }
@@ -98,7 +98,7 @@ extension Product {
     return all.first { !$0.hints.isDisjoint(with: words) }
   }
 
-  static let byImage: [String: Product] = Dictionary(
+  package static let byImage: [String: Product] = Dictionary(
     all.flatMap { product in product.images.map { ($0, product) } }
   ) { first, _ in first }
 }

@@ -1,8 +1,8 @@
-import ComposeFile
+package import ComposeFile
 
-extension CheckedStack {
+extension Stack {
   /// The upstreams that a proxy's mounted configuration names.
-  func proxyConnections(of client: ComposeService) -> [ClientConnection] {
+  package func proxyConnections(of client: ComposeService) -> [ClientConnection] {
     let readers: [String: (String) -> String?] = [
       "nginx": Self.nginxPeer, "haproxy": Self.haproxyPeer, "traefik": Self.traefikPeer,
       "caddy": Self.caddyPeer,

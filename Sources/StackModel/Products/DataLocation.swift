@@ -34,7 +34,7 @@ package struct DataLocation: Equatable, Sendable {
 
 extension ComposeService {
   /// Where the server keeps its data; nil when the service is no known server.
-  var dataPath: String? {
+  package var dataPath: String? {
     if let node = WeaviateNode(self) { return node.dataPath }
     guard let product = officialProduct else { return nil }
     if let variable = product.dataVariable, let set = self[environment: variable],
@@ -48,7 +48,7 @@ extension ComposeService {
   }
 
   /// The mount on which the server keeps its data.
-  var dataMount: VolumeMount? { dataPath.flatMap { mount(holding: $0) } }
+  package var dataMount: VolumeMount? { dataPath.flatMap { mount(holding: $0) } }
 }
 
 extension ComposeProject {

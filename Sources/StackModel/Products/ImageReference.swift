@@ -3,14 +3,14 @@ import ComposeFile
 /// The parts of an image's name: `registry/path/name:tag@digest`.
 package struct ImageReference: Equatable {
   /// The registry and the path, without `docker.io` and `library`; empty for official images.
-  var namespace: String
+  package var namespace: String
   /// The last part of the path.
   package var name: String
   /// Nil when none is written.
-  var tag: String?
-  var hasDigest: Bool
+  package var tag: String?
+  package var hasDigest: Bool
 
-  init(_ text: String) {
+  package init(_ text: String) {
     let sides = text.split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
     hasDigest = sides.count == 2
     var path = sides.first.map(String.init) ?? ""
@@ -31,7 +31,7 @@ package struct ImageReference: Equatable {
   }
 
   /// Whether it is an image of Docker's official library.
-  var isOfficial: Bool { namespace.isEmpty }
+  package var isOfficial: Bool { namespace.isEmpty }
 }
 
 extension ComposeService {

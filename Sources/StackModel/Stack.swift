@@ -2,18 +2,18 @@ package import ComposeFile
 import Findings
 
 /// The input of the checks: the active services of a project and its files.
-package struct CheckedStack {
+package struct Stack {
   package let project: ComposeProject
   /// The services that compose would start, in the order of the files.
   package let services: [ComposeService]
   /// Reads a project file; nil if the files are not available.
   package let readFile: ComposeProject.FileReader?
   /// Whether a file that cannot be read is not there; a saved bundle may lack some.
-  let hasAllFiles: Bool
+  package let hasAllFiles: Bool
   /// The services by their DNS names.
   private let byHost: [String: ComposeService]
   /// The services that others wait to complete.
-  let awaitedToEnd: Set<String>
+  package let awaitedToEnd: Set<String>
   /// All services, the inactive too, by name.
   private let byName: [String: ComposeService]
   /// The configured connections of each service, by its name.
@@ -64,7 +64,7 @@ package struct CheckedStack {
   }
 
   /// The service of a name, active or not.
-  func service(named name: String) -> ComposeService? { byName[name] }
+  package func service(named name: String) -> ComposeService? { byName[name] }
 
   /// The peers that a service's environment and mounted proxy configuration name.
   package func connections(of service: ComposeService) -> [ClientConnection] {

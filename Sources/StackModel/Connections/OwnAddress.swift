@@ -1,5 +1,5 @@
 /// Recognizes variables that hold a service's own address, or one that only browsers use.
-enum OwnAddress {
+package enum OwnAddress {
   /// Whole names, as in `APP_URL: 'http://localhost:5432'`.
   private static let ownNames: Set<String> = [
     "HOST", "HOSTNAME", "SERVER", "SERVER_NAME", "ADDRESS", "IP", "SERVER_HOST", "BASE_URL",
@@ -19,14 +19,14 @@ enum OwnAddress {
   ]
 
   /// Whether a variable holds the service's own address.
-  static func isOwn(_ variable: String) -> Bool {
+  package static func isOwn(_ variable: String) -> Bool {
     let name = variable.uppercased()
     return ownNames.contains(name) || ownWords.contains { name.contains($0) }
       || browserPrefixes.contains { name.hasPrefix($0) }
   }
 
   /// Whether `host:port` under this name is a peer's address: `KAFKA_BROKERS: 'k:9092'`.
-  static func mayBePeer(_ variable: String) -> Bool {
+  package static func mayBePeer(_ variable: String) -> Bool {
     let name = variable.uppercased()
     return peerWords.contains { name.contains($0) }
   }
