@@ -76,7 +76,8 @@ let package = Package(
     module(
       "Failures",
       [
-        "Basics", "Findings", "Health", "LogStream", "Matching", "Platform", "Redaction", "Rules",
+        "Basics", "BuiltInPatterns", "Findings", "Health", "LogStream", "Matching", "Platform",
+        "Redaction", "Rules",
         "YAML",
       ]),
     module("Templates", ["Basics", "Findings", "LogStream", "Redaction"]),
@@ -107,7 +108,8 @@ let package = Package(
     module(
       "Analysis",
       [
-        "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles",
+        "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
+        "EvidenceFiles",
         "Failures", "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction",
         "Remedies", "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
       ]),
@@ -153,7 +155,7 @@ let package = Package(
     tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
     tests("YAMLTests", ["Platform", "YAML"]),
     tests("MatchingTests", ["LogStream", "Matching"]),
-    tests("RulesTests", ["Findings", "LogStream", "Matching", "Rules"]),
+    tests("RulesTests", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Rules"]),
     tests("TemplatesTests", ["Findings", "LogStream", "Templates"]),
     tests(
       "ComposeTests",

@@ -2,7 +2,7 @@ product: airflow
 images: [apache/airflow]
 data:
   - {path: /opt/airflow/logs, uid: 50000, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
-  - {path: /opt/airflow/dags, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
+  - {path: /opt/airflow/dags, read: true, note: 'uid: AIRFLOW_UID (default 50000), group 0'}
 rules:
   - match: 'You need to initialize the database. Please run'
     class: database-not-prepared

@@ -1,7 +1,7 @@
 product: bind9
 images: [internetsystemsconsortium/bind9, ubuntu/bind9]
 data:
-  - {path: /etc/bind}
+  - {path: /etc/bind, read: true}
   - {path: /var/cache/bind}
   - {path: /var/lib/bind}
 rules:

@@ -1,8 +1,8 @@
 product: cassandra
 images: [cassandra, bitnami/cassandra, scylladb/scylla, datastax/dse-server]
 data:
-  - {path: /var/lib/cassandra, uid: 999}
-  - {path: /bitnami/cassandra, uid: 1001, note: Bitnami images}
+  - {path: /var/lib/cassandra, uid: 999, store: true, volume: true}
+  - {path: /bitnami/cassandra, uid: 1001, of: bitnami, store: true}
 rules:
   - role: ready
     match:

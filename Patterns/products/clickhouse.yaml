@@ -1,7 +1,7 @@
 product: clickhouse
 images: [clickhouse, clickhouse/clickhouse-server, yandex/clickhouse-server, altinity/clickhouse-server, bitnami/clickhouse]
 data:
-  - {path: /var/lib/clickhouse, uid: 101}
+  - {path: /var/lib/clickhouse, uid: 101, store: true, volume: true}
   - {path: /var/log/clickhouse-server, uid: 101, note: the real log}
 rules:
   - match: 'Ready for connections.'

@@ -1,7 +1,7 @@
 product: cloudflared
 images: [cloudflare/cloudflared]
 data:
-  - {path: /etc/cloudflared, note: only without a token}
+  - {path: /etc/cloudflared, read: true, note: only without a token}
 rules:
   - match: 'Registered tunnel connection'
     role: ready

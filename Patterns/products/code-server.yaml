@@ -2,7 +2,7 @@ product: code-server
 images: [codercom/code-server, lscr.io/linuxserver/code-server, linuxserver/code-server]
 data:
   - {path: /home/coder}
-  - {path: /config, note: 'linuxserver, PUID'}
+  - {path: /config, of: linuxserver}
 rules:
   - role: ready
     match:

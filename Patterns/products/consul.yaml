@@ -2,7 +2,7 @@ product: consul
 images: [hashicorp/consul, consul, bitnami/consul]
 data:
   - {path: /consul/data}
-  - {path: /consul/config}
+  - {path: /consul/config, read: true}
 rules:
   - role: ready
     match:

@@ -1,9 +1,9 @@
 product: directus
 images: [directus/directus]
 data:
-  - {path: /directus/uploads}
+  - {path: /directus/uploads, written: true}
   - {path: /directus/database}
-  - {path: /directus/extensions}
+  - {path: /directus/extensions, read: true}
 rules:
   - match: "Database doesn't have Directus tables installed."
     class: database-not-prepared

@@ -3,6 +3,7 @@ images: [drupal, bitnami/drupal, bitnamilegacy/drupal]
 data:
   - {path: /var/www/html/sites}
   - {path: /opt/drupal/web/sites}
+  - {path: /opt/drupal/web/sites/default/files, written: true}
 rules:
   - match: 'SQLSTATE[HY000] [2002]'
     class: connection-refused

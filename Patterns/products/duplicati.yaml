@@ -2,7 +2,7 @@ product: duplicati
 images: [duplicati/duplicati, lscr.io/linuxserver/duplicati, linuxserver/duplicati]
 data:
   - {path: /data, note: 'official image'}
-  - {path: /config, note: 'image of linuxserver'}
+  - {path: /config, of: linuxserver}
 rules:
   - match: 'Server has started and is listening on'
     role: ready

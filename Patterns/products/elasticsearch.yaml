@@ -1,7 +1,7 @@
 product: elasticsearch
 images: [elasticsearch, docker.elastic.co/elasticsearch/elasticsearch, bitnami/elasticsearch, bitnamilegacy/elasticsearch]
 data:
-  - {path: /usr/share/elasticsearch/data, uid: 1000, note: group 0}
+  - {path: /usr/share/elasticsearch/data, uid: '1000:0', store: true}
 rules:
   - role: ready
     match:

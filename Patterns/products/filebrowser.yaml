@@ -1,7 +1,7 @@
 product: filebrowser
 images: [filebrowser/filebrowser, hurlenko/filebrowser]
 data:
-  - {path: /srv}
+  - {path: /srv, read: true}
   - {path: /database, uid: 1000}
   - {path: /config, uid: 1000}
 rules:

@@ -1,7 +1,7 @@
 product: firefly-iii
 images: [fireflyiii/core]
 data:
-  - {path: /var/www/html/storage/upload}
+  - {path: /var/www/html/storage/upload, written: true}
 rules:
   - match: 'Unsupported cipher or incorrect key length'
     class: setting-invalid

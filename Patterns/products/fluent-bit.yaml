@@ -1,7 +1,7 @@
 product: fluent-bit
 images: [fluent/fluent-bit, cr.fluentbit.io/fluent/fluent-bit, bitnami/fluent-bit]
 data:
-  - {path: /fluent-bit/etc, note: configuration}
+  - {path: /fluent-bit/etc, read: true, note: configuration}
 rules:
   - match: 'stream processor started'
     role: ready

@@ -1,7 +1,7 @@
 product: flyway
 images: [flyway/flyway, redgate/flyway]
 data:
-  - {path: /flyway/sql}
+  - {path: /flyway/sql, read: true}
 rules:
   - role: ready
     match:

@@ -1,7 +1,7 @@
 product: freeradius
 images: [freeradius/freeradius-server]
 data:
-  - {path: /etc/raddb, note: '/etc/freeradius in the Debian image'}
+  - {path: /etc/raddb, read: true, note: /etc/freeradius in the Debian image}
 rules:
   - match: 'Ready to process requests'
     role: ready

@@ -1,7 +1,7 @@
 product: ghost
 images: [ghost]
 data:
-  - {path: /var/lib/ghost/content}
+  - {path: /var/lib/ghost/content, written: true}
 rules:
   - role: ready
     match:

@@ -3,6 +3,7 @@ images: [gitea/gitea, docker.gitea.com/gitea]
 data:
   - {path: /data, note: USER_UID}
   - {path: /var/lib/gitea, note: rootless tags}
+  - {path: /etc/gitea, note: rootless tags}
 rules:
   - role: ready
     match:

@@ -1,7 +1,7 @@
 product: grafana
 images: [grafana/grafana, grafana/grafana-oss, grafana/grafana-enterprise, bitnami/grafana]
 data:
-  - {path: /var/lib/grafana, uid: 472, note: group 0}
+  - {path: /var/lib/grafana, uid: 472, store: true, variable: GF_PATHS_DATA, note: group 0}
 rules:
   - match: 'HTTP Server Listen'
     role: ready

@@ -1,7 +1,7 @@
 product: haproxy
 images: [haproxy, haproxytech/haproxy-alpine, haproxytech/haproxy-ubuntu, tecnativa/docker-socket-proxy]
 data:
-  - {path: /usr/local/etc/haproxy, note: 'uid 99 (haproxy), configuration only'}
+  - {path: /usr/local/etc/haproxy, read: true, note: 'uid 99 (haproxy), configuration only'}
 rules:
   - role: ready
     match:

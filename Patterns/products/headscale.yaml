@@ -2,7 +2,7 @@ product: headscale
 images: [headscale/headscale, ghcr.io/juanfont/headscale]
 data:
   - {path: /var/lib/headscale}
-  - {path: /etc/headscale}
+  - {path: /etc/headscale, read: true}
 rules:
   - match: 'listening and serving HTTP on'
     role: ready

@@ -1,7 +1,7 @@
 product: hedgedoc
 images: [quay.io/hedgedoc/hedgedoc, lscr.io/linuxserver/hedgedoc, linuxserver/hedgedoc]
 data:
-  - {path: /hedgedoc/public/uploads}
+  - {path: /hedgedoc/public/uploads, written: true}
 rules:
   - match: 'HTTP Server listening at'
     role: ready

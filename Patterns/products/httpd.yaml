@@ -1,7 +1,7 @@
 product: httpd
 images: [httpd, bitnami/apache, ubuntu/apache2]
 data:
-  - {path: /usr/local/apache2/htdocs, note: 'workers run as www-data, 33 in Debian and 82 in Alpine tags'}
+  - {path: /usr/local/apache2/htdocs, read: true, note: 'workers run as www-data, 33 in Debian and 82 in Alpine tags'}
 rules:
   - match: "Invalid command '{directive}', perhaps misspelled or defined by a module not included in the server configuration"
     class: setting-invalid

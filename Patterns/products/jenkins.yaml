@@ -1,7 +1,7 @@
 product: jenkins
 images: [jenkins/jenkins]
 data:
-  - {path: /var/jenkins_home, uid: 1000}
+  - {path: /var/jenkins_home, uid: 1000, written: true}
 rules:
   - match: 'Jenkins is fully up and running'
     role: ready

@@ -1,8 +1,10 @@
 product: kafka
 images: [apache/kafka, apache/kafka-native, confluentinc/cp-kafka, confluentinc/confluent-local, confluentinc/cp-server, bitnami/kafka, bitnamilegacy/kafka, wurstmeister/kafka, debezium/kafka]
 data:
-  - {path: /var/lib/kafka/data, uid: 1000, note: 'Confluent and official image (uid 1000, appuser); apache/kafka without settings writes to /tmp/kraft-combined-logs'}
-  - {path: /bitnami/kafka, uid: 1001, note: Bitnami images}
+  - {path: /var/lib/kafka/data, uid: 1000, note: 'where a volume is usually mounted, and KAFKA_LOG_DIRS points'}
+  - {path: /bitnami/kafka, uid: 1001, of: bitnami, store: true}
+  - {path: /tmp/kafka-logs, uid: appuser, store: true, variable: KAFKA_LOG_DIRS}
+  - {path: /var/lib/kafka/data, uid: appuser, of: confluentinc, store: true, volume: true, variable: KAFKA_LOG_DIRS}
 rules:
   - match: 'Kafka Server started'
     role: ready

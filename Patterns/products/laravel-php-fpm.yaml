@@ -1,7 +1,7 @@
 product: laravel-php-fpm
 images: [php, serversideup/php, laravelsail/php83-composer, bitnami/laravel]
 data:
-  - {path: /var/www/html, note: 'uid: 33 (Debian) or 82 (Alpine)'}
+  - {path: /var/www/html, read: true, note: 'uid: 33 (Debian) or 82 (Alpine)'}
 rules:
   - role: ready
     match:

@@ -1,7 +1,7 @@
 product: limesurvey
 images: [martialblog/limesurvey, acspri/limesurvey]
 data:
-  - {path: /var/www/html/upload}
+  - {path: /var/www/html/upload, written: true}
 rules:
   - match: 'Error: Missing DB_PASSWORD or DB_PASSWORD_FILE'
     class: setting-missing

@@ -1,7 +1,7 @@
 product: linuxserver
 images: ['lscr.io/linuxserver/{app}', 'ghcr.io/linuxserver/{app}', 'linuxserver/{app}']
 data:
-  - {path: /config, note: 'uid: PUID (default 911)'}
+  - {path: /config, uid: 911, note: PUID changes the owner}
 rules:
   - match: "/run belongs to uid {} instead of {}, has insecure and/or unworkable permissions, and we're lacking the privileges to fix it."
     class: path-not-permitted

@@ -2,7 +2,7 @@ product: logstash
 images: [logstash, docker.elastic.co/logstash/logstash, opensearchproject/logstash-oss-with-opensearch-output-plugin, bitnami/logstash]
 data:
   - {path: /usr/share/logstash/data, note: persistent queue}
-  - {path: /usr/share/logstash/pipeline, note: 'pipelines, read-only is fine'}
+  - {path: /usr/share/logstash/pipeline, read: true, note: 'pipelines, read-only is fine'}
 rules:
   - role: ready
     match:

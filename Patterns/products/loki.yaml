@@ -1,7 +1,7 @@
 product: loki
 images: [grafana/loki]
 data:
-  - {path: /loki, uid: 10001}
+  - {path: /loki, uid: 10001, store: true}
 rules:
   - match: 'Loki started'
     role: ready

@@ -1,9 +1,9 @@
 product: mariadb
 images: [mariadb, linuxserver/mariadb, lscr.io/linuxserver/mariadb, bitnami/mariadb, bitnamilegacy/mariadb, mariadb/server, yobasystems/alpine-mariadb]
 data:
-  - {path: /var/lib/mysql, uid: 999}
-  - {path: /config, uid: 911, note: 'linuxserver image, uid from PUID'}
-  - {path: /bitnami/mariadb, uid: 1001, note: Bitnami images}
+  - {path: /var/lib/mysql, uid: mysql, store: true, volume: true, option: [--datadir]}
+  - {path: /config, uid: 911, of: linuxserver, store: true}
+  - {path: /bitnami/mariadb, uid: 1001, of: bitnami, store: true}
 rules:
   - match: "socket: '{}'  port: 3306"
     role: ready

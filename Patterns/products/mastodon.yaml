@@ -1,7 +1,7 @@
 product: mastodon
 images: [ghcr.io/mastodon/mastodon, tootsuite/mastodon, ghcr.io/mastodon/mastodon-streaming]
 data:
-  - {path: /mastodon/public/system}
+  - {path: /mastodon/public/system, written: true}
 rules:
   - match: '* Listening on http://0.0.0.0:3000'
     role: ready

@@ -2,7 +2,7 @@ product: mattermost
 images: [mattermost/mattermost-team-edition, mattermost/mattermost-enterprise-edition]
 data:
   - {path: /mattermost/config, uid: 2000}
-  - {path: /mattermost/data, uid: 2000}
+  - {path: /mattermost/data, uid: 2000, written: true}
   - {path: /mattermost/logs, uid: 2000}
   - {path: /mattermost/plugins, uid: 2000}
 rules:

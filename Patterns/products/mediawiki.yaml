@@ -1,7 +1,7 @@
 product: mediawiki
 images: [mediawiki]
 data:
-  - {path: /var/www/html/images}
+  - {path: /var/www/html/images, written: true}
 rules:
   - match: "Could not reliably determine the server's fully qualified domain name"
     role: noise

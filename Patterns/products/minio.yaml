@@ -2,7 +2,7 @@ product: minio
 images: [minio/minio, quay.io/minio/minio, bitnami/minio, bitnamilegacy/minio]
 data:
   - {path: /data, note: 'as given in command: server /data'}
-  - {path: /bitnami/minio/data, note: Bitnami images}
+  - {path: /bitnami/minio/data, of: bitnami}
 rules:
   - match: 'MinIO Object Storage Server'
     role: ready

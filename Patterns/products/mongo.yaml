@@ -1,9 +1,9 @@
 product: mongo
 images: [mongo, mongodb/mongodb-community-server, mongodb/mongodb-atlas-local, bitnami/mongodb, bitnamilegacy/mongodb, percona/percona-server-mongodb]
 data:
-  - {path: /data/db, uid: 999}
-  - {path: /data/configdb, uid: 999, note: 'only used by config servers, but an anonymous volume is made for it'}
-  - {path: /bitnami/mongodb, uid: 1001, note: Bitnami images}
+  - {path: /data/db, uid: mongodb, store: true, volume: true, option: [--dbpath]}
+  - {path: /data/configdb, uid: mongodb, note: 'only used by config servers, but an anonymous volume is made for it'}
+  - {path: /bitnami/mongodb, uid: 1001, of: bitnami, store: true}
 rules:
   - match: 'waiting for connections on port'
     role: ready

@@ -1,7 +1,7 @@
 product: monica
 images: [monica, ghcr.io/monicahq/monica-next]
 data:
-  - {path: /var/www/html/storage}
+  - {path: /var/www/html/storage, written: true}
 rules:
   - match: 'Unable to contact your database'
     class: connection-refused

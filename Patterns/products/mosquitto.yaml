@@ -1,7 +1,7 @@
 product: mosquitto
 images: [eclipse-mosquitto]
 data:
-  - {path: /mosquitto/data, uid: 1883}
+  - {path: /mosquitto/data, uid: 1883, store: true, volume: true}
   - {path: /mosquitto/log, uid: 1883}
 rules:
   - match: 'Starting in local only mode. Connections will only be possible from clients running on this machine.'

@@ -1,8 +1,8 @@
 product: mysql
 images: [mysql, mysql/mysql-server, container-registry.oracle.com/mysql/community-server, percona, percona/percona-server, bitnami/mysql, bitnamilegacy/mysql]
 data:
-  - {path: /var/lib/mysql, uid: 999}
-  - {path: /bitnami/mysql/data, uid: 1001, note: Bitnami images}
+  - {path: /var/lib/mysql, uid: mysql, store: true, volume: true, option: [--datadir]}
+  - {path: /bitnami/mysql/data, uid: 1001, of: bitnami, store: true}
 rules:
   - match: "socket: '{}'  port: 3306"
     role: ready

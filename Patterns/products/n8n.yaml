@@ -1,7 +1,7 @@
 product: n8n
 images: [n8nio/n8n, docker.n8n.io/n8nio/n8n]
 data:
-  - {path: /home/node/.n8n}
+  - {path: /home/node/.n8n, written: true}
 rules:
   - role: ready
     match:

@@ -2,7 +2,7 @@ product: navidrome
 images: [deluan/navidrome, ghcr.io/navidrome/navidrome]
 data:
   - {path: /data, note: 'the user: of the service'}
-  - {path: /music}
+  - {path: /music, read: true}
 rules:
   - match: 'Navidrome server is ready!'
     role: ready

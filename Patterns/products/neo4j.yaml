@@ -1,9 +1,9 @@
 product: neo4j
 images: [neo4j, bitnami/neo4j]
 data:
-  - {path: /data, uid: 7474}
+  - {path: /data, uid: 7474, store: true, volume: true}
   - {path: /logs, uid: 7474}
-  - {path: /plugins, uid: 7474}
+  - {path: /plugins, uid: 7474, read: true}
 rules:
   - role: ready
     match:

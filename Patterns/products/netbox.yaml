@@ -1,7 +1,7 @@
 product: netbox
 images: [netboxcommunity/netbox]
 data:
-  - {path: /opt/netbox/netbox/media}
+  - {path: /opt/netbox/netbox/media, written: true}
 rules:
   - match: 'Unit configuration loaded successfully'
     role: ready

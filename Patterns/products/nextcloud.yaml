@@ -1,7 +1,10 @@
 product: nextcloud
 images: [nextcloud, lscr.io/linuxserver/nextcloud, linuxserver/nextcloud]
 data:
-  - {path: /var/www/html, uid: 33, note: 'uid: 33 (Debian) or 82 (Alpine)'}
+  - {path: /var/www/html, uid: www-data, note: 'uid: 33 (Debian) or 82 (Alpine)'}
+  - {path: /var/www/html/data, written: true}
+  - {path: /config, uid: 911, of: linuxserver}
+  - {path: /data, uid: 911, of: linuxserver, written: true}
 rules:
   - role: ready
     match:

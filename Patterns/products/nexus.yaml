@@ -1,7 +1,7 @@
 product: nexus
 images: [sonatype/nexus3]
 data:
-  - {path: /nexus-data, uid: 200}
+  - {path: /nexus-data, uid: 200, written: true}
 rules:
   - match: 'Started Sonatype Nexus {}'
     role: ready

@@ -1,8 +1,8 @@
 product: nginx
 images: [nginx, nginxinc/nginx-unprivileged, bitnami/nginx, openresty/openresty, linuxserver/nginx, linuxserver/swag, jwilder/nginx-proxy, nginxproxy/nginx-proxy]
 data:
-  - {path: /usr/share/nginx/html, note: workers run as uid 101}
-  - {path: /etc/nginx/conf.d, note: configuration}
+  - {path: /usr/share/nginx/html, read: true, note: workers run as uid 101}
+  - {path: /etc/nginx/conf.d, read: true, note: configuration}
 rules:
   - match: 'host not found in upstream "{host}" in {file}:{line}'
     class: name-not-resolved

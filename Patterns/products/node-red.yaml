@@ -1,7 +1,7 @@
 product: node-red
 images: [nodered/node-red]
 data:
-  - {path: /data, uid: 1000}
+  - {path: /data, uid: 1000, written: true}
 rules:
   - role: ready
     match:

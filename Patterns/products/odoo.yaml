@@ -1,9 +1,9 @@
 product: odoo
 images: [odoo, bitnami/odoo, bitnamilegacy/odoo]
 data:
-  - {path: /var/lib/odoo, uid: odoo, note: uid 100 in newer tags; files and sessions}
-  - {path: /etc/odoo}
-  - {path: /mnt/extra-addons}
+  - {path: /var/lib/odoo, uid: odoo, written: true, note: uid 100 in newer tags; files and sessions}
+  - {path: /etc/odoo, read: true}
+  - {path: /mnt/extra-addons, read: true}
 rules:
   - role: ready
     match:

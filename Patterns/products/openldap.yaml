@@ -3,7 +3,7 @@ images: [osixia/openldap, bitnami/openldap, bitnamilegacy/openldap]
 data:
   - {path: /var/lib/ldap, note: osixia}
   - {path: /etc/ldap/slapd.d, note: osixia}
-  - {path: /bitnami/openldap, note: Bitnami images}
+  - {path: /bitnami/openldap, of: bitnami}
 rules:
   - match: 'slapd starting'
     role: ready

@@ -1,7 +1,7 @@
 product: opensearch-dashboards
 images: [opensearchproject/opensearch-dashboards, bitnami/opensearch-dashboards]
 data:
-  - {path: /usr/share/opensearch-dashboards/config, note: configuration only; dashboards are stored in OpenSearch}
+  - {path: /usr/share/opensearch-dashboards/config, read: true, note: configuration only; dashboards are stored in OpenSearch}
 rules:
   - match: 'http server running at http'
     role: ready

@@ -1,7 +1,7 @@
 product: opensearch
 images: [opensearchproject/opensearch, bitnami/opensearch, public.ecr.aws/opensearchproject/opensearch]
 data:
-  - {path: /usr/share/opensearch/data}
+  - {path: /usr/share/opensearch/data, uid: 1000, store: true}
 rules:
   - role: ready
     match:

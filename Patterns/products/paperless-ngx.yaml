@@ -1,8 +1,8 @@
 product: paperless-ngx
 images: [ghcr.io/paperless-ngx/paperless-ngx, paperlessngx/paperless-ngx]
 data:
-  - {path: /usr/src/paperless/data, note: 'uid: 1000 or USERMAP_UID'}
-  - {path: /usr/src/paperless/media, note: 'uid: 1000 or USERMAP_UID'}
+  - {path: /usr/src/paperless/data, written: true, note: 'uid: 1000 or USERMAP_UID'}
+  - {path: /usr/src/paperless/media, written: true, note: 'uid: 1000 or USERMAP_UID'}
   - {path: /usr/src/paperless/consume, note: 'uid: 1000 or USERMAP_UID'}
 rules:
   - match: 'Failed to connect to redis using environment variable PAPERLESS_REDIS.'

@@ -1,7 +1,7 @@
 product: pgbouncer
 images: [edoburu/pgbouncer, bitnami/pgbouncer, pgbouncer/pgbouncer, brainsam/pgbouncer]
 data:
-  - {path: /etc/pgbouncer, note: configuration only}
+  - {path: /etc/pgbouncer, read: true, note: configuration only}
 rules:
   - match: 'process up:'
     role: ready

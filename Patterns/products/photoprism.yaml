@@ -2,7 +2,7 @@ product: photoprism
 images: [photoprism/photoprism]
 data:
   - {path: /photoprism/storage}
-  - {path: /photoprism/originals}
+  - {path: /photoprism/originals, read: true}
 rules:
   - match: 'server: listening on {} [{}]'
     role: ready

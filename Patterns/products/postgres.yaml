@@ -1,9 +1,9 @@
 product: postgres
 images: [postgres, postgis/postgis, timescale/timescaledb, timescale/timescaledb-ha, pgvector/pgvector, ankane/pgvector, bitnami/postgresql, bitnamilegacy/postgresql, supabase/postgres, tensorchord/pgvecto-rs]
 data:
-  - {path: /var/lib/postgresql/data, uid: postgres, note: up to 17; uid 70 in Alpine tags}
+  - {path: /var/lib/postgresql/data, uid: postgres, store: true, volume: true, variable: PGDATA, note: up to 17}
   - {path: /var/lib/postgresql, uid: postgres, note: '18 and later; data in {major}/docker below it'}
-  - {path: /bitnami/postgresql, uid: 1001, note: Bitnami images}
+  - {path: /bitnami/postgresql, uid: 1001, of: bitnami, store: true, variable: POSTGRESQL_DATA_DIR}
 rules:
   - match: 'Database is uninitialized and superuser password is not specified.'
     class: setting-missing

@@ -1,7 +1,7 @@
 product: prometheus
 images: [prom/prometheus, quay.io/prometheus/prometheus, bitnami/prometheus]
 data:
-  - {path: /prometheus, uid: 65534}
+  - {path: /prometheus, uid: 65534, store: true, volume: true, option: [--storage.tsdb.path]}
 rules:
   - match: 'Server is ready to receive web requests.'
     role: ready

@@ -1,7 +1,7 @@
 product: qdrant
 images: [qdrant/qdrant]
 data:
-  - {path: /qdrant/storage, note: 1000 in unprivileged tags}
+  - {path: /qdrant/storage, store: true, note: 1000 in unprivileged tags}
 rules:
   - role: ready
     match:

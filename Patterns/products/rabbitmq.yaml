@@ -1,8 +1,8 @@
 product: rabbitmq
 images: [rabbitmq, bitnami/rabbitmq, bitnamilegacy/rabbitmq]
 data:
-  - {path: /var/lib/rabbitmq, uid: 999, note: uid 100 in Alpine tags; the folder name contains the host name}
-  - {path: /bitnami/rabbitmq/mnesia, uid: 1001, note: Bitnami images}
+  - {path: /var/lib/rabbitmq, uid: rabbitmq, store: true, volume: true, note: the folder name contains the host name}
+  - {path: /bitnami/rabbitmq/mnesia, uid: 1001, of: bitnami, store: true}
 rules:
   - match: 'Server startup complete;'
     role: ready

@@ -2,7 +2,7 @@ product: rclone
 images: [rclone/rclone]
 data:
   - {path: /config/rclone}
-  - {path: /data}
+  - {path: /data, read: true}
 rules:
   - match: "didn't find section in config file"
     class: file-missing

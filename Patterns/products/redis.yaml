@@ -1,8 +1,8 @@
 product: redis
 images: [redis, redis/redis-stack, redis/redis-stack-server, bitnami/redis, bitnamilegacy/redis, bitnami/redis-sentinel, redislabs/redisearch, redislabs/rejson]
 data:
-  - {path: /data, uid: 999, note: dump.rdb and appendonlydir}
-  - {path: /bitnami/redis/data, uid: 1001, note: Bitnami images}
+  - {path: /data, uid: redis, store: true, volume: true, option: [--dir], note: dump.rdb and appendonlydir}
+  - {path: /bitnami/redis/data, uid: 1001, of: bitnami, store: true}
 rules:
   - match: 'NOAUTH Authentication required.'
     class: wrong-credentials

@@ -1,7 +1,7 @@
 product: redmine
 images: [redmine]
 data:
-  - {path: /usr/src/redmine/files}
+  - {path: /usr/src/redmine/files, written: true}
 rules:
   - role: ready
     match:

@@ -1,7 +1,7 @@
 product: searxng
 images: [searxng/searxng, ghcr.io/searxng/searxng]
 data:
-  - {path: /etc/searxng}
+  - {path: /etc/searxng, read: true}
 rules:
   - role: ready
     match:

@@ -2,7 +2,7 @@ product: syncthing
 images: [syncthing/syncthing, lscr.io/linuxserver/syncthing, linuxserver/syncthing]
 data:
   - {path: /var/syncthing, uid: 1000, note: PUID}
-  - {path: /config, uid: 911, note: 'linuxserver, PUID'}
+  - {path: /config, uid: 911, of: linuxserver}
 rules:
   - role: ready
     match:

@@ -1,7 +1,7 @@
 product: telegraf
 images: [telegraf, bitnami/telegraf]
 data:
-  - {path: /etc/telegraf, note: configuration}
+  - {path: /etc/telegraf, read: true, note: configuration}
 rules:
   - match: 'Loaded inputs:'
     role: ready

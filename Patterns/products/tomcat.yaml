@@ -1,7 +1,7 @@
 product: tomcat
 images: [tomcat, bitnami/tomcat]
 data:
-  - {path: /usr/local/tomcat/webapps}
+  - {path: /usr/local/tomcat/webapps, read: true}
 rules:
   - match: 'Server startup in [{}] milliseconds'
     role: ready

@@ -1,7 +1,7 @@
 product: unbound
 images: [mvance/unbound, klutchell/unbound, alpinelinux/unbound]
 data:
-  - {path: /opt/unbound/etc/unbound, note: path of mvance; others differ}
+  - {path: /opt/unbound/etc/unbound, read: true, note: path of mvance; others differ}
 rules:
   - match: 'start of service'
     role: ready

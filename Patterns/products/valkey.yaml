@@ -1,8 +1,8 @@
 product: valkey
 images: [valkey/valkey, valkey/valkey-bundle, bitnami/valkey, bitnamilegacy/valkey]
 data:
-  - {path: /data, uid: 999, note: dump.rdb and appendonlydir}
-  - {path: /bitnami/valkey/data, uid: 1001, note: Bitnami images}
+  - {path: /data, uid: valkey, store: true, volume: true, option: [--dir], note: dump.rdb and appendonlydir}
+  - {path: /bitnami/valkey/data, uid: 1001, of: bitnami, store: true}
 rules:
   - match: 'NOAUTH Authentication required.'
     class: wrong-credentials

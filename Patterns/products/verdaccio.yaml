@@ -2,7 +2,7 @@ product: verdaccio
 images: [verdaccio/verdaccio]
 data:
   - {path: /verdaccio/storage, uid: 10001}
-  - {path: /verdaccio/conf}
+  - {path: /verdaccio/conf, read: true}
 rules:
   - match: 'http address - http'
     role: ready

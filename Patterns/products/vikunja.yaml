@@ -1,7 +1,7 @@
 product: vikunja
 images: [vikunja/vikunja]
 data:
-  - {path: /app/vikunja/files}
+  - {path: /app/vikunja/files, written: true}
   - {path: /db}
 rules:
   - match: 'Could not connect to db: {cause}'

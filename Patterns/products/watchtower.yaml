@@ -1,7 +1,7 @@
 product: watchtower
 images: [containrrr/watchtower, beatkind/watchtower, nickfedor/watchtower]
 data:
-  - {path: /var/run/docker.sock}
+  - {path: /var/run/docker.sock, read: true}
 rules:
   - match: 'Scheduling first run:'
     role: ready

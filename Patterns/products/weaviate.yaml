@@ -1,7 +1,7 @@
 product: weaviate
 images: [semitechnologies/weaviate, cr.weaviate.io/semitechnologies/weaviate, weaviate/weaviate]
 data:
-  - {path: /data, note: where PERSISTENCE_DATA_PATH is not set}
+  - {path: /data, store: true, relative: true, variable: PERSISTENCE_DATA_PATH, note: where PERSISTENCE_DATA_PATH is not set}
 rules:
   - class: cluster-membership
     match:

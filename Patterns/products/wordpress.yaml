@@ -1,7 +1,8 @@
 product: wordpress
 images: [wordpress, bitnami/wordpress]
 data:
-  - {path: /var/www/html, note: 'uid: 33 (Debian) or 82 (Alpine)'}
+  - {path: /var/www/html, uid: www-data, note: 'uid: 33 (Debian) or 82 (Alpine)'}
+  - {path: /var/www/html/wp-content/uploads, uid: www-data, written: true}
 rules:
   - role: ready
     match:

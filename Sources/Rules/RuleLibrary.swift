@@ -1,3 +1,4 @@
+package import BuiltInPatterns
 package import Findings
 import YAML
 
@@ -57,9 +58,12 @@ package struct RuleLibrary: Sendable {
     Dictionary(signatures.filter { !$0.ends.isEmpty }.map { ($0.id, $0.ends) }, uniquingKeysWith: +)
   }
 
+  /// Where its products keep their data.
+  package var dataCatalog: DataCatalog { DataCatalog(products.map { ($0.images, $0.data) }) }
+
   /// The products that an image belongs to.
   package func products(ofImage image: String) -> [ProductFacts] {
-    let name = ProductFacts.withoutTag(image)
+    let name = DataCatalog.withoutTag(image)
     return products.filter { $0.has(image: name) }
   }
 

@@ -106,6 +106,25 @@ import Testing
   }
 
   @Test(arguments: [
+    (99, "GET http://api:80/: timed out", ["check/memory-used-up"]),
+    (99, "GET http://api-two:80/: timed out", ["check/memory-nearly-full"]),
+    (99, "GET http://api:80/: 404", ["check/memory-nearly-full"]),
+    (60, "GET http://api:80/: timed out", []),
+  ])
+  mutating func fullMemoryIsACauseOnlyWithATimeout(used: Int, line: String, expected: [String]) {
+    check.memory = LimitUse(used: used, limit: 100)
+    var error = log("failure/unexplained", "web")
+    error.samples = [Evidence(source: "web.log", text: line)]
+    #expect(ids(error) == expected)
+  }
+
+  @Test(arguments: [(1020, ["check/open-files-used-up"]), (500, [])])
+  mutating func openFilesAreComparedWithTheirLimit(used: Int, expected: [String]) {
+    check.openFiles = LimitUse(used: used, limit: 1024)
+    #expect(ids() == expected)
+  }
+
+  @Test(arguments: [
     (DiskSpace(totalBytes: 1 << 30, freeBytes: 4096), true),
     (DiskSpace(totalBytes: 1 << 30, freeBytes: 1 << 29, freeInodes: 0), true),
     (DiskSpace(totalBytes: 1 << 20, freeBytes: 1 << 19), false),

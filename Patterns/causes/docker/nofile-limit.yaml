@@ -1,7 +1,10 @@
 title: 'The limit of open files is too low'
-explanation: >-
-  The process needs more open files than its limit allows. Every network connection also counts as
-  an open file.
+explanation:
+  - text: >-
+      The process needs more open files than its limit allows. Every network connection also counts
+      as an open file.
+  - when: [weaviate/runtime/too-many-files]
+    text: 'Weaviate keeps several files open for each shard and property, so each collection and active tenant needs more.'
 prior: normal
 class: limit-reached
 evidence:
@@ -12,6 +15,9 @@ evidence:
     strength: sometimes
     leak: specific
   - finding: weaviate/runtime/too-many-files
+    strength: sometimes
+    decisive: true
+  - finding: check/open-files-used-up
     strength: sometimes
     leak: specific
   - finding: weaviate/gossip/too-many-files
@@ -39,6 +45,8 @@ requires:
 risk-when:
   - finding: compose/ulimit-nofile-low
     explanation: 'the limit of open files is low'
+  - finding: check/open-files-used-up
+    explanation: '{check/open-files-used-up} has {check/open-files-used-up:used} open files, and its limit is {check/open-files-used-up:limit}'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error
@@ -46,7 +54,7 @@ leads-to:
   - weaviate/node-down
   - weaviate/raft-expect-unmet
   - weaviate/raft-quorum-lost
-explains: [a-stopped-service]
+explains: [a-stopped-service, weaviate/shard/*, weaviate/storage/*, weaviate/api/*, weaviate/raft/apply-failed]
 next-check:
   command: "{exec} sh -c 'ulimit -n; ls /proc/1/fd | wc -l'"
   why: 'shows the limit and the number of open files; a number that keeps growing means a leak'

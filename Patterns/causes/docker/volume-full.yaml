@@ -116,12 +116,17 @@ remedy:
       when: [weaviate/disk/no-space]
       command: '{cluster:verify}'
       otherwise: []
+    - do: 'Pause the service, since a program that tries to write again changes its files. Do not stop it'
+      unless: [weaviate/disk/no-space]
+      for-each: compose/volume-size-small
+      command: 'docker pause {container}'
+      otherwise: []
     - do: 'Back up the fixed-size volume before you enlarge it. Writes that did not fit are not in the backup'
       unless: [weaviate/disk/no-space]
       for-each: compose/volume-size-small
       operation: copy-out
       with: ['{sized-mount}']
-      expect: 'no output. If cmp reports a difference, stop the clients and repeat this step'
+      expect: 'no output. If cmp reports a difference, pause all that write to the volume, and repeat this step'
       otherwise: []
     - do: 'Raise the size of the volume, under driver_opts in the compose file'
       when: [compose/volume-size-small]
@@ -129,7 +134,7 @@ remedy:
     - do: 'Free space on the full disk, or enlarge it. This shows what Docker uses, and deletes nothing'
       command: 'docker system df'
       unless: [weaviate/disk/no-space, compose/volume-size-small]
-    - do: 'Recreate the volume with its new size. This empties it, so answer y only if the backup above succeeded'
+    - do: 'Recreate the volume with its new size. This empties it, so answer y only if the backup above succeeded. Other containers with the volume must be removed first'
       unless: [weaviate/disk/no-space]
       for-each: compose/volume-size-small
       command: |-
@@ -143,9 +148,9 @@ remedy:
         room=$({run:df} -Pk {sized-mount} </dev/null | awk 'NR == 2 { print $4 }')
         if [ -s {service}-data.tar ] && tar -tf {service}-data.tar >/dev/null && [ "${room:-0}" -gt $(($(wc -c < {service}-data.tar) / 1024)) ]; then
           {compose} run --rm -d --no-deps --entrypoint sleep {service} 300 && {stop} &&
-            {run:sh} -c 'cd {sized-mount} && mkdir before-restore && for f in * .[!.]*; do [ "$f" = before-restore ] || [ ! -e "$f" ] || mv "$f" before-restore/ || exit; done && tar -xf -' < {service}-data.tar &&
+            {root:sh} -c 'cd {sized-mount} && mkdir before-restore && for f in * .[!.]*; do [ "$f" = before-restore ] || [ ! -e "$f" ] || mv "$f" before-restore/ || exit; done && tar -xpf -' < {service}-data.tar &&
             {start}
-        else echo "there is no backup, or no room for it: nothing was restored. Keep the tar file"; fi
+        else echo "there is no backup, or no room for it: nothing was restored. Keep the tar file"; false; fi
       check: '{exec} df -h {sized-mount}'
       expect: 'less than 100%. If no data is missing, you can delete the folder before-restore'
       otherwise: []

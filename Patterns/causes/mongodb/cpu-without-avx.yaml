@@ -36,9 +36,9 @@ remedy:
     AVX.
   steps:
     - do: 'In a virtual machine: set the CPU type to "host" and restart the machine. This shows the current CPU'
-      command: "grep -m 1 'model name' /proc/cpuinfo; grep -c avx /proc/cpuinfo"
+      command: "grep -m 1 'model name' /proc/cpuinfo; grep -c avx /proc/cpuinfo || true"
     - do: 'Check whether the volume has data. If it is empty, you can use the image mongo:4.4 on this CPU'
-      command: '{run:ls} -la /data/db'
+      command: '{run:ls} -la {data-path}'
     - do: 'Start it'
       operation: recreate
       check: '{logs}'

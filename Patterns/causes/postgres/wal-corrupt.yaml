@@ -20,7 +20,7 @@ leads-to:
   - app/unhandled-error
 explains: [a-stopped-service]
 next-check:
-  command: '{postgres.run:ls} -la /var/lib/postgresql/data'
+  command: '{postgres.run:ls} -la {postgres.data-path}'
   why: 'shows whether the folder of the write-ahead log exists'
 remedy:
   title: 'Save the volume, then restore from a backup'

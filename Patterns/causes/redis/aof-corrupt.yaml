@@ -23,7 +23,7 @@ leads-to:
   - app/unhandled-error
 explains: [a-stopped-service]
 next-check:
-  command: '{redis.run:ls} -laR /data'
+  command: '{redis.run:ls} -laR {redis.data-path}'
   why: 'shows the files that it loads'
 remedy:
   title: 'Save the files, then repair them with redis-check-aof'
@@ -36,13 +36,13 @@ remedy:
     - do: 'Save its files'
       operation: copy-out
       of: redis
-      with: [/data]
+      with: ['{redis.data-path}']
       check: 'ls -l {redis.service}-data.tar'
       expect: 'a file that is not empty'
     - do: 'Check where the damage is. Everything after it will be deleted'
-      command: "{redis.run:sh} -c 'for file in /data/appendonlydir/*.manifest /data/appendonly.aof; do [ ! -e \"$file\" ] || redis-check-aof \"$file\"; done'"
+      command: "{redis.run:sh} -c 'for file in {redis.data-path}/appendonlydir/*.manifest {redis.data-path}/appendonly.aof; do [ ! -e \"$file\" ] || redis-check-aof \"$file\"; done'"
     - do: 'Repair them'
-      command: "{redis.run:sh} -c 'for file in /data/appendonlydir/*.manifest /data/appendonly.aof; do [ ! -e \"$file\" ] || yes | redis-check-aof --fix \"$file\"; done'"
+      command: "{redis.run:sh} -c 'for file in {redis.data-path}/appendonlydir/*.manifest {redis.data-path}/appendonly.aof; do [ ! -e \"$file\" ] || yes | redis-check-aof --fix \"$file\"; done'"
     - do: 'Start it'
       operation: start
       of: redis

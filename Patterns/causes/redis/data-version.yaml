@@ -20,7 +20,7 @@ leads-to:
   - redis/aof-corrupt
 explains: [a-stopped-service]
 next-check:
-  command: '{redis.run:ls} -la /data'
+  command: '{redis.run:ls} -la {redis.data-path}'
   why: 'shows the files, which the newer version still reads'
 remedy:
   title: 'Run the newer version again'

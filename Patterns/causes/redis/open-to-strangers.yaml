@@ -47,7 +47,7 @@ remedy:
       command: '{redis.redis-cli} --scan | head -50'
     - do: 'Check the host for cron jobs and SSH keys that you do not recognize'
       command: |-
-        crontab -l
-        ls -la /etc/cron.d
-        cat ~/.ssh/authorized_keys
+        crontab -l || true
+        ls -la /etc/cron.d || true
+        cat ~/.ssh/authorized_keys || true
 source: 'see the sources of its signatures'

@@ -38,11 +38,11 @@ remedy:
     - do: 'Check the data folder, its free space and its owner'
       command: |-
         {redis.redis-cli} config get dir
-        {redis.exec} df -h /data
-        {redis.exec} ls -ldn /data
+        {redis.exec} df -h {redis.data-path}
+        {redis.exec} ls -ldn {redis.data-path}
     - do: 'Make redis the owner of its data folder'
       when: [redis/save-not-permitted]
-      command: '{redis.root:chown} redis /data'
+      command: '{redis.root:chown} redis {redis.data-path}'
     - do: 'Save a snapshot now'
       command: '{redis.redis-cli} bgsave'
       check: '{redis.redis-cli} info persistence'

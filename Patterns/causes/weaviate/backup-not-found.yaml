@@ -1,7 +1,12 @@
 title: The backup to restore is not found
-explanation: >-
-  Weaviate looks for a folder that is named after the backup id. It must be directly below
-  BACKUP_FILESYSTEM_PATH, or below the path in the bucket.
+explanation:
+  - text: >-
+      Weaviate looks for a folder that is named after the backup id. It must be directly below
+      BACKUP_FILESYSTEM_PATH, or below the path in the bucket.
+  - when: [compose/weaviate/for-error/backup-path]
+    text: >-
+      BACKUP_FILESYSTEM_PATH is {compose/weaviate/for-error/backup-path:path}, and the backups are
+      mounted at {compose/weaviate/for-error/backup-path:mount}.
 prior: normal
 class: file-missing
 applies-to: weaviate
@@ -9,6 +14,9 @@ evidence:
   - finding: weaviate/request/backup-id-unknown
     strength: usually
     decisive: true
+  - finding: compose/weaviate/for-error/backup-path
+    strength: sometimes
+    leak: specific
 requires:
   - weaviate/request/backup-id-unknown
 explains:
@@ -16,8 +24,22 @@ explains:
   - weaviate/client/*
   - weaviate/backup/*
 remedy:
-  title: Correct the id, or mount the backup
+  title: Make the backup path hold the backup
+  danger:
+    - when: [compose/weaviate/for-error/backup-path]
+      text: >-
+        Backups that were written to {compose/weaviate/for-error/backup-path:path} are deleted with
+        the container. Copy them out first, with docker cp.
+  apply-fixes-of: [compose/weaviate/for-error/backup-path]
   steps:
+    - do: Set BACKUP_FILESYSTEM_PATH to {compose/weaviate/for-error/backup-path:mount}
+      when: [compose/weaviate/for-error/backup-path]
+      set: {}
+    - do: Recreate {service}; a restart would keep the old settings
+      for-each: compose/weaviate/for-error/backup-path
+      command: '{up}'
+      otherwise: []
     - do: >-
         Compare the id with the folders below the backup path, as Weaviate's container sees them
+      unless: [compose/weaviate/for-error/backup-path]
 source: see the sources of its signatures and checks

@@ -39,6 +39,8 @@ evidence:
     leak: specific
 requires: [weaviate/startup/config-invalid]
 refuted-by:
+  - finding: compose/weaviate/for-error/quotes
+    because: the value that the node refuses has quotes as a part of it
   - finding: weaviate/startup/data-port-not-next
     because: the value is a valid number, but this version requires a different one
 over-when: [weaviate/api/whole]

@@ -1,8 +1,14 @@
 title: The client's user lacks a permission
-explanation: >-
-  The key is valid, but its user may not do this. With the admin list, a user must be in
-  AUTHORIZATION_ADMINLIST_USERS to write, or in AUTHORIZATION_ADMINLIST_READONLY_USERS to read. With
-  RBAC, a user can do nothing until a root user assigns a role.
+explanation:
+  - unless: [compose/weaviate/for-error/role]
+    text: >-
+      The key is valid, but its user may not do this. With the admin list, a user must be in
+      AUTHORIZATION_ADMINLIST_USERS to write, or in AUTHORIZATION_ADMINLIST_READONLY_USERS to read.
+      With RBAC, a user can do nothing until a root user assigns a role.
+  - when: [compose/weaviate/for-error/role]
+    text: >-
+      The key is valid, but no role of {compose/weaviate/for-error/role:user} allows
+      {compose/weaviate/for-error/role:needed}. A role has no effect until a root user assigns it.
 prior: normal
 class: refused-by-policy
 applies-to: weaviate
@@ -16,6 +22,9 @@ evidence:
   - finding: compose/weaviate/for-error/permissions
     strength: sometimes
     leak: specific
+  - finding: compose/weaviate/for-error/role
+    strength: sometimes
+    leak: specific
 requires:
   - weaviate/auth/forbidden
   - weaviate/auth/denied
@@ -27,13 +36,24 @@ remedy:
   apply-fixes-of:
     - compose/weaviate/for-error/permissions
   steps:
+    - do: >-
+        With a root user's key, find a role that allows {compose/weaviate/for-error/role:needed}:
+        GET /v1/authz/roles
+      when: [compose/weaviate/for-error/role]
+    - do: >-
+        If {compose/weaviate/for-error/role:user} should have that role, assign it; no restart is
+        needed: POST /v1/authz/users/{compose/weaviate/for-error/role:user}/assign with
+        {"roles": ["ROLE"], "userType": "db"}, or "oidc" for a user of OIDC
+      when: [compose/weaviate/for-error/role]
     - do: Give the user the permission that it should have
+      unless: [compose/weaviate/for-error/role]
       set: {}
       otherwise:
         - do: >-
             If the user should have this permission, add it to the right admin list, or assign it a
             role with a root user's key. Otherwise give the client another key
     - do: Recreate {service}; a restart would keep the old settings
+      unless: [compose/weaviate/for-error/role]
       for-each: compose/weaviate/for-error/permissions
       command: '{up}'
       otherwise:

@@ -4,7 +4,9 @@ explanation:
       The node makes this connection, so the address must be right from inside the node's container.
   - when:
       - weaviate/api/module-on-localhost
-    text: The collection names localhost, which is that container itself.
+    text: >-
+      The {weaviate/api/module-on-localhost:object} of {weaviate/api/module-on-localhost:collection}
+      is {weaviate/api/module-on-localhost:url}, which is that container itself.
 prior: normal
 class: connection-refused
 applies-to: weaviate
@@ -18,6 +20,9 @@ evidence:
   - finding: weaviate/api/module-endpoint
     strength: sometimes
     leak: common
+  - finding: compose/weaviate/for-error/module-host
+    strength: sometimes
+    leak: specific
 requires:
   - weaviate/request/provider-refuses
 leads-to:
@@ -33,9 +38,14 @@ remedy:
     old one only after the import.
   steps:
     - do: >-
-        Where the client creates {weaviate/api/module-on-localhost:collection}, replace localhost by
-        the name of the service, or by host.docker.internal for a program on the host
+        Where the client creates {weaviate/api/module-on-localhost:collection}, set
+        {weaviate/api/module-on-localhost:object} of {weaviate/api/module-on-localhost:module} to
+        {compose/weaviate/for-error/module-host:url}
       otherwise:
+        - do: >-
+            Where the client creates {weaviate/api/module-on-localhost:collection}, set
+            {weaviate/api/module-on-localhost:object} to a URL with the name of the service, or with
+            host.docker.internal for a program on the host
         - do: >-
             Check that the model's service runs and listens on 0.0.0.0, and that the endpoint has
             its name and container port

@@ -40,6 +40,9 @@ requires:
   - weaviate/shard/load-failed
   - weaviate/storage/commit-log-corrupt
   - weaviate/storage/property-lengths-corrupt
+refuted-by:
+  - finding: weaviate/runtime/too-many-files
+    because: the node has reached its limit of open files, so it cannot open sound files either
 over-when: [weaviate/api/replicas-alike]
 afterwards:
   - unless: [weaviate/api/replicas-alike]

@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 import ComposeChecks
 import ComposeFile
 import Docker
@@ -18,10 +19,11 @@ enum DataBesideVolume {
     inspections: [ContainerInspection] = [], readFile: ComposeProject.FileReader = { _ in nil }
   ) -> [Finding] {
     let folder = project.mainFiles.first?.folderPrefix ?? ""
+    let catalog = library.dataCatalog
     return project.services.compactMap { service in
       let container = inspections.first { $0.service == service.name }
       let paths =
-        service.image.map { library.products(ofImage: $0.value).flatMap(\.data).map(\.path) } ?? []
+        service.image.map { catalog.folders(ofImage: $0.value).map(\.path) } ?? []
       // The engine makes a volume for each data folder that the image declares.
       let declared = paths.filter { path in
         container?.mounts.contains { $0.destination == path } ?? false

@@ -9,6 +9,12 @@ package struct ContainerCheck: Codable, Equatable, Sendable {
   package var listeners: [ListeningSocket]?
   /// The user of its main process.
   package var user: ProcessUser?
+  /// The users of its processes that have no children, which do the work of a forking server.
+  package var workers: [ProcessUser]?
+  /// The bytes that the kernel cannot take back, and its memory limit; nil without a limit.
+  package var memory: LimitUse?
+  /// The open files of the process that is nearest to its limit.
+  package var openFiles: LimitUse?
   /// The hard limit of open files of the engine's process that started it.
   package var engineOpenFiles: Int?
   /// Its root folder, mounts and entrypoint, by their paths in the container.
@@ -19,10 +25,24 @@ package struct ContainerCheck: Codable, Equatable, Sendable {
   }
 }
 
+/// How much of a limited resource is in use.
+package struct LimitUse: Codable, Equatable, Sendable {
+  package var used: Int
+  package var limit: Int
+
+  package init(used: Int, limit: Int) {
+    (self.used, self.limit) = (used, limit)
+  }
+
+  package var share: Double { limit > 0 ? Double(used) / Double(limit) : 0 }
+}
+
 /// What was observed of one path in a container.
 package struct PathCheck: Codable, Equatable, Sendable {
   package var exists: Bool?
   package var status: FileStatus?
+  /// For a folder: the different owners and modes of its entries; nil if it has too many.
+  package var entries: [FileStatus]?
   package var space: DiskSpace?
   /// For a mount: whether the image has files that the mount covers.
   package var coversImageFiles: Bool?
@@ -34,9 +54,9 @@ package struct PathCheck: Codable, Equatable, Sendable {
 
 /// The type, owner and permissions of a file or folder, with ids as the container sees them.
 package struct FileStatus: Codable, Equatable, Sendable {
-  var isFolder: Bool
+  package var isFolder: Bool
   package var uid: UInt32
-  var gid: UInt32
+  package var gid: UInt32
   /// The permission bits, such as 0o755.
   package var mode: UInt32
 
@@ -47,9 +67,9 @@ package struct FileStatus: Codable, Equatable, Sendable {
     self.mode = mode & 0o7777
   }
 
-  func isReadable(by user: ProcessUser) -> Bool { permits(isFolder ? 0o1 : 0o4, user) }
+  package func isReadable(by user: ProcessUser) -> Bool { permits(isFolder ? 0o1 : 0o4, user) }
 
-  func isWritable(by user: ProcessUser) -> Bool { permits(isFolder ? 0o3 : 0o2, user) }
+  package func isWritable(by user: ProcessUser) -> Bool { permits(isFolder ? 0o3 : 0o2, user) }
 
   private func permits(_ bits: UInt32, _ user: ProcessUser) -> Bool {
     let shift: UInt32 = user.uid == uid ? 6 : user.groups.contains(gid) ? 3 : 0

@@ -1,6 +1,7 @@
 import Basics
+import BuiltInPatterns
 
-/// The paths that checks look at. All of them come from the engine, none from a log.
+/// The paths that checks look at. All of them come from the engine or a product file, none from a log.
 extension ContainerInspection {
   private static let maxCheckedMounts = 16
 
@@ -12,6 +13,16 @@ extension ContainerInspection {
         && !system.contains { mount.source.isWithin($0) }
     }
     return Array(own.sorted { $0.destination < $1.destination }.prefix(Self.maxCheckedMounts))
+  }
+
+  /// The folders that its product must write to and that lie inside a mount, each with that mount.
+  package var writtenFoldersBelowMounts: [(path: String, mount: ContainerMount)] {
+    DataCatalog.builtIn.folders(ofImage: ownImage).filter(\.isWritten).compactMap { folder in
+      guard let mount = mount(holding: folder.path), mount.destination != folder.path,
+        mount.isWritable, mount.source.hasPrefix("/"), checkedMounts.contains(mount)
+      else { return nil }
+      return (folder.path, mount)
+    }
   }
 
   /// Where it can write outside volumes and bind mounts: its root folder and each tmpfs.

@@ -11,6 +11,7 @@ extension EngineRecords {
     let list =
       socketFindings(for: findings) + permissionFindings(for: findings)
       + spaceFindings(for: findings) + entrypointFindings() + coveredFileFindings()
+      + limitFindings(for: findings)
     return FindingSet(list).all
   }
 

@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 import Findings
 
 extension EngineRecords {
@@ -124,23 +125,19 @@ extension EngineRecords {
     return list
   }
 
-  /// Folders in which servers keep data that only one process may use.
-  private static let dataFolders = [
-    "/var/lib/postgresql", "/var/lib/mysql", "/var/lib/mariadb", "/var/lib/weaviate",
-    "/var/lib/rabbitmq", "/var/lib/etcd", "/etcd-data", "/data/db", "/prometheus",
-    "/usr/share/elasticsearch/data", "/usr/share/opensearch/data", "/var/lib/kafka", "/bitnami",
-    "/var/lib/grafana", "/qdrant/storage", "/var/lib/cassandra", "/var/lib/clickhouse",
-  ]
-  private static let dataVariables = ["PERSISTENCE_DATA_PATH", "PGDATA", "ETCD_DATA_DIR"]
-
-  /// Whether a mount is a server's data folder, by its path or by a variable such as `PGDATA`.
+  /// Whether a mount holds the data of a server, which only one process may use.
   private func holdsData(_ mount: ContainerMount, _ service: String) -> Bool {
-    if Self.dataFolders.contains(where: { mount.destination.hasPrefix($0) }) { return true }
     guard let container = container(of: service) else { return false }
-    if mount.destination == "/data", container.image.contains("redis") { return true }
-    return Self.dataVariables.contains { name in
-      guard let path = container.variable(name), !path.isEmpty else { return false }
-      return path.isWithin(mount.destination)
+    let own = DataCatalog.builtIn.folders(ofImage: container.ownImage).filter(\.isStore)
+    // An image of the user's own may hold any server, and only a name such as `/data` says nothing.
+    return (own.isEmpty ? DataCatalog.builtIn.stores : own).contains { store in
+      if let set = store.variable.flatMap(container.variable), !set.isEmpty {
+        return set.isWithin(mount.destination)
+      }
+      return own.isEmpty
+        ? store.path != "/data" && mount.destination.isWithin(store.path)
+        : mount.destination.isWithin(store.path)
+          || container.mount(holding: store.path) == mount
     }
   }
 

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 package import Findings
 package import Health
 import Rules

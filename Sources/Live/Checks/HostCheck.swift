@@ -37,12 +37,21 @@ struct HostCheck {
       // A volume with driver options is mounted on its folder only while a container uses it.
       if hasHostIDs, mount.type == "bind" || container.hasProcess {
         result.status = HostFiles.status(mount.source)
+        if mount.isWritable { result.entries = HostFiles.entries(mount.source) }
       }
       if mount.isWritable { result.space = HostFiles.space(mount.source) }
       if mount.type == "bind", mount.destination == container.workingDirectory {
         result.coversImageFiles = Self.hasFiles(at: mount.destination, in: container.imageLayers)
       }
       if result != PathCheck() { check.paths[mount.destination] = result }
+    }
+    for (path, mount) in container.writtenFoldersBelowMounts where hasHostIDs {
+      let rest = String(path.dropFirst(mount.destination.count))
+      guard HostFiles.hasNoLinks(rest, below: mount.source),
+        let status = HostFiles.status(mount.source + rest)
+      else { continue }
+      check.paths[path, default: PathCheck()].status = status
+      check.paths[path]?.entries = HostFiles.entries(mount.source + rest)
     }
     return check
   }
@@ -59,19 +68,19 @@ struct HostCheck {
     if hasHostIDs {
       check.user = HostFiles.text(folder + "/status").flatMap { ProcessUser(procStatus: $0) }
     }
-    check.engineOpenFiles = number("PPid:", in: folder + "/status").flatMap { parent in
-      number("Max open files", in: "\(proc)/\(parent)/limits")
+    check.engineOpenFiles = HostFiles.numbers(after: "PPid:", in: folder + "/status").last.flatMap {
+      HostFiles.numbers(after: "Max open files", in: "\(proc)/\($0)/limits").last
+    }
+    let processes = HostProcesses(main: folder, proc: proc)
+    check.workers = hasHostIDs ? processes?.workers : nil
+    check.openFiles = processes?.openFiles
+    check.memory = container.limits.memory.flatMap {
+      HostProcesses.memory(of: folder, limit: Int($0), cgroups: "/sys/fs/cgroup")
     }
     for path in container.scratchPaths where HostFiles.hasNoLinks(path, below: folder + "/root") {
       guard let space = HostFiles.space(folder + "/root" + path) else { continue }
       check.paths[path, default: PathCheck()].space = space
     }
-  }
-
-  /// The last number in the line of a file that begins with a name.
-  private func number(_ name: String, in path: String) -> Int? {
-    let line = HostFiles.text(path)?.split(separator: "\n").first { $0.hasPrefix(name) }
-    return line?.split(whereSeparator: \.isWhitespace).compactMap { Int($0) }.last
   }
 
   /// Whether any layer has an entry below a path; nil where a layer cannot be read.

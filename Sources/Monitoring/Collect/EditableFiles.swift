@@ -1,5 +1,6 @@
 import Basics
 import ComposeFile
+import Platform
 import Remedies
 
 #if canImport(FoundationEssentials)
@@ -33,7 +34,7 @@ struct EditableFiles {
           let paths = unused ?? Set(entries(below: nil).map(\.path)).subtracting(sources)
           unused = paths
           guard let meant = MountSource.intended(by: source, among: paths) else { return [] }
-          if kind(of: meant) == .typeRegular { return [(meant, mount.target)] }
+          if kind(of: meant) == .file { return [(meant, mount.target)] }
           source = meant
         }
         return entries(below: source).filter { entry in
@@ -55,9 +56,8 @@ struct EditableFiles {
       || name.hasSuffix(".sh") && (named.contains(name) || name.contains("entrypoint"))
   }
 
-  private func kind(of path: String) -> FileAttributeType? {
-    let attributes = try? FileManager.default.attributesOfItem(atPath: "\(folder)/\(path)")
-    return attributes?[.type] as? FileAttributeType
+  private func kind(of path: String) -> FileMetadata.Kind? {
+    FileSystem.kind(of: "\(folder)/\(path)", followsLinks: false)
   }
 
   /// Whether a path is missing, or is the empty folder that Docker makes of a missing one.
@@ -78,8 +78,8 @@ struct EditableFiles {
       name -> [(path: String, name: String, isFile: Bool)] in
       let entryPath = prefix + name
       let type = kind(of: entryPath)
-      if type == .typeRegular { return [(entryPath, name, true)] }
-      guard type == .typeDirectory else { return [] }
+      if type == .file { return [(entryPath, name, true)] }
+      guard type == .folder else { return [] }
       return [(entryPath, name, false)]
         + (depth + 1 < Self.maxDepth ? entries(below: entryPath, depth: depth + 1) : [])
     }

@@ -1,4 +1,5 @@
 import BuiltInPatterns
+import Platform
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -44,28 +45,18 @@ package struct PatternFolder: Sendable {
 
   /// Whether a path is a folder; nil when nothing is there.
   package static func isFolder(_ path: String) -> Bool? {
-    attributes(path, followsLinks: true).map { $0.type == .typeDirectory }
-  }
-
-  private static func attributes(_ path: String, followsLinks: Bool)
-    -> (type: FileAttributeType?, size: Int)?
-  {
-    guard !path.isEmpty else { return nil }
-    let target = followsLinks ? URL(filePath: path).resolvingSymlinksInPath().path : path
-    return (try? FileManager.default.attributesOfItem(atPath: target)).map {
-      ($0[.type] as? FileAttributeType, Int(clamping: $0[.size] as? UInt64 ?? 0))
-    }
+    FileSystem.kind(of: path).map { $0 == .folder }
   }
 
   /// Reads the file or folder at `path`, which has the `names` below the top folder.
   private mutating func read(_ path: String, _ names: [String]) {
     // A link of a project could lead to any file of this machine, which messages would then quote.
-    let attributes = Self.attributes(path, followsLinks: !isOfProject)
-    if attributes?.type == .typeDirectory { return readFolder(path, names) }
-    if attributes?.type == .typeSymbolicLink { return report(path, "not read: it is a link") }
+    let attributes = try? FileMetadata(path: path, followsLinks: !isOfProject)
+    if attributes?.kind == .folder { return readFolder(path, names) }
+    if attributes?.kind == .link { return report(path, "not read: it is a link") }
     if path.hasSuffix(".yml") { return report(path, "name it .yaml") }
     guard path.hasSuffix(".yaml") else { return }
-    guard let attributes, attributes.type == .typeRegular else {
+    guard let attributes, attributes.kind == .file else {
       return report(path, "cannot be read")
     }
     guard attributes.size <= min(bytesLeft, PatternFile.maxBytes) else {

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Findings
 import YAML
 
@@ -45,9 +46,7 @@ package struct RuleFile: Sendable {
     reader.checkKeys(root, Self.keys, of: "a file of rules", tolerating: RuleReader.formerKeys)
     if let name = root["product"].flatMap({ reader.text($0, "product") }) {
       reader.product = name
-      let data = (root["data"]?.items ?? []).compactMap { node in
-        node["path"]?.text.map { ProductFacts.DataFolder(path: $0, owner: node["uid"]?.text) }
-      }
+      let data = (root["data"]?.items ?? []).compactMap(DataFolder.init)
       let images = (root["images"]?.items ?? []).compactMap { $0.text?.lowercased() }
       product = ProductFacts(name: name, images: images, data: data)
     } else if id.hasPrefix("products/") || root["images"] != nil {

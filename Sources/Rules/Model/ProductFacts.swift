@@ -1,13 +1,8 @@
+package import BuiltInPatterns
 import Findings
 
 /// The images of a product and the folders in which it keeps its data.
 package struct ProductFacts: Equatable, Sendable {
-  /// A folder with data, and the user that it must belong to.
-  package struct DataFolder: Equatable, Sendable {
-    package var path: String
-    package var owner: String?
-  }
-
   package var name: String
   /// Names of images without tags, in lower case.
   package var images: [String]
@@ -15,7 +10,7 @@ package struct ProductFacts: Equatable, Sendable {
 
   /// Whether an image, named without its tag, is one of this product or a mirror of one.
   func has(image name: String) -> Bool {
-    images.contains { name == $0 || name.hasSuffix("/" + $0) }
+    images.contains { DataCatalog.isImage(name, $0) }
   }
 
   /// Whether a service that runs these images may have a version within a range.
@@ -24,7 +19,7 @@ package struct ProductFacts: Equatable, Sendable {
   /// Kafka 3.6.
   func mayRun(_ range: VersionRange, in serviceImages: [String]) -> Bool {
     guard let main = images.first?.split(separator: "/").last else { return true }
-    let own = serviceImages.filter { Self.withoutTag($0).split(separator: "/").last == main }
+    let own = serviceImages.filter { DataCatalog.withoutTag($0).split(separator: "/").last == main }
     return own.isEmpty || own.contains { Self.tag(of: $0, mayBeIn: range) }
   }
 
@@ -33,17 +28,5 @@ package struct ProductFacts: Equatable, Sendable {
     let name = image.prefix { $0 != "@" }.split(separator: "/").last ?? ""
     let tag = String(name.drop { $0 != ":" }.dropFirst().prefix { $0 != "-" })
     return range.admits(tag) || range.admits(tag + ".9999")
-  }
-
-  /// `docker.io/library/postgres:17@sha256:…` is `postgres`.
-  static func withoutTag(_ image: String) -> String {
-    var name = Substring(image.lowercased())
-    if let digest = name.firstIndex(of: "@") { name = name[..<digest] }
-    let last = name.lastIndex(of: "/") ?? name.startIndex
-    if let tag = name[last...].firstIndex(of: ":") { name = name[..<tag] }
-    for prefix in ["docker.io/", "library/"] where name.hasPrefix(prefix) {
-      name = name.dropFirst(prefix.count)
-    }
-    return String(name)
   }
 }

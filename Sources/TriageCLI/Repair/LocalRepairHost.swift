@@ -57,18 +57,18 @@ struct LocalRepairHost: RepairHost {
   private func write(_ bytes: [UInt8], to path: String) throws {
     // The file behind a link is the one that is replaced.
     let path: String = URL(filePath: path).resolvingSymlinksInPath().path(percentEncoded: false)
-    let old = (try? FileManager.default.attributesOfItem(atPath: path)) ?? [:]
+    let old = try? FileMetadata(path: path)
     do {
       try NewFile.write(bytes, to: path, isPrivate: true)
     } catch {
       throw RepairError.failed("\(path) cannot be written: \(error.reason)")
     }
+    guard let old else { return }
     // Only root can give a file away, and only root has taken it.
-    let owner = old.filter { [.ownerAccountID, .groupOwnerAccountID].contains($0.key) }
-    try? FileManager.default.setAttributes(owner, ofItemAtPath: path)
-    if let mode = old[.posixPermissions] {
-      try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: path)
-    }
+    try? FileManager.default.setAttributes(
+      [.ownerAccountID: UInt(old.owner), .groupOwnerAccountID: UInt(old.group)], ofItemAtPath: path)
+    try FileManager.default.setAttributes(
+      [.posixPermissions: UInt(old.mode & 0o7777)], ofItemAtPath: path)
   }
 
   func rename(_ path: String, to newPath: String) throws {

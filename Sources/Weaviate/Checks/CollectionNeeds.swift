@@ -37,11 +37,15 @@ package struct CollectionNeeds {
   private var endpoints: [Finding] {
     collections.prefix(200).flatMap { collection in
       collection.modules.flatMap { module -> [Finding] in
-        guard let key = module.endpointKey, let url = module.url else { return [] }
+        // Without an endpoint, the modules for Ollama call the node's own container.
+        let isOllama = module.name.hasSuffix("-ollama")
+        guard let url = module.url ?? (isOllama ? "http://localhost:11434" : nil) else { return [] }
+        let key = module.endpointKey ?? "apiEndpoint"
         let authority = url.split(separator: "/").dropFirst().first ?? ""
         let host = String(authority.split(separator: "@").last?.prefix { $0 != ":" } ?? "")
         let values: [String: [String]] = [
-          "collection": [collection.name], "object": [key], "peer": [host],
+          "collection": [collection.name], "object": [key], "peer": [host], "module": [module.name],
+          "url": [url],
           "model": module.model.map { [$0] } ?? [],
         ]
         let setting = "\(key) of \(module.name) in \(collection.name)"

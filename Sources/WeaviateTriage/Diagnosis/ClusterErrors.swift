@@ -18,6 +18,25 @@ enum ClusterErrors {
       + WeaviateErrorSettings(project, logged: logged, readFile: evidence.readFile).findings
   }
 
+  /// The findings without the data paths of nodes that never started, because of quotes in values.
+  ///
+  /// A path with quotes lies on no volume, and such a container holds nothing to be saved.
+  static func withoutUnusedDataPaths(_ findings: FindingSet, _ evidence: StackEvidence)
+    -> FindingSet
+  {
+    guard let project = evidence.project, findings.contains("compose/quotes-in-value") else {
+      return findings
+    }
+    let refused = WeaviateErrorSettings(project, logged: findings, readFile: evidence.readFile)
+      .quotedValues.filter { $0.values["object"]?.contains("PERSISTENCE_DATA_PATH") == true }
+      .compactMap(\.subject)
+      .filter { findings.finding("weaviate/startup/serving", about: $0) == nil }
+    return FindingSet(
+      findings.all.filter {
+        $0.id != NodeDataPath.notOnVolume.id || $0.subject.map(refused.contains) != true
+      })
+  }
+
   /// The findings without downgrades that touched no data, and with those that were reverted.
   static func correctingDowngrades(_ findings: FindingSet, _ engine: EngineRecords) -> FindingSet {
     FindingSet(

@@ -94,6 +94,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       findings = HistoryChecks.applied(to: findings, reading.cluster, reading.placement, logs: logs)
     }
     findings.merge(FindingSet(NodeContainers(evidence.engine, layout, findings).findings))
+    findings = ClusterErrors.withoutUnusedDataPaths(findings, evidence)
     answer = ClusterAnswer(findings, reading.cluster)
     return ClusterErrors.correctingDowngrades(findings, evidence.engine)
   }

@@ -33,7 +33,21 @@ import Testing
   private static let keysOn = "AUTHENTICATION_APIKEY_ENABLED: 'true'"
   private static let oneKey = "\(keysOn), AUTHENTICATION_APIKEY_ALLOWED_KEYS: a"
 
+  private static func backups(in path: String) -> String {
+    """
+    services:
+      w:
+        image: semitechnologies/weaviate:1.32.5
+        volumes: [./backups:/saved, ./other:/other]
+        environment: {BACKUP_FILESYSTEM_PATH: \(path)}
+    """
+  }
+
   static let cases: [Case] = [
+    Case(
+      error: "request/backup-id-unknown", file: backups(in: "/tmp/b"),
+      fixes: ["w.BACKUP_FILESYSTEM_PATH=/saved"]),
+    Case(error: "request/backup-id-unknown", file: backups(in: "/other"), fixes: []),
     Case(
       error: "auth/keys-invalid", file: CheckCase.single(oneKey),
       fixes: ["w.AUTHENTICATION_APIKEY_USERS=user"]),

@@ -11,7 +11,7 @@ extension WeaviateErrorSettings {
 
   var accessFindings: [Finding] {
     nodes(errors("auth/keys-invalid")).compactMap(keyLists) + keysOff + clientKeys
-      + nodes(errors("auth/forbidden", "auth/denied")).compactMap(permissions)
+      + nodes(errors("auth/forbidden", "auth/denied")).compactMap(permissions) + roles
   }
 
   private func keyLists(_ node: WeaviateNode) -> Finding? {
@@ -86,6 +86,33 @@ extension WeaviateErrorSettings {
         && ["KEY", "TOKEN"].contains(where: name.hasSuffix)
     }
     return keys.count == 1 ? keys[0] : nil
+  }
+
+  /// The user and the permission that no role of it has.
+  private var roles: [Finding] {
+    let errors = errors("auth/forbidden", "auth/denied")
+    let users = Set(errors.flatMap { $0.values["user"] ?? [] }).sorted()
+    guard let user = users.first,
+      let node = nodes(errors).first(where: {
+        $0.isOn("AUTHORIZATION_RBAC_ENABLED") || $0.isOn("AUTHORIZATION_ENABLE_RBAC")
+      }), permissions(node) == nil
+    else { return [] }
+    // `create_data [[Domain: data, Collection: Policy, Tenant: *]]`
+    let lacking = errors.flatMap { $0.values["permission"] ?? [] }.map { text -> String in
+      let action = text.prefix { $0.isLetter || $0 == "_" }
+      let collection = text.firstRange(of: "Collection: ").map {
+        text[$0.upperBound...].prefix { $0.isLetter || $0.isNumber || $0 == "_" }
+      }
+      return collection.flatMap { $0.isEmpty ? nil : "\(action) on \($0)" } ?? String(action)
+    }
+    let permission = users.count == 1 ? lacking.first : nil
+    var found = finding(
+      "role", node.service, "No role of \(user) allows \(permission ?? "its request")",
+      objects: ["AUTHORIZATION_RBAC_ENABLED"])
+    found.values["object"] = [user]
+    found.values["user"] = [user]
+    found.values["needed"] = [permission ?? "its request"]
+    return [found]
   }
 
   /// Only a misspelled list is corrected: to grant a right is the owner's decision.

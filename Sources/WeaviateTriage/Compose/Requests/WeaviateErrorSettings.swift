@@ -24,7 +24,7 @@ struct WeaviateErrorSettings {
 
   /// The findings, with ids below `compose/weaviate/for-error/`.
   var findings: [Finding] {
-    clusters.isEmpty ? [] : accessFindings + moduleFindings + limitFindings
+    clusters.isEmpty ? [] : accessFindings + moduleFindings + limitFindings + placeFindings
   }
 
   // MARK: Errors

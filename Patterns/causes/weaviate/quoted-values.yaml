@@ -1,0 +1,49 @@
+title: The values of variables contain their quotes
+explanation: >-
+  In the list form of environment, everything behind the equals sign is the value, quotes too. That
+  concerns {compose/weaviate/for-error/quotes:object}.
+prior: normal
+class: setting-invalid
+applies-to: weaviate
+evidence:
+  - finding: weaviate/startup/config-invalid
+    strength: always
+    decisive: true
+  - finding: compose/weaviate/for-error/quotes
+    strength: always
+    leak: specific
+  - finding: container/restart-loop
+    strength: usually
+  - finding: weaviate/api/unreachable
+    strength: usually
+    leak: common
+requires: [compose/weaviate/for-error/quotes]
+over-when: [weaviate/api/whole]
+leads-to: [weaviate/raft-expect-unmet]
+explains: [weaviate/startup/*, weaviate/module/*, weaviate/gossip/*, weaviate/raft/*]
+remedy:
+  title: Remove the quotes
+  danger: >-
+    If a node has worked with quotes in CLUSTER_HOSTNAME, leave those: its data knows it by that name.
+  apply-fixes-of: [compose/weaviate/for-error/quotes]
+  steps:
+    - do: Remove the quotes from the values
+      set: {}
+    - do: Start the nodes with the new settings; their volumes are kept
+      command: |-
+        {compose} up -d
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Fill the replicas
+      when: [weaviate/api/one-leader]
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
+      command: '{cluster:fill} --yes'
+      otherwise: []
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
+      otherwise: []
+source: https://github.com/weaviate/weaviate/issues/5352

@@ -1,0 +1,38 @@
+import Docker
+import TestSupport
+import Testing
+
+@testable import Live
+
+@Suite struct HostProcessesTests {
+  private let folder: TemporaryFolder
+
+  init() throws { folder = try TemporaryFolder() }
+
+  @Test func theWorkersAreTheProcessesWithoutChildren() throws {
+    for (pid, uid, children) in [(1, 0, "2 3 "), (2, 33, ""), (3, 33, ""), (4, 5, "")] {
+      try folder.write("\(pid)/task/\(pid)/children", children)
+      try folder.write("\(pid)/status", "Uid:\t\(uid)\t\(uid)\nGid:\t\(uid)\t\(uid)\n")
+    }
+    let processes = HostProcesses(main: folder.path + "/1", proc: folder.path)
+    #expect(processes?.workers == [ProcessUser(uid: 33, gid: 33)])
+  }
+
+  @Test func aKernelThatListsNoChildrenShowsNoWorkers() {
+    #expect(HostProcesses(main: folder.path + "/1", proc: folder.path) == nil)
+  }
+
+  @Test(arguments: [
+    ("0::/box", "box/memory.current", "box/memory.stat", ""),
+    ("4:memory:/box\n0::/", "memory/box/memory.usage_in_bytes", "memory/box/memory.stat", "total_"),
+  ])
+  func theFileCacheIsNotCountedAsUsed(group: String, usage: String, stat: String, prefix: String)
+    throws
+  {
+    try folder.write("1/cgroup", group)
+    try folder.write(usage, "1000\n")
+    try folder.write(stat, "\(prefix)inactive_file 500\n\(prefix)active_file 200\n")
+    let use = HostProcesses.memory(of: folder.path + "/1", limit: 1000, cgroups: folder.path)
+    #expect(use == LimitUse(used: 300, limit: 1000))
+  }
+}
