@@ -118,6 +118,24 @@ import Testing
     #expect(ids(error) == expected)
   }
 
+  @Test(
+    arguments: [
+      ("nodered/node-red", 1000, 0o755, 0, true), ("nodered/node-red", 0, 0o755, 0, false),
+      ("nodered/node-red", 1000, 0o775, 0, false), ("nodered/node-red", 1000, 0o755, 1000, false),
+      ("acme/shop", 1000, 0o755, 0, false),
+    ] as [(String, UInt32, UInt32, UInt32, Bool)])
+  mutating func aClosedDataFolderNeedsNoLogLine(
+    image: String, worker: UInt32, mode: UInt32, entryOwner: UInt32, isFault: Bool
+  ) {
+    api.image = image
+    check.workers = [ProcessUser(uid: worker, gid: worker)]
+    var folder = PathCheck()
+    folder.status = FileStatus(isFolder: true, uid: 0, gid: 0, mode: mode)
+    folder.entries = [FileStatus(isFolder: true, uid: entryOwner, gid: 0, mode: 0o755)]
+    check.paths["/data"] = folder
+    #expect(ids() == (isFault ? ["check/data-not-writable"] : []))
+  }
+
   @Test(arguments: [(1020, ["check/open-files-used-up"]), (500, [])])
   mutating func openFilesAreComparedWithTheirLimit(used: Int, expected: [String]) {
     check.openFiles = LimitUse(used: used, limit: 1024)

@@ -8,8 +8,9 @@ extension EngineRecords {
   /// - Parameter findings: The current findings, including those of `connectionFindings`.
   /// - Returns: One finding per id and service.
   package func checkFindings(for findings: [Finding]) -> [Finding] {
+    let denied = permissionFindings(for: findings)
     let list =
-      socketFindings(for: findings) + permissionFindings(for: findings)
+      socketFindings(for: findings) + denied + unwritableDataFindings(besides: denied)
       + spaceFindings(for: findings) + entrypointFindings() + coveredFileFindings()
       + limitFindings(for: findings)
     return FindingSet(list).all

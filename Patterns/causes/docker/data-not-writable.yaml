@@ -1,0 +1,22 @@
+title: 'The workers cannot write to a data folder'
+explanation: >-
+  The program stores its files in {check/data-not-writable:path}. Its workers run as
+  {check/data-not-writable:user}, and the folder
+  belongs to {check/data-not-writable:current-owner}. Such a failure may be shown only to the user who
+  uploads a file, and not logged.
+prior: normal
+class: path-not-permitted
+evidence:
+  - finding: check/data-not-writable
+    strength: always
+    decisive: true
+requires: [check/data-not-writable]
+remedy:
+  title: "Make the workers' user the owner of the folder"
+  steps:
+    - do: 'Make {found.owner} the owner of {mount-data}'
+      operation: change-owner
+      with: ['{found.owner}', '{mount-data}']
+      otherwise:
+        - do: 'Let {found.user} write to {found.path} of {service}: correct its owner and mode'
+source: 'the folders that product files mark as written'
