@@ -2,6 +2,7 @@ import Basics
 import ComposeChecks
 import ComposeFile
 import Findings
+import StackModel
 
 /// Errors that come from a setting which names the wrong folder or host, or has quotes.
 extension WeaviateErrorSettings {
