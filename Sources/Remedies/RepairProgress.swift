@@ -4,14 +4,18 @@ package import Findings
 /// The cause that a repair is for, as later analyses name it.
 package struct RepairedCause: Sendable {
   private let id: String
-  private let incident: String?
+  /// The root of its incident, and the services that the repair acts on.
+  private let services: Set<String?>
 
-  package init(id: String, incident: String?) {
+  package init(id: String, incident: String?, repairedServices: [String] = []) {
     self.id = id
-    self.incident = incident
+    services = Set([incident] + repairedServices)
   }
 
-  package func matches(_ cause: CauseScore) -> Bool { cause.id == id && cause.incident == incident }
+  /// Whether a later cause is this one; its incident may now begin at the server, not the client.
+  package func matches(_ cause: CauseScore) -> Bool {
+    cause.id == id && services.contains(cause.incident)
+  }
 }
 
 /// Decides from repeated analyses whether a repair has worked.

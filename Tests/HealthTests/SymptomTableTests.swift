@@ -37,6 +37,12 @@ import Testing
       .logs(.error, at: [3]).logs(.work, at: [16, 19])
   }
 
+  private static func client(endedAt end: Double) -> MadeTimeline {
+    .container("client", .running) {
+      ($0.finished, $0.started) = (MadeTimeline.time(end), MadeTimeline.time(end + 0.3))
+    }
+  }
+
   static let time: [Case] = [
     Case("a job succeeds at its second try", job(startedAt: 16), at: 20, .past, "earlier-run"),
     Case("a job ends after its error", job(startedAt: 0), at: 20, .current, "stuck-at-start"),
@@ -228,6 +234,12 @@ import Testing
     Case(
       "a login of a client that was replaced", server.logs(login, at: [100]), restarted, at: 300,
       .past, "earlier-run-of-client"),
+    Case(
+      "two logins just before the client's restart", server.logs(login, at: [99, 100]),
+      client(endedAt: 100.1), at: 300, .past, "earlier-run-of-client"),
+    Case(
+      "a login of the restarted client", server.logs(login, at: [100]), client(endedAt: 99.9),
+      at: 300, .minor, "single"),
     Case(
       "an error beside failing requests", requests500.logs(.error, at: [99.9, 102]), at: 103,
       .current, "with-failing-requests"),

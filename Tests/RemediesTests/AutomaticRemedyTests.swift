@@ -97,6 +97,15 @@ import Testing
     #expect([0.0, 30].map { progress.observe(faulty, after: $0) } == [nil, outcome])
   }
 
+  @Test(arguments: [("client", true), ("db", true), ("worker", false)])
+  func aCauseStaysTheSameInAServiceThatWasRepaired(root: String, isSame: Bool) {
+    var cause = CauseScore(
+      id: "a/b", confidence: .likely, probability: 1, title: "", explanation: "")
+    cause.incident = root
+    let repaired = RepairedCause(id: "a/b", incident: "client", repairedServices: ["db"])
+    #expect(repaired.matches(cause) == isSame)
+  }
+
   /// The outcome for one verdict every three seconds; the list repeats.
   private static func outcome(_ verdicts: [Assessment.Verdict], lastError: Int64 = 2)
     -> RepairProgress.Outcome?

@@ -7,6 +7,10 @@ struct StackActivity {
   let lastStart: Timestamp?
   /// The latest start of a working container that its restart policy never restarted.
   let lastStartByHand: Timestamp?
+  /// The latest time at which such a container was created, or ended its earlier run.
+  ///
+  /// Unlike a start, which the engine records late, this time precedes every line of the new run.
+  let lastReplacement: Timestamp?
   /// The successful requests of the service that has the most.
   let successes: [Timestamp]
   let lastSuccess: Timestamp?
@@ -25,6 +29,8 @@ struct StackActivity {
       }, uniquingKeysWith: min)
     let neverRestarted = working.compactMap(\.container).filter { $0.restarts == 0 }
     lastStartByHand = neverRestarted.compactMap(\.started).max()
+    lastReplacement = neverRestarted.filter { $0.phase == .running }
+      .flatMap { [$0.created, $0.finished] }.compactMap { $0 }.max()
     lastStart = (working.map(\.log.ready?.time) + [lastStartByHand]).compactMap { $0 }.max()
     readyTimes = working.reduce(into: [:]) { $0[$1.name] = $1.log.ready?.time }
     successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []

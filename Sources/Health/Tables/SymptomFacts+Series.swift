@@ -47,8 +47,9 @@ extension SymptomFacts {
   }
 
   var isBeforeRestartByHand: Bool {
-    service.isRunning && isKnown && symptom.persistence == .attempt
-      && seconds(from: symptom.last.time, to: stack.lastStartByHand) ?? 0 > HealthPolicy.minQuiet
+    guard service.isRunning, isKnown, symptom.persistence == .attempt else { return false }
+    return seconds(from: symptom.last.time, to: stack.lastReplacement) ?? 0 > 0
+      || seconds(from: symptom.last.time, to: stack.lastStartByHand) ?? 0 > HealthPolicy.minQuiet
   }
 
   var isBeforeRestart: Bool {

@@ -72,7 +72,8 @@ struct FixSession {
       // The files are compared again, since the prompt may have waited a long time.
       try edit(try files(of: remedy, site), remedy, site)
       let cause = RepairedCause(
-        id: remedy.cause, incident: diagnosis.cause(ofRemedy: index)?.incident)
+        id: remedy.cause, incident: diagnosis.cause(ofRemedy: index)?.incident,
+        repairedServices: remedy.operations.map(\.service.service))
       tried.append(cause)
       let failure = run(remedy.operations, site)
       guard !Interruption.isRequested else { return interrupted(failure == nil ? nil : remedy) }
