@@ -12,6 +12,9 @@ package struct StackEvidence {
   package var notices: [String] = []
   package var engine = EngineRecords()
   package var project: ComposeProject?
+  /// The project as it was read, also if no service of it could be.
+  package var writtenProject: ComposeProject?
+  var workspace: Workspace?
   /// The product analyzer, with the API responses that it has read.
   package var product: any ProductAnalyzer
   /// Compose's own output, by file.

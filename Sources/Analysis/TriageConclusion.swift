@@ -79,6 +79,8 @@ package struct TriageConclusion {
       inputs: (evidence.inputs + pass.inputs).sorted { $0.path < $1.path })
     report.decisive = Self.decisive(assessed, for: assessment, evidence.project)
     report.assessment.refineCauses(by: Array(assessed.decisive.values))
+    Self.revise(
+      &report, notices: &notices, by: ObservedStack(evidence, base.stack, assessed, ignored))
     report.troubles = pass.logs.compactMap { log in
       log.troubles.map { TriageReport.Troubles(service: log.service, histogram: $0) }
     }
@@ -131,8 +133,8 @@ package struct TriageConclusion {
     let engine = evidence.engine
     var findings = FindingSet(engine.findings())
     guard let project = evidence.project else { return findings }
-    findings.merge(
-      evidence.product.composeChecks.findings(in: project, readFile: evidence.readFile))
+    let checked = evidence.product.composeChecks.findings(in: project, readFile: evidence.readFile)
+    findings.merge(FindingSet(checked.all.filter { !Self.isSetByShell($0, evidence) }))
     let inspections = engine.inspections.values
     let misplaced = DataBesideVolume.findings(
       in: project, library, inspections: inspections, readFile: evidence.readFile)

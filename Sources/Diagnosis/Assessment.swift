@@ -86,6 +86,8 @@ package struct CauseScore: Equatable, Sendable {
   package var service: String?
   /// The root of the incident that the cause explains.
   package var incident: String?
+  /// Sentences about this stack that belong to the title.
+  package var facts: [String] = []
 
   /// Whether it is likely or confirmed.
   var isAccepted: Bool { confidence > .possible }
@@ -105,6 +107,10 @@ package struct Risk: Equatable, Sendable {
   package var id: String
   package var explanation: String
   package var evidence: [String] = []
+  /// The command that ends it, where one does.
+  package var command: String?
+  /// Whether it is an edit that has not taken effect, which also matters beside a fault.
+  package var isPending = false
 }
 
 /// A fault that ended before the evidence does.

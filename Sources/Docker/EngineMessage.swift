@@ -63,7 +63,7 @@ package struct EngineMessage: Equatable, Sendable {
     return nil
   }
 
-  private static func withoutColours(_ text: String) -> String {
+  package static func withoutColours(_ text: String) -> String {
     guard text.contains("\u{1B}") else { return text }
     var plain = ""
     var isEscape = false

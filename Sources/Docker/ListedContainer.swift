@@ -11,6 +11,8 @@ package struct ListedContainer: Equatable, Sendable {
   package var project: String?
   /// The folder of the project's compose file; nil if unknown.
   package var folder: String?
+  /// The published ports as Docker lists them: `0.0.0.0:80->80/tcp, :::80->80/tcp`.
+  package var ports = ""
   /// Whether `docker compose run` made it, beside the service's own containers.
   package var isOneOff = false
   /// running, exited, restarting, created, paused, dead; empty when not understood.
@@ -109,6 +111,7 @@ package struct ListedContainer: Equatable, Sendable {
     service = json["Service"].text ?? Self.label("service", in: labels) ?? ""
     project = json["Project"].text ?? Self.label("project", in: labels)
     folder = Self.label("project.working_dir", in: labels)
+    ports = json["Ports"].text ?? ""
     isOneOff = Self.isOneOff(name)
     text = json["Status"].text ?? json["State"].text ?? ""
     self.line = line

@@ -9,6 +9,8 @@ package struct Redactor: Sendable {
   /// Names of services, nodes and collections, which are not redacted.
   private var names: Set<String>
   private let hidesAddresses: Bool
+  /// Whether the user names in home folders are hidden; set it before the first text.
+  package var hidesUsers = true
   /// Whether pseudonyms are numbered per kind.
   private let isNumbered: Bool
   /// The kind of every secret that was recognised, whether it was hidden yet or not.
@@ -180,7 +182,7 @@ package struct Redactor: Sendable {
   private func spans(in bytes: [UInt8]) -> [SecretSpan] {
     let secrets = SecretScanner.spans(in: bytes).filter { span in
       guard span.kind == .user else { return !isCount(span.range, in: bytes) }
-      return !names.contains(String(decoding: bytes[span.range], as: UTF8.self))
+      return hidesUsers && !names.contains(String(decoding: bytes[span.range], as: UTF8.self))
     }
     return hidesAddresses ? SecretSpan.merged(secrets + PublicAddress.spans(in: bytes)) : secrets
   }

@@ -56,6 +56,17 @@ private final class ReportRedaction {
       hide(&line.context)
       update(&line.also, hide)
     }
+    update(&report.code) { code in
+      hide(&code.error)
+      hide(&code.path)
+      hide(&code.file)
+      hide(&code.text)
+    }
+    update(&report.changes) { change in
+      hide(&change.name)
+      update(&change.lines) { hide(&$0.text) }
+    }
+    hide(&report.folder)
     update(&report.unexplained) { line in
       hide(&line.template)
       hide(&line.sample)
@@ -166,7 +177,10 @@ private final class ReportRedaction {
       hide(&cause.title)
       hide(&cause.because)
     }
-    update(&assessment.risks) { hide(&$0.explanation) }
+    update(&assessment.risks) { risk in
+      hide(&risk.explanation)
+      if holdsHiddenValue(risk.command) { risk.command = nil }
+    }
     update(&assessment.recovered) { hide(&$0.explanation) }
     update(&assessment.remedies, redact)
     update(&assessment.timeline) { entry in
@@ -189,6 +203,7 @@ private final class ReportRedaction {
     hide(&cause.title)
     hide(&cause.explanation)
     hide(&cause.missing)
+    hide(&cause.facts)
     hide(&cause.objects)
     update(&cause.subjects, hideTenant)
     update(&cause.rivals) { hide(&$0.separatedBy) }

@@ -133,6 +133,14 @@ package struct TriageReport: Sendable {
   package var findings: [Finding]
   /// The decisive log line of each broken service, the most important first.
   package var decisive: [DecisiveLine] = []
+  /// Where the errors of those lines were raised, at most one for each service.
+  package var code: [CodeLocation] = []
+  /// What changed before the incidents began, the newest first for each root.
+  package var changes: [RecentChange] = []
+  /// Whether the input was a running stack, so that no file has the quoted lines.
+  package var isLive = false
+  /// The project folder, to which paths and commands are relative; nil if it is not known.
+  package var folder: String?
   package var unexplained: [Unexplained]
   /// The histograms of the services that logged a warning or an error.
   package var troubles: [Troubles] = []

@@ -79,6 +79,11 @@ package enum CommandLineProgram {
     if word.hasPrefix("-") || word.contains("/") || FileManager.default.fileExists(atPath: word) {
       return true
     }
+    let folder = FileManager.default.currentDirectoryPath
+    if AnalyzeInput.isService(word, of: ProjectChoice(from: folder, terminal.environment), terminal)
+    {
+      return true
+    }
     // A mistyped command should not query the engine.
     guard Spelling.hint(word, among: CommandRegistry.firstWords).isEmpty,
       AnalyzeInput.mayBeName(word)

@@ -18,7 +18,7 @@ import Testing
     let url = folder.url
     var evidence = StackEvidence(product: WeaviateAnalyzer())
     evidence.readFile = { (try? Data(contentsOf: url.appending(path: $0))).map(Array.init) }
-    evidence.project = ComposeProject(readFile: evidence.readFile)
+    evidence.writtenProject = ComposeProject(readFile: evidence.readFile)
     return ProjectMembers.all(of: evidence, folder: url.appending(path: "").path())
       .filter { $0.name != "compose.yaml" }
   }

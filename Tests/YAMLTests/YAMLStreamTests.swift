@@ -47,7 +47,7 @@ struct YAMLStreamTests {
   @Test(
     arguments: [
       // The position of each error is marked by ‸.
-      ("a:\n  b: c\n   d‸: e\n", "one line"),
+      ("a:\n  b: c\n   d‸: e\n", "continues the value of line 2"),
       ("a:\n    b: c\n  ‸d: e\n", "indented by 2 spaces, the entries around it by 0"),
       ("a: b‸: c\n", "inside a value"),
       ("a:\n\t‸b: c\n", "tab"),

@@ -46,6 +46,11 @@ struct AssessedFindings {
     FindingSet(all.all.filter { !background.contains($0) && !isIgnored($0) })
   }
 
+  /// The stack traces in the log of each service.
+  var traces: [String: [(error: Evidence, trace: StackTrace)]] {
+    timelines.logs.mapValues(\.traces)
+  }
+
   /// The findings that are not resolved.
   var current: [Finding] { weighed.all.filter { !ended.contains($0) } }
 

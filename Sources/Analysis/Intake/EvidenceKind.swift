@@ -1,3 +1,4 @@
+import Failures
 import Basics
 import Docker
 import LogStream
@@ -16,6 +17,8 @@ package enum EvidenceKind: Equatable {
   case apiResponse
   /// The results of the checks of a running stack, as `collect` saves them.
   case checks
+  /// What `collect` saw in the project folder.
+  case workspace
   /// Not evidence by itself; compose checks may still look into it.
   case other(why: String)
   case empty
@@ -33,6 +36,7 @@ package enum EvidenceKind: Equatable {
     case .composeOutput: "compose-output"
     case .apiResponse: "weaviate-api"
     case .checks: "checks"
+    case .workspace: "workspace"
     case .other: "other"
     case .empty: "empty"
     }
@@ -112,6 +116,12 @@ package enum EvidenceKind: Equatable {
     }
   }
 
+  /// Files of a project that have no ending and are no logs.
+  private static let buildFiles: Set<String> = [
+    "dockerfile", "containerfile", "makefile", "gemfile", "rakefile", "procfile", "pipfile",
+    "license", "readme",
+  ]
+
   private static let unknownJSON = "JSON of no known kind"
   private static let unknown = "not a log, a compose file or an answer of the engine or the API"
 
@@ -136,6 +146,7 @@ package enum EvidenceKind: Equatable {
     let start = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }.prefix(200)
     guard start.first == "{" else { return nil }
     if ChecksFile.begins(String(start)) { return .checks }
+    if Workspace.begins(start) { return .workspace }
     let isOwn = ["\"schema\": \"logtriage.", "\"schema\":\"logtriage."].contains(
       where: start.contains)
     return isOwn ? .other(why: "a report of logtriage: name the logs that it was made of") : nil
@@ -218,8 +229,10 @@ package enum EvidenceKind: Equatable {
     if isPrefixed(text) { return .composeLog }
     let isLogName =
       [".log", ".txt", ".out", ".err", ".jsonl", ".ndjson"].contains { lower.contains($0) }
-      || !lower.contains(".")
+      || !lower.contains(".") && !buildFiles.contains(lower)
     if lower.hasSuffix(".json"), startsLikeResponse(text) { return .apiResponse }
+    let ending = lower.split(separator: ".").dropFirst().last.map(String.init) ?? ""
+    if StackFrame.fileEndings.contains(ending) { return .other(why: "source code") }
     if isLogName || isNamed { return .log }
     if lower.hasSuffix(".json") { return .other(why: unknownJSON) }
     return .other(why: unknown)
@@ -250,7 +263,13 @@ package enum EvidenceKind: Equatable {
             && ["Creat", "Start", "Recreat"].contains { line.contains($0) })
           || (line.hasPrefix(" Network ") && line.contains("Creat"))
       }
-    return progress.count >= 2
+    return progress.count >= 2 || lines.prefix(8).map(Substring.init).contains(where: beginsBuild)
+  }
+
+  /// Whether a line is among the first of a build, by BuildKit or by the earlier builder.
+  private static func beginsBuild(_ line: Substring) -> Bool {
+    line.hasPrefix("Step 1/") && line.contains(" : ") || line.hasPrefix("#1 [")
+      || line.hasPrefix("#0 building with ") || line.hasPrefix(" > [") && line.hasSuffix(":")
   }
 
   /// Whether most lines have a compose prefix, as in `web-1  | ready`.

@@ -26,10 +26,17 @@ package struct EvidenceReader {
     let (engine, folders) = engineRecords(&evidence.inputs, &evidence.problems)
     evidence.now = intake.engineTime
     evidence.composeOutput = intake.files(.composeOutput).compactMap { file in
-      (try? file.contents(limit: Self.maxOutputBytes)).map { (file.path, $0.bytes) }
+      (try? file.contents(limit: Self.maxOutputBytes)).map { contents in
+        // A build writes colour codes even into a pipe.
+        let text = EngineMessage.withoutColours(String(decoding: contents.bytes, as: UTF8.self))
+        return (file.path, Array(text.utf8))
+      }
     }
-    evidence.project = composeProject(
-      ProjectLabels(engine.inspections.values), &evidence.inputs, &evidence.notices)
+    evidence.workspace = workspace
+    evidence.inputs += intake.files(.workspace).map { used($0, $0.entry.size) }
+    let labels = ProjectLabels(engine.inspections.values, planned: evidence.workspace?.planned)
+    evidence.writtenProject = writtenProject(labels, &evidence.inputs, &evidence.notices)
+    evidence.project = evidence.writtenProject.flatMap { $0.services.isEmpty ? nil : $0 }
     let home =
       evidence.project?.mainFiles.first.flatMap(folders.project)
       ?? HomeProject.name(engine.inspections.values, evidence.project)
@@ -42,6 +49,14 @@ package struct EvidenceReader {
     evidence.inputs += read.inputs
     evidence.problems += read.problems
     return (evidence, folders)
+  }
+
+  /// What was seen in the project folder; nil beside the bundles of several projects.
+  private var workspace: Workspace? {
+    let files = intake.files(.workspace)
+    guard files.count == 1, let bytes = try? files[0].contents(limit: Self.maxFileBytes).bytes
+    else { return nil }
+    return Workspace(json: bytes)
   }
 
   /// The files that hold saved API responses; that of a readiness request is empty.
@@ -155,13 +170,20 @@ package struct EvidenceReader {
       (try? ContainerInspection.list(json: file.contents(limit: Self.maxFileBytes).bytes)) ?? []
     }
     var (inputs, problems): ([TriageReport.Input], [String]) = ([], [])
-    guard let project = composeProject(ProjectLabels(containers), &inputs, &problems) else {
+    let labels = ProjectLabels(containers, planned: workspace?.planned)
+    guard let project = composeProject(labels, &inputs, &problems) else {
       return []
     }
     return Set(project.services.flatMap(\.environmentFiles).map(\.path) + project.environmentFiles)
   }
 
   package func composeProject(
+    _ labels: ProjectLabels, _ inputs: inout [TriageReport.Input], _ problems: inout [String]
+  ) -> ComposeProject? {
+    writtenProject(labels, &inputs, &problems).flatMap { $0.services.isEmpty ? nil : $0 }
+  }
+
+  private func writtenProject(
     _ labels: ProjectLabels, _ inputs: inout [TriageReport.Input], _ problems: inout [String]
   ) -> ComposeProject? {
     let files = intake.files(.composeFile)
@@ -193,7 +215,7 @@ package struct EvidenceReader {
     }
     for file in intake.files(.environmentFile) { inputs.append(used(file, file.entry.size)) }
     for warning in project.warnings.prefix(20) { problems.append("\(warning)") }
-    return project.services.isEmpty ? nil : project
+    return project
   }
 
   /// The file that compose itself would take, with its override; else the first one.

@@ -18,7 +18,16 @@ package struct ProjectLabels {
   /// The number of containers of each service.
   private let counts: [String: Int]
 
-  package init(_ inspections: [ContainerInspection]) {
+  /// The profiles that the user named.
+  private let namedProfiles: [String]
+
+  /// Reads the labels; `planned` has the user's options, which stand in where there is no container.
+  package init(_ inspections: [ContainerInspection], planned: ComposeInvocation? = nil) {
+    namedProfiles = planned?.profiles ?? []
+    if inspections.isEmpty, let project = planned?.project {
+      (name, invocation, counts) = (project, planned, [:])
+      return
+    }
     let names = Set(inspections.compactMap(\.project))
     name = names.count == 1 ? names.first : nil
     let first = inspections.lazy.compactMap(\.project).first
@@ -35,8 +44,8 @@ package struct ProjectLabels {
 
   /// The profiles that were active, which no label names: one of each service with a container.
   package func profiles(in project: ComposeProject) -> [String] {
-    project.services.filter { counts[$0.name] != nil }.compactMap(\.profiles.first?.value)
-      .distinct().sorted()
+    let running = project.services.filter { counts[$0.name] != nil }
+    return (namedProfiles + running.compactMap(\.profiles.first?.value)).distinct().sorted()
   }
 
   /// The services with more containers than the files say; fewer may be all that was selected.
@@ -54,7 +63,7 @@ package struct ProjectLabels {
         files: files, environment: environment, profiles: profiles,
         environmentFiles: environmentFiles, folder: name ?? folder, readFile: readFile)
     }
-    let project = read([])
+    let project = read(namedProfiles)
     let isComplete = project.services.allSatisfy { $0.isActive || counts[$0.name] == nil }
     return isComplete ? project : read(profiles(in: project))
   }

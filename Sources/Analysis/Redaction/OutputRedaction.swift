@@ -14,6 +14,9 @@ package struct OutputRedaction {
     redactor = Redactor(hidesAddresses: hidesAddresses)
   }
 
+  /// Leaves the user names in home folders readable, for output that stays on the user's screen.
+  package mutating func keepHomeFolders() { redactor.hidesUsers = false }
+
   /// Learns the secrets and the names to keep; call it once per bundle, before redacting.
   package mutating func learn(from reading: BundleReading) {
     redactor.keep(reading.outcome.report.meaningfulNames)

@@ -5,7 +5,7 @@ import StackModel
 /// Reports the parser's warnings: what compose rejects, and what was not read.
 struct ParserWarnings: ComposeCheck {
   static let unreadable = CheckRule(
-    "compose/file-unreadable", "A compose file is no YAML, so compose reads nothing of it.")
+    "compose/file-unreadable", "A compose file is not valid YAML, so compose reads nothing of it.")
   static let keyTwice = CheckRule(
     "compose/key-twice", "A key is written twice in one place, which compose refuses.")
   static let unknownKey = CheckRule(

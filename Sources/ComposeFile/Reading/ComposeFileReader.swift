@@ -20,7 +20,8 @@ struct ComposeFileReader {
     } catch {
       warnings.append(
         ComposeWarning(
-          file: file, line: error.line, column: error.column, message: "no YAML: \(error.message)",
+          file: file, line: error.line, column: error.column,
+          message: "invalid YAML: \(error.message)",
           kind: .unreadable))
       return []
     }

@@ -75,6 +75,8 @@ package struct Remedy: Equatable, Sendable {
   package var edits: [Edit] = []
   /// Whether `fix --apply` can carry out all steps, once no obstacle is left.
   package var isApplicable = false
+  /// Whether its purpose is to bring the user's edits into effect, so that they are no obstacle.
+  package var appliesUsersEdits = false
   /// The edited files with their secrets, for `fix --apply`; a redacted report has none.
   package var files: [EditedFile] = []
 

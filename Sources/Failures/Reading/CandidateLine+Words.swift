@@ -48,9 +48,13 @@ extension UnsafeRawBufferPointer {
   /// The two parts of `bounded`; a text that fits has no `end`.
   fileprivate func ends(_ maxBytes: Int) -> (front: String, end: String?) {
     guard count > maxBytes else { return (String(decoding: self, as: UTF8.self), nil) }
+    let end = SecretCut.text(self, keeping: (count - maxBytes / 2)..<count)
+    // The rest of a Python frame has lost its indent, and would pass for the traceback's error.
+    let lines = end.split(separator: "\n", omittingEmptySubsequences: false).dropFirst()
+    let isInTraceback = lines.prefix(3).contains { $0.hasPrefix("  File \"") }
     return (
       SecretCut.text(self, keeping: 0..<(maxBytes / 2)),
-      SecretCut.text(self, keeping: (count - maxBytes / 2)..<count)
+      isInTraceback ? lines.joined(separator: "\n") : end
     )
   }
 }

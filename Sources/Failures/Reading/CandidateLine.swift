@@ -36,6 +36,8 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   package var gaps: ClosedRange<Int64>?
   /// The ids of the signatures that match its first record.
   package var signatures: [String]?
+  /// The innermost frame of the program's own code, where `messageText` may have lost it.
+  var innermostFrame: StackFrame?
   /// Its last occurrences, and the time of the first where `time` is that of a later one.
   ///
   /// `FailureTally.suspects` fills both; they are not stored.
@@ -46,7 +48,7 @@ package struct CandidateLine: Codable, Equatable, Sendable {
     case source, line, lastLine, time, isHarmless, written, count, first, last
     case recordLevel = "loudness"
     case messageText = "said"
-    case lastTime, gaps, signatures, lineOffsets
+    case lastTime, gaps, signatures, lineOffsets, innermostFrame
   }
 
   static let maxWrittenLength = 600

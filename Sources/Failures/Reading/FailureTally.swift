@@ -172,6 +172,7 @@ package struct FailureTally: Codable, Sendable {
       lineOffsets: record.lineOffsets,
       maxLength: isOneOfMany ? LastLines.maxLength : CandidateLine.maxMessageLength)
     line.signatures = signatures
+    line.innermostFrame = StackFrame.innermost(ofLong: record.message)
     failures.keep(kind, line, maxCount: maxKinds)
   }
 

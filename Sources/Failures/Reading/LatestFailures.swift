@@ -15,6 +15,7 @@ struct LatestFailures: Sendable {
     mutating func overwrite(with record: FailureTally.Input, number: Int, signatures: [String]) {
       line.reset(to: record, number: number)
       line.signatures = signatures
+      line.innermostFrame = StackFrame.innermost(ofLong: record.message)
       (reasons, lineOffsets) = (record.reasons, record.lineOffsets)
       // A little more of the front and the end than a line keeps.
       let half = CandidateLine.maxMessageLength / 2 + SecretCut.reach

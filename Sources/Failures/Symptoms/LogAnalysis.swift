@@ -47,6 +47,10 @@ package struct LogAnalysis: Sendable {
   /// Whether the log has a ready line, or any line that is no known noise of its product.
   let hasMoreThanNoise: Bool
   private let end: RunEnd
+  /// The stack traces of the most relevant symptoms, each with the line of its error.
+  package private(set) var traces: [(error: Evidence, trace: StackTrace)] = []
+
+  private static let maxTraces = 24
 
   init(_ service: Service, _ tally: FailureTally, _ classifier: LineClassifier) {
     (self.service, self.classifier) = (service, classifier)
@@ -84,7 +88,10 @@ package struct LogAnalysis: Sendable {
       } else {
         indexOfRecord[record] = entries.count
         entries.append(Entry(symptom: symptom(of: line), lines: [line]))
-        entries[entries.count - 1].symptom.place = SourcePlace.of(line, among: suspects)
+        guard entries.count <= Self.maxTraces, let trace = StackTrace(of: line, among: suspects)
+        else { continue }
+        entries[entries.count - 1].symptom.place = trace.place
+        traces.append((line.evidence, trace))
       }
     }
     // A line such as `"GET /failed-jobs HTTP/1.1" 200` is a request, whatever words its path has.

@@ -61,8 +61,6 @@ package struct ServiceFailure: Sendable {
       service: analysis.service.name, evidence: line.evidence, failureClass: line.failureClass,
       objects: line.objects)
     decisive.also = others.map(\.evidence)
-    let place = analysis.entries.first { $0.lines.first?.evidence == line.evidence }?.symptom.place
-    decisive.context = place.map { ["Raised in \($0)"] } ?? []
     return decisive
   }
 

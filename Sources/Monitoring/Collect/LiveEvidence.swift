@@ -1,3 +1,4 @@
+import Diagnosis
 import Analysis
 import Basics
 import ComposeChecks
@@ -18,6 +19,8 @@ package struct LiveEvidence {
   package var bearer: String?
   /// Whether a node that refuses a request gets the key from its own container.
   package var usesContainerKeys = true
+  /// The user's compose options, which stand in for the labels where there is no container.
+  var planned: ComposeInvocation?
 
   package init(environment: [String: String], composeFiles: [String] = []) {
     program = DockerProgram(environment: environment)
@@ -69,7 +72,7 @@ package struct LiveEvidence {
 
   /// The files that the user named, or else those that the containers were made from.
   func projectFiles(_ inspections: [ContainerInspection]) -> LocalProjectFiles? {
-    let labels = ProjectLabels(inspections)
+    let labels = ProjectLabels(inspections, planned: planned)
     return LocalProjectFiles(named: composeFiles, labels) ?? LocalProjectFiles(labels)
   }
 
@@ -77,13 +80,12 @@ package struct LiveEvidence {
     _ inspections: [ContainerInspection], into evidence: inout StackEvidence
   ) {
     guard let files = projectFiles(inspections) else { return }
-    let project = ProjectLabels(inspections).project(
+    let project = ProjectLabels(inspections, planned: planned).project(
       files: files.composeFiles, environment: environment, environmentFiles: files.environmentFiles,
       folder: files.folder.lastPathPart, readFile: files.read)
     evidence.notices += project.warnings.prefix(20).map { "\($0)" }
-    guard !project.services.isEmpty else { return }
-    evidence.project = project
-    evidence.readFile = files.read
+    (evidence.writtenProject, evidence.readFile) = (project, files.read)
+    evidence.project = project.services.isEmpty ? nil : project
   }
 
   // MARK: Nodes

@@ -10,7 +10,7 @@ enum ProjectMembers {
 
   /// The compose files, what they include, their env files and the configuration that they mount.
   static func all(of evidence: StackEvidence, folder: String?) -> [SupportBundle.Member] {
-    guard let project = evidence.project, let folder else { return [] }
+    guard let project = evidence.writtenProject, let folder else { return [] }
     let single = project.services.flatMap(\.volumes).compactMap {
       mount -> (path: String, target: String)? in
       guard mount.kind == .bind, let path = mount.source, path.hasPrefix("./") else { return nil }

@@ -14,21 +14,32 @@ import Foundation
 /// The running containers that `analyze` reads, through a temporary bundle, when no file is named.
 package struct RunningStack {
   private var source: LiveEvidence
-  private let folder: String?
+  private let project: ProjectChoice?
   private let names: [String]
   /// The folders from which the named containers were started, each with a closing slash.
   package private(set) var composeFolders: [String] = []
   /// Whether checks may run read-only programs inside containers.
   package var allowsExec = false
+  /// Whether a project without containers is described too, instead of being an error.
+  package var acceptsUnstarted = false
 
   /// The size limit of each log in bytes; the newest lines are kept.
   private static let logLimit = 64 << 20
 
   /// The stack of the compose file in a folder.
   package init(folder: String, _ environment: [String: String]) {
+    self.init(ProjectChoice(folder: folder), environment)
+  }
+
+  /// The stack of a compose project; with a service that has containers, only those.
+  package init(_ project: ProjectChoice, _ environment: [String: String]) {
     source = Self.source(environment)
-    self.folder = folder
-    names = []
+    (self.project, composeFolders) = (project, [project.folder + "/"])
+    let listing = project.service == nil ? nil : try? source.program.query(.list(ContainerChoice()))
+    let listed = ListedContainer.list(listing ?? [])
+    let name = listed.isEmpty ? nil : project.name(among: listed, environment)
+    names = listed.filter { $0.project == name && name != nil && $0.service == project.service }
+      .map(\.name)
   }
 
   /// The containers that match a container name or id, a compose service or a project.
@@ -36,7 +47,7 @@ package struct RunningStack {
   /// - Throws: Why the engine cannot list them.
   package init?(named word: String, _ environment: [String: String]) throws(DockerProgram.Failure) {
     source = Self.source(environment)
-    folder = nil
+    project = nil
     let listed = ListedContainer.list(try source.program.query(.list(ContainerChoice())))
     let matching = listed.filter { container in
       [container.name, container.service, container.project].contains(word)
@@ -86,10 +97,11 @@ package struct RunningStack {
   ) throws(DockerProgram.Failure) -> Value {
     // The report hides secrets; the bundle is for this process alone.
     var collection = SupportBundle(
-      source, choice: ContainerChoice(), folder: folder, names: names, since: nil,
+      source, choice: ContainerChoice(), project: project, names: names, since: nil,
       logLimit: Self.logLimit, isRedacted: false)
     collection.allowsExec = allowsExec
     collection.index = index
+    (collection.acceptsUnstarted, collection.isTemporary) = (acceptsUnstarted, true)
     try collection.read(progress: progress)
     let temporaryFolder = source.environment["TMPDIR"] ?? "/tmp"
     let path = "\(temporaryFolder)/logtriage-\(UUID().uuidString).tar"

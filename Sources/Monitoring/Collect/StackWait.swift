@@ -43,6 +43,8 @@ package struct StackWait {
   package mutating func run(
     _ stack: RunningStack, _ knowledge: TriageKnowledge, _ environment: [String: String]
   ) -> Result {
+    var stack = stack
+    stack.acceptsUnstarted = false
     var options = AnalysisOptions()
     options.temporaryFolder = environment["TMPDIR"]
     let start = ContinuousClock.now

@@ -30,11 +30,15 @@ package struct SupportBundle {
     var isSecret = false
   }
 
-  let source: LiveEvidence
+  private(set) var source: LiveEvidence
   /// Narrowed to the folder's project where there is a folder.
   private(set) var choice: ContainerChoice
-  /// The folder whose compose project is meant; nil for the containers of all projects.
-  let folder: String?
+  /// The compose project that is meant; nil for the containers of all projects.
+  let project: ProjectChoice?
+  /// Whether a project without containers is collected too.
+  var acceptsUnstarted = false
+  /// Whether the bundle is made for one analysis only.
+  var isTemporary = false
   /// Containers that run beside the folder's project, by project; empty for those of none.
   package private(set) var leftOut: [String: Int] = [:]
   let names: [String]
@@ -60,12 +64,12 @@ package struct SupportBundle {
   private static let allLogsLimit = 512 << 20
 
   package init(
-    _ source: LiveEvidence, choice: ContainerChoice, folder: String? = nil, names: [String],
+    _ source: LiveEvidence, choice: ContainerChoice, project: ProjectChoice? = nil, names: [String],
     since: String?, logLimit: Int, isRedacted: Bool
   ) {
     self.source = source
     self.choice = choice
-    self.folder = folder
+    self.project = project
     self.names = names
     self.since = since
     self.logLimit = logLimit
@@ -82,33 +86,41 @@ package struct SupportBundle {
   /// - Throws: Why the engine does not respond: without containers there is nothing to collect.
   package mutating func read(progress: @escaping (String) -> Void) throws(DockerProgram.Failure) {
     var list = try source.program.query(.list(choice))
-    if let folder {
-      let all = ListedContainer.list(list)
-      guard let project = FolderProject.name(of: folder, all) else {
+    let all = choice == ContainerChoice() ? ListedContainer.list(list) : nil
+    var workspace = Workspace(folder: project?.folder ?? "")
+    (workspace.isLive, workspace.isWhole) = (isTemporary, names.isEmpty)
+    if let project, let all {
+      (workspace.profiles, workspace.namedService) = (project.options.profiles, project.service)
+      choice.project = project.name(among: all, source.environment)
+      guard choice.project != nil || acceptsUnstarted else {
         throw DockerProgram.Failure(
-          reason: "no containers found for this folder's compose file; use --all to include "
-            + "other projects")
+          reason: "the project in this folder has no container; docker compose up -d starts it")
       }
-      for container in all where container.project != project && container.status == "running" {
+      for container in all
+      where container.project != choice.project && container.status == "running" {
         leftOut[container.project ?? "", default: 0] += 1
       }
-      choice.project = project
-      list = try source.program.query(.list(choice))
+      if choice.project == nil { workspace.plan = project.plan(beside: all, source.environment) }
+      source.planned = workspace.planned
+      list = choice.project == nil ? [] : try source.program.query(.list(choice))
     }
     let chosen = ListedContainer.list(list).filter { container in
       names.isEmpty
         || names.contains { [container.name, container.service, container.id].contains($0) }
     }
-    guard !chosen.isEmpty else {
+    guard !chosen.isEmpty || workspace.plan != nil else {
       throw DockerProgram.Failure(reason: "no such container; see docker ps --all")
     }
-    var parts: [Member] = [Member(name: "ps.jsonl", bytes: ListedContainer.lines(list))]
-    parts += readInspections(chosen.map(\.id))
+    var parts: [Member] = []
+    if !chosen.isEmpty {
+      parts.append(Member(name: "ps.jsonl", bytes: ListedContainer.lines(list)))
+      parts += readInspections(chosen.map(\.id))
+    }
     progress("checking containers")
     parts += readChecks()
     let evidence = source.evidence(of: .init(inspections: inspections))
     parts += ProjectMembers.all(of: evidence, folder: source.projectFiles(inspections)?.folder)
-    parts += readEngine()
+    parts += readEngine().filter { !chosen.isEmpty || $0.name != "events.jsonl" }
     progress("asking nodes")
     parts += readResponses() + unreachedNodes()
     // All logs together are held in memory.
@@ -120,7 +132,12 @@ package struct SupportBundle {
           progress("reading the log of \(container.name): \($0 >> 20) MB")
         })
     }
-    parts.append(readHost(info: parts.first { $0.name == "engine-info.json" }?.bytes ?? []))
+    let logs = Dictionary(zip(chosen.map(\.id), parts.suffix(chosen.count).map(\.bytes))) { $1 }
+    let host = HostFacts.read(
+      of: EngineInfo(json: parts.first { $0.name == "engine-info.json" }?.bytes ?? []),
+      at: EngineLocation(environment: source.environment))
+    parts.append(Self.member(host))
+    parts += workspaceMembers(workspace, evidence, listed: all, logs: logs, isLocal: host != nil)
     members = redacted(parts)
     members.append(Member(name: "manifest.json", bytes: manifest()))
   }
@@ -202,9 +219,7 @@ package struct SupportBundle {
     }
   }
 
-  private func readHost(info: [UInt8]) -> Member {
-    let facts = HostFacts.read(
-      of: EngineInfo(json: info), at: EngineLocation(environment: source.environment))
+  private static func member(_ facts: HostFacts?) -> Member {
     let note = ["note": "the engine runs on another machine; see engine-info.json"]
     return Member(name: "host.json", bytes: facts.map { Self.json($0) } ?? Self.json(note))
   }

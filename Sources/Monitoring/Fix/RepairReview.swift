@@ -45,8 +45,10 @@ package struct RepairReview {
         }
         let change = changes[name] ?? otherChanges(of: containers, operation)
         changes[name] = change
-        remedy.obstacles.removeAll { $0.service == name && $0.kind == .otherChanges }
-        remedy.obstacles += [change].compactMap { $0 }
+        if !remedy.appliesUsersEdits {
+          remedy.obstacles.removeAll { $0.service == name && $0.kind == .otherChanges }
+          remedy.obstacles += [change].compactMap { $0 }
+        }
         guard operation.recreates || change != nil, !saved.contains(name),
           !remedy.obstacles.contains(where: { $0.service == name && $0.kind == .unsavedData })
         else { continue }

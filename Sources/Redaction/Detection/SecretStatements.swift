@@ -15,6 +15,8 @@ extension SecretScanner {
     case UInt8(ascii: "m") where bytes.has("masterauth", at: start):
       return optionValue(after: start + 10, kind: .password)
     case UInt8(ascii: "i") where bytes.has("identified ", at: start):
+      // Alembic names a migration so: `Can't locate revision identified by '3f9a1c2b7d4e'`.
+      if start >= 9, bytes.has("revision ", at: start - 9) { return nil }
       return literal(afterOneOf: [" by password ", " by ", " as ", " using "], from: start + 10)
     case UInt8(ascii: "s") where bytes.has("set password for ", at: start):
       return literal(afterOneOf: ["= ", "="], from: start + 17)

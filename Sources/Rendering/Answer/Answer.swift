@@ -14,6 +14,7 @@ struct Answer {
 
     var label: Label
     var text: String
+    var command: String?
   }
 
   let verdict: Assessment.Verdict
@@ -71,7 +72,7 @@ struct Answer {
       working: serviceNotes(ofJudged: true), unjudged: serviceNotes(ofJudged: false)
     )
     let risks = assessment.risks.map {
-      Remark(label: .risk, text: "\(Prose.sentences($0.explanation, fitting: 110)) [\($0.id)]")
+      remark($0)
     }
     let episodes = assessment.recovered.prefix(1).compactMap { episode in
       Phrase.period(episode.first, episode.last).map { "last seen \($0) [\(episode.id)]" }
@@ -92,7 +93,8 @@ struct Answer {
       [.failing, .suspect, .stopped].contains($0.state) && !named.contains($0.name)
         && !report.assessment.summary.contains("\($0.name) \($0.reason)")
     }
-    var remarks = capped(others.map { Remark(label: .note, text: $0.sentence) })
+    let pending = report.assessment.risks.filter(\.isPending).map(remark)
+    var remarks = capped(pending + others.map { Remark(label: .note, text: $0.sentence) })
     if faults.allSatisfy({ $0.cause == nil && $0.check == nil }), LookedAt(report).isLogsOnly {
       remarks.append(
         Remark(
@@ -100,6 +102,11 @@ struct Answer {
           text: "for exit statuses and settings, run logtriage in the compose folder"))
     }
     return remarks
+  }
+
+  private static func remark(_ risk: Risk) -> Remark {
+    let text = risk.isPending ? risk.explanation : Prose.sentences(risk.explanation, fitting: 110)
+    return Remark(label: .risk, text: "\(text) [\(risk.id)]", command: risk.command)
   }
 
   private static func capped(_ remarks: [Remark]) -> [Remark] {

@@ -1,3 +1,4 @@
+import ReportModel
 import Diagnosis
 import Findings
 
@@ -10,6 +11,10 @@ struct Fault {
     var keywords: [String]
     /// The names, paths and addresses that the fault is about; they count more than words.
     var objects: [String] = []
+    /// Where a reader finds the line; nil for the location of the evidence.
+    var location: String?
+
+    var citation: String { location ?? evidence.location }
 
     /// The most relevant part of the line, in at most `width` cells.
     func text(width: Int) -> String {
@@ -29,6 +34,8 @@ struct Fault {
   /// The state of the service and what follows from it, a sentence each.
   var facts: [String] = []
   var effects: [Effect] = []
+  /// What changed before the service began to fail.
+  var changes: [RecentChange] = []
   /// A command that would decide what is still open.
   var check: NextCheck?
   var remedy: Remedy?

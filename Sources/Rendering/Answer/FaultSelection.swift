@@ -45,6 +45,10 @@ struct FaultSelection {
     }
     faults[0].effects = assessment.effects
     faults[0].check = assessment.nextCheck.flatMap { Self.decides($0, faults[0]) ? $0 : nil }
+    for index in faults.indices {
+      let root = faults[index].cause?.incident ?? faults[index].services.first
+      faults[index].addWorkspace(of: report, root.flatMap { statuses[$0] })
+    }
     return Self.withoutRepeats(faults)
   }
 
@@ -85,11 +89,17 @@ struct FaultSelection {
   // MARK: With a cause
 
   private func fault(of cause: CauseScore, in incident: Incident?) -> Fault {
-    let supporting = cause.supporting.compactMap { groups[$0] }
+    let supporting = cause.supporting.compactMap { groups[$0] }.map { group in
+      // Each service has its own line in a finding that marks one.
+      var group = group
+      let own = group.findings.filter { $0.service == cause.service && $0.values["marked"] != nil }
+      if !own.isEmpty { group.findings = own }
+      return group
+    }
     let subjects = cause.subjects.filter { $0.kind == .service || $0.kind == .container }
       .map(\.name)
     let services = [cause.service, incident?.root].compactMap { $0 } + subjects
-    let remedy = assessment.remedies.first { $0.cause == cause.id }
+    let remedy = assessment.remedy(of: cause)
     let name = name(of: cause, in: incident, subjects, supporting)
     var fault = Fault(
       headline: headline(of: cause, name: name), services: services + (incident?.affected ?? []),
@@ -97,24 +107,24 @@ struct FaultSelection {
     fault.quotes = quotes(for: cause, services, supporting)
     fault.excerpts = FileExcerpt.of(remedy, supporting)
     // A marked line or the engine's own message needs no explanation.
-    let isPlain = !fault.excerpts.isEmpty || fault.quotes.contains { $0.evidence.line == nil }
+    let isPlain =
+      cause.supporting == [cause.id] && cause.id.hasPrefix("compose/") || !fault.excerpts.isEmpty
+      || fault.quotes.contains { $0.evidence.line == nil }
     let apiTitle = supporting.first { $0.kind == .api }?.title
     let reason = apiTitle ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
+    // The marked port says what the engine's long message says.
+    let isQuoted = !fault.quotes.isEmpty || cause.failureClass == .portTaken && isPlain
     let states =
       incident.map { incident in
         let facts = IncidentFacts(incident, name: name, statuses: statuses)
         return [
-          facts.state(isQuoted: !fault.quotes.isEmpty, hasAPIFinding: apiTitle != nil),
+          facts.state(isQuoted: isQuoted, hasAPIFinding: apiTitle != nil),
           facts.spread,
         ]
         .compactMap { $0 }
       } ?? state(of: name, in: supporting, besides: fault.quotes)
     let shown = ([cause.title] + states).joined(separator: " ")
-    fault.facts = (Prose.repeats(reason, shown) ? [] : [reason]) + states
-    // The place in the code is what the author of a program needs next.
-    if cause.failureClass == .programBug, let line = name.flatMap({ decisive[$0]?.first }) {
-      fault.facts = line.context + fault.facts
-    }
+    fault.facts = (Prose.repeats(reason, shown) ? [] : [reason]) + cause.facts + states
     return fault
   }
 
@@ -123,6 +133,8 @@ struct FaultSelection {
     of cause: CauseScore, in incident: Incident?, _ subjects: [String],
     _ supporting: [FindingGroup]
   ) -> String? {
+    // What compose itself states about no service needs no name.
+    if cause.service == nil, cause.id.hasPrefix("compose/") { return nil }
     if let known = cause.service ?? incident?.root { return known }
     let configured = supporting.first { $0.kind == .compose }?.subjects.map(\.name) ?? []
     if configured.count == 1 { return configured[0] }

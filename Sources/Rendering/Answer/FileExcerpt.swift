@@ -17,6 +17,8 @@ struct FileExcerpt: Equatable {
   var file: String
   /// In the order of the file.
   var lines: [Line]
+  /// What follows the location, with a blank before it.
+  var remark = ""
 
   private static let maxLines = 2
 
@@ -42,12 +44,14 @@ struct FileExcerpt: Equatable {
     let hasAPIFinding = findings.contains { $0.kind == .api }
     for group in findings
     where group.kind == .compose && (group.severity != .info || !hasAPIFinding) {
-      let samples = (group.findings.first?.samples ?? []).prefix(maxLines)
+      let finding = group.findings.first
+      let samples = (finding?.samples ?? []).prefix(maxLines)
       let lines = samples.enumerated().compactMap { index, sample -> (String, Line)? in
         guard let number = sample.line, !sample.text.isEmpty else { return nil }
         let line = Line(
           number: number, text: sample.text,
-          marked: index == 0 ? value(in: sample.text, for: group.title) : nil,
+          marked: index > 0
+            ? nil : finding?.values["marked"]?.first ?? value(in: sample.text, for: group.title),
           note: index == 0 ? Prose.continuing(group.title) : "")
         return (sample.source, line)
       }
@@ -100,7 +104,8 @@ struct FileExcerpt: Equatable {
 
   /// `docker-compose.yaml:23`: the file and its marked line.
   var location: String {
-    (lines.first { $0.marked != nil } ?? lines.first).map { "\(file):\($0.number)" } ?? file
+    (lines.first { $0.marked != nil } ?? lines.first).map { "\(file):\($0.number)\(remark)" }
+      ?? file
   }
 
   /// The width of the longest line number.

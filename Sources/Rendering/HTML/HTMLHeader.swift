@@ -1,3 +1,4 @@
+import ReportModel
 import Diagnosis
 import Findings
 
@@ -8,7 +9,7 @@ extension HTMLPage {
       answer.verdict == .faulty ? "bad" : answer.verdict == .healthy ? "good" : "caution"
     let links = sections.filter { !$0.body.isEmpty }
       .map { "<li><a href=\"#\($0.anchor)\">\(HTMLText.escaped($0.title))</a></li>" }
-    let caveats = answer.caveats.map {
+    let caveats = answer.shortCaveats.map {
       "<p class=\"card caution\"><strong class=\"word caution\">Note:</strong> "
         + "\(HTMLText.prose($0))</p>\n"
     }
@@ -29,7 +30,7 @@ extension HTMLPage {
       "<p class=\"place\">\(HTMLText.code(location))</p>"
     }
     var html = fault.quotes.map {
-      locationLine($0.evidence.location) + quote($0.evidence, $0.text(width: 240)) + "\n"
+      locationLine($0.citation) + quote($0.evidence, $0.text(width: 240)) + "\n"
     }.joined()
     for excerpt in fault.excerpts {
       let rows = excerpt.rows(width: 80).map { row in
@@ -39,6 +40,11 @@ extension HTMLPage {
       html += locationLine(excerpt.location) + "<pre>\(rows.joined(separator: "\n"))</pre>\n"
     }
     html += list(fault.facts.map(HTMLText.prose))
+    for change in fault.changes {
+      let rows = change.rows.map { HTMLText.escaped($0.text) }.joined(separator: "\n")
+      html += "<p>Changed: \(HTMLText.prose(change.sentence))</p>\n"
+      html += rows.isEmpty ? "" : "<pre>\(rows)</pre>\n"
+    }
     guard let remedy = fault.remedy else { return html }
     let title = HTMLText.escaped(Wrapping.cut(remedy.title, width: 200))
     let warning = remedy.danger?.isEmpty == false ? " (read the danger first)" : ""

@@ -77,8 +77,9 @@ struct HTMLPage: ReportLayout {
   static let maxSamples = 9
 
   init(report: TriageReport) {
-    self.report = report
     answer = Answer(report)
+    let report = report.withLiveSources
+    self.report = report
     let cited = report.citedFindings
     let sorted = report.groups.enumerated().sorted {
       ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset)

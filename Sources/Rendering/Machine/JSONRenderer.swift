@@ -28,6 +28,8 @@ package struct JSONRenderer: Sendable {
         assessment.causes.map { cause($0, isGuess: false) }
           + assessment.guesses.map { cause($0, isGuess: true) }),
       "decisive": .array(report.decisive.map(decisive)),
+      "code": .array(report.code.map(JSONWorkspace.code)),
+      "changes": .array(report.changes.map(JSONWorkspace.change)),
       "ruledOut": .array(assessment.ruledOut.map(ruledOut)),
       "risks": .array(assessment.risks.map(risk)),
       "recovered": .array(assessment.recovered.map(recovered)),
@@ -86,7 +88,8 @@ extension JSONRenderer {
       "confidence": .string(cause.confidence.rawValue),
       "probability": .number(cause.probability.isFinite ? min(1, max(0, cause.probability)) : 0),
       "title": .string(cause.title),
-      "explanation": .string(cause.explanation),
+      "explanation": .string(
+        ([cause.explanation] + cause.facts).filter { !$0.isEmpty }.joined(separator: " ")),
       "class": .optional(cause.failureClass?.rawValue),
       "objects": .strings(cause.objects),
       "service": .optional(cause.service),
@@ -134,7 +137,7 @@ extension JSONRenderer {
   private func risk(_ risk: Risk) -> JSONOutput {
     .members([
       "id": .string(risk.id), "explanation": .string(risk.explanation),
-      "evidence": .strings(risk.evidence),
+      "evidence": .strings(risk.evidence), "command": .optional(risk.command),
     ])
   }
 

@@ -1,3 +1,4 @@
+import ReportModel
 import Diagnosis
 import Findings
 
@@ -33,7 +34,7 @@ extension MarkdownDocument {
 
   private func evidence(of fault: Fault) -> String {
     let quotes = fault.quotes.map { quote in
-      MarkdownText.code(quote.evidence.location) + "\n" + block(quote)
+      MarkdownText.code(quote.citation) + "\n" + block(quote)
     }
     let excerpts = fault.excerpts.map { excerpt in
       let rows = excerpt.rows(width: Self.codeWidth).map { "\($0.gutter) \($0.text)" }
@@ -41,7 +42,12 @@ extension MarkdownDocument {
         + MarkdownText.fence(rows.joined(separator: "\n"), language: "text")
     }
     let facts = fault.facts.map { "- \(MarkdownText.prose($0))\n" }.joined()
-    return (quotes + excerpts + [facts]).filter { !$0.isEmpty }.joined(separator: "\n")
+    let changes = fault.changes.map { change in
+      let rows = change.rows.map { Wrapping.cut($0.text, width: Self.codeWidth) }
+      return "Changed: \(MarkdownText.prose(change.sentence))\n"
+        + (rows.isEmpty ? "" : MarkdownText.fence(rows.joined(separator: "\n"), language: "text"))
+    }
+    return (quotes + excerpts + [facts] + changes).filter { !$0.isEmpty }.joined(separator: "\n")
   }
 
   /// A quoted line in a code block, wrapped so that it needs no scrolling.

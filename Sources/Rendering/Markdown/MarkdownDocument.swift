@@ -10,8 +10,9 @@ struct MarkdownDocument: ReportLayout {
   let byID: [String: FindingGroup]
 
   init(report: TriageReport, budget: Int) {
-    self.report = report
     answer = Answer(report)
+    let report = report.withLiveSources
+    self.report = report
     self.budget = budget
     groups = report.groups
     byID = groups.byID

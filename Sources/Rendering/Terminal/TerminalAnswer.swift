@@ -34,6 +34,7 @@ struct TerminalAnswer {
     }
     for remark in answer.remarks {
       page.remark(remark.label.rawValue, remark.label == .risk ? .caution : .note, remark.text)
+      page.verbatim(remark.command ?? "", indent: 7) { _ in .note }
     }
   }
 
@@ -47,7 +48,7 @@ struct TerminalAnswer {
     // Unless the cause is confirmed, the reader has to judge the line, so it gets more room.
     let width = (page.columns - 12) * (fault.cause?.confidence == .confirmed ? 2 : 5)
     for quote in fault.quotes {
-      page.location(quote.evidence.location, link: links[quote.evidence.source])
+      page.location(quote.citation, link: links[quote.evidence.source])
       page.quote(quote.text(width: width), around: quote.evidence.around)
     }
     for excerpt in fault.excerpts {
@@ -60,6 +61,7 @@ struct TerminalAnswer {
     }
     for fact in fault.facts { page.prose(fact) }
     for effect in fault.effects { page.effect(effect, maxRows: Self.maxTableRows) }
+    for change in fault.changes { page.change(change) }
   }
 
   private func advice(for fault: Fault, on page: inout TerminalPage) {
@@ -139,6 +141,14 @@ extension TerminalPage {
       line([(around == nil ? "  | " : "> | ", .faint), (row, .plain)], indent: 3)
     }
     write(around?.after)
+  }
+
+  /// Writes a recent change with its lines.
+  mutating func change(_ change: RecentChange) {
+    remark("changed", .caution, change.sentence)
+    for row in change.rows {
+      line(row.text, row.isAdded.map { $0 ? .added : .removed } ?? .faint, indent: 2)
+    }
   }
 
   /// Writes the table and the sentence of an effect.

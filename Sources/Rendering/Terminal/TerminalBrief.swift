@@ -38,11 +38,13 @@ struct TerminalBrief {
         [(label, .faint), (text(page.columns - 2 - DisplayWidth.of(label)), .plain)], indent: 2)
     }
     if let quote = fault.quotes.first {
-      write(quote.evidence.location, quote.text)
+      write(quote.citation, quote.text)
     } else if let excerpt = fault.excerpts.first,
-      let line = excerpt.lines.first(where: { $0.marked != nil })
+      let line = excerpt.lines.first(where: { $0.marked != nil }) ?? excerpt.lines.first
     {
-      write(excerpt.location) { Wrapping.cut(String(line.text.drop { $0 == " " }), width: $0) }
+      write("\(excerpt.file):\(line.number)") {
+        Wrapping.cut(String(line.text.drop { $0 == " " }), width: $0)
+      }
     } else if let fact = fault.facts.first {
       page.line(fact, indent: 2)
     }

@@ -46,7 +46,7 @@ package struct TerminalRenderer: Sendable {
       ).write(on: &page)
       if let novelty = report.novelty { page.novelty(novelty, maxNew: 8, maxOthers: 3) }
     case .verbose:
-      VerboseReport(report).write(on: &page)
+      VerboseReport(report.withLiveSources).write(on: &page)
     }
     return page.text
   }

@@ -61,8 +61,14 @@ struct VerboseReport: ReportLayout {
       for other in line.also {
         page.prose("another candidate, \(other.location): \(other.text)", indent: 6, hang: 8)
       }
+      for code in report.code where code.service == line.service {
+        page.prose(
+          "The error is in \(code.location)" + (code.text.map { ": \($0)" } ?? ""), indent: 6,
+          hang: 8)
+      }
       for sentence in line.context { page.prose(sentence, indent: 6, hang: 8) }
     }
+    for change in report.changes { page.change(change) }
     page.blank()
   }
 

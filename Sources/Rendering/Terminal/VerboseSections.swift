@@ -9,6 +9,7 @@ extension VerboseReport {
     for risk in assessment.risks {
       let locations = firstLocations(risk.evidence)
       page.entry(risk.explanation, at: Array(locations.prefix(2)), bullet: "- ")
+      page.verbatim(risk.command ?? "", indent: 4) { _ in .note }
       page.prose("[\(risk.id)]", indent: 4, style: .faint)
     }
     page.blank()

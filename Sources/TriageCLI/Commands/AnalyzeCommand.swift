@@ -43,13 +43,15 @@ struct AnalyzeCommand: Command {
         "--explain", .text("NAME"),
         summary: "instead of the report, show which rules gave a service its state, or how the "
           + "probability of a cause was calculated"),
-    ] + ClusterKeyOptions.syntax,
+    ] + ProjectChoice.Options.syntax + ClusterKeyOptions.syntax,
     discussion: [
       "PATH is a folder, a bundle, a log file, a compose file, a folder of saved API "
         + "responses, or - for a log on standard input. It can also be the name of a container, a "
         + "service or a compose project; logtriage then reads its logs, state and settings.",
       "Without PATH, logtriage reads piped input. If there is none, it analyses the compose "
-        + "project in the current folder. You can omit the word analyze.",
+        + "project that docker compose would find: in the current folder or above it, or by -p and "
+        + "-f. A service wins over a folder of its name; write NAME/ for the folder. You can omit "
+        + "the word analyze.",
       "--since, --until, --service and --grep filter log lines. They do not apply to the "
         + "compose file, container states or saved API responses. A filtered report says what was "
         + "left out and never calls the stack healthy. Times are in UTC. A duration such as 10m "
@@ -90,7 +92,7 @@ struct AnalyzeCommand: Command {
     if words.has("--wait"), timeout == nil {
       throw UsageError("--wait needs a time such as 90s or 5m")
     }
-    input = try AnalyzeInput.of(paths, terminal)
+    input = try AnalyzeInput.of(paths, terminal, options: ProjectChoice.Options(words))
     if case .paths = input, timeout != nil {
       throw UsageError(
         "--wait needs a running stack: run it beside a compose file, or name a project")
@@ -102,7 +104,7 @@ struct AnalyzeCommand: Command {
     analysis.baseline = try words["--baseline"].map { try BaselineFile.read($0) }
     // `fix` has no filters, so it would diagnose something else.
     if analysis.selection == nil, knowledge.ignored.isEmpty {
-      options.fix = FixInvocation(operands: paths, patterns: patterns)
+      options.fix = FixInvocation(operands: paths, patterns: patterns, ProjectChoice.Options(words))
     }
   }
 
@@ -177,6 +179,7 @@ struct AnalyzeCommand: Command {
       var reading = try knowledge.analyze(paths, analysis, terminal: terminal)
       reading.outcome.report.markIncomplete(by: lostLogs)
       if isRunning { reading.reviewRemedies(terminal.environment, isStrict: false) }
+      if isRunning, options.format == .terminal { reading.outcome.report.noteFolder() }
       let delivery = ReportDelivery(
         options: options, output: output, explained: analysis.explained, paths: paths)
       var outcome = delivery.outcome(reading, knowledge, terminal)

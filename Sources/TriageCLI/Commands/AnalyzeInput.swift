@@ -1,3 +1,4 @@
+import Platform
 import Basics
 import Docker
 import Live
@@ -17,13 +18,23 @@ enum AnalyzeInput {
 
   /// Finds out what the operands mean.
   ///
-  /// Without any it is what is piped in, or the stack of the compose file in this folder. `.` is
-  /// that stack too if it has containers. A word that is no file is taken for the name of a
-  /// container, a service or a project.
+  /// Without any it is what is piped in, or the stack that `docker compose` would find. `.` is that
+  /// stack too if it has containers. A service of that stack wins over a folder of its name. Any
+  /// other word that is no file is taken for the name of a container, a service or a project.
   static func of(
-    _ operands: [String], _ terminal: Terminal,
+    _ operands: [String], _ terminal: Terminal, options: ProjectChoice.Options = .init(),
     in folder: String = FileManager.default.currentDirectoryPath
   ) throws(UsageError) -> AnalyzeInput {
+    var project = ProjectChoice(from: folder, options: options, terminal.environment)
+    if operands.count == 1, isService(operands[0], of: project, terminal) {
+      project?.service = operands[0]
+    }
+    if !options.isEmpty || project?.service != nil {
+      guard operands.isEmpty || project?.service != nil else {
+        throw UsageError("`\(operands[0])` is no service of the project that the options select")
+      }
+      return try selected(project, options, terminal)
+    }
     if operands == ["."] || operands == ["./"], let file = FolderProject.file(in: folder),
       hasContainers(folder, terminal)
     {
@@ -31,10 +42,8 @@ enum AnalyzeInput {
     }
     if operands.isEmpty {
       // CI runners and cron give every command a pipe that nothing is written to.
-      if let file = FolderProject.file(in: folder),
-        !terminal.inputIsPiped || terminal.isInputEmpty()
-      {
-        return .running(RunningStack(folder: folder, terminal.environment), composeFile: file)
+      if project != nil, !terminal.inputIsPiped || terminal.isInputEmpty() {
+        return try selected(project, options, terminal)
       }
       if terminal.inputIsPiped { return .paths(["-"]) }
       throw UsageError(
@@ -45,6 +54,36 @@ enum AnalyzeInput {
     // If the engine fails, the missing file is the error.
     let named = try? RunningStack(named: operands[0], terminal.environment)
     return named.map { .running($0, composeFile: nil) } ?? .paths(operands)
+  }
+
+  /// The stack of a project, which need not have containers; without files, only its name counts.
+  private static func selected(
+    _ project: ProjectChoice?, _ options: ProjectChoice.Options, _ terminal: Terminal
+  ) throws(UsageError) -> AnalyzeInput {
+    guard let project else {
+      guard let name = options.name,
+        let stack = try? RunningStack(named: name, terminal.environment)
+      else {
+        let name = options.name.map { ", and the project \($0) has no container" } ?? ""
+        throw UsageError("no compose file is in this folder or above it\(name); name one with -f")
+      }
+      return .running(stack, composeFile: nil)
+    }
+    let named = (project.options.files + project.options.environmentFiles).map(project.path)
+    if let missing = named.first(where: { !FileManager.default.isReadableFile(atPath: $0) }) {
+      throw UsageError("\(missing) cannot be read")
+    }
+    var stack = RunningStack(project, terminal.environment)
+    stack.acceptsUnstarted = true
+    let here = FileManager.default.currentDirectoryPath + "/"
+    let file = project.files(terminal.environment).first.map { String($0.trimmingPrefix(here)) }
+    return .running(stack, composeFile: file)
+  }
+
+  /// Whether a word names a service of the project, and no file; `api/` names the folder.
+  static func isService(_ word: String, of project: ProjectChoice?, _ terminal: Terminal) -> Bool {
+    FileSystem.kind(of: word) ?? .folder == .folder && !word.contains("/")
+      && project?.has(service: word, terminal.environment) == true
   }
 
   /// The paths beside which a `.logtriage` folder is looked for.

@@ -72,7 +72,8 @@ enum CollectCommand: Command {
     let isChosen = words.has("--all") || !words.operands.isEmpty || choice != ContainerChoice()
     var collection = SupportBundle(
       source, choice: choice,
-      folder: !isChosen && FolderProject.isProject(folder) ? folder : nil, names: words.operands,
+      project: isChosen ? nil : ProjectChoice(from: folder, commandContext.environment),
+      names: words.operands,
       since: since, logLimit: (words["--log-size"].flatMap(Int.init) ?? 20) << 20,
       isRedacted: !words.has("--no-redact"))
     collection.allowsExec = words.has("--exec")

@@ -25,7 +25,7 @@ struct FixCommand: Command {
       OptionSyntax.exec,
       OptionSyntax("--no-redact", summary: "print passwords and keys in diffs and commands"),
       OptionSyntax.patterns,
-    ],
+    ] + ProjectChoice.Options.syntax,
     discussion: [
       "INPUT is what analyze takes; without it, the compose project in the current folder. Without "
         + "--apply nothing is changed.",
@@ -54,7 +54,9 @@ struct FixCommand: Command {
         return usageError("--undo takes at most one folder or project, and no --apply")
       }
       do {
-        let lines = try FixJournal(terminal.environment).undo(words.operands.first ?? ".")
+        let project = ProjectChoice(from: ".", options: .init(words), terminal.environment)
+        let lines = try FixJournal(terminal.environment)
+          .undo(words.operands.first ?? project?.folder ?? ".")
         return (lines.map { $0 + "\n" }.joined(), "", 0)
       } catch {
         return ExitStatus.found.error(error.reason)

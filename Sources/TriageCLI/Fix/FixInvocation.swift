@@ -1,3 +1,4 @@
+import Monitoring
 import Diagnosis
 
 /// The `logtriage fix` command line that diagnoses the same input as a report.
@@ -7,12 +8,13 @@ struct FixInvocation: Sendable {
   var isRunningStack = false
 
   /// Returns nil for input that cannot be read again, or that cannot be quoted for a shell.
-  init?(operands: [String], patterns: [String]) {
+  init?(operands: [String], patterns: [String], _ project: ProjectChoice.Options = .init()) {
     let words = operands + patterns.flatMap { ["--patterns", $0] }
     let quoted = words.compactMap(ShellWord.quoted)
-    guard quoted.count == words.count,
+    guard quoted.count == words.count, let options = ShellWord.line(project.words),
       !operands.contains(where: { $0.hasPrefix("-") || $0.hasPrefix("/dev/") })
     else { return nil }
-    commandLine = (["logtriage", "fix"] + quoted).joined(separator: " ")
+    commandLine = (["logtriage", "fix"] + quoted + (options.isEmpty ? [] : [options])).joined(
+      separator: " ")
   }
 }

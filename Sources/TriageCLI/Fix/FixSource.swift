@@ -31,19 +31,23 @@ struct FixSource {
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
     accepted = Set([.otherChanges, .unsavedData].filter { words.has($0.option) })
+    let options = ProjectChoice.Options(words)
     commandLine =
-      FixInvocation(operands: words.operands, patterns: words.all("--patterns"))?.commandLine
+      FixInvocation(operands: words.operands, patterns: words.all("--patterns"), options)?
+      .commandLine
       ?? "logtriage fix"
     // With --apply, standard input is for the confirmation, not for a log.
     let paths = words.operands.isEmpty && words.has("--apply") ? ["."] : words.operands
-    if paths.count == 1, FolderProject.isProject(paths[0]) {
+    if paths.count == 1, options.isEmpty, FolderProject.isProject(paths[0]) {
       let folder = URL(filePath: paths[0]).absoluteURL.standardized.path(percentEncoded: false)
       input = .running(RunningStack(folder: folder, terminal.environment), composeFile: nil)
       fallback = words.has("--apply") ? nil : paths
     } else {
       fallback = nil
       do {
-        input = try AnalyzeInput.of(words.operands, terminal)
+        var terminal = terminal
+        if words.has("--apply") { terminal.inputIsPiped = false }
+        input = try AnalyzeInput.of(words.operands, terminal, options: options)
       } catch {
         throw FixFailure(reason: error.description, kind: .usage)
       }

@@ -24,6 +24,9 @@ struct ReportDelivery {
     var status = reading.status
     var messages = knowledge.problems + reading.outcome.problems + reading.outcome.notices
     var redaction = options.redaction
+    if output == nil, options.format == .terminal, terminal.outputIsTerminal {
+      redaction.keepHomeFolders()
+    }
     redaction.learn(from: reading)
     var report = redaction.redacted(reading.outcome.report)
     let explanation = redaction.redacted(lines: reading.outcome.explanation)

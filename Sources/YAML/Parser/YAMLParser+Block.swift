@@ -166,7 +166,7 @@ extension YAMLParser {
   func requireImplicitKey(from start: Mark, firstLine: Int) throws(YAMLError) {
     guard line == firstLine else {
       throw failure(
-        "a key must stand on one line, but what this ':' ends begins on line \(start.line); align "
+        "this line continues the value of line \(start.line), so it cannot have a key; align "
           + "this line with the key above it, or put the text in quotes")
     }
     guard position - start.position > 1024 else { return }

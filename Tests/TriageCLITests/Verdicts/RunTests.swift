@@ -32,7 +32,7 @@ import Testing
     for _ in 1...3 { stack.log("api", at: now, #"10.0.0.1 - - "GET / HTTP/1.1" 200 -"#) }
     let report = try stack.report()
     #expect(report.hasPrefix("HEALTHY"))
-    #expect(report.contains("'curr' is not defined (/app/shop.py, line 15)") == isShown)
+    #expect(report.contains("'curr' is not defined (/app/shop.py:15)") == isShown)
   }
 
   @Test(arguments: [(40, false), (0, true)])

@@ -5,13 +5,16 @@ import Findings
 import StackModel
 import WeaviateTriage
 
-/// `logtriage compose check FILE`: what is wrong or fragile in a compose file.
+/// `logtriage compose check`: what is wrong or fragile in a compose file.
 struct ComposeCheckCommand: Command {
   static let syntax = CommandSyntax(
     "compose", "check", summary: "find errors and risks in a compose file and suggest fixes",
-    operands: .paths("FILE", 1...1),
+    operands: .paths("FILE", 0...1),
     options: [
       OptionSyntax("--format", .choice("FORMAT", ["text", "json"]), summary: "output format"),
+      OptionSyntax(
+        "--file", short: "f", .file, isRepeatable: true,
+        summary: "a compose file; later ones override earlier ones"),
       ComposeFiles.environmentOption,
       OptionSyntax("--all", summary: "also show neutral notes, such as secrets in plain text"),
       OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
@@ -19,9 +22,11 @@ struct ComposeCheckCommand: Command {
     discussion: [
       "Resolves the file as Docker Compose would, then checks it. Also reads the .env file, "
         + "the env_file entries and the mounted files next to it. Each finding gives its "
-        + "location. Nothing is started or changed."
+        + "location. Nothing is started or changed.",
+      "Without FILE it checks the files that docker compose would find, in the current folder or "
+        + "above it.",
     ],
-    examples: ["logtriage compose check docker-compose.yml"],
+    examples: ["logtriage compose check", "logtriage compose check docker-compose.yml"],
     statuses: [
       .init(.nothingFound, "no warnings or errors"), .init(.found, "warnings or errors found"),
       .init(.usage, "usage error"),
@@ -31,11 +36,15 @@ struct ComposeCheckCommand: Command {
   static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    let file = words.operands[0]
-    guard (try? commandContext.readFile(file)) != nil else {
+    var files = words.operands + words.all("--file")
+    if files.isEmpty { files = ComposeFiles.found(commandContext.environment) }
+    guard !files.isEmpty else {
+      return usageError("no compose file is in this folder or above it; name one")
+    }
+    if let file = files.first(where: { (try? commandContext.readFile($0)) == nil }) {
       return ExitStatus.incomplete.error("\(file): cannot be read")
     }
-    let (project, readFile) = ComposeFiles([file]).project(
+    let (project, readFile) = ComposeFiles(files).project(
       environmentFiles: words.all("--env-file"), commandContext)
     let findings = CheckList.all.findings(in: project, readFile: readFile, hasAllFiles: true).all
     let output =

@@ -1,6 +1,13 @@
+import Monitoring
 import Basics
 import ComposeFile
 import EvidenceFiles
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
 
 /// The compose files of a command line, relative to the folder of the first one.
 struct ComposeFiles {
@@ -13,6 +20,13 @@ struct ComposeFiles {
 
   init(_ files: [String]) {
     self.files = files
+  }
+
+  /// The files that `docker compose` would take without options; none if it would find none.
+  static func found(_ environment: [String: String]) -> [String] {
+    let here = FileManager.default.currentDirectoryPath
+    return (ProjectChoice(from: here, environment)?.files(environment) ?? [])
+      .map { String($0.trimmingPrefix(here + "/")) }
   }
 
   /// The folder of the first file, with `/` at its end; empty for the current one.

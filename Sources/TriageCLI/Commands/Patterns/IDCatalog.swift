@@ -28,7 +28,8 @@ struct IDCatalog {
   }
 
   var ids: [String] {
-    Set(causes.causes.map(\.id) + library.signatures.map(\.id) + checks.map(\.id)).sorted()
+    let ofCode = checks.map(\.id) + ComposeState.allCases.map(\.rawValue)
+    return Set(causes.causes.map(\.id) + library.signatures.map(\.id) + ofCode).sorted()
   }
 
   /// The page of a cause, or else of a finding; nil for an ID that nothing has.
@@ -78,6 +79,7 @@ struct IDCatalog {
 
   private func title(of finding: String) -> String? {
     library.signature(finding)?.title ?? checks.first { $0.id == finding }?.summary
+      ?? ComposeState(rawValue: finding)?.summary
   }
 
   private func described(_ finding: String) -> String {

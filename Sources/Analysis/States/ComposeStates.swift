@@ -1,0 +1,133 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import ReportModel
+
+/// Revises a diagnosis by the states between a project's files and its containers.
+struct ComposeStates {
+  let stack: ObservedStack
+
+  func revise(_ report: inout TriageReport) {
+    reviseByOutput(&report)
+    if reviseByRefusal(&report) { return }
+    FailedJobs(stack: stack).revise(&report)
+    TakenPort(stack: stack).revise(&report)
+    guard let project = stack.project else { return }
+    AbsentPeer(stack: stack, project: project).revise(&report)
+    for service in project.services.prefix(256) {
+      PendingEdits(of: service, in: project, stack)?.revise(&report)
+    }
+    guard let workspace = stack.workspace else { return }
+    reviseByMissing(StartObstacles(stack: stack, project: project, workspace: workspace), &report)
+    let named = report.assessment.causes.map(\.title).joined(separator: " ")
+    for orphan in TakenPort(stack: stack).orphans where !named.contains(orphan.name) {
+      report.note(
+        .orphan, of: orphan.service,
+        "\(orphan.name) still runs, although the compose file no longer has \(orphan.service).",
+        command: ShellWord.quoted(orphan.name).map { "docker stop \($0)" }, stack.ignored)
+    }
+  }
+
+  /// Returns whether compose refuses the files, which then say nothing about the containers.
+  private func reviseByRefusal(_ report: inout TriageReport) -> Bool {
+    // Beside saved logs, or in a paste, a compose file may be an excerpt.
+    let inputs = report.inputs.filter(\.used)
+    let isFileAlone = inputs.allSatisfy { input in
+      ["compose-file", "env-file"].contains(input.format) && !input.path.contains("#")
+    }
+    guard stack.workspace != nil || isFileAlone,
+      let cause = RefusedFiles(stack: stack, findings: report.findings).cause
+    else { return false }
+    if stack.evidence.engine.inspections.isEmpty {
+      report.lead(with: cause, stack.ignored)
+    } else {
+      let reason = cause.finding.samples.first.map { "\($0.location): \(cause.finding.title)" }
+      report.note(
+        .fileRefused, of: nil,
+        "Compose refuses the files, so no edit takes effect: \(reason ?? cause.cause.facts.joined())",
+        command: nil, stack.ignored)
+    }
+    return true
+  }
+
+  private func reviseByMissing(_ obstacles: StartObstacles, _ report: inout TriageReport) {
+    let workspace = obstacles.workspace
+    if let service = workspace.namedService.flatMap({ obstacles.project[service: $0] }),
+      stack.container(of: service.name) == nil, !service.isActive || obstacles.all.isEmpty
+    {
+      return report.lead(with: obstacles.notStarted(service), stack.ignored)
+    }
+    guard workspace.isWhole else { return }
+    guard workspace.plan != nil || workspace.namedService != nil else {
+      // People start only a part of a file, so a service without a container is no fault by itself.
+      for cause in obstacles.all {
+        let state = ComposeState(rawValue: cause.cause.id) ?? .notStarted
+        report.note(
+          state, of: cause.cause.service, cause.cause.title + ".", command: nil, stack.ignored)
+      }
+      return
+    }
+    let causes = obstacles.all
+    for cause in (causes.isEmpty ? [obstacles.notStarted] : causes).reversed() {
+      report.lead(with: cause, stack.ignored) {
+        ComposeState(rawValue: $0.id) == nil && $0.supporting != [$0.id]
+      }
+    }
+  }
+
+  /// Adds the causes that compose's own output states, while no container shows a later state.
+  private func reviseByOutput(_ report: inout TriageReport) {
+    guard stack.evidence.engine.inspections.isEmpty else { return }
+    let build = stack.evidence.composeOutput.lazy.compactMap {
+      FailedBuild($0.bytes, source: $0.path)
+    }
+    let stated = stack.evidence.engine.messages
+    let failure = stated.values.lazy.compactMap { message in
+      Self.cause(of: Evidence(source: stated.source, line: message.line, text: message.text))
+    }
+    guard var cause = build.first?.cause(decisive: report.decisive.first) ?? failure.first else {
+      return
+    }
+    cause.cause.incident = report.assessment.incidents.first?.root
+    // A rule for the line itself knows more than that the step failed.
+    guard
+      report.assessment.acceptedCauses(of: cause.cause.incident).allSatisfy({
+        $0.id.hasPrefix("failure/") || $0.failureClass == .startCommandBroken
+          || cause.cause.id == ComposeState.buildFailed.rawValue
+      })
+    else { return }
+    report.lead(with: cause, stack.ignored) {
+      $0.id.hasPrefix("failure/") || $0.failureClass == .startCommandBroken
+    }
+  }
+
+  private static func cause(of line: Evidence) -> ObservedCause? {
+    let words = line.text.split(separator: " ").map { String($0.trimming { "\",:'".contains($0) }) }
+    func word(after marks: String...) -> String? {
+      zip(words, words.dropFirst()).first { marks.contains($0.0.lowercased()) }?.1
+    }
+    var cause: ObservedCause
+    switch StartFailure(line.text) {
+    case .networkMissing where line.text.contains("external"):
+      guard let name = word(after: "network") else { return nil }
+      cause = StartObstacles.external(name, isNetwork: true, then: nil)
+    case .volumeMissing:
+      guard let name = word(after: "volume") else { return nil }
+      cause = StartObstacles.external(name, isNetwork: false, then: nil)
+    case .imageMissing:
+      guard let name = word(after: "for", "reference") ?? words.last else { return nil }
+      cause = ObservedCause(
+        .imageMissing, "The image \(name) cannot be pulled", failureClass: .engine)
+      cause.advise([
+        Remedy.Step(
+          "Correct its name and tag under image. If it is private, run docker login; if it is your "
+            + "own, build it first")
+      ])
+    default: return nil
+    }
+    (cause.finding.kind, cause.finding.samples) = (.log, [line])
+    return cause
+  }
+}

@@ -1,0 +1,91 @@
+import Docker
+import Basics
+import ComposeFile
+import Diagnosis
+import Findings
+import Remedies
+import ReportModel
+
+/// Words the failure of what runs once: a job that others wait for, or a database's init script.
+struct FailedJobs {
+  let stack: ObservedStack
+
+  private static let scriptFolder = "/docker-entrypoint-initdb.d/"
+
+  func revise(_ report: inout TriageReport) {
+    for incident in report.assessment.incidents.prefix(16) {
+      let causes = report.assessment.acceptedCauses(of: incident.root)
+      // A cause about a peer or a setting says more than that the job failed.
+      guard causes.allSatisfy(Self.isGeneral), let line = stack.decisive[incident.root] else {
+        continue
+      }
+      let code = report.code.first { $0.service == incident.root }
+      if let code, code.path.hasPrefix(Self.scriptFolder), code.path.hasSuffix(".sql") {
+        halfInitialised(code, causes.first, &report)
+      } else if let job = job(incident.root, line, code, isExplained: !causes.isEmpty) {
+        report.lead(with: job, stack.ignored)
+      }
+    }
+  }
+
+  private static func isGeneral(_ cause: CauseScore) -> Bool {
+    ["app/unhandled-error", "failure/program-bug", "failure/database-not-prepared"]
+      .contains(cause.id)
+  }
+
+  private func halfInitialised(
+    _ code: CodeLocation, _ old: CauseScore?, _ report: inout TriageReport
+  ) {
+    let (service, script) = (code.service, code.file ?? code.path)
+    var cause = CauseScore(
+      observed: old?.id ?? "failure/database-not-prepared",
+      "\(service) is half initialised: \(script.lastPathPart ?? script) failed at its first start",
+      service: service, failureClass: .databaseNotPrepared)
+    (cause.incident, cause.supporting) = (service, old?.supporting ?? [])
+    cause.facts = [
+      "The image runs its scripts only on an empty volume, so neither this one nor those after it "
+        + "will run again. The statements before the error have run."
+    ]
+    var steps = [
+      Remedy.Step("Correct \(code.location)")
+    ]
+    if stack.container(of: service)?.state.isRunning == false {
+      steps.append(Remedy.Step("Start \(service)", command: stack.compose("start", service)))
+    }
+    let scope = StepScope(stack: stack.known, services: [service], found: ["script": [code.path]])
+    steps.append(
+      Remedy.Step(
+        "Run the script yourself, without the statements that have run, and then any later one",
+        command: scope.command("{sql} -1 -v ON_ERROR_STOP=1 -f {found.script}")))
+    let remedy = Remedy(cause: cause.id, title: steps[0].action, steps: steps)
+    report.assessment.lead(with: cause, remedy) { _ in true }
+  }
+
+  private func job(_ name: String, _ line: DecisiveLine, _ code: CodeLocation?, isExplained: Bool)
+    -> ObservedCause?
+  {
+    let waiting = (stack.project?.services ?? []).filter { service in
+      service.isActive
+        && service.dependencies.contains { $0.service == name && $0.condition == .completed }
+    }.map(\.name)
+    guard !waiting.isEmpty, let state = stack.container(of: name)?.state, state.status == "exited",
+      state.exitCode != 0, code != nil || !isExplained
+    else { return nil }
+    let place = code.map { " at \($0.location)" } ?? ""
+    var cause = ObservedCause(
+      .jobFailed,
+      "\(name) failed\(place), and \(waiting.listed(max: 3)) "
+        + (waiting.count == 1 ? "waits" : "wait") + " for it", service: name,
+      failureClass: line.failureClass)
+    (cause.finding.kind, cause.finding.samples) = (.log, [line.evidence])
+    let isBuilt = stack.project?[service: name]?.build != nil
+    let known = ([name] + waiting).map { stack.known[$0] ?? KnownService($0) }
+    let operations =
+      (isBuilt ? [stack.known.operation(.recreate(.built), on: known[0])] : [])
+      + known.dropFirst().map { stack.known.operation(.create, on: $0) }
+    let again = Remedy.Step("Run \(name) again and start what waits for it", operations: operations)
+    let correction = code.map { "Correct \($0.location)" } ?? "Remove the reason that \(name) gives"
+    cause.advise([Remedy.Step(correction), again])
+    return cause
+  }
+}

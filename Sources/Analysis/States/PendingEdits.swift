@@ -1,0 +1,223 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Redaction
+import Remedies
+import ReportModel
+
+/// Finds the edits of settings and source files that a service's container has not got yet.
+struct PendingEdits {
+  private let stack: ObservedStack
+  private let service: ComposeService
+  private let container: ContainerInspection
+  private let known: Workspace.Service?
+  /// The settings in which the container differs from the files.
+  private var changes: [OtherChanges.Change] = []
+
+  private var name: String { service.name }
+
+  /// The classes of failure that newer source files may end.
+  private static let ofSource: Set<FailureClass?> = [
+    nil, .programBug, .moduleMissing, .startCommandBroken, .fileMissing,
+  ]
+
+  /// Nil unless the service has a container that was made from the files.
+  init?(of service: ComposeService, in project: ComposeProject, _ stack: ObservedStack) {
+    guard let container = stack.container(of: service.name), stack.isOfTheseFiles(container) else {
+      return nil
+    }
+    (self.stack, self.service, self.container) = (stack, service, container)
+    known = stack.workspace?.services[service.name]
+    guard known == nil || isEdited else { return }
+    // The shell that started the container may have set what the files leave open.
+    let open = service.settings.filter { $0.written != nil }.filter { setting in
+      let uses = service[environment: String(setting.path.trimmingPrefix("environment."))]?
+        .variables
+      return !(uses ?? project.variables.filter { $0.origin == setting.origin }).allSatisfy {
+        if case .set = $0.outcome { true } else { false }
+      }
+    }
+    let unknown = open.map(\.path) + service.unsetPassThroughs.map { "environment." + $0.value }
+    let running = RemedyEvidence.Container(container, written: service)
+    changes = OtherChanges(of: running, in: project).changes.filter { change in
+      !unknown.contains { $0 == Self.path(change) || $0.hasPrefix(Self.path(change) + ".") }
+    }
+  }
+
+  /// Whether a settings file was saved after the container was made, and compose sees a difference.
+  private var isEdited: Bool {
+    guard let known, let created = container.created else { return false }
+    return known.hasOtherSettings != false
+      && known.files.contains { $0.role == .settings && $0.saved > created }
+  }
+
+  /// The files of the build that were saved after the container's image was built.
+  private var newerSources: [String] {
+    guard let known, let built = known.imageTime, service.node["develop"] == nil else { return [] }
+    return known.files.filter { $0.role == .built && $0.saved > built }.map(\.path)
+  }
+
+  /// Makes the edits the cause of the service's failure if they concern it, or else a risk.
+  func revise(_ report: inout TriageReport) {
+    let assessment = report.assessment
+    let incident = assessment.incidents.first { incident in
+      incident.root == name
+        || assessment.acceptedCauses(of: incident.root).contains { $0.service == name }
+    }
+    let causes = incident.map { assessment.acceptedCauses(of: $0.root) } ?? []
+    // A remedy with a diff has found the wrong value in the files as they are now.
+    let isStillWrong = causes.contains { assessment.remedy(of: $0)?.patch != nil }
+    let line = incident.flatMap { stack.decisive[name] ?? stack.decisive[$0.root] }
+    if incident != nil, !isStillWrong,
+      let change = changes.first(where: { concerns($0, line, causes) })
+    {
+      var cause = notRecreated(change)
+      cause.cause.failureClass = causes.first?.failureClass ?? line?.failureClass
+      return report.lead(with: cause, stack.ignored)
+    }
+    if isEdited, !changes.isEmpty || known?.hasOtherSettings == true, !isStillWrong {
+      let list = changes.isEmpty ? "its settings" : changes.map(Self.label).listed(max: 3)
+      report.note(
+        .notRecreated, of: name,
+        "\(name) has not got your edit of \(list); a restart does not apply it.",
+        command: safeCommand(.recreate(.named)), stack.ignored)
+    }
+    if incident?.root == name, !isStillWrong { noteUnread(named: line, &report) }
+    guard !newerSources.isEmpty || known?.hasNewerImage == true && service.build != nil else {
+      return
+    }
+    let what = newerSources.isEmpty ? "image" : newerSources.listed(max: 2)
+    let title = "\(name) still runs the old \(what)"
+    // Without a cause the class of the line may be a guess, which a stack trace outweighs.
+    let isRaised = report.code.contains { $0.service == name && $0.isEditedSince }
+    let classes =
+      causes.isEmpty ? [isRaised ? .programBug : line?.failureClass] : causes.map(\.failureClass)
+    guard incident?.root == name, classes.allSatisfy(Self.ofSource.contains) else {
+      return report.note(
+        .imageOutdated, of: name, title + ".", command: safeCommand(.recreate(.built)),
+        stack.ignored)
+    }
+    var cause = ObservedCause(
+      .imageOutdated, title, service: name, failureClass: classes.first ?? nil)
+    cause.cause.facts = [
+      newerSources.isEmpty
+        ? "The image was built again after the container was created."
+        : "The image was built before that was saved, and neither restart nor up builds it again."
+    ]
+    cause.remedy = remedy(cause.cause.id, "Build and recreate \(name)", .recreate(.built))
+    report.lead(with: cause, stack.ignored)
+  }
+
+  /// Notes a mounted file that the error names, and that was saved after the last failure.
+  private func noteUnread(named line: DecisiveLine?, _ report: inout TriageReport) {
+    guard let failed = stack.lastError(of: name), let started = container.state.started,
+      !report.code.contains(where: { $0.service == name && $0.isEditedSince })
+    else { return }
+    let paths = (line?.evidence.text ?? "").split { " \"':,()".contains($0) }
+    let named = paths.compactMap { service.projectFile(mountedAt: String($0)) }
+    let saved = known?.files.first { named.contains($0.path) && $0.saved > max(failed, started) }
+    guard let saved else { return }
+    report.note(
+      .notRecreated, of: name,
+      "\(saved.path) was saved after that error, and \(name) has not started since.",
+      command: stack.compose("restart", name), stack.ignored)
+  }
+
+  /// Whether the failure names the old value or the setting, or is of the setting's kind.
+  private func concerns(
+    _ change: OtherChanges.Change, _ line: DecisiveLine?, _ causes: [CauseScore]
+  ) -> Bool {
+    let text = ([line?.evidence.text ?? "", container.state.error] + causes.flatMap(\.objects))
+      .joined(separator: " ")
+    let words = Set(Self.words(text))
+    let (old, new) = (Self.words(change.old ?? ""), Self.words(change.new ?? ""))
+    let classes = Set(causes.map(\.failureClass) + [line?.failureClass])
+    let isVariable = Self.path(change).hasPrefix("environment.")
+    if isVariable, words.contains(change.setting) { return true }
+    if old.contains(where: { $0.count > 1 && !new.contains($0) && words.contains($0) }) {
+      return true
+    }
+    guard isVariable else {
+      return ["command", "entrypoint"].contains(change.setting)
+        && classes.contains(.startCommandBroken)
+    }
+    // A server keeps the password of its first start, so a new container would not help.
+    return classes.contains(.wrongCredentials) && stack.known[name]?.dataFolder == nil
+      && Self.shown(change) == nil
+  }
+
+  private func notRecreated(_ change: OtherChanges.Change) -> ObservedCause {
+    let title =
+      change.old == nil
+      ? "\(name) has not got the new \(Self.label(change))"
+      : "\(name) still has the old \(Self.label(change))"
+    var cause = ObservedCause(.notRecreated, title, service: name)
+    let path = Self.path(change)
+    let setting = service.settings.first { $0.path == path || $0.path.hasPrefix(path + ".") }
+    let uses = service[environment: change.setting]?.variables ?? []
+    let origins = uses.compactMap { if case .set(let origin) = $0.outcome { origin } else { nil } }
+    if let origin = origins.count == 1 ? origins.first : setting?.origin, origin.line > 0 {
+      let shown = Self.shown(change)
+      let note = change.old == nil ? "lacks this" : "has \(shown?.old ?? "another value")"
+      cause.mark(
+        shown?.new ?? "", in: stack.line(origin.line, of: origin.file), "the container \(note)")
+    }
+    cause.remedy = remedy(
+      cause.cause.id, "Recreate \(name); a restart does not apply the file", .recreate(.named),
+      intended: change)
+    return cause
+  }
+
+  private func remedy(
+    _ cause: String, _ title: String, _ action: ContainerOperation.Action,
+    intended: OtherChanges.Change? = nil
+  ) -> Remedy? {
+    stack.project.map { project in
+      let running = RemedyEvidence.Container(container, written: service)
+      return RenewalRemedy(of: running, in: project, stack.known)
+        .remedy(cause, title, action, intended: intended)
+    }
+  }
+
+  /// The command for a risk, which has no room for a danger; nil if data could be lost by it.
+  private func safeCommand(_ action: ContainerOperation.Action) -> String? {
+    guard let remedy = remedy("", "", action), !changes.contains(where: \.isOfVolume),
+      !remedy.obstacles.contains(where: { $0.kind == .unsavedData })
+    else { return nil }
+    return remedy.steps.first?.command
+  }
+
+  /// The path of a change's setting below the service.
+  private static func path(_ change: OtherChanges.Change) -> String {
+    let setting = change.setting
+    if setting.hasPrefix("mount at ") { return "volumes" }
+    if setting.hasSuffix(" ports") { return "ports" }
+    let keys = ["image", "command", "entrypoint", "user", "working_dir"]
+    return keys.contains(setting) ? setting : "environment." + setting
+  }
+
+  private static func label(_ change: OtherChanges.Change) -> String {
+    path(change) == "ports" ? "ports" : change.setting
+  }
+
+  /// The parts in which the two values differ; nil if they differ only in a secret.
+  private static func shown(_ change: OtherChanges.Change) -> (old: String, new: String)? {
+    var redactor = Redactor(isNumbered: false)
+    let mark = change.setting + "="
+    let values = [change.old, change.new].map { value in
+      String(redactor.redact(mark + (value ?? "")).trimmingPrefix(mark))
+    }
+    guard values[0] != values[1], !values[0].hasPrefix("<") else { return nil }
+    let (old, new) = (words(values[0]), words(values[1]))
+    let (gone, added) = (old.filter { !new.contains($0) }, new.filter { !old.contains($0) })
+    if gone.count == 1, added.count == 1 { return (gone[0], added[0]) }
+    return (values[0].count > 60 || values[0].isEmpty ? "another value" : values[0], values[1])
+  }
+
+  private static func words(_ text: String) -> [String] {
+    text.split { !$0.isLetter && !$0.isNumber && !"_-.".contains($0) }
+      .map { String($0.trimming { $0 == "." }) }
+  }
+}

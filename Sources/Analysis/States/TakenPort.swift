@@ -1,0 +1,104 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import ReportModel
+
+/// Names the container or program that holds the host port of a service.
+struct TakenPort {
+  let stack: ObservedStack
+
+  private static let causeID = "docker/host-port-taken"
+
+  /// The running containers of services that the compose files no longer have.
+  var orphans: [ContainerInspection] {
+    guard let project = stack.project, project.warnings.allSatisfy({ $0.kind != .reference })
+    else { return [] }
+    return stack.evidence.engine.inspections.values.filter { container in
+      !container.isOneOff && container.state.isRunning && stack.isOfTheseFiles(container)
+        && project[service: container.service] == nil
+    }
+  }
+
+  /// Adds the holder to each cause of a taken port.
+  func revise(_ report: inout TriageReport) {
+    for cause in report.assessment.causes where cause.id == Self.causeID {
+      let failure = report.findings.first {
+        $0.id == StartFailure.portTaken.id && $0.service == cause.service
+      }
+      guard let name = cause.service, let port = failure?.values["port"]?.first,
+        let holder = holder(of: port), stack.project?[service: serviceName(holder)] == nil
+      else { continue }
+      var observed = observed(port, of: name, holder)
+      observed.cause.incident = cause.incident
+      if isOrphan(holder) {
+        report.lead(with: observed, stack.ignored) { $0.id == Self.causeID }
+        continue
+      }
+      // Another port harms no other project, so that remedy stays.
+      var named = cause
+      (named.title, named.confidence) = (observed.cause.title, .confirmed)
+      named.probability = max(cause.probability, observed.cause.probability)
+      named.facts = ["To keep the port, stop \(holder.name) instead."]
+      report.assessment.lead(with: named, report.assessment.remedy(of: cause)) { $0 == cause }
+    }
+  }
+
+  /// The cause for a service without a container, whose start would fail at a port.
+  func expected(for service: ComposeService) -> ObservedCause? {
+    service.ports.compactMap { $0.published.map { "\($0.lowerBound)" } }.lazy.compactMap { port in
+      stack.workspace?.portHolders[port].map { observed(port, of: service.name, $0) }
+    }.first
+  }
+
+  private func holder(of port: String) -> Workspace.Holder? {
+    let container = stack.evidence.engine.inspections.values.first { container in
+      container.state.isRunning && container.reachablePorts.contains { $0.hostPort == port }
+    }
+    return stack.workspace?.portHolders[port]
+      ?? container.map { Workspace.Holder(name: $0.name, isContainer: true, project: $0.project) }
+  }
+
+  private func serviceName(_ holder: Workspace.Holder) -> String {
+    stack.evidence.engine.inspections.values.first { $0.name == holder.name }?.service ?? ""
+  }
+
+  private func isOrphan(_ holder: Workspace.Holder) -> Bool {
+    orphans.contains { $0.name == holder.name }
+  }
+
+  private func observed(_ port: String, of service: String, _ holder: Workspace.Holder)
+    -> ObservedCause
+  {
+    let who =
+      isOrphan(holder)
+      ? "the orphan \(holder.name)"
+      : holder.isContainer
+        ? "the container \(holder.name)" + (holder.project.map { " (project \($0))" } ?? "")
+        : holder.name
+    var cause = ObservedCause(
+      Self.causeID, "\(service) cannot start: \(who) holds port \(port)", service: service,
+      failureClass: .portTaken)
+    let mapping = stack.project?[service: service]?.ports.first {
+      $0.published.map { "\($0.lowerBound)" } == port
+    }
+    if let origin = mapping?.origin {
+      cause.mark(port, in: stack.line(origin.line, of: origin.file), "in use")
+    }
+    guard isOrphan(holder) else {
+      cause.advise([
+        Remedy.Step("Write another host port there, or stop \(holder.name)"),
+        Remedy.Step("Start \(service)", command: stack.compose("up", "-d", service)),
+      ])
+      return cause
+    }
+    cause.cause.facts = ["Its service, \(serviceName(holder)), is no longer in the compose file."]
+    let command = stack.compose("up", "-d", "--remove-orphans", service)
+    cause.advise(
+      [Remedy.Step("Remove the orphan and start \(service)", command: command)],
+      danger: "This deletes \(orphans.map(\.name).listed(max: 4)), and any stopped orphan, with "
+        + "the files that they hold outside of volumes.")
+    return cause
+  }
+}

@@ -1,0 +1,73 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import Failures
+import Findings
+
+/// A diagnosed stack beside its project folder: what is written, what runs, and what failed.
+struct ObservedStack {
+  let evidence: StackEvidence
+  let known: KnownStack
+  /// The stack traces of each service, each with the line of its error.
+  let traces: [String: [(error: Evidence, trace: StackTrace)]]
+  let decisive: [String: DecisiveLine]
+  let ignored: IgnoreList
+  /// When each service last logged its decisive line or ended.
+  private let lastErrors: [String: Timestamp]
+  private let containers: [String: ContainerInspection]
+
+  init(
+    _ evidence: StackEvidence, _ known: KnownStack, _ assessed: AssessedFindings,
+    _ ignored: IgnoreList
+  ) {
+    (self.evidence, self.known, self.ignored) = (evidence, known, ignored)
+    (traces, decisive) = (assessed.traces, assessed.decisive)
+    let own = evidence.engine.inspections.values.filter { !$0.isOneOff }
+    containers = Dictionary(own.map { ($0.service, $0) }) { first, _ in first }
+    let logged = assessed.all.all.filter { $0.id.hasPrefix(ServiceFailure.findingPrefix) }
+      .map { ($0.service, $0.last) }
+    let times =
+      logged + decisive.map { ($0.key, $0.value.evidence.time) }
+      + own.map { ($0.service, $0.state.finished) }
+    lastErrors = times.reduce(into: [:]) { latest, entry in
+      guard let service = entry.0, let time = entry.1 else { return }
+      latest[service] = max(time, latest[service] ?? time)
+    }
+  }
+
+  var project: ComposeProject? { evidence.project }
+  var workspace: Workspace? { evidence.workspace }
+
+  func container(of service: String) -> ContainerInspection? { containers[service] }
+
+  func lastError(of service: String) -> Timestamp? { lastErrors[service] }
+
+  func trace(of line: DecisiveLine) -> StackTrace? {
+    traces[line.service]?.first { $0.error.location == line.evidence.location }?.trace
+  }
+
+  /// Whether a container was made from the compose files that were read.
+  func isOfTheseFiles(_ container: ContainerInspection) -> Bool {
+    guard let own = container.invocation, let read = known.invocation else { return false }
+    return own.project == read.project && own.hasSameFiles(as: read)
+  }
+
+  /// A line of a project file as evidence; its text is empty if the file cannot be read.
+  func line(_ number: Int, of file: String) -> Evidence {
+    let lines = (evidence.readFile(file) ?? []).split(
+      separator: 0x0A, omittingEmptySubsequences: false)
+    let bytes = lines.dropFirst(max(0, number - 1)).first ?? []
+    return Evidence(
+      source: file, line: number, text: String(decoding: bytes.filter { $0 != 0x0D }, as: UTF8.self)
+    )
+  }
+
+  /// `docker compose` with the project's options and some more; nil if a word is unsafe.
+  func compose(_ words: String...) -> String? { compose(words) }
+
+  func compose(_ words: [String]) -> String? {
+    let start = workspace?.plan.map { ["docker", "compose"] + $0.options } ?? known.compose
+    return start.isEmpty ? nil : ShellWord.line(start + words)
+  }
+}

@@ -1,0 +1,112 @@
+import Basics
+
+/// One place in source code that a stack trace or an interpreter's error names.
+package struct StackFrame: Hashable, Sendable, Codable {
+  /// As logged; for Java and its relatives, the package's folders and the file.
+  package var path: String
+  /// 1-based.
+  package var line: Int
+  /// The source line, where the trace quotes it.
+  package var text: String?
+
+  /// The endings of the files that a frame can name.
+  package static let fileEndings: Set<String> = [
+    "py", "js", "mjs", "cjs", "jsx", "ts", "mts", "tsx", "java", "kt", "scala", "groovy", "go",
+    "cs",
+    "fs", "vb", "php", "rb", "rake", "erb", "rs", "sql", "sh",
+  ]
+
+  /// Parts of the paths at which runtimes and package managers keep code.
+  private static let libraryFolders = [
+    "/lib/python", "site-packages/", "dist-packages/", "node_modules/", "/vendor/", "/gems/",
+    "/lib/ruby/", "/usr/local/go/", "/usr/lib/", "/usr/share/", "/pkg/mod/", "/rustc/",
+    "/cargo/registry/", "/.cargo/", "/usr/local/bin/", "/toolchains/",
+  ]
+
+  /// The starts of the packages of runtimes and common frameworks, whose frames have no folder.
+  private static let libraryPrefixes = [
+    "java/", "javax/", "jakarta/", "jdk/", "sun/", "com/sun/", "kotlin", "scala/", "groovy/",
+    "org/springframework/", "org/apache/", "org/hibernate/", "org/eclipse/", "org/postgresql/",
+    "org/flywaydb/", "org/jboss/", "com/zaxxer/", "com/mysql/", "com/fasterxml/", "com/google/",
+    "io/netty/", "io/quarkus/", "io/vertx/", "io/micronaut/", "reactor/", "ch/qos/", "runtime/",
+    "net/http/", "library/", "internal/", "/_/src/",
+  ]
+
+  private static let maxLineLength = 2000
+
+  /// Whether the frame belongs to a runtime or a dependency.
+  package var isOfLibrary: Bool {
+    path.contains("@v") || Self.libraryFolders.contains { path.contains($0) }
+      || Self.libraryPrefixes.contains(where: path.hasPrefix)
+  }
+
+  /// Reads the frame that a line of a log consists of or ends with; nil for any other line.
+  package init?(_ logged: Substring) {
+    let text = logged.prefix(Self.maxLineLength).trimming(while: \.isWhitespace)
+    let readers = [Self.python, Self.afterAt, Self.php, Self.rust, Self.atStart]
+    guard let (path, rest) = readers.lazy.compactMap({ $0(text) }).first,
+      let number = Int(rest.prefix(9).prefix(while: \.isNumber)), number > 0,
+      let ending = path.split(separator: ".").dropFirst().last,
+      Self.fileEndings.contains(String(ending)), !path.contains(where: ":<>".contains)
+    else { return nil }
+    (self.path, line) = (String(path), number)
+  }
+
+  /// A path, and the text that begins with its line number.
+  private typealias Place = (path: Substring, rest: Substring)
+
+  private static func split(_ text: Substring, at separator: String) -> Place? {
+    text.firstRange(of: separator).map { (text[..<$0.lowerBound], text[$0.upperBound...]) }
+  }
+
+  /// Reads `File "/app/shop.py", line 9, in index`.
+  private static func python(_ text: Substring) -> Place? {
+    text.hasPrefix("File \"") ? split(text.dropFirst(6), at: "\", line ") : nil
+  }
+
+  /// Reads `at f (/app/a.js:7:3)`, `at a.Shop.open(Shop.java:7)` and `at F() in /A.cs:line 7`.
+  private static func afterAt(_ text: Substring) -> Place? {
+    guard text.hasPrefix("at ") else { return nil }
+    if let (_, place) = split(text, at: ") in ") { return split(place, at: ":line ") }
+    guard let open = text.lastIndex(of: "(") else {
+      return text.split(separator: " ").last.flatMap {
+        split($0.trimmingPrefix("file://"), at: ":")
+      }
+    }
+    guard let (path, rest) = split(text[open...].dropFirst().trimmingPrefix("file://"), at: ":")
+    else { return nil }
+    guard text[..<open].last != " ", !path.contains("/") else { return (path, rest) }
+    // A class loader or a module may stand before the package: `java.base/java.util.List.of`.
+    let method = text[..<open].dropFirst(3).split(separator: "/").last ?? ""
+    return ((method.split(separator: ".").dropLast(2) + [path]).joined(separator: "/")[...], rest)
+  }
+
+  /// Reads `#0 /app/a.php(7): open()`, `… in /app/a.php:7` and `… in /app/a.php on line 7`.
+  private static func php(_ text: Substring) -> Place? {
+    guard text.contains(".php") else { return nil }
+    if text.hasPrefix("#") { return split(text, at: " ").flatMap { split($0.rest, at: "(") } }
+    guard let start = text.ranges(of: " in /").last else { return nil }
+    let place = text[start.lowerBound...].dropFirst(4)
+    return split(place, at: " on line ") ?? split(place, at: ":")
+  }
+
+  /// `thread 'main' panicked at src/main.rs:4:5:`, and before Rust 1.73 with the message between.
+  private static func rust(_ text: Substring) -> Place? {
+    guard text.contains(" panicked at ") else { return nil }
+    return text.split(separator: " ").last.flatMap { split($0, at: ":") }
+  }
+
+  /// Reads `/a.go:8 +0x1d`, `from a.rb:3:in 'f'`, `psql:/a.sql:1: ERROR` and `/a.sh: line 4: …`.
+  private static func atStart(_ text: Substring) -> Place? {
+    let place = text.trimmingPrefix("from ").trimmingPrefix("psql:").trimmingPrefix("file://")
+    guard let (path, rest) = split(place, at: ":"), !path.contains(" ") else { return nil }
+    if path.hasSuffix(".sh") { return (path, rest.trimmingPrefix(" line").trimmingPrefix(" ")) }
+    let more = rest.drop(while: \.isNumber)
+    // Many loggers begin each line with its place, so what follows the number decides.
+    let isFrame =
+      more.isEmpty || more.hasPrefix(" +0x") || more.hasPrefix(":in ")
+      || path.hasSuffix(".sql") && more.hasPrefix(": ERROR")
+      || path.hasSuffix(".rb") && more.contains("syntax error")
+    return isFrame ? (path, rest) : nil
+  }
+}

@@ -1,0 +1,134 @@
+import Analysis
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import EvidenceFiles
+import LogStream
+
+/// The compose project that a command line means, found as `docker compose` finds it.
+package struct ProjectChoice: Equatable, Sendable {
+  /// The values of `-p`, `-f`, `--env-file` and `--profile`; paths are from the current folder.
+  package struct Options: Equatable, Sendable {
+    package var name: String?
+    package var files: [String]
+    package var environmentFiles: [String]
+    package var profiles: [String]
+
+    package init(
+      name: String? = nil, files: [String] = [], environmentFiles: [String] = [],
+      profiles: [String] = []
+    ) {
+      (self.name, self.files) = (name, files)
+      (self.environmentFiles, self.profiles) = (environmentFiles, profiles)
+    }
+
+    package var isEmpty: Bool { self == Options() }
+
+    /// The options as words of a command line.
+    package var words: [String] {
+      let pairs: [(String, [String])] = [
+        ("-p", name.map { [$0] } ?? []), ("-f", files), ("--env-file", environmentFiles),
+        ("--profile", profiles),
+      ]
+      return pairs.flatMap { option, values in values.flatMap { [option, $0] } }
+    }
+  }
+
+  /// The project folder, absolute.
+  package let folder: String
+  /// The options, with paths that are relative to that folder or absolute.
+  package private(set) var options: Options
+  /// The project name that `-p` or the shell gives.
+  let name: String?
+  /// The service that the user asks about.
+  package var service: String?
+
+  /// The project that was started from a folder, whatever its options were.
+  package init(folder: String) {
+    (self.folder, options, name) = (FolderProject.resolved(folder), Options(), nil)
+  }
+
+  /// Finds the folder of the first named file, or the nearest one at or above with a compose file.
+  package init?(from start: String, options: Options = Options(), _ environment: [String: String]) {
+    func absolute(_ path: String) -> String {
+      let whole = path.hasPrefix("/") ? path : "\(start)/\(path)"
+      return FolderProject.resolved(whole.folderPrefix) + "/" + (whole.lastPathPart ?? "")
+    }
+    let listed = environment["COMPOSE_FILE"]?.split(separator: ":").map(String.init) ?? []
+    let files = (options.files.isEmpty ? listed : options.files).map(absolute)
+    let parts = FolderProject.resolved(start).split(separator: "/")
+    let above = (0...parts.count).reversed().map { "/" + parts.prefix($0).joined(separator: "/") }
+    guard
+      let folder = files.first.map({ FolderProject.resolved($0.folderPrefix) })
+        ?? above.first(where: FolderProject.isProject)
+    else { return nil }
+    self.folder = folder
+    self.options = options
+    self.options.files = files.map { String($0.trimmingPrefix(folder + "/")) }
+    self.options.environmentFiles = options.environmentFiles.map {
+      String(absolute($0).trimmingPrefix(folder + "/"))
+    }
+    name = options.name ?? environment["COMPOSE_PROJECT_NAME"].flatMap { $0.isEmpty ? nil : $0 }
+  }
+
+  /// The path of a project file from any folder.
+  package func path(_ file: String) -> String { file.hasPrefix("/") ? file : "\(folder)/\(file)" }
+
+  /// The compose files that compose would read, as paths from any folder.
+  package func files(_ environment: [String: String]) -> [String] {
+    project(environment).mainFiles.map(path)
+  }
+
+  /// Whether the files have a service of this name, active or not.
+  package func has(service: String, _ environment: [String: String]) -> Bool {
+    project(environment)[service: service] != nil
+  }
+
+  private func project(_ environment: [String: String]) -> ComposeProject {
+    ComposeProject(
+      files: options.files, environment: environment.filter { $0.key != "COMPOSE_FILE" },
+      profiles: options.profiles,
+      environmentFiles: options.environmentFiles.isEmpty ? nil : options.environmentFiles,
+      folder: folder.lastPathPart, readFile: read)
+  }
+
+  private func read(_ file: String) -> [UInt8]? {
+    (try? DescriptorSource(path: path(file)).bytes(limit: 4 << 20)).map(PlainText.utf8)
+  }
+
+  /// The project among the engine's containers; nil if it has none.
+  func name(among listed: [ListedContainer], _ environment: [String: String]) -> String? {
+    if let name { return listed.contains { $0.project == name } ? name : nil }
+    let own = listed.filter { $0.folder.map(FolderProject.resolved) == folder && !$0.isOneOff }
+    // Several projects may have been started from one folder.
+    let names = own.compactMap(\.project).distinct()
+    guard names.count > 1 else { return names.first }
+    let usual = defaultName(project(environment))
+    return names.contains(usual) ? usual : names.first
+  }
+
+  private func defaultName(_ project: ComposeProject) -> String {
+    let variable = "COMPOSE_PROJECT_NAME="
+    let lines = project.environmentFiles.compactMap(read).flatMap {
+      String(decoding: $0, as: UTF8.self).split(whereSeparator: \.isNewline)
+    }
+    let assigned = lines.last { $0.hasPrefix(variable) }.map {
+      String($0.dropFirst(variable.count))
+    }
+    let name = assigned ?? project.name?.value ?? folder.lastPathPart ?? ""
+    return String(
+      name.lowercased().filter { $0.isAlphanumeric(or: "_-") }.drop { "_-".contains($0) })
+  }
+
+  /// How compose would start the project.
+  func plan(beside listed: [ListedContainer], _ environment: [String: String]) -> Workspace.Plan {
+    let project = project(environment)
+    var plan = Workspace.Plan(
+      project: name ?? defaultName(project), files: project.mainFiles,
+      environmentFiles: options.environmentFiles.isEmpty ? nil : options.environmentFiles,
+      options: options.words)
+    plan.otherFolder = listed.first { $0.project == plan.project && !$0.isOneOff }?.folder
+    return plan
+  }
+}

@@ -1,0 +1,71 @@
+import Basics
+import Findings
+import LogStream
+import Platform
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// Reads the regular files below a project folder, and none that a link leads out of it.
+final class ProjectFolder {
+  /// The absolute path without links.
+  let path: String
+  private var listings: [String: [String]] = [:]
+
+  private static let maxFileBytes = 512 << 10
+  /// The entries that one listing visits; a larger folder is listed in part, its top first.
+  private static let maxEntries = 3000
+  /// Folders that tools fill.
+  private static let generated: Set<String> = [
+    "node_modules", "__pycache__", "venv", "vendor", "target", "obj", "coverage", "tmp", "logs",
+  ]
+
+  init(_ path: String) { self.path = FolderProject.resolved(path) }
+
+  func exists(_ name: String) -> Bool { FileSystem.kind(of: "\(path)/\(name)") != nil }
+
+  private func regularFile(_ name: String) -> String? {
+    let resolved = FolderProject.resolved("\(path)/\(name)")
+    return resolved.hasPrefix(path + "/") && FileSystem.kind(of: resolved) == .file ? resolved : nil
+  }
+
+  /// The text of a file; nil for a large one.
+  func text(of name: String) -> String? {
+    guard let file = regularFile(name),
+      let bytes = try? DescriptorSource(path: file).bytes(limit: Self.maxFileBytes + 1),
+      bytes.count <= Self.maxFileBytes
+    else { return nil }
+    return String(decoding: bytes.filter { $0 != 0x0D }, as: UTF8.self)
+  }
+
+  func timeOfSaving(_ name: String) -> Timestamp? {
+    guard !name.hasPrefix("/"), FileSystem.kind(of: "\(path)/\(name)") == .file,
+      let attributes = try? FileManager.default.attributesOfItem(atPath: "\(path)/\(name)"),
+      let seconds = (attributes[.modificationDate] as? Date)?.timeIntervalSince1970,
+      abs(seconds) < 9e9
+    else { return nil }
+    return Timestamp(nanoseconds: Int64(seconds * 1e9))
+  }
+
+  /// The files at or below a path, without hidden and generated ones; empty for the folder itself.
+  func files(below start: String) -> [String] {
+    if let known = listings[start] { return known }
+    guard FolderProject.resolved("\(path)/\(start)").isWithin(path) else { return [] }
+    var (files, waiting, visited): ([String], [String], Int) = ([], [start], 0)
+    while visited < min(waiting.count, Self.maxEntries) {
+      let name = waiting[visited]
+      visited += 1
+      let kind = FileSystem.kind(of: "\(path)/\(name)", followsLinks: false)
+      if kind == .file { files.append(name) }
+      guard kind == .folder, waiting.count < Self.maxEntries else { continue }
+      let names = (try? FileSystem.names(in: "\(path)/\(name)", limit: Self.maxEntries)) ?? []
+      waiting += names.sorted().filter { !$0.hasPrefix(".") && !Self.generated.contains($0) }
+        .map { name.isEmpty ? $0 : "\(name)/\($0)" }
+    }
+    listings[start] = files
+    return files
+  }
+}

@@ -1,0 +1,151 @@
+import Analysis
+import Basics
+import ComposeFile
+import Failures
+import Remedies
+
+/// The project files that one service is made from: its settings, its mounts and its build.
+struct ServiceFiles {
+  private let service: ComposeService
+  private let folder: ProjectFolder
+  let settings: [String]
+  private(set) var mounted: [String] = []
+  /// The Dockerfile, and the files that it copies and no mount covers.
+  private(set) var built: [String] = []
+  /// The build's folder or Dockerfile, if it does not exist.
+  private(set) var missingBuildFile: String?
+
+  private static let maxFrames = 32
+
+  /// Files with dependencies, which have no ending of source code or configuration.
+  private static let manifests: Set<String> = [
+    "requirements.txt", "package.json", "package-lock.json", "yarn.lock", "go.mod", "Gemfile",
+    "Gemfile.lock", "Pipfile", "poetry.lock", "uv.lock", "composer.json", "Cargo.lock",
+  ]
+
+  init(of service: ComposeService, in project: ComposeProject, _ folder: ProjectFolder) {
+    (self.service, self.folder) = (service, folder)
+    let variables = project.environmentFiles + service.environmentFiles.map(\.path)
+    settings = (project.files + variables).compactMap { ProjectPath.joined("", $0) }.distinct()
+    for source in Self.mountSources(of: service) {
+      // A folder also holds what the program writes, so only code and configuration count there.
+      mounted += folder.files(below: source).filter { $0 == source || Self.isWrittenByHand($0) }
+    }
+    mounted = mounted.distinct().filter { !settings.contains($0) }
+    readBuild(besides: Set(mounted + settings))
+  }
+
+  private static func mountSources(of service: ComposeService) -> [String] {
+    service.volumes.filter { $0.kind == .bind }.compactMap { $0.source.flatMap(path) }
+  }
+
+  /// A path relative to the project, empty for its folder; nil for one outside of it.
+  private static func path(_ written: String) -> String? {
+    ProjectPath.joined("", written + "/-").map { String($0.dropLast(2)) }
+  }
+
+  private static func isWrittenByHand(_ path: String) -> Bool {
+    let ending = String(path.split(separator: ".").last ?? "")
+    return StackFrame.fileEndings.contains(ending) || manifests.contains(path.lastPathPart ?? "")
+      || ConfigurationFile.matches(path) && !["json", "xml"].contains(ending)
+  }
+
+  private mutating func readBuild(besides others: Set<String>) {
+    guard let build = service.build, service.node[path: ["build", "dockerfile_inline"]] == nil,
+      build.context?.contains(":") != true, let context = Self.path(build.context ?? "."),
+      let dockerfile = ProjectPath.joined(context, build.dockerfile ?? "Dockerfile")
+    else { return }
+    missingBuildFile = [context, dockerfile].first { !folder.exists($0) }
+    guard let text = folder.text(of: dockerfile) else { return }
+    let prefix = context.isEmpty ? "" : context + "/"
+    let copied = Self.copiedPaths(in: text)
+    let ignored = (folder.text(of: prefix + ".dockerignore") ?? "").split(separator: "\n")
+    let sources = Self.mountSources(of: service)
+    let files = folder.files(below: context).filter { file in
+      let name = file.dropFirst(prefix.count)
+      let isNamed = copied.contains(name)
+      return (isNamed || Self.isWrittenByHand(file) && copied.contains { Self.matches(name, $0) })
+        && !ignored.contains { Self.matches(name, $0) }
+        // The build installs what a manifest lists, so a mount does not bring that up to date.
+        && (Self.manifests.contains(file.lastPathPart ?? "")
+          || !others.contains(file) && !sources.contains(where: file.isWithin))
+    }
+    built = ([dockerfile] + files).distinct()
+    mounted.removeAll(where: Set(built).contains)
+  }
+
+  /// The sources of the COPY and ADD instructions that take from the build's folder.
+  private static func copiedPaths(in dockerfile: String) -> [Substring] {
+    dockerfile.replacing("\\\n", with: " ").split(separator: "\n").prefix(1000).flatMap { line in
+      let words = line.split { " \t[],\"".contains($0) }
+      let isCopy = ["COPY", "ADD"].contains(words.first?.uppercased()) && !line.contains("--from")
+      return (isCopy ? words.dropFirst().dropLast() : []).filter { !$0.hasPrefix("--") }
+    }
+  }
+
+  /// Whether a pattern of a Dockerfile or `.dockerignore` covers a file; a part has one `*` at most.
+  private static func matches(_ file: Substring, _ pattern: Substring) -> Bool {
+    let wanted = pattern.split(separator: "/").filter { $0 != "." && $0 != "**" }
+    let parts = file.split(separator: "/")
+    return (pattern.hasPrefix("**") ? parts.indices : 0..<1).contains { start in
+      parts.count - start >= wanted.count
+        && zip(parts[start...], wanted).allSatisfy { part, wanted in
+          let ends = wanted.split(separator: "*", omittingEmptySubsequences: false)
+          guard ends.count > 1, let first = ends.first, let last = ends.last else {
+            return part == wanted
+          }
+          return part.hasPrefix(first) && part.hasSuffix(last)
+        }
+    }
+  }
+
+  /// The lines of project files that the last stack traces of a log name.
+  func sourceLines(in log: ArraySlice<UInt8>) -> [Workspace.SourceLine] {
+    guard !mounted.isEmpty || !built.isEmpty else { return [] }
+    var frames: [StackFrame] = []
+    for line in log.split(separator: 0x0A).reversed() where frames.count < Self.maxFrames {
+      // Each line begins with the engine's time.
+      let message = line.drop { $0 != 0x20 }.prefix(2000)
+      guard Self.mayNameFile(message),
+        let frame = StackFrame(String(decoding: message, as: UTF8.self)[...]),
+        !frame.isOfLibrary, !frames.contains(frame)
+      else { continue }
+      frames.append(frame)
+    }
+    return frames.compactMap { frame in
+      guard let name = file(at: frame.path), let text = folder.text(of: name),
+        let saved = folder.timeOfSaving(name)
+      else { return nil }
+      let line = text.split(separator: "\n", omittingEmptySubsequences: false)
+        .dropFirst(frame.line - 1).first
+      // A part of a secret would not be recognised as one, so a long line is left out whole.
+      return Workspace.SourceLine(
+        path: frame.path, line: frame.line,
+        file: Workspace.File(
+          path: name, role: built.contains(name) ? .built : .mounted, saved: saved),
+        text: line.flatMap { $0.count <= 400 ? $0.trimmingBlanks : nil })
+    }
+  }
+
+  /// Whether a line has a word that ends like a source file; a test that is cheap for most lines.
+  private static func mayNameFile(_ line: ArraySlice<UInt8>) -> Bool {
+    line.split(separator: UInt8(ascii: ".")).dropFirst().contains { rest in
+      let ending = rest.prefix(while: \.isLetter)
+      return (2...6).contains(ending.count)
+        && StackFrame.fileEndings.contains(String(decoding: ending, as: UTF8.self))
+    }
+  }
+
+  /// The project file at a path of the container: by its mount, or else by the end of its path.
+  private func file(at path: String) -> String? {
+    guard !path.split(separator: "/").contains("..") else { return nil }
+    if service.mount(holding: path)?.kind == .bind { return service.projectFile(mountedAt: path) }
+    let wanted = path.split(separator: "/").reversed()
+    let ranked = (path.hasPrefix("/") ? built : built + mounted).map { file in
+      (file, zip(file.split(separator: "/").reversed(), wanted).prefix { $0 == $1 }.count)
+    }
+    let best = ranked.map(\.1).max() ?? 0
+    let files = ranked.filter { $0.1 == best }
+    return best > 0 && files.count == 1 ? files[0].0 : nil
+  }
+}

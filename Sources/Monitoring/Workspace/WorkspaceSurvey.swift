@@ -1,0 +1,234 @@
+import ReportModel
+import Analysis
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Live
+import Remedies
+
+/// Looks at a project's folder, and asks the engine and compose what a start would meet.
+///
+/// It changes nothing. What cannot be read stays unknown.
+struct WorkspaceSurvey {
+  let source: LiveEvidence
+  let project: ComposeProject
+  let folder: ProjectFolder
+  let containers: [ContainerInspection]
+  /// The containers of all projects.
+  let ports: PortHolders
+  /// The log of each container, by its id.
+  let logs: [String: [UInt8]]
+
+  private static let maxServices = 64
+  private static let maxFiles = 6
+  private static let maxChangedLines = 12
+  private static let logTailBytes = 64 << 10
+  private static let recentSeconds = 7 * 86_400.0
+
+  private var services: [ComposeService] { Array(project.services.prefix(Self.maxServices)) }
+
+  func workspace(_ start: Workspace) -> Workspace {
+    var workspace = start
+    let git = GitHistory(folder, source.environment)
+    for service in services {
+      workspace.services[service.name] = files(of: service, git)
+    }
+    addImages(to: &workspace)
+    addObstacles(to: &workspace)
+    askCompose(&workspace)
+    return workspace
+  }
+
+  private func container(of service: String) -> ContainerInspection? {
+    containers.first { $0.service == service && !$0.isOneOff }
+  }
+
+  /// The lines that `docker` prints; nil if it fails.
+  private func lines(_ arguments: [String]) -> [Substring]? {
+    let result = source.program.run(
+      arguments, environment: source.environment, seconds: 10, joinsErrors: false)
+    return result.status == 0
+      ? String(decoding: result.output, as: UTF8.self).split(separator: "\n") : nil
+  }
+
+  // MARK: Files
+
+  private func files(of service: ComposeService, _ git: GitHistory?) -> Workspace.Service {
+    let files = ServiceFiles(of: service, in: project, folder)
+    var known = Workspace.Service()
+    known.missingBuildFile = files.missingBuildFile
+    guard let container = container(of: service.name) else { return known }
+    let roles: [(Workspace.File.Role, [String])] = [
+      (.settings, files.settings), (.mounted, files.mounted), (.built, files.built),
+    ]
+    known.files = roles.flatMap { role, names in
+      names.compactMap { name in
+        folder.timeOfSaving(name).map { Workspace.File(path: name, role: role, saved: $0) }
+      }.sorted { $0.saved > $1.saved }.prefix(Self.maxFiles)
+    }.sorted { $0.saved > $1.saved }
+    for (index, file) in known.files.enumerated() {
+      let isSetting =
+        file.role == .settings || ConfigurationFile.matches(file.path)
+        || file.path.contains("Dockerfile")
+      guard isSetting, Timestamp.systemTime.seconds(since: file.saved) < Self.recentSeconds,
+        let change = git?.change(of: file.path)
+      else { continue }
+      let own = change.lines.filter(concern(of: service, in: file.path)).map(\.line)
+      known.files[index].lines = Array(own.prefix(Self.maxChangedLines))
+      known.files[index].commit = change.commit
+    }
+    known.sources = files.sourceLines(in: (logs[container.id] ?? []).suffix(Self.logTailBytes))
+    return known
+  }
+
+  /// Selects the changed lines that concern a service, in a file that several services share.
+  private func concern(of service: ComposeService, in file: String) -> (GitHistory.Line) -> Bool {
+    if project.files.contains(file) {
+      let origins = ([service.origin] + service.settings.map(\.origin)).filter { $0.file == file }
+      let own = Set(origins.map(\.line))
+      let starts = (project.root.entries.map(\.value.origin) + project.services.map(\.origin))
+        .filter { $0.file == file }.map(\.line)
+      let first = service.origin.file == file ? service.origin.line : Int.max
+      let end = starts.filter { $0 > first }.min() ?? Int.max
+      return { own.contains($0.anchor) || (first..<end).contains($0.anchor) }
+    }
+    guard project.environmentFiles.contains(file),
+      !service.environmentFiles.contains(where: { ProjectPath.joined("", $0.path) == file })
+    else { return { _ in true } }
+    var uses: [VariableUse] = []
+    service.node.collect(&uses)
+    let names = Set(uses.map(\.name))
+    return {
+      names.contains($0.line.text.trimmingPrefix("export ").prefix { $0 != "=" }.trimmingBlanks)
+    }
+  }
+
+  // MARK: Engine
+
+  private func addImages(to workspace: inout Workspace) {
+    guard
+      let rows = lines(["images", "--no-trunc", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"])
+    else { return }
+    let pairs = rows.map { $0.split(separator: " ") }.filter { $0.count == 2 }
+    let images = Dictionary(pairs.map { (Self.fullName($0[0]), Self.bareID($0[1])) }) { $1 }
+    let times = imageTimes()
+    for service in services {
+      guard let container = container(of: service.name) else {
+        let project = workspace.plan?.project ?? containers.first?.project ?? ""
+        let name = Self.fullName((service.image?.value ?? "\(project)-\(service.name)")[...])
+        guard images[name] == nil, !name.contains("@") else { continue }
+        let names = images.keys.sorted()
+        workspace.services[service.name]?.lacksImage = true
+        workspace.services[service.name]?.similarImage = Spelling.nearest(name, in: names)
+        continue
+      }
+      let id = Self.bareID(container.imageID[...])
+      workspace.services[service.name]?.imageTime = times[id]
+      workspace.services[service.name]?.hasNewerImage =
+        images[Self.fullName(container.image[...])].map { $0 != id } ?? false
+    }
+  }
+
+  /// When each image of a container was last built or tagged; a cached build only tags it.
+  private func imageTimes() -> [String: Timestamp] {
+    let ids = containers.map { Self.bareID($0.imageID[...]) }.distinct()
+      .filter { !$0.isEmpty && $0.allSatisfy(\.isHexDigit) }
+    let format = "{{.Id}} {{json .Created}} {{json .Metadata}}"
+    let rows = ids.isEmpty ? nil : lines(["image", "inspect", "--format", format] + ids)
+    return (rows ?? []).reduce(into: [:]) { times, row in
+      times[Self.bareID(row.prefix { $0 != " " })] =
+        row.split(separator: "\"").compactMap { Timestamp(rfc3339: String($0)) }.max()
+    }
+  }
+
+  private static func bareID(_ id: Substring) -> String { String(id.trimmingPrefix("sha256:")) }
+
+  private static func fullName(_ image: Substring) -> String {
+    let name = image.trimmingPrefix("docker.io/").trimmingPrefix("library/")
+    return String(name.lastPathPart?.contains(":") == true ? name : name + ":latest")
+  }
+
+  private func addObstacles(to workspace: inout Workspace) {
+    let waiting = services.filter { $0.isActive && container(of: $0.name)?.state.isRunning != true }
+    for service in waiting {
+      for mapping in service.ports.prefix(16) {
+        guard let port = mapping.published?.lowerBound else { continue }
+        workspace.portHolders["\(port)"] = ports.holder(of: mapping)
+      }
+      if let name = service.containerName?.value, container(of: service.name) == nil,
+        let other = ports.containers.first(where: { $0.name == name })
+      {
+        workspace.nameHolders[name] = Workspace.Holder(
+          name: name, isContainer: true, project: other.project)
+      }
+    }
+    guard !waiting.isEmpty else { return }
+    workspace.missingNetworks = missing(project.networks, "network")
+    workspace.missingVolumes = missing(project.volumes, "volume")
+  }
+
+  private func missing(_ resources: [TopLevelResource], _ kind: String) -> [String: String] {
+    let external = resources.filter(\.isExternal)
+    guard !external.isEmpty, let names = lines([kind, "ls", "--format", "{{.Name}}"]) else {
+      return [:]
+    }
+    return external.reduce(into: [:]) { missing, resource in
+      let node = resource.node
+      let name = (node["name"] ?? node[path: ["external", "name"]])?.text ?? resource.name
+      if !names.contains(name[...]) { missing[resource.name] = name }
+    }
+  }
+
+  // MARK: Compose
+
+  /// Asks compose whether it accepts the files and would recreate a container, if they were edited.
+  private func askCompose(_ workspace: inout Workspace) {
+    let saved =
+      (project.mainFiles
+      + workspace.services.values.flatMap(\.files).filter {
+        $0.role == .settings
+      }.map(\.path)).compactMap(folder.timeOfSaving).max()
+    let isEdited = containers.contains { ($0.created ?? .systemTime) < saved ?? .systemTime }
+    // Compose would fetch a file that is included from a registry or a repository.
+    let isRemote = project.warnings.contains { warning in
+      ["://", "git@"].contains { "\(warning)".contains($0) }
+    }
+    guard containers.isEmpty || isEdited, !isRemote,
+      var invocation = ProjectLabels(containers, planned: workspace.planned).invocation,
+      invocation.program == .compose
+    else { return }
+    invocation.profiles = ProjectLabels(containers, planned: workspace.planned).profiles(
+      in: project)
+    guard let options = invocation.options(isAbsolute: true) else { return }
+    let result = source.program.run(
+      ["compose"] + options + ["config", "--quiet"], environment: source.environment, seconds: 10)
+    guard result.status == 0 else {
+      guard result.status != nil, lines(["compose", "version"]) != nil else { return }
+      workspace.isAccepted = false
+      workspace.refusal = String(result.lastLine.trimmingPrefix("docker: "))
+        .replacing(folder.path + "/", with: "")
+      return
+    }
+    workspace.isAccepted = true
+    let hashes =
+      containers.isEmpty ? nil : lines(["compose"] + options + ["config", "--hash", "*"])
+    for words in (hashes ?? []).map({ $0.split(separator: " ").map(String.init) })
+    where words.count == 2 {
+      let label = container(of: words[0])?.labels["com.docker.compose.config-hash"]
+      let isSame = label == words[1]
+      // The printed hash also differs for a shared namespace, env files and variables of the shell.
+      let isReliable = project[service: words[0]].map(Self.hasStableHash) ?? false
+      workspace.services[words[0]]?.hasOtherSettings = isSame ? false : isReliable ? true : nil
+    }
+  }
+
+  private static func hasStableHash(_ service: ComposeService) -> Bool {
+    var uses: [VariableUse] = []
+    service.node.collect(&uses)
+    return service.environmentFiles.isEmpty && service.unsetPassThroughs.isEmpty
+      && ["network_mode", "pid", "ipc", "volumes_from"].allSatisfy { service.node[$0] == nil }
+      && uses.allSatisfy { if case .set = $0.outcome { true } else { false } }
+  }
+}

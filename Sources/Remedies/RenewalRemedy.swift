@@ -1,0 +1,44 @@
+package import ComposeFile
+package import Diagnosis
+import Findings
+
+/// The remedy that gives a service a new container, because its files are right already.
+package struct RenewalRemedy {
+  private let container: RemedyEvidence.Container
+  private let project: ComposeProject
+  private let stack: KnownStack
+
+  package init(
+    of container: RemedyEvidence.Container, in project: ComposeProject, _ stack: KnownStack
+  ) {
+    (self.container, self.project, self.stack) = (container, project, stack)
+  }
+
+  /// The remedy, with what else the new container would get or lose besides an intended change.
+  ///
+  /// It is never automatic: only the user knows whether the edits are finished.
+  package func remedy(
+    _ cause: String, _ title: String, _ action: ContainerOperation.Action,
+    intended: OtherChanges.Change?
+  ) -> Remedy {
+    let name = container.service
+    let evidence = RemedyEvidence(stack: stack, findings: FindingSet(), containers: [container]) {
+      _ in []
+    }
+    let operations = ([name] + project.sharers(of: name)).map { service in
+      stack.operation(
+        service == name ? action : .recreate(.named), on: stack[service] ?? KnownService(service))
+    }
+    var remedy = Remedy(
+      cause: cause, title: title, steps: [Remedy.Step(title, operations: operations)])
+    var others = OtherChanges(of: container, in: project)
+    others.changes.removeAll { $0 == intended && !$0.isOfVolume }
+    remedy.obstacles =
+      RecreationRisk(project: project, evidence: evidence).obstacles(
+        to: operations, edited: project
+      )
+      .filter { $0.kind != .otherChanges } + [others.obstacle].compactMap { $0 }
+    remedy.appliesUsersEdits = intended != nil
+    return remedy
+  }
+}

@@ -1,0 +1,121 @@
+import Basics
+import Diagnosis
+import Findings
+import ReportModel
+
+extension Fault {
+  /// A longer error is quoted below a headline that names only its type.
+  private static let maxHeadlineError = 110
+  private static let ofConnections: Set<FailureClass?> = [
+    .nameNotResolved, .connectionRefused, .peerUnreachable, .notReadyYet, .wrongCredentials,
+  ]
+
+  /// Adds the place in the code and the recent changes of the fault's own service.
+  mutating func addWorkspace(of report: TriageReport, _ status: ServiceStatus?) {
+    for index in quotes.indices { quotes[index].location = report.citation(quotes[index].evidence) }
+    guard let status else { return }
+    // A line that is marked as wrong, or a state of compose, says more than a hint.
+    if excerpts.isEmpty, cause?.id.hasPrefix("compose/") != true {
+      changes = report.changes.filter { $0.service == status.name }
+    }
+    guard let code = report.code.first(where: { $0.service == status.name }), excerpts.isEmpty
+    else { return }
+    if cause == nil || cause?.title == code.error {
+      nameError(code, status, report.decisive.first { $0.service == status.name })
+    } else if Self.ofConnections.contains(cause?.failureClass) {
+      // Where a client fails to reach its server or to log in, the call that tried says nothing.
+      return
+    }
+    let inContainer = code.file == nil ? "" : " (\(code.path) in the container)"
+    if let text = code.text {
+      var excerpt = FileExcerpt(
+        file: code.file ?? code.path, lines: [FileExcerpt.Line(number: code.line, text: text)])
+      excerpt.remark = code.isEditedSince ? " (as it was; saved again since)" : inContainer
+      excerpts = [excerpt]
+    } else {
+      facts.insert("The error is in \(code.location)\(inContainer)", at: 0)
+    }
+  }
+
+  /// Puts the error into the headline, and the state of the service below it.
+  private mutating func nameError(
+    _ code: CodeLocation, _ status: ServiceStatus, _ line: DecisiveLine?
+  ) {
+    let isWhole = code.error.count <= Self.maxHeadlineError
+    let error = isWhole ? code.error : String(code.error.prefix { $0 != ":" }.prefix(60))
+    let verb =
+      switch status.rule {
+      case "crash-loop": "keeps crashing"
+      case "crashed": "has crashed"
+      default: status.state == .suspect ? "has logged" : "fails"
+      }
+    let isEnded = status.rule.hasPrefix("crash")
+    if cause == nil, isEnded { facts.insert(status.sentence, at: 0) }
+    headline = "\(status.name) \(verb): \(error)"
+    if !isEnded { facts.removeAll { $0.contains(error) } }
+    quotes.removeAll { quote in
+      let isError = quote.evidence.location == line?.evidence.location
+      return isError
+        ? isWhole && quote.evidence.around == nil && code.file != nil : code.file != nil
+    }
+  }
+}
+
+extension TriageReport {
+  /// Where a reader finds a line: in its file, or for a running stack by service and time.
+  func citation(_ evidence: Evidence) -> String {
+    guard isLive, let source = Self.liveSource(evidence.source) else { return evidence.location }
+    return source + (evidence.time.map { ", \(Phrase.clock($0).dropFirst(11)) UTC" } ?? "")
+  }
+
+  /// The report with the origin of each file of a running stack in place of its name.
+  var withLiveSources: TriageReport {
+    guard isLive else { return self }
+    func rename(_ evidence: inout Evidence) {
+      guard let source = Self.liveSource(evidence.source) else { return }
+      evidence.source = evidence.source.hasPrefix("logs/") ? "docker logs \(source)" : source
+    }
+    var report = self
+    for index in findings.indices {
+      for sample in findings[index].samples.indices {
+        rename(&report.findings[index].samples[sample])
+      }
+    }
+    for index in decisive.indices {
+      rename(&report.decisive[index].evidence)
+      for other in decisive[index].also.indices { rename(&report.decisive[index].also[other]) }
+    }
+    for index in unexplained.indices { rename(&report.unexplained[index].sample) }
+    return report
+  }
+
+  /// What a member of a temporary bundle was read from; nil for a file of the project.
+  private static func liveSource(_ path: String) -> String? {
+    switch path {
+    case "inspect.json": "docker inspect"
+    case "events.jsonl": "docker events"
+    case "ps.jsonl": "docker ps"
+    case "checks.json": "check of the container"
+    case _ where path.hasPrefix("logs/") && path.hasSuffix(".log"):
+      String(path.dropFirst("logs/".count).dropLast(".log".count))
+    default: nil
+    }
+  }
+}
+
+extension RecentChange {
+  private static let maxRows = 6
+
+  /// The changed lines with their numbers and signs.
+  var rows: [(text: String, isAdded: Bool?)] {
+    let shown = lines.prefix(Self.maxRows)
+    let digits = shown.map { String($0.number).count }.max() ?? 1
+    let indent = shown.map { $0.text.prefix { $0 == " " }.count }.min() ?? 0
+    let rows = shown.map { line -> (text: String, isAdded: Bool?) in
+      let number = blanks(digits - String(line.number).count) + String(line.number)
+      let text = SanitizedText.line(String(line.text.dropFirst(indent)))
+      return ("\(number) \(line.isAdded ? "+" : "-") \(text)", line.isAdded)
+    }
+    return rows + (lines.count > shown.count ? [("git has more changed lines", nil)] : [])
+  }
+}

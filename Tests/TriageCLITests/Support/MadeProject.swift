@@ -1,0 +1,120 @@
+@testable import TriageCLI
+import Foundation
+import TestSupport
+
+/// A compose project in a real folder, with a program that answers like `docker` for it.
+///
+/// Times are seconds after an hour ago; the image was built at 100 and containers created at 200.
+final class MadeProject {
+  private let root: TemporaryFolder
+  private let start = Date(timeIntervalSince1970: (Date().timeIntervalSince1970 - 3600).rounded())
+  private var (listed, inspected): ([String], [String]) = ([], [])
+
+  /// The project folder, whose name is the project's.
+  let path: String
+
+  private static let docker = """
+    #!/bin/sh
+    cd "$(dirname "$0")"
+    for last; do :; done
+    case "$1" in
+      version) echo 20.10 ;;
+      info) echo '{"ServerVersion":"20.10"}' ;;
+      ps) case "$*" in *project=*) grep project=shop, ps ;; *) cat ps ;; esac ;;
+      inspect|images|events|network|volume|image) cat "$1" 2>/dev/null; true ;;
+      logs) cat "log-$last" 2>/dev/null; true ;;
+      compose) case "$*" in *config*) [ ! -e refusal ] || { cat refusal >&2; exit 15; } ;; esac ;;
+      *) exit 1 ;;
+    esac
+
+    """
+
+  init(_ compose: String) throws {
+    root = try TemporaryFolder()
+    path = root.url.resolvingSymlinksInPath().appending(path: "shop").path
+    try answer("docker", Self.docker)
+    try Executable.make(root.path + "/engine/docker")
+    try answer("ps", "")
+    try answer("images", "shop:1 sha256:aa\n")
+    try answer("image", "sha256:aa \"\(time(100))\" {}\n")
+    try save("compose.yaml", compose + "\n")
+  }
+
+  private func time(_ second: Int) -> String { (start + Double(second)).formatted(.iso8601) }
+
+  /// Sets what a command of the engine prints; `refusal` is the error of `compose config`.
+  func answer(_ command: String, _ text: String) throws {
+    try root.write("engine/" + command, text)
+  }
+
+  func save(_ name: String, _ text: String, at second: Int = 0) throws {
+    try root.write("shop/" + name, text)
+    try FileManager.default.setAttributes(
+      [.modificationDate: start + Double(second)], ofItemAtPath: "\(path)/\(name)")
+  }
+
+  @discardableResult
+  func shell(_ command: String) throws -> Int32 { try root.shell("cd shop && " + command) }
+
+  /// Commits all files.
+  func commit() throws {
+    try shell(
+      "git init -q . && git add . && git -c user.name=a -c user.email=a@b.test commit -qm a")
+  }
+
+  /// Adds a container that runs, or has ended at 210 with a status; its log is from 205.
+  func add(
+    _ service: String, project: String = "shop", exit: Int? = nil, error: String = "",
+    variables: [String] = [], port: Int? = nil, log: String = "listening on :8000"
+  ) throws {
+    let id = project + service
+    let folder = project == "shop" ? path : "/srv/\(project)"
+    let labels = [
+      ("project", project), ("service", service), ("project.working_dir", folder),
+      ("project.config_files", folder + "/compose.yaml"), ("version", "2.20.0"),
+    ].map { ("com.docker.compose." + $0, $1) }
+    let status = !error.isEmpty ? "created" : exit == nil ? "running" : "exited"
+    let bound = port.map { #""8000/tcp":[{"HostIp":"","HostPort":"\#($0)"}]"# } ?? ""
+    listed.append(
+      """
+      {"ID":"\(id)","Names":"\(project)-\(service)-1","State":"\(status)","Status":"",\
+      "Ports":"\(port.flatMap { status == "running" ? "0.0.0.0:\($0)->8000/tcp" : nil } ?? "")",\
+      "Labels":"\(labels.map { "\($0)=\($1)" }.joined(separator: ","))"}
+
+      """)
+    try answer("ps", listed.joined())
+    guard project == "shop" else { return }
+    inspected.append(
+      """
+      {"Id":"\(id)","Name":"/shop-\(service)-1","Created":"\(time(200))","Image":"sha256:aa",
+      "RestartCount":0,"HostConfig":{"RestartPolicy":{"Name":"no"},"PortBindings":{\(bound)}},
+      "Config":{"Image":"shop:1","WorkingDir":"/app","Env":\(["PATH=/bin"] + variables),
+      "Labels":{\(labels.map { "\"\($0)\":\"\($1)\"" }.joined(separator: ","))}},"Mounts":[],
+      "NetworkSettings":{"Networks":{},"Ports":{\(status == "running" ? bound : "")}},
+      "State":{"Status":"\(status)","Running":\(status == "running"),"ExitCode":\(exit ?? 0),
+      "Error":"\(error)","StartedAt":"\(time(201))"\(exit == nil ? "" : ",\"FinishedAt\":\"\(time(210))\"")}}
+      """)
+    try answer("inspect", "[\(inspected.joined(separator: ","))]")
+    try answer("log-\(id)", log.split(separator: "\n").map { "\(time(205)) \($0)\n" }.joined())
+  }
+
+  var terminal: Terminal {
+    let search = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
+    return Terminal(
+      environment: ["LOGTRIAGE_DOCKER": root.path + "/engine/docker", "PATH": search],
+      outputIsTerminal: false)
+  }
+
+  func run(_ words: [String] = []) -> CommandLineProgram.Outcome {
+    AnalyzeCommand.run(
+      arguments: ["-f", path + "/compose.yaml", "--width", "1000"] + words, terminal: terminal)
+  }
+
+  func report(_ words: String...) -> String { run(words).output }
+
+  /// The objects of a list in the JSON report.
+  func json(_ key: String) throws -> [[String: Any]] {
+    let report = try JSONSerialization.jsonObject(with: Data(run(["--json"]).output.utf8))
+    return (report as? [String: Any])?[key] as? [[String: Any]] ?? []
+  }
+}

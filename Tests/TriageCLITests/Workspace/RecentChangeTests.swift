@@ -1,0 +1,88 @@
+import Foundation
+import Testing
+
+/// The report names what changed before a service began to fail.
+@Suite struct RecentChangeTests {
+  private static let compose = """
+    services:
+      api:
+        image: shop:1
+        volumes: ['./shop.conf:/etc/shop.conf']
+      cache:
+        image: shop:1
+
+    """
+
+  /// A project whose service has crashed; its configuration was `workers = 2` before.
+  private static func project(isCommitted: Bool = true, exit: Int? = 1) throws -> MadeProject {
+    let project = try MadeProject(compose)
+    try project.save("shop.conf", "workers = 2\npassword = Kx93hiddenPw\n")
+    if isCommitted { try project.commit() }
+    try project.add("api", exit: exit, log: exit == nil ? "listening on :80" : "FATAL: giving up")
+    try project.add("cache")
+    return project
+  }
+
+  private static func edit(_ project: MadeProject, at second: Int = 197) throws {
+    try project.save("shop.conf", "workers = 0\npassword = Kx93hiddenPw\n", at: second)
+  }
+
+  @Test func aSavedFileIsNamedWithoutGit() throws {
+    let project = try Self.project(isCommitted: false)
+    try Self.edit(project)
+    #expect(project.report().contains("changed: shop.conf, saved "))
+  }
+
+  @Test func filesOfOneAgeAreNoChange() throws {
+    #expect(try Self.project(isCommitted: false).json("changes").isEmpty)
+  }
+
+  @Test func aFileSavedAfterTheFailureIsNoChange() throws {
+    let project = try Self.project()
+    try Self.edit(project, at: 300)
+    #expect(try project.json("changes").isEmpty)
+  }
+
+  @Test func aWorkingServiceHasNoChanges() throws {
+    let project = try Self.project(exit: nil)
+    try Self.edit(project)
+    #expect(try project.json("changes").isEmpty)
+  }
+
+  @Test(arguments: [(false, "; not committed"), (true, "; commit ")])
+  func gitGivesTheChangedLines(isCommitted: Bool, origin: String) throws {
+    let project = try Self.project()
+    try Self.edit(project)
+    if isCommitted { try project.commit() }
+    let report = project.report()
+    #expect(report.contains("1 - workers = 2\n  1 + workers = 0\n"), "\(report)")
+    #expect(report.contains(origin))
+  }
+
+  @Test func aChangedSecretIsHiddenInBothVersions() throws {
+    let project = try Self.project()
+    try project.save("shop.conf", "workers = 2\npassword = Zq41hiddenPw\n", at: 197)
+    let report = project.report("--json")
+    #expect(report.contains("password = <") && !report.contains("hiddenPw"))
+  }
+
+  @Test(arguments: [("  api:\n", true), ("  cache:\n", false)])
+  func onlyTheServicesOwnSettingsCount(service: String, isShown: Bool) throws {
+    let project = try Self.project()
+    let text = Self.compose.replacing(service, with: service + "    read_only: true\n")
+    try project.save("compose.yaml", text, at: 190)
+    #expect(project.report().contains("+ read_only: true") == isShown)
+  }
+
+  @Test func noProgramThatTheRepositoryConfiguresRuns() throws {
+    let project = try Self.project()
+    let keys = [
+      "core.fsmonitor", "core.pager", "diff.external", "filter.x.clean", "diff.x.textconv",
+    ]
+    for key in keys { try project.shell("git config \(key) 'touch \(project.path)/ran; cat'") }
+    try project.save(".gitattributes", "* filter=x diff=x\n")
+    try Self.edit(project)
+    #expect(project.report().contains("+ workers = 0"))
+    #expect(!FileManager.default.fileExists(atPath: project.path + "/ran"))
+  }
+}
