@@ -86,6 +86,12 @@ struct IncidentScope {
       if base.incidental.contains(finding) {
         return isBackedBySetting && finding.severity >= .warning && cause.isAccepted
       }
+      // A line of every start does not turn a single error into a fault: `Skipping initialization`.
+      if finding.kind == .log, finding.severity == .info, !isBackedBySetting,
+        evidence.contains(where: base.incidental.contains)
+      {
+        return false
+      }
       guard cause.isAccepted else {
         return isBackedBySetting || finding.kind == .api
           || finding.kind != .compose && finding.severity == .error
