@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 package import ComposeFile
 
 /// Where a product keeps its data, by its image and settings.
@@ -19,7 +20,7 @@ package struct DataLocation: Equatable, Sendable {
   ) {
     let reference = ImageReference(image)
     let product = service == nil ? Product.byImage[reference.name] : service?.product
-    let set = product?.dataVariable.flatMap { variables[$0] }.flatMap {
+    let set = product?.store?.variable.flatMap { variables[$0] }.flatMap {
       $0.hasPrefix("/") ? $0 : nil
     }
     // Another packaging may use another folder, which would then be the one that is mounted.
@@ -32,18 +33,30 @@ package struct DataLocation: Equatable, Sendable {
   }
 }
 
+extension Product {
+  /// Where the official image keeps its data; nil where that is the working folder.
+  package var dataPath: String? { store.flatMap { $0.isRelative ? nil : $0.path } }
+
+  /// Whether the image declares a volume there.
+  package var declaresVolume: Bool { store?.isDeclaredVolume == true }
+}
+
 extension ComposeService {
   /// Where the server keeps its data; nil when the service is no known server.
   package var dataPath: String? {
     if let node = WeaviateNode(self) { return node.dataPath }
     guard let product = officialProduct else { return nil }
-    if let variable = product.dataVariable, let set = self[environment: variable],
+    if let variable = product.store?.variable, let set = self[environment: variable],
       set.value.hasPrefix("/")
     {
       return set.value
     }
     if let major = postgresMajor, major >= 18 { return "/var/lib/postgresql/\(major)/docker" }
-    if product.kind == "etcd" { return option("--data-dir", "-data-dir") }
+    if let set = product.store?.options.compactMap({ option($0) }).first,
+      set.hasPrefix("/") || product.dataPath == nil
+    {
+      return set
+    }
     return product.dataPath
   }
 

@@ -16,11 +16,8 @@ package struct Product: Sendable {
   package let schemes: Set<String>
   /// Words at the front of clients' variables: `PG` of `PGHOST`.
   package let hints: Set<String>
-  /// Where the official image keeps its data, and whether it declares a volume there.
-  package let dataPath: String?
-  package let declaresVolume: Bool
-  /// The variable or option that moves the data.
-  package let dataVariable: String?
+  /// The folder in which the official image keeps its data, from the product's own file.
+  let store: DataFolder?
   /// The capabilities that the official image's start needs when it starts as root.
   package let capabilities: Set<String>
   /// Programs that the official image does not have, but that health checks often call.
@@ -43,8 +40,8 @@ package struct Product: Sendable {
     (kind, title) = (row["kind"]?.text ?? "", row["title"]?.text ?? "")
     (images, ports) = (Set(list("images")), list("ports").compactMap { Int($0) })
     (schemes, hints) = (Set(list("schemes")), Set(list("hints")))
-    (dataPath, dataVariable) = (row["data-path"]?.text, row["data-variable"]?.text)
-    declaresVolume = row["declares-volume"]?.text != "false"
+    store = list("images").flatMap(DataCatalog.builtIn.folders(ofImageNamed:)).first(
+      where: \.isStore)
     (capabilities, lacks) = (Set(list("capabilities")), Set(list("lacks")))
     (user, programs, family) = (row["user"]?.text, list("programs"), row["family"]?.text)
     (nameParts, logMarks) = (list("name-parts"), list("log-marks"))
