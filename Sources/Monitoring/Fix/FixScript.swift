@@ -68,7 +68,7 @@ package struct FixScript {
     if diagnosis.untrusted.contains(remedy.cause) {
       return "Not run: these steps come from the project's own rules. Read them first."
     }
-    let hasPatch = editLines(of: remedy).first?.hasPrefix("#") == false
+    let hasPatch = Self.printablePatch(of: remedy) != nil
     if !hasPatch, !diagnosis.assessment.remedies[index].files.isEmpty {
       return
         "Not run: the edit cannot be printed as a diff. If it holds a secret, --no-redact prints it."
@@ -103,7 +103,7 @@ package struct FixScript {
     var lines = Self.comment("\(title) [\(remedy.cause)]")
     if let danger = remedy.danger { lines += Self.comment("DANGER: \(danger)") }
     var edits = editLines(of: remedy)
-    if !isRun, edits.first?.hasPrefix("#") == false { edits = edits.map { "#    \($0)" } }
+    if !isRun, Self.printablePatch(of: remedy) != nil { edits = edits.map { "#    \($0)" } }
     // Where no step names the diff, all steps rely on it.
     if !remedy.steps.contains(where: \.appliesEdits) { lines += edits }
     for (index, step) in remedy.steps.enumerated() {
@@ -124,9 +124,14 @@ package struct FixScript {
     return lines
   }
 
+  /// The diff, unless printing it would change it.
+  private static func printablePatch(of remedy: Remedy) -> String? {
+    remedy.patch.flatMap { SanitizedText.lines($0) == $0 && !$0.contains("\u{fffd}") ? $0 : nil }
+  }
+
   /// The diff as input of `patch`, or the changed lines as comments where it cannot be printed.
   private func editLines(of remedy: Remedy) -> [String] {
-    if let patch = remedy.patch, SanitizedText.lines(patch) == patch, !patch.contains("\u{fffd}") {
+    if let patch = Self.printablePatch(of: remedy) {
       // Every line of a diff begins with a mark, so none can end the here-document.
       let start =
         remedy.steps.contains(where: \.isResumable) ? Self.patchOnce : "patch -p1 --forward"
