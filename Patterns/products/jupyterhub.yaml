@@ -30,11 +30,18 @@ rules:
     meaning: The user of the hub may not write into this folder.
     fix: 'Give {folder} to the user as whom the hub runs.'
     source: jupyterhub/jupyterhub jupyterhub/app.py @2841153d
+  - match: 'Refusing to run JupyterHub with invalid cookie_secret_file. {file} error was: cookie_secret_file can be read or written by anybody'
+    class: path-not-permitted
+    object: '{file}'
+    mode: go-rwx
+    meaning: The file of the cookie secret can be read by others.
+    fix: Give the file mode 600.
+    source: jupyterhub/jupyterhub jupyterhub/app.py @2841153d
   - match: 'Refusing to run JupyterHub with invalid cookie_secret_file. {file} error was: {cause}'
     class: path-not-permitted
     object: '{file}'
-    meaning: The file of the cookie secret can be read by others, or its content is no hex text.
-    fix: Give the file mode 600; a new secret only logs everybody out.
+    meaning: The file of the cookie secret cannot be read, or its content is no hex text.
+    fix: Let the user of the hub read the file, or write a new secret into it; a new secret only logs everybody out.
     source: jupyterhub/jupyterhub jupyterhub/app.py @2841153d
   - match: 'Failed to find proxy {command}'
     class: module-missing

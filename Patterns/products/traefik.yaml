@@ -7,7 +7,8 @@ rules:
     role: ready
   - match: 'permissions {} for {file} are too open, please use 600'
     class: path-not-permitted
-    object: acme.json
+    object: '{file}'
+    mode: go-rwx
     meaning: The file with certificates may be read by others; the resolver is skipped and the default certificate is served.
     fix: chmod 600 acme.json, or keep it in a named volume; on Windows mounts modes cannot be kept.
     source: traefik/traefik pkg/provider/acme/local_store_unix.go @fd5a576d

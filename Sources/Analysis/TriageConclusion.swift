@@ -40,7 +40,7 @@ package struct TriageConclusion {
     var stack = StackFacts(
       project: evidence.project, inspections: engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
-    stack.maxOpenFiles = engine.checks.values.compactMap(\.engineOpenFiles).min()
+    stack.checks = engine.checks.values
     let nodes = Set(product.nodes.map(\.service))
     let ignored = IgnoreList(knowledge.ignored, evidence.project, knowledge.causes)
     var assessed = assess(findings, evidence, pass, clusterNodes: nodes, ignored)

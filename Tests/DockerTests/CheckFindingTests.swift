@@ -136,6 +136,16 @@ import Testing
     #expect(ids() == (isFault ? ["check/data-not-writable"] : []))
   }
 
+  @Test(arguments: [(911, ["check/data-not-writable"]), (33, [])] as [(UInt32, [String])])
+  mutating func besideHelpersOfRootOnlyTheImagesUserCounts(worker: UInt32, expected: [String]) {
+    api.image = "lscr.io/linuxserver/nextcloud"
+    check.workers = [ProcessUser(uid: 0, gid: 0), ProcessUser(uid: worker, gid: worker)]
+    var folder = PathCheck()
+    (folder.status, folder.entries) = (FileStatus(isFolder: true, uid: 0, gid: 0, mode: 0o755), [])
+    check.paths["/data"] = folder
+    #expect(ids() == expected)
+  }
+
   @Test(arguments: [(1020, ["check/open-files-used-up"]), (500, [])])
   mutating func openFilesAreComparedWithTheirLimit(used: Int, expected: [String]) {
     check.openFiles = LimitUse(used: used, limit: 1024)

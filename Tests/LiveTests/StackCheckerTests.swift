@@ -51,6 +51,13 @@ import Testing
     #expect(check(allowsExec: allowsExec)?.listeners?.map(\.port) == (allowsExec ? [80] : nil))
   }
 
+  @Test(arguments: [true, false])
+  mutating func theArchiveShowsAnEmptyFolder(isEmpty: Bool) throws {
+    container.user = "app"
+    if isEmpty { try FileManager.default.removeItem(atPath: folder.path + "/root/data/file") }
+    #expect(check()?.paths["/data"]?.entries == (isEmpty ? [] : nil))
+  }
+
   @Test mutating func theArchiveGivesOwnerAndUser() {
     container.user = "app"
     let result = check()

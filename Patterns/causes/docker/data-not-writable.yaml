@@ -14,9 +14,8 @@ requires: [check/data-not-writable]
 remedy:
   title: "Make the workers' user the owner of the folder"
   steps:
-    - do: 'Make {found.owner} the owner of {mount-data}'
-      operation: change-owner
-      with: ['{found.owner}', '{mount-data}']
+    - do: 'Let {writer} write to {closed-mounts}'
+      operation: make-writable
       otherwise:
         - do: 'Let {found.user} write to {found.path} of {service}: correct its owner and mode'
 source: 'the folders that product files mark as written'

@@ -54,9 +54,8 @@ next-check:
 remedy:
   title: "Make the container's user the owner of the folder"
   steps:
-    - do: 'Make the container''s user the owner of {mount-data}'
-      operation: change-owner
-      with: ['{user}', '{mount-data}']
+    - do: 'Let {writer} write to {closed-mounts}'
+      operation: make-writable
       otherwise:
         - do: 'Make the user that {service} runs as the owner of the folder that it cannot write to'
     - do: 'Restart {service}'

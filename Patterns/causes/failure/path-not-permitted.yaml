@@ -12,15 +12,14 @@ evidence:
   - finding: failure/perhaps/path-not-permitted
     strength: usually
 remedy:
-  title: "Make the container's user the owner of the folder"
+  title: 'Correct the owner or mode of the path'
   steps:
-    - do: 'Make the image''s user the owner of {mount-data}'
-      operation: change-owner
-      with: ['{found.owner}', '{mount-data}']
+    - do: 'Close {changeable-path} to other users'
+      operation: change-mode
+      with: ['{found.wanted-mode}', '{changeable-path}']
       otherwise:
-        - do: 'Make the container''s user the owner of {mount-data}'
-          operation: change-owner
-          with: ['{user}', '{mount-data}']
+        - do: 'Let {writer} write to {closed-mounts}'
+          operation: make-writable
         - do: 'Make the user that {service} runs as the owner of the path'
     - do: 'Restart {service}'
       operation: restart

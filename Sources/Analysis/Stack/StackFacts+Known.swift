@@ -19,6 +19,12 @@ extension StackFacts {
       services: services.map { identity in
         let name = identity.service
         var service = Self.service(name, written[name], containers[name], logged: products[name])
+        let storage = ServiceStorage(
+          written[name], containers[name],
+          check: checks.first { $0.container == containers[name]?.name })
+        service.mounts = service.mounts.map(storage.described)
+        service.names["user"] =
+          service.names["user"] ?? storage.defaultUser(ofProduct: service.product).map { [$0] }
         service.keepsDataInMemory =
           written[name].flatMap { project?.keepsDataInMemory($0) } ?? false
         service.dependencies = Self.dependencies(of: name, in: written)
@@ -64,6 +70,7 @@ extension StackFacts {
   private func openFiles(_ written: ComposeService?, _ container: ContainerInspection?) -> Int? {
     let current =
       written?.ulimits.first { $0.name == "nofile" }?.soft ?? container?.limits.openFiles
+    let maxOpenFiles: Int? = checks.compactMap(\.engineOpenFiles).min()
     let doubled = min(max(current ?? 0, 0), 1 << 19) * 2
     // Linux gives every process a hard limit of at least 4096, unless somebody lowered it.
     let wanted = maxOpenFiles.map { min($0, max(65536, doubled)) } ?? max(4096, doubled)
@@ -103,8 +110,6 @@ extension StackFacts {
     if let folder = service.dataFolder { service.names["data-path"] = [folder] }
     service.names["written-user"] = written?.user.map { [$0.value] }
     if let user = written?.user?.value ?? container?.user, !user.isEmpty {
-      service.names["user"] = [user]
-    } else if let user = service.product.flatMap({ accounts[$0] }) {
       service.names["user"] = [user]
     }
     return service
@@ -188,11 +193,4 @@ extension StackFacts {
         && !system.contains { mount.source == "/\($0)" || mount.source.hasPrefix("/\($0)/") }
     }
   }
-
-  /// The account that the official image of a product runs it as.
-  private static let accounts = [
-    "postgres": "postgres", "redis": "redis", "mariadb": "mysql", "rabbitmq": "rabbitmq",
-    "mongodb": "mongodb", "elasticsearch": "1000:0", "prometheus": "nobody",
-    "mosquitto": "mosquitto", "kafka": "appuser",
-  ]
 }

@@ -10,8 +10,7 @@ package struct StackFacts {
   package let inspections: [ContainerInspection]
   /// The services of the stack with their aliases.
   package let services: [ServiceIdentity]
-  /// The highest limit of open files that the engine can grant, where a check saw it.
-  var maxOpenFiles: Int?
+  var checks: [ContainerCheck] = []
 
   init(
     project: ComposeProject?, inspections: [ContainerInspection], logs: [ServiceLog],

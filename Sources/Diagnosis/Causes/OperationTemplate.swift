@@ -5,6 +5,7 @@ package struct OperationTemplate: Sendable {
     case forceRecreate = "force-recreate"
     case changeOwner = "change-owner"
     case changeMode = "change-mode"
+    case makeWritable = "make-writable"
     case copyOut = "copy-out"
   }
 

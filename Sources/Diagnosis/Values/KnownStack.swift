@@ -51,6 +51,34 @@ package struct KnownService: Equatable, Sendable {
     package var source: String
     package var target: String
     package var isReadOnly: Bool
+    /// The user who writes there, as chown takes it.
+    package var writer: String?
+    package var contents: Contents?
+    /// Nil where no check saw the folder, or the ids of its writer are not known.
+    package var access: Access?
+
+    package enum Contents: Sendable {
+      /// What the program itself stores.
+      case data
+      /// Configuration, code or media, which the program only reads.
+      case userFiles
+    }
+
+    /// What the owner and mode of a folder allow its writer.
+    package struct Access: Equatable, Sendable {
+      package var owner: UInt32
+      package var writer: UInt32
+      package var isWritable: Bool
+      /// Whether its mode lets the owner list, enter and write.
+      package var isOpenToOwner: Bool
+
+      package var lacksOnlyMode: Bool { owner == writer && !isOpenToOwner }
+
+      package init(owner: UInt32, writer: UInt32, isWritable: Bool, isOpenToOwner: Bool) {
+        (self.owner, self.writer) = (owner, writer)
+        (self.isWritable, self.isOpenToOwner) = (isWritable, isOpenToOwner)
+      }
+    }
 
     /// Whether the source is a host path, such as `./init.sql`, and not a volume name.
     package var isOfHost: Bool {

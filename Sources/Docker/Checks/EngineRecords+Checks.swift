@@ -39,11 +39,6 @@ extension EngineRecords {
     return missing.sorted().map { Coverage($0, .notObservable(why: why)) }
   }
 
-  /// The user of a service's main process, where a check saw it.
-  package func processUser(of service: String) -> ProcessUser? {
-    checked.first { $0.container.service == service }?.check.user
-  }
-
   /// The findings about refused connections that a list of sockets would explain.
   private static let undecidedRefusedIDs: Set<String> = [
     "container/peer-refuses", "container/peer-port-not-exposed", "container/healthcheck-refused",

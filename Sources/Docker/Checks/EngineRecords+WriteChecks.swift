@@ -8,19 +8,17 @@ extension EngineRecords {
   func unwritableDataFindings(besides reported: [Finding]) -> [Finding] {
     for (container, check) in checked
     where !reported.contains(where: { $0.subject?.name == container.service }) {
-      guard let workers = check.workers, workers.count == 1, let user = workers.first else {
-        continue
-      }
       for folder in DataCatalog.builtIn.folders(ofImage: container.ownImage) where folder.isWritten
       {
-        guard let mount = container.mount(holding: folder.path), mount.isWritable,
+        guard let user = check.writer(of: folder, in: container),
+          let mount = container.mount(holding: folder.path), mount.isWritable,
           let observed = check.paths[folder.path], let status = observed.status,
           observed.isProvenClosed(to: user)
         else { continue }
         let owner = "\(status.uid):\(status.gid)"
         var values = ["path": [folder.path], "user": [user.text], "current-owner": [owner]]
         // A repair changes the owner of a whole mount, which is right only if that is the folder.
-        if mount.destination == folder.path, status.mode & 0o700 == 0o700 {
+        if mount.destination == folder.path {
           (values["data"], values["owner"]) = ([folder.path], [user.text])
         }
         return [
@@ -33,6 +31,17 @@ extension EngineRecords {
       }
     }
     return []
+  }
+}
+
+extension ContainerCheck {
+  /// The user of all workers, or of those among them that the product is known to switch to.
+  fileprivate func writer(of folder: DataFolder, in container: ContainerInspection) -> ProcessUser?
+  {
+    guard let workers else { return nil }
+    // A supervisor has helpers that run as root.
+    let expected: String? = container.variable("PUID") ?? folder.owner
+    return workers.count == 1 ? workers[0] : workers.first { "\($0.uid)" == expected }
   }
 }
 

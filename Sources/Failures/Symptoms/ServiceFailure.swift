@@ -103,6 +103,7 @@ package struct ServiceFailure: Sendable {
     let objects = line.objects
     var values = ["object": objects]
     values["fix"] = line.knownError?.fix.map { [$0] }
+    values["wanted-mode"] = line.knownError?.mode.map { [$0] }
     if analysis.hasEnded { values["ended"] = ["yes"] }
     if line.quality < .knownMessage { values["guess"] = ["yes"] }
     values["example"] = line.example.map { [$0] }

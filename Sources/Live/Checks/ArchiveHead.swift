@@ -5,6 +5,8 @@ struct ArchiveHead {
   let status: FileStatus
   /// As much of a file's content as the bytes hold.
   let content: ArraySlice<UInt8>
+  /// Whether it is a folder with which the archive ends.
+  let isEmptyFolder: Bool
 
   private static let blockSize = 512
 
@@ -23,6 +25,9 @@ struct ArchiveHead {
         status = FileStatus(
           isFolder: block[156] == UInt8(ascii: "5"), uid: uid, gid: gid, mode: mode)
         content = body
+        let next = bytes[(start + Self.blockSize)...].prefix(Self.blockSize)
+        isEmptyFolder =
+          status.isFolder && next.count == Self.blockSize && next.allSatisfy { $0 == 0 }
         return
       case UInt8(ascii: "x"), UInt8(ascii: "L"):
         // Ids too large for the header are in the extended header, and 0 here.

@@ -72,7 +72,9 @@ struct EngineCheck {
       check.user = ProcessUser(setting: container.user, passwd: passwd, group: group)
     }
     for path in mountsWithoutStatus {
-      if let head = entry(path) { check.paths[path, default: PathCheck()].status = head.status }
+      guard let head = entry(path) else { continue }
+      check.paths[path, default: PathCheck()].status = head.status
+      if head.isEmptyFolder { check.paths[path]?.entries = [] }
     }
     let (spaces, inodes) = (
       DiskSpace.list(df: text(.space)), DiskSpace.freeInodes(df: text(.inodes))

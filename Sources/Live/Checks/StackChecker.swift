@@ -12,13 +12,16 @@ package struct StackChecker {
   private let allowsExec: Bool
   private let seconds: Double
 
+  /// The time limit for a report, which should not keep its reader waiting.
+  package static let usualSeconds: Double = 2
+
   /// Creates a checker.
   ///
   /// - Parameters:
   ///   - program: The engine's command line program.
   ///   - allowsExec: Whether `cat` and `df` may run inside containers.
   ///   - seconds: The time limit for all checks together.
-  package init(_ program: DockerProgram, allowsExec: Bool, seconds: Double = 2) {
+  package init(_ program: DockerProgram, allowsExec: Bool, seconds: Double = usualSeconds) {
     self.program = program
     self.allowsExec = allowsExec
     self.seconds = seconds

@@ -20,6 +20,8 @@ package struct RunningStack {
   package private(set) var composeFolders: [String] = []
   /// Whether checks may run read-only programs inside containers.
   package var allowsExec = false
+  /// The time limit for the checks of all containers.
+  package var checkSeconds: Double = StackChecker.usualSeconds
   /// Whether a project without containers is described too, instead of being an error.
   package var acceptsUnstarted = false
 
@@ -99,7 +101,7 @@ package struct RunningStack {
     var collection = SupportBundle(
       source, choice: ContainerChoice(), project: project, names: names, since: nil,
       logLimit: Self.logLimit, isRedacted: false)
-    collection.allowsExec = allowsExec
+    (collection.allowsExec, collection.checkSeconds) = (allowsExec, checkSeconds)
     collection.index = index
     (collection.acceptsUnstarted, collection.isTemporary) = (acceptsUnstarted, true)
     try collection.read(progress: progress)

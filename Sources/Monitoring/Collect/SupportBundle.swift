@@ -48,6 +48,8 @@ package struct SupportBundle {
   let isRedacted: Bool
   /// Whether checks may run read-only programs inside containers.
   package var allowsExec = false
+  /// The time limit for the checks of all containers.
+  package var checkSeconds: Double = StackChecker.usualSeconds
 
   /// The rules by which logs are analysed while the engine delivers them; nil to only save them.
   var index: RuleIndex?
@@ -158,7 +160,7 @@ package struct SupportBundle {
   }
 
   private func readChecks() -> [Member] {
-    let checks = StackChecker(source.program, allowsExec: allowsExec)
+    let checks = StackChecker(source.program, allowsExec: allowsExec, seconds: checkSeconds)
       .check(inspections, now: .systemTime)
     return checks.isEmpty ? [] : [Member(name: ChecksFile.name, bytes: ChecksFile(checks).json)]
   }

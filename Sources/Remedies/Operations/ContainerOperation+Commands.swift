@@ -3,10 +3,11 @@ package import Diagnosis
 
 /// Operations as arguments of `docker`, and as shell text.
 extension ContainerOperation {
-  /// One call of `docker`; calls with the same `words` can name their services together.
+  /// One call of `docker`; calls with the same `words` can name their targets together.
   private struct Call {
     var words: [String]
-    var services: [String] = []
+    /// Services or paths.
+    var targets: [String] = []
   }
 
   /// The calls of `docker` that carry out some operations; nil if one needs a shell or lacks a name.
@@ -17,12 +18,12 @@ extension ContainerOperation {
     for operation in operations {
       guard let call = operation.call(isAbsolute: isAbsolute) else { return nil }
       if let last = calls.indices.last, calls[last].words == call.words {
-        calls[last].services = (calls[last].services + call.services).distinct()
+        calls[last].targets = (calls[last].targets + call.targets).distinct()
       } else {
         calls.append(call)
       }
     }
-    return calls.map { $0.words + $0.services }
+    return calls.map { $0.words + $0.targets }
   }
 
   /// The shell text for some operations, run in the project folder; nil if one lacks a name.
@@ -48,20 +49,20 @@ extension ContainerOperation {
         (isForced ? ["--force-recreate"] : []) + invocation.options(for: image, [service])
       let words =
         prefix + ["up", "-d", "--no-deps"] + options + invocation.scaleOptions(of: [name])
-      return Call(words: words, services: [name])
+      return Call(words: words, targets: [name])
     case .create:
       guard let invocation else { return nil }
       // Compose scales the dependencies too, whatever it is told about recreating.
       let options =
         invocation.options(for: .named, [])
         + invocation.scaleOptions(of: service.dependencies.union([name]))
-      return Call(words: prefix + ["up", "-d", "--no-recreate"] + options, services: [name])
-    case .start: return Call(words: prefix + ["start"], services: [name])
-    case .restart: return Call(words: prefix + ["restart"], services: [name])
-    case .stop: return Call(words: prefix + ["stop"], services: [name])
-    case .unpause: return Call(words: prefix + ["unpause"], services: [name])
-    case .changeOwner(let owner, let path): return asRoot("chown", [owner, path], prefix)
-    case .changeMode(let mode, let path): return asRoot("chmod", [mode, path], prefix)
+      return Call(words: prefix + ["up", "-d", "--no-recreate"] + options, targets: [name])
+    case .start: return Call(words: prefix + ["start"], targets: [name])
+    case .restart: return Call(words: prefix + ["restart"], targets: [name])
+    case .stop: return Call(words: prefix + ["stop"], targets: [name])
+    case .unpause: return Call(words: prefix + ["unpause"], targets: [name])
+    case .changeOwner(let owner, let path): return asRoot("chown", owner, path, prefix)
+    case .changeMode(let mode, let path): return asRoot("chmod", mode, path, prefix)
     case .run(let arguments):
       return Call(words: prefix + ["exec", invocation == nil ? "-i" : "-T", name] + arguments)
     case .copyOut, .moveVolume, .update, .useVolumes, .verify: return nil
@@ -70,18 +71,21 @@ extension ContainerOperation {
 
   /// A recursive change by a new container with the same volumes, which works while the service
   /// does not.
-  private func asRoot(_ program: String, _ values: [String], _ compose: [String]) -> Call? {
-    guard values.allSatisfy(ShellWord.isSafe) else { return nil }
+  private func asRoot(_ program: String, _ value: String, _ path: String, _ compose: [String])
+    -> Call?
+  {
+    guard ShellWord.isSafe(value), ShellWord.isSafe(path) else { return nil }
     // `compose run` would not get the anonymous volumes, and would ask for a fixed address.
     if let container = service.container, let image = service.runningImage {
       guard ShellWord.isSafe(container), ShellWord.isSafe(image) else { return nil }
       let start = ["run", "--rm", "--pull", "never", "--network", "none", "--user", "0"]
       return Call(
-        words: start + ["--volumes-from", container, "--entrypoint", program, image, "-R"] + values)
+        words: start + ["--volumes-from", container, "--entrypoint", program, image, "-R", value],
+        targets: [path])
     }
     guard invocation != nil else { return nil }
     let start = compose + service.composeRun + ["--user", "root", "--entrypoint", program]
-    return Call(words: start + [service.service, "-R"] + values)
+    return Call(words: start + [service.service, "-R", value], targets: [path])
   }
 
   /// The shell text of an operation that takes several commands.

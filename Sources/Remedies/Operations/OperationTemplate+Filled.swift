@@ -1,30 +1,33 @@
 import Diagnosis
 
 extension OperationTemplate {
-  /// The operation on the service with a role; throws for a name that is not known.
-  func operation(on role: String?, _ scope: StepScope) throws(UnknownName) -> ContainerOperation {
+  /// The operations on the service with a role; throws for a name that is not known.
+  func operations(on role: String?, _ scope: StepScope) throws(UnknownName) -> [ContainerOperation]
+  {
     guard let service = scope.service(as: role), hasValidArguments else {
       throw UnknownName(name: role ?? "service")
     }
     var words: [String] = []
     for argument in arguments { words.append(try Self.word(argument, scope)) }
-    let action: ContainerOperation.Action =
+    let actions: [ContainerOperation.Action] =
       switch name {
-      case .recreate: .recreate(.named)
-      case .forceRecreate: .recreate(.named, isForced: true)
-      case .rebuild: .recreate(.built)
-      case .pull: .recreate(.newest)
-      case .create: .create
-      case .start: .start
-      case .restart: .restart
-      case .stop: .stop
-      case .unpause: .unpause
-      case .run: .run(words)
-      case .changeOwner: .changeOwner(words[0], path: words[1])
-      case .changeMode: .changeMode(words[0], path: words[1])
-      case .copyOut: .copyOut(path: words[0], archive: "\(service.service)-data.tar")
+      case .recreate: [.recreate(.named)]
+      case .forceRecreate: [.recreate(.named, isForced: true)]
+      case .rebuild: [.recreate(.built)]
+      case .pull: [.recreate(.newest)]
+      case .create: [.create]
+      case .start: [.start]
+      case .restart: [.restart]
+      case .stop: [.stop]
+      case .unpause: [.unpause]
+      case .run: [.run(words)]
+      case .changeOwner: [.changeOwner(words[0], path: words[1])]
+      case .changeMode: [.changeMode(words[0], path: words[1])]
+      case .makeWritable: ClosedMounts(of: service, scope).actions
+      case .copyOut: [.copyOut(path: words[0], archive: "\(service.service)-data.tar")]
       }
-    return scope.stack.operation(action, on: service)
+    guard !actions.isEmpty else { throw UnknownName(name: "closed-mounts") }
+    return actions.map { scope.stack.operation($0, on: service) }
   }
 
   private static func word(_ argument: String, _ scope: StepScope) throws(UnknownName) -> String {

@@ -34,6 +34,7 @@ package struct RemedyWriter: AdviceWriter {
       steps = [Self.gatheringStep(for: writer.missing, scope)]
       changes = []
     }
+    if changes.isEmpty { steps = Self.keepingNewOwners(steps, scope.stack) }
     var title = text.filled(plan.title)
     // The product's own fix is more specific than the steps of the failure class.
     if let fix = scope.found["fix"]?.first,
@@ -51,6 +52,27 @@ package struct RemedyWriter: AdviceWriter {
     return Remedy(
       cause: score.id, title: title, danger: danger.isEmpty ? nil : danger,
       steps: steps, changes: changes)
+  }
+
+  /// Restarts a service whose folders get a new owner, in place of recreating it unchanged.
+  ///
+  /// With each new container, the engine gives an empty volume the owner that the image has there.
+  static func keepingNewOwners(_ steps: [Remedy.Step], _ stack: KnownStack) -> [Remedy.Step] {
+    let changed: [String] = steps.flatMap(\.operations).compactMap { operation in
+      switch operation.action {
+      case .changeOwner, .changeMode: operation.service.service
+      default: nil
+      }
+    }
+    return steps.map { step in
+      guard step.operations.count == 1, let operation = step.operations.first,
+        operation.action == .recreate(.named, isForced: true), operation.service.container != nil,
+        changed.contains(operation.service.service)
+      else { return step }
+      return Remedy.Step(
+        "Restart \(operation.service.service)",
+        operations: [stack.operation(.restart, on: operation.service)])
+    }
   }
 
   /// The step that replaces an incomplete remedy, which could leave services stopped.

@@ -57,6 +57,7 @@ package struct StepScope {
   private subscript(name: String, of service: KnownService) -> ShellPiece? {
     if name == "service" { return .words([service.service]) }
     if let words = service.names[name] { return piece(words) }
+    if name == "closed-mounts" { return piece(ClosedMounts(of: service, self).paths) }
     if name.hasPrefix("mount-") || name == "file-source" {
       return mount(name, of: service).map { .words([$0]) }
     }
@@ -75,6 +76,8 @@ package struct StepScope {
     case "read-only-root":
       service.hasReadOnlyRoot && service.mount(holding: found["path"]?.first)?.isReadOnly != false
         ? "/" : nil
+    case "writer": ClosedMounts(of: service, self).writer
+    case "changeable-path": changeablePath(of: service)
     case "old-image": found["old"]?.first.flatMap(service.postgresImage)
     default: nil
     }
@@ -100,23 +103,6 @@ package struct StepScope {
     case "mount-data": return isData(mount, of: service) ? mount.target : nil
     default: return nil
     }
-  }
-
-  /// Whether a mount holds only the service's own data, so that its owner may be changed.
-  ///
-  /// That is an unshared volume, or a folder below the project such as `./db` that is mounted where
-  /// the product keeps its data.
-  private func isData(_ mount: KnownService.Mount, of service: KnownService) -> Bool {
-    let isShared = stack.services.contains { other in
-      other.service != service.service
-        && other.mounts.contains { $0.source == mount.source && !$0.isReadOnly }
-    }
-    guard !mount.isReadOnly, !isShared else { return false }
-    guard mount.isOfHost else { return true }
-    let parts = mount.source.split(separator: "/")
-    let folders = (found["data"] ?? []) + [service.dataFolder].compactMap { $0 }
-    return parts.first == "." && parts.count > 1 && !parts.contains("..")
-      && folders.contains(mount.target)
   }
 
   /// A command with its names filled in; nil where one is not known.

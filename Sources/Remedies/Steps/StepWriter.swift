@@ -65,8 +65,8 @@ package struct StepWriter {
       StepText(template.action).prose(scope), why: template.why.map { StepText($0).prose(scope) },
       verify: verification(template, scope))
     if let written = template.operation {
-      let operation = try written.operation(on: template.owner, scope)
-      let filled = Remedy.Step(step.action, operations: [operation])
+      let operations = try written.operations(on: template.owner, scope)
+      let filled = Remedy.Step(step.action, operations: operations)
       guard filled.command != nil else { throw UnknownName(name: "container") }
       (step.command, step.kind, step.operations) = (
         filled.command, filled.kind, filled.operations

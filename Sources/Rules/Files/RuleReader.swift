@@ -6,7 +6,7 @@ import YAML
 /// Parses the rules of a file, and collects all problems.
 struct RuleReader {
   private enum Key: String, CaseIterable {
-    case match, `class`, object, meaning, fix, versions, source, examples
+    case match, `class`, object, meaning, fix, mode, versions, source, examples
     case role
     case anyProgram = "any-program"
     case id, title, severity, `in`, `where`, unless, captures, product, services, identifies, ends
@@ -75,6 +75,11 @@ struct RuleReader {
     case .class: rule.failureClass = failureClass(node)
     case .meaning: rule.meaning = sentence(node, "meaning", "what went wrong")
     case .fix: rule.fix = sentence(node, "fix", "what to do")
+    case .mode:
+      rule.mode = text(node, "mode")
+      if !["go-rwx", "o-rwx", "go-w", "o-w"].contains(rule.mode) {
+        report(node.line, "mode: write go-rwx, o-rwx, go-w or o-w")
+      }
     case .source: rule.source = text(node, "source") ?? ""
     case .versions:
       rule.versions = text(node, "versions").flatMap { VersionRange($0) }

@@ -87,6 +87,8 @@ package struct Rule: Sendable {
   package var object: String?
   package var meaning: String?
   package var fix: String?
+  /// The change of mode that the program demands for the object, as chmod takes it: `go-rwx`.
+  package var mode: String?
   package var source = ""
   package var matchExamples: [Example] = []
   package var noMatchExamples: [Example] = []

@@ -1,4 +1,5 @@
 import Basics
+package import BuiltInPatterns
 
 /// Recognizes products and versions by the names of images.
 package enum ImageProduct {
@@ -16,6 +17,12 @@ package enum ImageProduct {
   /// The texts that only the server's own lines have, where clients repeat its messages.
   package static func logMarks(of product: String) -> [String] {
     Product.all.filter { $0.family == product }.flatMap(\.logMarks)
+  }
+
+  /// The folders of a product's own image.
+  package static func dataFolders(of product: String) -> [DataFolder] {
+    Product.all.filter { $0.family == product }.flatMap { $0.images.sorted() }
+      .flatMap(DataCatalog.builtIn.folders(ofImageNamed:))
   }
 
   /// The version in an image's tag; nil for `latest` and digests.

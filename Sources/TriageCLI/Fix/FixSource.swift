@@ -26,6 +26,9 @@ struct FixSource {
   /// The command that diagnoses the same input again.
   let commandLine: String
 
+  /// The time for the checks that a repair is planned with; a busy host must not shorten the plan.
+  private static let checkSeconds: Double = 20
+
   init(_ words: CommandWords, _ terminal: Terminal) throws {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
@@ -63,6 +66,7 @@ struct FixSource {
     case .paths(let paths): return try diagnose(paths, isRunning: false).get()
     case .running(var stack, _):
       stack.allowsExec = allowsExec
+      if isReviewed { stack.checkSeconds = Self.checkSeconds }
       let result: Result<FixDiagnosis, FixFailure>
       do {
         result = try stack.withBundle {

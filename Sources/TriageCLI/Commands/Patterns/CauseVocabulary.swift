@@ -83,7 +83,7 @@ struct CauseVocabulary {
       service services container image node port endpoint inner-port data-path user written-user volume
       network network-key heap memory-setting memory-doubled pids-setting cpu-setting fetcher
       taken-inner-port taken-port-moved old-image set-client-password mount-target mount-source
-      mount-read-only read-only-root
+      mount-read-only read-only-root closed-mounts writer changeable-path
       mount-folder mount-data file-source exec logs all-logs start start-all stop restart up up-all recreate rebuild sql
       redis-cli listeners compose compose-file define:ready define:back define:count define:old
       define:adopt define:gather define:names
