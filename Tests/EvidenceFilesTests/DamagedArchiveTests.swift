@@ -32,7 +32,7 @@ import Testing
   /// Below its first header, an archive cannot be told from any other file.
   @Test(arguments: [("tar cf x a.log b.log", 512), ("zip -q0 x.zip a.log b.log; mv x.zip x", 4)])
   func anArchiveCutAtAnyByteIsWholeOrDamaged(_ command: String, _ header: Int) throws {
-    guard TemporaryFolder.has(String(command.prefix(3))) else { return }
+    try need(String(command.prefix(3)))
     let folder = try TemporaryFolder()
     let bytes = try packed(by: command, in: folder).prefix(2560)
     for length in header...bytes.count {

@@ -57,10 +57,7 @@ struct EvidenceTreeTests {
 
   @Test("real archives give the files of the folder", arguments: packings)
   func archives(_ packing: (command: String, file: String, program: String)) throws {
-    guard TemporaryFolder.has(packing.program) else {
-      print("\(packing.file): skipped, no \(packing.program) on this machine")
-      return
-    }
+    try need(packing.program)
     let folder = try bundle()
     try #require(folder.shell("\(packing.command) \(packing.file) bundle") == 0)
     let unpacked = try EvidenceTree(path: folder.path + "/bundle")
@@ -74,7 +71,7 @@ struct EvidenceTreeTests {
     "single packed files keep their name",
     arguments: [("gzip", "gz"), ("zstd", "zst"), ("xz", "xz"), ("bzip2", "bz2")])
   func single(_ packing: (program: String, suffix: String)) throws {
-    guard TemporaryFolder.has(packing.program) else { return }
+    try need(packing.program)
     let folder = try bundle()
     try #require(folder.shell("\(packing.program) -k bundle/logs/a.log") == 0)
     let tree = try EvidenceTree(path: folder.path + "/bundle/logs/a.log." + packing.suffix)
@@ -182,7 +179,7 @@ struct EvidenceTreeTests {
   @Test(
     "cut off archives give what is there and say so", arguments: ["x.tar", "x.tar.gz", "x.zip"])
   func cutOff(_ name: String) throws {
-    guard TemporaryFolder.has("zip") else { return }
+    try need("zip")
     let folder = try bundle()
     try folder.shell("tar cf x.tar bundle; tar czf x.tar.gz bundle; zip -r x.zip bundle")
     let bytes = try Data(contentsOf: folder.url.appending(path: name))
@@ -193,7 +190,7 @@ struct EvidenceTreeTests {
 
   @Test("seeded damage anywhere in an archive never traps or hangs", arguments: ["x.tar", "x.zip"])
   func mutations(_ name: String) throws {
-    guard TemporaryFolder.has("zip") else { return }
+    try need("zip")
     let folder = try TemporaryFolder()
     try folder.write("bundle/a.log", "first\n")
     try folder.write("bundle/b.log", String(repeating: "b\n", count: 300))

@@ -25,10 +25,7 @@ struct NestedArchiveTests {
   func pairs(
     _ outer: (command: String, file: String), _ inner: (command: String, file: String)
   ) throws {
-    guard TemporaryFolder.has("zip") else {
-      print("\(inner.file) in \(outer.file): skipped, no zip on this machine")
-      return
-    }
+    try need("zip")
     let folder = try folder()
     try #require(folder.shell("\(inner.command) outer/\(inner.file) bundle") == 0)
     try #require(folder.shell("\(outer.command) \(outer.file) outer") == 0)
@@ -46,7 +43,7 @@ struct NestedArchiveTests {
 
   @Test("zips two levels deep and bombs inside a zip are refused, the rest is read")
   func skipped() throws {
-    guard TemporaryFolder.has("zip") else { return }
+    try need("zip")
     let folder = try folder()
     try folder.shell(
       """
@@ -69,7 +66,7 @@ struct NestedArchiveTests {
 
   @Test("a damaged inner archive is refused with its reason, what lies beside it is read")
   func damaged() throws {
-    guard TemporaryFolder.has("zip") else { return }
+    try need("zip")
     let folder = try folder()
     try folder.shell(
       "zip -r in.zip bundle; head -c 700 in.zip > outer/in.zip; tar czf x.tar.gz outer")
@@ -83,7 +80,7 @@ struct NestedArchiveTests {
 
   @Test("layers of packing do not multiply how large a file may become")
   func layers() throws {
-    guard TemporaryFolder.has("zip") else { return }
+    try need("zip")
     let folder = try TemporaryFolder()
     // 300 MB of zeros: each layer alone stays below the ratio, both together do not.
     try folder.shell(

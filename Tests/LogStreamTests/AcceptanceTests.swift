@@ -118,10 +118,7 @@ struct AcceptanceTests {
 
   @Test("a rotated set with the engine's extra field in its packed parts is read in order")
   func rotated() throws {
-    guard TemporaryFolder.has("gzip") else {
-      print("rotated set: skipped, no gzip on this machine")
-      return
-    }
+    try need("gzip")
     let folder = try TemporaryFolder()
     for part in 0..<4 {
       let name = "id-json.log" + (part == 3 ? "" : ".\(3 - part)")

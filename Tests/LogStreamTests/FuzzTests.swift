@@ -108,10 +108,7 @@ struct FuzzTests {
 
   @Test("archives", arguments: [FuzzedReader.tar, .zip])
   func archives(_ reader: FuzzedReader) throws {
-    guard TemporaryFolder.has(reader.rawValue) else {
-      print("\(reader): skipped, no \(reader) on this machine")
-      return
-    }
+    try need(reader.rawValue)
     let folder = try TemporaryFolder()
     try folder.write("bundle/a.log", "first\n")
     try folder.write("bundle/b.log", String(repeating: "b\n", count: 300))

@@ -77,11 +77,10 @@ struct JournalctlTests {
     return bytes
   }
 
-  /// What a command makes of a journal file with the entries; nil where the programs are missing.
-  private func printed(_ options: String) throws -> [UInt8]? {
-    guard TemporaryFolder.has("journalctl"),
-      FileManager.default.isExecutableFile(atPath: Self.remote)
-    else { return nil }
+  /// What a command makes of a journal file with the entries.
+  private func printed(_ options: String) throws -> [UInt8] {
+    try need("journalctl")
+    if !FileManager.default.isExecutableFile(atPath: Self.remote) { try skip(needing: Self.remote) }
     let folder = try TemporaryFolder()
     try folder.write("in.export", Self.export)
     try #require(folder.shell("\(Self.remote) -o x.journal in.export") == 0)
@@ -108,10 +107,7 @@ struct JournalctlTests {
 
   @Test("each form gives what went in", arguments: ["-o export", "-o json --all"])
   func forms(_ options: String) throws {
-    guard let bytes = try printed(options) else {
-      print("journalctl \(options): skipped, no journal programs on this machine")
-      return
-    }
+    let bytes = try printed(options)
     let (found, statistics) = records(bytes)
     expect(found, of: Self.entries.dropLast())
     #expect(
@@ -123,10 +119,7 @@ struct JournalctlTests {
 
   @Test("what journalctl leaves out without --all is reported, with the option to get it")
   func leftOut() throws {
-    guard let bytes = try printed("-o json") else {
-      print("journalctl -o json: skipped, no journal programs on this machine")
-      return
-    }
+    let bytes = try printed("-o json")
     let (found, statistics) = records(bytes)
     expect(found, of: Self.entries.dropLast().filter { $0.record.text.utf8.count < 4096 })
     #expect(statistics.damageCount == 1)
@@ -135,10 +128,7 @@ struct JournalctlTests {
 
   @Test("the short forms name the same containers", arguments: ["short", "short-iso"])
   func short(_ form: String) throws {
-    guard let bytes = try printed("-o \(form) --utc") else {
-      print("journalctl \(form): skipped, no journal programs on this machine")
-      return
-    }
+    let bytes = try printed("-o \(form) --utc")
     let (found, _) = records(bytes)
     #expect(found.contains { $0.text.hasSuffix("no route") })
   }

@@ -62,10 +62,8 @@ struct BundleLayoutTests {
   @Test("the same as a packed archive", arguments: SupportBundle.all)
   func archive(_ bundle: SupportBundle) throws {
     let tree = try Tree(bundle)
-    guard let path = try tree.packed() else {
-      print("\(bundle.name): skipped, no tar on this machine")
-      return
-    }
+    try need("tar")
+    let path = try #require(try tree.packed())
     try withExtendedLifetime(tree) { try check(bundle, path) }
   }
 

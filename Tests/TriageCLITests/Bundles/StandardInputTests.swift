@@ -5,12 +5,9 @@ import Testing
 /// What is piped into the program, as a program of its own.
 @Suite("A log on standard input is told apart by its services")
 struct StandardInputTests {
-  /// The report of what is piped in; nil where the program is not beside the tests.
-  private func report(_ text: String) throws -> [String: Any]? {
-    guard let program = BuiltProgram.url else {
-      print("standard input: skipped, the program is not beside the tests")
-      return nil
-    }
+  /// The report of what is piped in.
+  private func report(_ text: String) throws -> [String: Any] {
+    guard let program = BuiltProgram.url else { try skip(needing: "the built program") }
     let file = FileManager.default.temporaryDirectory.appending(path: "piped-\(UUID())")
     defer { try? FileManager.default.removeItem(at: file) }
     try Data(text.utf8).write(to: file)
@@ -27,7 +24,7 @@ struct StandardInputTests {
     try process.run()
     let bytes = output.fileHandleForReading.readDataToEndOfFile()
     process.waitUntilExit()
-    return try JSONSerialization.jsonObject(with: bytes) as? [String: Any]
+    return try #require(JSONSerialization.jsonObject(with: bytes) as? [String: Any])
   }
 
   private func services(_ report: [String: Any]) -> [String] {
@@ -49,14 +46,14 @@ struct StandardInputTests {
 
   @Test("by what names them, or as one", arguments: piped)
   func names(_ piped: (text: String, services: [String])) throws {
-    guard let report = try report(piped.text) else { return }
+    let report = try report(piped.text)
     #expect(services(report) == piped.services)
   }
 
   @Test("no byte is lost between what was looked at and the rest", arguments: [1, 9, 3000, 30_000])
   func whole(_ lines: Int) throws {
     let text = (0..<lines).map { "web-1  | INFO: line \($0)\n" }.joined()
-    guard let report = try report(text) else { return }
+    let report = try report(text)
     let input = try #require((report["inputs"] as? [[String: Any]])?.first)
     #expect(input["bytes"] as? Int == text.utf8.count)
     #expect(input["records"] as? Int == lines)
