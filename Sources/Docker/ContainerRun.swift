@@ -11,8 +11,12 @@ struct ContainerRun: Equatable {
   /// Signals that the engine was asked to send, in order.
   var signals: [Int] = []
   var wasOutOfMemory = false
+  /// Whether the engine reported a stop after a signal; an image may choose any signal for that.
+  var hasStopEvent = false
   /// Whether `docker stop`, `restart`, `kill` or `rm -f` ended it, rather than a crash.
-  var isStopRequested: Bool { signals.contains(where: ContainerEvent.stopSignals.contains) }
+  var isStopRequested: Bool {
+    hasStopEvent || signals.contains(where: ContainerEvent.stopSignals.contains)
+  }
   /// Whether SIGKILL followed a stop signal after the grace period.
   var hitStopTimeout: Bool {
     guard exitCode == 137, signals.last == 9 else { return false }
@@ -57,6 +61,11 @@ struct ContainerHistory {
     case "create": created[event.service, default: []].append(event)
     case "destroy": destroyed.insert(event.container)
     case "restart": restartedByHand[event.service, default: []].append(event)
+    case "stop":
+      guard let index = runs[event.service]?.lastIndex(where: { $0.container == event.container }),
+        runs[event.service]?[index].signals.isEmpty == false
+      else { return }
+      runs[event.service]?[index].hasStopEvent = true
     case "start":
       open[event.container] = begin(
         ContainerRun(

@@ -6,6 +6,8 @@ package struct WatchedContainer: Equatable, Sendable {
   package internal(set) var inspection: ContainerInspection
   /// Whether a stop was requested since it was started.
   package internal(set) var isStopRequested = false
+  /// Whether the engine has sent it any signal since it was started.
+  var wasSignalled = false
   /// Whether the kernel killed a process of it since it was started.
   var wasOutOfMemory = false
   /// The time of the last event that changed its state.
@@ -66,7 +68,7 @@ package struct WatchedContainer: Equatable, Sendable {
       inspection.restartCount += 1
     }
     hasCounted = false
-    (isStopRequested, wasOutOfMemory) = (false, false)
+    (isStopRequested, wasSignalled, wasOutOfMemory) = (false, false, false)
     inspection.state.status = "running"
     inspection.state.isRunning = true
     inspection.state.isRestarting = false

@@ -59,7 +59,13 @@ package struct WatchedStack: Sendable {
     case "create": break
     case "start": container.start(at: event.time)
     case "kill":
+      container.wasSignalled = true
       if ContainerEvent.stopSignals.contains(event.signal ?? 9) { container.isStopRequested = true }
+    case "stop" where container.wasSignalled && !container.isStopRequested:
+      // The image has a stop signal of its own, such as WINCH for Apache.
+      container.isStopRequested = true
+      if !container.inspection.state.isUp { container.end(nil, at: event.time) }
+      lastStop = event.time
     case "oom": container.wasOutOfMemory = true
     case "die":
       container.end(event.exitCode, at: event.time)

@@ -31,6 +31,13 @@ import Testing
     return Set(records.findings().map { String($0.id.dropFirst("container/".count)) })
   }
 
+  @Test(arguments: [true, false]) func aStopWithAnotherSignalIsNoCrash(isSignalled: Bool) {
+    let events =
+      event("01", "start") + (isSignalled ? event("02", "kill", ", signal=28") : "")
+      + event("03", "die", ", exitCode=1") + event("04", "stop")
+    #expect(ids(eventsAlone: events).contains("exited-nonzero") != isSignalled)
+  }
+
   @Test func eventsAloneShowARestartLoop() {
     let once = event("01", "start") + event("02", "die", ", exitCode=3")
     #expect(ids(eventsAlone: once).isSuperset(of: ["exited-nonzero", "not-running"]))

@@ -66,6 +66,15 @@ import Testing
     #expect(stack.inspections.first?.restartCount == restarts)
   }
 
+  @Test(arguments: [true, false]) func aStopWithAnotherSignalIsAStop(hasStopEvent: Bool) {
+    var stack = WatchedStack()
+    stack.take([Self.inspection()], requestedAt: Self.time(0))
+    stack.take(Self.event("kill", 9, signal: 28))
+    stack.take(Self.event("die", 10, code: 0))
+    if hasStopEvent { stack.take(Self.event("stop", 10)) }
+    #expect(stack.container("api1")?.isStopRequested == hasStopEvent)
+  }
+
   @Test(arguments: [(11.0, true), (20.0, false)])
   func aStopMayBeHalfOfARestart(now: Double, isBetween: Bool) {
     var stack = WatchedStack()
