@@ -185,7 +185,7 @@ let package = Package(
       "TriageCLITests",
       [
         "Analysis", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings",
-        "Live", "LogStream", "Monitoring", "Platform", "Redaction", "Remedies", "Rendering",
+        "JSON", "Live", "LogStream", "Monitoring", "Platform", "Redaction", "Remedies", "Rendering",
         "ReportModel", "Rules", "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],

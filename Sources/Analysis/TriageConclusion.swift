@@ -12,7 +12,7 @@ import StackModel
 import Templates
 import YAML
 
-/// Turns evidence into a report, without reading any input.
+/// Turns evidence into a report; it reads further files only through `StackEvidence.readFile`.
 package struct TriageConclusion {
   private let knowledge: TriageKnowledge
   /// The cause or service whose judgement `--explain` asks for.

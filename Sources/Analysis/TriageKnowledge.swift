@@ -29,7 +29,9 @@ package struct TriageKnowledge: Sendable {
     throws(PatternSources.Missing)
   {
     var sources = try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: added)
-    if let inputs { sources.addProjectFolders(of: inputs) }
+    if let inputs {
+      sources.addProjectFolders(of: inputs, where: ReadableFolders(environment).contains)
+    }
     self.init(sources)
   }
 

@@ -48,8 +48,6 @@ package struct StackHealth: Equatable, Sendable {
 
   /// Evaluates the timelines at a time.
   ///
-  /// This is the only place that decides what holds now.
-  ///
   /// - Parameters:
   ///   - timelines: One for each service.
   ///   - now: The end of the evidence by the engine's clock; nil where no input has a time.

@@ -30,6 +30,8 @@ package final class StackFollower {
   private let names: [String]
   private let tail: Int?
   private let since: String?
+  /// In a container it is the start of the container's id.
+  private let ownHostName = Machine.hostName
   private var followers: [String: ContainerFollower] = [:]
   /// Containers that are gone while their logs are still read.
   private var leaving: Set<String> = []
@@ -115,7 +117,9 @@ package final class StackFollower {
   }
 
   private func isWanted(_ container: Identity) -> Bool {
-    names.isEmpty || names.contains { Self.matches($0, container) }
+    // A watch in a container would read its own output, which quotes the errors of the others.
+    guard !names.isEmpty else { return container.id.prefix(12) != ownHostName }
+    return names.contains { Self.matches($0, container) }
   }
 
   /// Whether a name is one of a container's: its own, its service's, or the start of its id.

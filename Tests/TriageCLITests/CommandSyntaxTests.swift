@@ -107,4 +107,13 @@ import Testing
       #expect("\(error)".contains(part), "\(error)")
     }
   }
+
+  @Test func theCommandsForWeaviateAreListedUnderOneHeading() throws {
+    let text = HelpPage.overview(ofAll: true)
+    let heading = try #require(text.firstRange(of: "Commands for Weaviate:"))
+    let (above, below) = (text[..<heading.lowerBound], text[heading.upperBound...])
+    #expect(!above.contains("cluster") && !below.contains("compose check"))
+    #expect(below.contains("\n  probe ") && below.contains("\n  cluster verify "))
+    #expect(text.split(separator: "\n").allSatisfy { $0.count <= 80 })
+  }
 }

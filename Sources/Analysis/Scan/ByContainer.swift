@@ -18,6 +18,14 @@ struct ByContainer<Value> {
     }
   }
 
+  /// Removes the value of a container; the others keep their order.
+  mutating func remove(_ name: String) {
+    guard let index = indices[name] else { return }
+    names.remove(at: index)
+    values.remove(at: index)
+    indices = Dictionary(zip(names, 0...)) { first, _ in first }
+  }
+
   /// Changes the value of a container.
   @inline(__always)
   mutating func update(

@@ -87,6 +87,15 @@ package struct LogPart {
     set { failureTallies.dictionary = newValue }
   }
 
+  /// Drops all that is known of a container.
+  package mutating func forget(_ container: String) {
+    matcher.forget(container)
+    coverage.remove(container)
+    unmatchedLines.remove(container)
+    failureTallies.remove(container)
+    restricted.removeAll { $0.container == container }
+  }
+
   // MARK: Records
 
   /// Adds a record; returns whether it matches a signature or is an unmatched error.

@@ -84,10 +84,7 @@ private struct ContextCollector {
   private var before: [LinesAround.Line] = []
   /// The wanted lines whose trailing context is incomplete.
   private var open: [Int] = []
-  /// The number of lines that may still belong to a private key.
-  private var keyLines = 0
-
-  private static let maxKeyLines = 200
+  private var key = PrivateKeyLines()
 
   init(_ wanted: [Int], _ count: Int) {
     self.wanted = wanted[...]
@@ -98,11 +95,11 @@ private struct ContextCollector {
 
   /// Whether a line may be context of a wanted line.
   func isNear(_ line: Int) -> Bool {
-    !open.isEmpty || wanted.first.map { line + count + Self.maxKeyLines >= $0 } ?? false
+    !open.isEmpty || wanted.first.map { line + count + PrivateKeyLines.maxCount >= $0 } ?? false
   }
 
   mutating func add(_ line: LinesAround.Line) {
-    let line = hidingKey(line)
+    let line = LinesAround.Line(number: line.number, text: key.hiding(line.text))
     for target in open { found[target]?.after.append(line) }
     open.removeAll { (found[$0]?.after.count ?? count) >= count }
     while let next = wanted.first, next <= line.number {
@@ -113,18 +110,6 @@ private struct ContextCollector {
     }
     before.append(line)
     if before.count > count { before.removeFirst() }
-  }
-
-  /// Hides a private key, whose `-----BEGIN ` line may be above the shown context.
-  private mutating func hidingKey(_ line: LinesAround.Line) -> LinesAround.Line {
-    let isEnd = line.text.contains("-----END ")
-    defer {
-      if isEnd { keyLines = 0 } else if keyLines > 0 { keyLines -= 1 }
-      if !isEnd, line.text.contains("-----BEGIN "), line.text.contains("PRIVATE KEY") {
-        keyLines = Self.maxKeyLines
-      }
-    }
-    return keyLines > 0 && !isEnd ? LinesAround.Line(number: line.number, text: "(a key)") : line
   }
 }
 

@@ -37,7 +37,8 @@ package struct RecordChoice: Sendable {
       ? .isAnalysed : .hasOtherWords
   }
 
-  private static func contains(_ text: ByteText, _ word: [UInt8]) -> Bool {
+  /// Whether a text has a word, which is in lower case.
+  static func contains(_ text: ByteText, _ word: [UInt8]) -> Bool {
     text.withBytes { bytes in
       guard let first = word.first, bytes.count >= word.count else { return word.isEmpty }
       for start in 0...(bytes.count - word.count) where folded(bytes[start]) == first {
@@ -47,7 +48,7 @@ package struct RecordChoice: Sendable {
     }
   }
 
-  private static func folded(_ byte: UInt8) -> UInt8 {
+  static func folded(_ byte: UInt8) -> UInt8 {
     byte.isUpper ? byte | 0x20 : byte
   }
 }

@@ -1,7 +1,7 @@
 /// Splits a `command:` string into arguments the way compose does: quotes and backslashes, no more.
-enum ShellWords {
+package enum ShellWords {
   /// The words; an open quote ends at the end of the text.
-  static func split(_ text: String) -> [String] {
+  package static func split(_ text: String) -> [String] {
     var words: [String] = []
     var word: String?
     var quote: Character?

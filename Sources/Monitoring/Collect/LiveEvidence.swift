@@ -73,7 +73,9 @@ package struct LiveEvidence {
   /// The files that the user named, or else those that the containers were made from.
   func projectFiles(_ inspections: [ContainerInspection]) -> LocalProjectFiles? {
     let labels = ProjectLabels(inspections, planned: planned)
-    return LocalProjectFiles(named: composeFiles, labels) ?? LocalProjectFiles(labels)
+    var files = LocalProjectFiles(named: composeFiles, labels) ?? LocalProjectFiles(labels)
+    files?.limit = ReadableFolders(environment)
+    return files
   }
 
   private func readCompose(

@@ -19,6 +19,8 @@ struct LocalProjectFiles {
   let environmentFiles: [String]?
   /// The real path of each of those files.
   private let paths: [String: String]
+  /// The folders outside of which no file is read.
+  var limit = ReadableFolders([:])
 
   /// The files that the containers were made from; nil unless all are on this machine.
   init?(_ labels: ProjectLabels) {
@@ -46,6 +48,7 @@ struct LocalProjectFiles {
 
   func read(_ name: String) -> [UInt8]? {
     let path = paths[name] ?? (name.hasPrefix("/") ? name : folder + name)
+    guard limit.contains(path) else { return nil }
     return (try? DescriptorSource(path: path).bytes(limit: 4 << 20)).map(PlainText.utf8)
   }
 }

@@ -46,10 +46,7 @@ package struct FixJournal {
   private let folder: String?
 
   package init(_ environment: [String: String]) {
-    let state = environment["XDG_STATE_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil }
-    folder = (state ?? environment["HOME"].map { $0 + "/.local/state" }).map {
-      $0 + "/logtriage/undo"
-    }
+    folder = StateFolder.path(environment).map { $0 + "/undo" }
   }
 
   /// Saves the copies, then edits the files; where one cannot be written, all are restored.

@@ -10,6 +10,8 @@ struct ErrorRates {
   mutating func take(_ counts: [String: Int], minute: Int) {
     let passed = min(Self.maxMinutes, max(0, minute - self.minute))
     self.minute = minute
+    known = known.filter { counts[$0.key] != nil }
+    minutes = minutes.filter { counts[$0.key] != nil }
     if passed > 0 {
       for service in minutes.keys {
         let list = (minutes[service] ?? []) + [Int](repeating: 0, count: passed)

@@ -13,6 +13,8 @@ struct LiveLogs {
   private var images: [(service: String, image: String)] = []
   private var readers: [String: LogReader] = [:]
   private var services: [String: String] = [:]
+  /// The containers that were removed last, the oldest first.
+  private var removed: [String] = []
   private var recent: [String: RecentLines] = [:]
   /// Bytes read so far, by service.
   private var bytes: [String: Int] = [:]
@@ -27,6 +29,8 @@ struct LiveLogs {
   /// The exits that compose reported since the last `takeEnds()`.
   private(set) var ends: [(service: String, status: Int)] = []
 
+  /// A host that runs jobs makes containers with new names without end.
+  static let maxRemoved = 50
   /// The idle time after which a pending record is flushed.
   private static let idleTime = Duration.milliseconds(250)
   /// The container name for piped input that has none.
@@ -129,10 +133,23 @@ struct LiveLogs {
     lastWrites[id] = nil
   }
 
-  /// Releases a removed container; its records stay in the analysis.
-  mutating func forget(_ id: String) {
+  /// Releases a removed container; its records stay in the analysis until many more are removed.
+  ///
+  /// - Returns: The service that is forgotten now, since its last container was removed long ago.
+  mutating func forget(_ id: String) -> String? {
     endRun(of: id)
     readers[id] = nil
+    removed.append(id)
+    guard removed.count > Self.maxRemoved else { return nil }
+    let oldest = removed.removeFirst()
+    // The last lines of a container may come after its removal.
+    (readers[oldest], lastWrites[oldest]) = (nil, nil)
+    guard let service = services.removeValue(forKey: oldest), !services.values.contains(service)
+    else { return nil }
+    part.forget(service)
+    (recent[service], bytes[service]) = (nil, nil)
+    images.removeAll { $0.service == service }
+    return service
   }
 
   /// Flushes the records of idle containers.

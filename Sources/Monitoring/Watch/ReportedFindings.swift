@@ -17,6 +17,11 @@ struct ReportedFindings {
     }
   }
 
+  /// Forgets the findings of a service that is gone.
+  mutating func forget(service: String) {
+    reported = reported.filter { $0.subject?.name != service }
+  }
+
   /// Forgets a resolved finding.
   mutating func forget(_ finding: Finding) {
     reported.remove(Key(id: finding.id, subject: finding.subject))

@@ -25,6 +25,10 @@ package struct WatchOptions {
   package var isPlain = false
   /// The program that is run for every finding.
   package var findingCommand: String?
+  /// The program that is run when an incident has settled, has another cause, or is over.
+  package var notifyCommand: String?
+  /// Seconds for which a fault has to last before it is worth a message.
+  package var settleTime: Double = 30
 
   package init() {}
 }

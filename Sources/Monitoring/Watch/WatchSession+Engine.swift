@@ -18,6 +18,7 @@ extension WatchSession {
   /// The interval between node requests, after an event and while something is failing.
   private static let nodesEvery = Duration.seconds(10)
   private static let loadEvery = Duration.seconds(5)
+  private static let maxEvents = 2000
 
   /// Loads the initial state before any line is read; returns an error message on failure.
   func begin(_ listed: [ListedContainer], _ follower: StackFollower) -> String? {
@@ -43,7 +44,9 @@ extension WatchSession {
   }
 
   private func keep(_ event: ContainerEvent) {
-    if events.count >= ContainerEvent.maxEvents { events.removeFirst(1000) }
+    // Each health check makes three of these, and the inspection has its result.
+    guard !event.action.hasPrefix("exec_") else { return }
+    if events.count >= Self.maxEvents { events.removeFirst(Self.maxEvents / 10) }
     events.append(event)
     stack.take(event)
   }
@@ -136,7 +139,9 @@ extension WatchSession {
   func take(_ input: StackEvent) {
     switch input {
     case .lines(let id, let bytes): logs.take(bytes, of: id)
-    case .runEnded(let id): logs.endRun(of: id)
+    case .runEnded(let id):
+      logs.endRun(of: id)
+      markStale()
     case .logBroken(let id, let why, let losesLines):
       let reason = redactor?.redact(why) ?? why
       let name = logs.service(of: id)
@@ -152,7 +157,10 @@ extension WatchSession {
     case .event(let event, _): take(event)
     case .engineLost(let delay, let why):
       display.note("the engine does not answer (\(why)); retrying in \(delay) s")
+      notifier?.engineIsLost(why)
     case .engineBack(let containers):
+      notifier?.engineIsBack(stack.inspections)
+      markStale()
       stack.drop(stack.containers.filter { !containers.contains($0) })
       display.note("the engine answers again; each log continues where it stopped")
       (wantsInspection, wantsNodes) = (true, true)
@@ -165,8 +173,14 @@ extension WatchSession {
     keep(event)
     markStale()
     lastEventTime = .now
+    if event.action == "die" { undiagnosedExit = undiagnosedExit ?? .now }
     logs.note(event.container, service: event.service, image: event.image)
     if let change = change(event, before) { display.show(change) }
+    if event.action == "create" || stack.container(event.container)?.isStopRequested == true
+      || before?.isStopRequested == true
+    {
+      notifier?.noteDeployment(in: event.project)
+    }
     switch event.action {
     case "start":
       // The lines of a replaced container do not apply to the new one.
@@ -178,7 +192,10 @@ extension WatchSession {
       }
       (wantsInspection, wantsNodes) = (true, true)
     case "destroy":
-      logs.forget(event.container)
+      if let service = logs.forget(event.container) {
+        events.removeAll { $0.service == service }
+        reportedFindings.forget(service: service)
+      }
       wantsInspection = true
     case "create", "die", "oom", "health_status": (wantsInspection, wantsNodes) = (true, true)
     default: break

@@ -33,14 +33,31 @@ extension WatchSession {
     present.removeAll { $0.id.hasPrefix(ServiceFailure.hintPrefix) }
     let time = now
     let new = reportedFindings.new(of: present, minSeverity: options.minSeverity)
-    for finding in new.sorted(by: { ($0.first ?? time) < ($1.first ?? time) }) {
+    let sorted = new.sorted {
+      ($0.first ?? time, $1.severity) < ($1.first ?? time, $0.severity)
+    }
+    for finding in sorted {
       var entry = WatchFinding(finding, &redactor)
       entry.first = entry.first ?? time
+      notifications?.notify(WatchJSON.line(entry))
+      guard
+        options.showsObjects || entries.admits(finding, hasCrashed: hasCrashed(finding), at: time)
+      else { continue }
       newest.insert(entry, at: 0)
       if newest.count > Self.maxShown { newest.removeLast() }
       display.show(entry)
-      notifications?.notify(WatchJSON.line(entry))
     }
+  }
+
+  /// Whether the service of a finding has ended with an error.
+  private func hasCrashed(_ finding: Finding) -> Bool {
+    events.contains {
+      $0.action == "die" && $0.exitCode != 0
+        && logs.service(of: $0.container) == finding.subject?.name
+    }
+      || stack.inspections.contains {
+        $0.service == finding.subject?.name && $0.state.exitCode != 0
+      }
   }
 
   // MARK: Diagnosis
@@ -86,7 +103,10 @@ extension WatchSession {
 
   /// The start time of the current state, as far as it is known.
   private func beginning(of next: WatchDiagnosis, _ diagnosis: PresentDiagnosis) -> Timestamp {
-    if let recovery = diagnosis.healthySince { return recovery }
+    if let recovery = diagnosis.healthySince {
+      // A later crash is no part of the episode that ended then.
+      return shown?.isFault == true && recovery < shown?.since ?? recovery ? now : recovery
+    }
     // A refined diagnosis of the same fault keeps its start time.
     if let shown, let since = shown.since, shown.isFault, next.isFault {
       return since

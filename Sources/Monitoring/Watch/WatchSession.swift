@@ -18,6 +18,7 @@ package final class WatchSession {
   let source: LiveEvidence
   package let display: any WatchDisplay
   let notifications: NotificationRunner?
+  let notifier: Notifier?
   /// Redacts all output; nil if redaction is off.
   package var redactor: Redactor?
   private let conclusion: TriageConclusion
@@ -38,6 +39,8 @@ package final class WatchSession {
   var inspected = ContinuousClock.now
   /// The time of the last event, until the inspection that follows it.
   var lastEventTime: ContinuousClock.Instant?
+  /// When the first container ended since the last diagnosis.
+  var undiagnosedExit: ContinuousClock.Instant?
   var lastNodeQuery: ContinuousClock.Instant?
   var measured: ContinuousClock.Instant?
   var loads: [String: ContainerLoad] = [:]
@@ -47,6 +50,7 @@ package final class WatchSession {
   var wantsNodes = true
 
   var reportedFindings = ReportedFindings()
+  var entries = FindingEntries()
   var newest: [WatchFinding] = []
   package var present: PresentDiagnosis?
   var shown: WatchDiagnosis?
@@ -75,6 +79,7 @@ package final class WatchSession {
   private static let diagnosisEvery = Duration.seconds(2)
   /// The interval between diagnoses during a fault, whose state may change with time alone.
   private static let againEvery = Duration.seconds(5)
+  private static let lastLinesWithin = Duration.milliseconds(500)
 
   package init(
     _ options: WatchOptions, _ knowledge: TriageKnowledge, source: LiveEvidence,
@@ -87,6 +92,7 @@ package final class WatchSession {
     notifications = options.findingCommand.map {
       NotificationRunner($0, environment: source.environment)
     }
+    notifier = Notifier(options, source: source, note: display.note)
     conclusion = TriageConclusion(knowledge)
     logs = LiveLogs(knowledge.index)
   }
@@ -167,11 +173,14 @@ package final class WatchSession {
       notify(logs.pass.matcher.findings.all)
     }
     if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
+    notifier?.poll()
     if display.isDue { showSnapshot(now) }
   }
 
   /// How long after the last diagnosis the next one is due; nil while nothing can change.
   private var pauseToDiagnosis: Duration? {
+    // The engine reports an exit before the last lines of the run, which name its cause.
+    if let exit = undiagnosedExit, ContinuousClock.now - exit < Self.lastLinesWithin { return nil }
     if isStale { return Self.diagnosisEvery }
     return present?.assessment.verdict == .healthy && logs.records == concludedRecords
       ? nil : Self.againEvery
@@ -182,7 +191,7 @@ package final class WatchSession {
   /// Diagnoses the current state, exactly as `analyze` would.
   func conclude() {
     (concluded, concludedRecords) = (.now, logs.records)
-    isStale = false
+    (isStale, undiagnosedExit) = (false, nil)
     evidence.engine.events = .init(events, source: "docker events")
     evidence.now = now
     if !options.readsInput {
@@ -198,6 +207,7 @@ package final class WatchSession {
     reportRecoveries(diagnosis)
     present = diagnosis
     notify(diagnosis.outcome.report.findings)
+    notifier?.take(diagnosis.outcome.report, containers: stack.inspections, redactor)
     if stack.isBetweenRuns(at: now) { markStale() } else { notify(diagnosis) }
   }
 
@@ -206,6 +216,7 @@ package final class WatchSession {
     conclude()
     display.close()
     notifications?.finish()
+    notifier?.finish()
     reportNotificationProblem()
     writeReport()
   }

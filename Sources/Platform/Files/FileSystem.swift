@@ -41,7 +41,7 @@ package enum FileSystem {
   }
 
   /// The absolute path without symbolic links.
-  static func resolved(_ path: String) -> String? {
+  package static func resolved(_ path: String) -> String? {
     guard let real = realpath(path, nil) else { return nil }
     defer { free(real) }
     return String(cString: real)

@@ -44,11 +44,13 @@ package struct PatternSources: Sendable {
   }
 
   /// Adds the `.logtriage` folders in or beside some inputs; without any, that of the current folder.
-  package mutating func addProjectFolders(of inputs: [String]) {
+  package mutating func addProjectFolders(
+    of inputs: [String], where isAllowed: (String) -> Bool = { _ in true }
+  ) {
     func found(_ folders: [String]) -> [String] {
       let paths = folders.map { $0 == "." ? "" : $0.hasSuffix("/") ? $0 : $0 + "/" }
         .map { $0 + Self.projectFolder }
-      return Set(paths).filter { PatternFolder.isFolder($0) == true }.sorted()
+      return Set(paths).filter { PatternFolder.isFolder($0) == true && isAllowed($0) }.sorted()
     }
     let beside = found(inputs.map { PatternFolder.isFolder($0) == true ? $0 : Self.folder(of: $0) })
     // A folder that the user names is trusted.

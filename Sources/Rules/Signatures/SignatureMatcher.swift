@@ -245,6 +245,13 @@ package struct SignatureMatcher: Sendable {
     for service in services.indices { services[service].shift(lines: lines) }
   }
 
+  /// Drops all that is known of a service.
+  package mutating func forget(_ service: String) {
+    services.removeAll { $0.name == service }
+    indexOfService = Dictionary(zip(services.map(\.name), 0...)) { first, _ in first }
+    current = -1
+  }
+
   private mutating func indexOfTally(_ service: String) -> Int {
     if current >= 0, services[current].name == service { return current }
     current = indexOfService[service] ?? services.count

@@ -2,12 +2,11 @@ import Basics
 
 /// All commands, in the order of the overview.
 enum CommandRegistry {
-  static let commands: [any Command.Type] = general + repairs
+  static let commands: [any Command.Type] = general + weaviate
 
   private static let general: [any Command.Type] = [
     AnalyzeCommand.self, FixCommand.self, WatchCommand.self, CollectCommand.self,
-    CompareCommand.self, ExplainCommand.self,
-    ClusterCommand.self, ClusterCopyCommand.self, ProbeCommand.self,
+    CompareCommand.self, ExplainCommand.self, MCPCommand.self,
     ComposeCheckCommand.self, ComposeShowCommand.self, ComposeFixCommand.self,
     ScanCommand.self, MergeCommand.self, TemplatesCommand.self, BaselineCommand.self,
     InspectInputCommand.self, RedactCommand.self,
@@ -16,6 +15,10 @@ enum CommandRegistry {
     PatternsPathCommand.self,
     YAMLCommand.self, SchemaCommand.self, CompletionsCommand.self, InstallDocsCommand.self,
   ]
+
+  /// The commands that are of use only with Weaviate.
+  static let weaviate: [any Command.Type] =
+    [ClusterCommand.self, ProbeCommand.self, ClusterCopyCommand.self] + repairs
 
   /// The steps of repairs for Weaviate.
   static let repairs: [any Command.Type] = [

@@ -70,14 +70,19 @@ extension HelpPage {
   /// The text of `logtriage --help`, or with all commands that of `logtriage help all`.
   static func overview(ofAll: Bool = false) -> String {
     let everyday = CommandRegistry.everyday.map { $0.syntax }
-    let titles = everyday.map(\.title)
-    let others = CommandRegistry.commands.map { $0.syntax }
-      .filter { ofAll && !titles.contains($0.title) }
-    let width = (everyday + others).map { $0.title.count }.max() ?? 0
+    let weaviate = CommandRegistry.weaviate.map { $0.syntax }
+    let titles = (everyday + weaviate).map(\.title)
+    let others = CommandRegistry.commands.map { $0.syntax }.filter { !titles.contains($0.title) }
     func rows(_ commands: [CommandSyntax]) -> String {
-      commands.map { "  \($0.title.padded(to: width + 2))\($0.summary)\n" }.joined()
+      let indent = 4 + (commands.map { $0.title.count }.max() ?? 0)
+      return commands.map {
+        "  \($0.title)".padded(to: indent) + HelpPage($0).wrapped($0.summary, indent: indent)
+      }.joined()
     }
-    let rest = ofAll ? "Other commands:\n\(rows(others))" : "Run logtriage help all for the others."
+    let rest =
+      ofAll
+      ? "Other commands:\n\(rows(others))\nCommands for Weaviate:\n\(rows(weaviate))"
+      : "Run logtriage help all for the others."
     return """
       logtriage: find what is broken in a Docker stack, why, and how to fix it
 

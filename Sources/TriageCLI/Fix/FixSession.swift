@@ -25,6 +25,8 @@ struct FixSession {
   let needsConfirmation: Bool
   /// Seconds to wait for the result; nil waits longer while a service is starting.
   let timeout: Double?
+  /// Answers the question for each remedy in place of the terminal.
+  var agreement: ((Remedy) -> Bool)?
   /// What could not be written while the command ran.
   var output = ""
   /// The changes so far, each as a phrase.
@@ -109,7 +111,7 @@ struct FixSession {
   // MARK: Before the change
 
   /// The remedy to apply: the first automatic one of an incident that has not been tried.
-  private static func next(in diagnosis: FixDiagnosis, after tried: [RepairedCause]) -> Int? {
+  static func next(in diagnosis: FixDiagnosis, after tried: [RepairedCause]) -> Int? {
     diagnosis.leadingRemedies.first { index in
       diagnosis.canApply(remedy: index)
         && !tried.contains { diagnosis.cause(ofRemedy: index).map($0.matches) ?? true }
@@ -163,6 +165,7 @@ struct FixSession {
 
   private func isAgreed(_ remedy: Remedy, _ site: ProjectSite) throws(FixFailure) -> Bool {
     guard needsConfirmation else { return true }
+    if let agreement { return agreement(remedy) }
     guard commandContext.terminal.inputIsTerminal, commandContext.writeOutput != nil else {
       throw FixFailure(reason: "there is no terminal to ask on; use --yes", kind: .usage)
     }

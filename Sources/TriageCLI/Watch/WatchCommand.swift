@@ -29,6 +29,9 @@ enum WatchCommand: Command {
       "--on-finding runs a program for each finding, without a shell. Any words after the "
         + "program name are passed as arguments. The limits are 4 runs at once, 10 seconds per "
         + "run and 60 runs per minute.",
+      "--notify runs a program without a shell; quotes keep the words of an argument together. A "
+        + "crash loop is one message, and a deployment is none. A delivery that fails or takes more "
+        + "than 30 seconds is tried again.",
       "To read standard input, use: docker compose up | logtriage watch -",
       "watch sends only read-only commands to the engine.",
     ],
@@ -36,6 +39,7 @@ enum WatchCommand: Command {
       "logtriage watch", "logtriage watch --project shop --report shop.html",
       "logtriage watch api --for 10m --exit-on likely",
       "logtriage watch --format jsonl --on-finding ./notify",
+      "logtriage watch --notify 'curl -fsS --data-binary @- https://ntfy.sh/TOPIC'",
     ],
     statuses: [
       .init(.nothingFound, "nothing is broken at the end"),
@@ -43,7 +47,8 @@ enum WatchCommand: Command {
       .init(.usage, "usage error"),
       .init(
         .incomplete,
-        "the engine does not answer, the name was not found, or the report cannot be written"),
+        "the engine does not answer, the name was not found, the report cannot be written, or "
+          + "--notify-test failed"),
     ])
 
   static func run(
@@ -51,6 +56,11 @@ enum WatchCommand: Command {
   ) throws -> CommandLineProgram.Outcome {
     let options = try WatchOptions(words)
     let environment = commandContext.environment
+    if words.has("--notify-test"), let line = options.notifyCommand {
+      let command = NotifyCommand(line, environment: environment)
+      return command.sendTest(project: options.choice.project).map(ExitStatus.incomplete.error)
+        ?? ("The test message was delivered.\n", "", 0)
+    }
     var knowledge = try TriageKnowledge(
       environment, adding: words.all("--patterns"), inputs: options.composeFiles)
     let source = LiveEvidence(environment: environment, composeFiles: options.composeFiles)

@@ -49,6 +49,26 @@ extension WatchOptions {
     guard findingCommand.map({ $0.contains { $0 != " " } }) ?? true else {
       throw UsageError("--on-finding needs a program")
     }
+    try readNotifyOptions(words)
+  }
+
+  private mutating func readNotifyOptions(_ words: CommandWords) throws(UsageError) {
+    notifyCommand = words["--notify"]
+    guard notifyCommand?.allSatisfy(\.isWhitespace) == false else {
+      if words.has("--notify") { throw UsageError("--notify needs a program") }
+      if let name = ["--notify-test", "--settle"].first(where: words.has) {
+        throw UsageError("\(name) needs --notify COMMAND")
+      }
+      return
+    }
+    guard !words.has("--no-redact") else {
+      throw UsageError("--notify cannot be combined with --no-redact: messages leave this machine")
+    }
+    guard let text = words["--settle"] else { return }
+    guard let seconds = WaitTime.seconds(text), seconds >= 1 else {
+      throw UsageError("--settle must be a duration of at least a second, such as 30s or 2m")
+    }
+    settleTime = seconds
   }
 
   static let syntax: [OptionSyntax] = [
@@ -79,6 +99,14 @@ extension WatchOptions {
     OptionSyntax(
       "--on-finding", .text("COMMAND"),
       summary: "run a program for each finding, with the finding as JSON on standard input"),
+    OptionSyntax(
+      "--notify", .text("COMMAND"),
+      summary: "run a program when an incident has settled, has another cause or is over, with a "
+        + "short message on standard input"),
+    OptionSyntax("--notify-test", summary: "send one message through --notify now, and exit"),
+    OptionSyntax(
+      "--settle", .text("TIME"),
+      summary: "how long a fault must last before --notify reports it (default 30s)"),
     OptionSyntax("--verbose", summary: "also show informational findings"),
     OptionSyntax("--no-api", summary: "do not query Weaviate nodes"),
     OptionSyntax("--patterns", .folder, isRepeatable: true, summary: "add signatures and causes"),

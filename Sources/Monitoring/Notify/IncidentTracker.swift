@@ -1,0 +1,128 @@
+/// Decides when an incident is worth a message: once it has settled, once for each further cause,
+/// and once when it is over.
+///
+/// Times are seconds from any fixed moment.
+struct IncidentTracker {
+  enum Event: Equatable {
+    case trouble(StackCondition.Trouble)
+    case recovery(service: String, project: String)
+  }
+
+  /// What is remembered of a service that has been in trouble.
+  private struct History {
+    var containers: [String]?
+    var lastSeen = 0.0
+    /// The trouble as it was seen last, and since when it has had its cause.
+    var latest: (trouble: StackCondition.Trouble, since: Double)?
+    var failingSince: Double?
+    var wellSince: Double?
+    /// The last time at which its project was being deployed.
+    var lastChange = -Double.infinity
+    /// The beginnings of its last failures outside of deployments.
+    var outbreaks: [Double] = []
+    /// The longest time for which these containers were well and then failed again.
+    var longestPause = 0.0
+  }
+
+  /// The causes that have had their message, by service; a recovery removes the service.
+  private(set) var announced: [String: [String]]
+  private var histories: [String: History]
+  /// How long a fault has to last.
+  private let settleTime: Double
+
+  /// A fault that ends too soon for a message gets one when it comes for the third time.
+  private static let maxOutbreaks = 3
+  private static let maxCauses = 4
+
+  /// How long a fault may last during a deployment, and a service may be stopped.
+  private var patience: Double { 10 * settleTime }
+  /// How long a cause has to stay the same: a crash may be seen before its last lines.
+  private var steadyTime: Double { settleTime / 6 }
+  /// How long a service is remembered after its trouble, or after it was removed.
+  private var memory: Double { max(3600, 2 * patience) }
+
+  /// Goes on from the incidents that an earlier watch has announced.
+  init(settleTime: Double, announced: [String: [String]] = [:], now: Double = 0) {
+    (self.settleTime, self.announced) = (settleTime, announced)
+    histories = announced.mapValues { _ in History(lastSeen: now) }
+  }
+
+  /// Takes the present condition, and returns the messages that are due.
+  mutating func take(_ condition: StackCondition, at now: Double) -> [Event] {
+    var events: [Event] = []
+    for (name, service) in condition.services.sorted(by: { $0.key < $1.key }) {
+      guard var history = histories[name] ?? service.trouble.map({ _ in History() }) else {
+        continue
+      }
+      update(&history, service, now)
+      if let trouble = dueTrouble(history, announced[name], now) {
+        announced[name, default: []].append(trouble.cause)
+        events.append(.trouble(trouble))
+      } else if announced[name] != nil, hasRecovered(history, now) {
+        (announced[name], history.latest, history.outbreaks) = (nil, nil, [])
+        events.append(.recovery(service: name, project: service.project))
+      }
+      let isForgotten = announced[name] == nil && now - (history.wellSince ?? now) > memory
+      histories[name] = isForgotten ? nil : history
+    }
+    for (name, history) in histories where condition.services[name] == nil {
+      histories[name]?.failingSince = nil
+      histories[name]?.wellSince = nil
+      if now - history.lastSeen > memory { (histories[name], announced[name]) = (nil, nil) }
+    }
+    return events
+  }
+
+  private func update(_ history: inout History, _ service: StackCondition.Service, _ now: Double) {
+    history.lastSeen = now
+    if service.isChanging { history.lastChange = now }
+    if history.containers != service.containers {
+      // New containers are not judged by the habits of the old ones.
+      (history.containers, history.outbreaks) = (service.containers, [])
+      (history.longestPause, history.wellSince) = (0, nil)
+    }
+    guard let trouble = service.trouble else {
+      history.failingSince = nil
+      history.wellSince = service.isWell ? history.wellSince ?? now : nil
+      return
+    }
+    // The time for which a service was stopped does not count for a fault after its start.
+    if history.latest?.trouble.isStop != trouble.isStop { history.failingSince = nil }
+    if history.failingSince == nil, !trouble.isStop, now - history.lastChange >= settleTime {
+      if let wellSince = history.wellSince {
+        history.longestPause = max(history.longestPause, now - wellSince)
+      }
+      let recent = history.outbreaks.filter { now - $0 <= memory }
+      // A state between failing and well does not end an outbreak.
+      if history.wellSince != nil || recent.isEmpty {
+        history.outbreaks = (recent + [now]).suffix(Self.maxOutbreaks)
+      }
+    }
+    let isSame = history.latest?.trouble.cause == trouble.cause
+    history.latest = (trouble, isSame ? history.latest?.since ?? now : now)
+    (history.failingSince, history.wellSince) = (history.failingSince ?? now, nil)
+  }
+
+  private func dueTrouble(_ history: History, _ causes: [String]?, _ now: Double)
+    -> StackCondition.Trouble?
+  {
+    guard let (trouble, since) = history.latest else { return nil }
+    let failing = now - (history.failingSince ?? now)
+    let isCalm = !trouble.isStop && now - history.lastChange >= settleTime
+    let hasSettled = failing >= (isCalm ? settleTime : patience)
+    guard let causes else {
+      let isRecurring = !trouble.isStop && history.outbreaks.count >= Self.maxOutbreaks
+      let isSteady = now - since >= steadyTime || failing >= 2 * settleTime
+      return (hasSettled || isRecurring) && isSteady ? trouble : nil
+    }
+    // Whoever stops a service that was reported is at work on it.
+    let isNew = !causes.contains(trouble.cause) && causes.count < Self.maxCauses && !trouble.isStop
+    return isNew && hasSettled && now - since >= settleTime ? trouble : nil
+  }
+
+  /// A service that has relapsed before has to stay well for longer than it did then.
+  private func hasRecovered(_ history: History, _ now: Double) -> Bool {
+    guard let wellSince = history.wellSince else { return false }
+    return now - wellSince >= max(2 * settleTime, min(1.5 * history.longestPause, memory))
+  }
+}

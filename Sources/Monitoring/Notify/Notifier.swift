@@ -1,0 +1,120 @@
+import Docker
+import Live
+import Platform
+import Redaction
+import ReportModel
+
+/// `watch --notify`: turns the diagnoses of a watch into messages, and has them delivered.
+final class Notifier {
+  private let command: NotifyCommand
+  private let host: String
+  private let path: String?
+  /// Reports a delivery, or a problem with one.
+  private let note: (String) -> Void
+  private let began = ContinuousClock.now
+  private let delivery = BackgroundReading<String?>()
+  private var tracker: IncidentTracker
+  private var outbox: Outbox
+  private var saved: NotifierState?
+  private var hasReportedState = false
+  private var condition = StackCondition()
+  private var isEngineLost = false
+  /// When somebody last stopped or created a container, by project.
+  private var deployments: [String: Double] = [:]
+
+  /// For how long one such event counts as a deployment; diagnoses are at most as far apart.
+  private static let deploymentSeconds = 5.0
+
+  init?(_ options: WatchOptions, source: LiveEvidence, note: @escaping (String) -> Void) {
+    guard let line = options.notifyCommand else { return nil }
+    command = NotifyCommand(line, environment: source.environment)
+    host = options.readsInput ? Machine.hostName : source.hostName
+    path = NotifierState.path(options, source.environment)
+    self.note = note
+    let state = NotifierState.read(path)
+    tracker = IncidentTracker(settleTime: options.settleTime, announced: state.announced)
+    outbox = Outbox(state.unsent, pause: options.settleTime / 3)
+  }
+
+  private var now: Double { (ContinuousClock.now - began) / .seconds(1) }
+
+  // MARK: Input
+
+  func noteDeployment(in project: String?) { deployments[project ?? ""] = now }
+
+  func take(_ report: TriageReport, containers: [ContainerInspection], _ redactor: Redactor?) {
+    guard !isEngineLost else { return }
+    deployments = deployments.filter { now - $0.value <= Self.deploymentSeconds }
+    condition = StackCondition(
+      report, containers: containers, deployed: Set(deployments.keys),
+      NotificationText(host: host, redactor: redactor ?? Redactor()))
+  }
+
+  func engineIsLost(_ reason: String) {
+    isEngineLost = true
+    condition = StackCondition(withoutEngine: reason, NotificationText(host: host))
+  }
+
+  /// The engine starts its containers again, which is a deployment of all projects.
+  func engineIsBack(_ containers: [ContainerInspection]) {
+    (isEngineLost, condition) = (false, StackCondition())
+    for container in containers { noteDeployment(in: container.project) }
+  }
+
+  // MARK: Delivery
+
+  /// Queues the messages that are due, and starts or completes a delivery; it does not wait.
+  func poll() {
+    for event in tracker.take(condition, at: now) { outbox.add(message(of: event)) }
+    takeResult()
+    if let text = outbox.begin(at: now) { _ = delivery.begin { [command] in command.send(text) } }
+    save()
+  }
+
+  /// Waits for a delivery that is under way; what is still unsent stays for the next watch.
+  func finish() {
+    while outbox.isDelivering {
+      Poller.sleep(seconds: 0.02)
+      takeResult()
+    }
+    save()
+    guard !outbox.messages.isEmpty else { return }
+    note("--notify: a message is not delivered; the next watch with these options sends it")
+  }
+
+  private func message(of event: IncidentTracker.Event) -> String {
+    switch event {
+    case .trouble(let trouble): trouble.message
+    case .recovery(let service, let project):
+      NotificationText(host: host).recovery(
+        of: service, in: project,
+        remaining: tracker.announced.keys.filter { condition.services[$0]?.isWell == false }
+          .sorted())
+    }
+  }
+
+  private func takeResult() {
+    guard let failure = delivery.take() else { return }
+    let wait = outbox.finish(isDelivered: failure == nil, at: now)
+    note(
+      failure.map { "--notify: \($0); trying again in \(Int(wait)) s" }
+        ?? "--notify: a message was delivered")
+  }
+
+  private func save() {
+    let state = NotifierState(announced: tracker.announced, unsent: outbox.messages)
+    guard state != saved else { return }
+    saved = state
+    guard let problem = state.write(to: path), !hasReportedState else { return }
+    hasReportedState = true
+    note("--notify: a restart may repeat a message, since nothing can be saved (\(problem))")
+  }
+}
+
+extension LiveEvidence {
+  /// The name of the engine's machine, which inside a container is not that of this one.
+  var hostName: String {
+    (try? program.query(.info, seconds: 5)).flatMap { EngineInfo(json: $0).hostName }
+      ?? Machine.hostName
+  }
+}

@@ -1,0 +1,79 @@
+import Diagnosis
+import Docker
+import Findings
+import ReportModel
+
+/// What one diagnosis means for notifications: the incidents, and the state of each service.
+struct StackCondition {
+  /// One incident, with its message.
+  struct Trouble: Equatable {
+    /// The id of the cause; empty where none is known.
+    var cause = ""
+    var message: String
+    /// Whether the service was only stopped, which is a part of every deployment.
+    var isStop = false
+  }
+
+  struct Service {
+    /// The compose project; empty for a container without one.
+    var project = ""
+    /// The ids of its containers; they change when it is deployed.
+    var containers: [String] = []
+    var isWell = false
+    /// Whether its project is being deployed or is still starting.
+    var isChanging = false
+    /// The incident that begins in this service.
+    var trouble: Trouble?
+  }
+
+  var services: [String: Service] = [:]
+
+  /// The name under which the engine itself is a service.
+  static let engine = "the container engine"
+  /// The name of a fault that no single service has.
+  private static let wholeStack = "the stack"
+}
+
+extension StackCondition {
+  /// Reads a report; `deployed` are the projects in which somebody has just stopped or created a
+  /// container.
+  init(
+    _ report: TriageReport, containers: [ContainerInspection], deployed: Set<String>,
+    _ text: NotificationText
+  ) {
+    let assessment = report.assessment
+    let byService = Dictionary(grouping: containers, by: \.service)
+    func project(_ service: String) -> String { byService[service]?.first?.project ?? "" }
+    let starting = assessment.services.filter { $0.state == .starting }.map { project($0.name) }
+    let changing = deployed.union(starting)
+    let roots = Set(assessment.isBroken ? assessment.incidents.map(\.root) : [])
+    for status in assessment.services {
+      var service = Service(
+        project: project(status.name), containers: (byService[status.name] ?? []).map(\.id))
+      service.isWell = [.healthy, .recovered, .completed].contains(status.state)
+      service.isChanging = changing.contains(service.project)
+      let isNeeded = assessment.incidents.contains { incident in
+        incident.root == status.name
+          && assessment.services.contains {
+            incident.affected.contains($0.name) && $0.state != .stopped
+          }
+      }
+      if status.state == .stopped, !isNeeded {
+        service.trouble = text.trouble(ofStopped: status, in: service.project)
+      } else if roots.contains(status.name), status.state != .recovering {
+        service.trouble = text.trouble(of: status, in: service.project, report)
+      }
+      services[status.name] = service
+    }
+    var stack = Service(isWell: !assessment.isBroken, isChanging: !changing.isEmpty)
+    if assessment.verdict == .faulty, roots.isEmpty { stack.trouble = text.trouble(of: report) }
+    services[Self.wholeStack] = stack
+    services[Self.engine] = Service(isWell: true)
+  }
+
+  /// The condition while the engine does not answer, when nothing is known of any service.
+  init(withoutEngine reason: String, _ text: NotificationText) {
+    // An engine is restarted for updates, so it gets the time of a deployment.
+    services[Self.engine] = Service(isChanging: true, trouble: text.trouble(ofEngine: reason))
+  }
+}

@@ -1,0 +1,132 @@
+import Analysis
+import Basics
+import Diagnosis
+import Monitoring
+import Platform
+import Remedies
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+extension MCPTool {
+  static let planFix = MCPTool(
+    name: "plan_fix",
+    description: "Shows the repair of the first fault: its edits, commands and dangers. It changes "
+      + "nothing. Read every DANGER before you repair anything yourself.",
+    parameters: [target]
+  ) { call in
+    let target = try ToolTarget(call["target"], call)
+    let source = try call.fixSource(target)
+    let diagnosis = try source.diagnose(isReviewed: true)
+    let index = diagnosis.containers.isEmpty ? nil : FixSession.next(in: diagnosis, after: [])
+    let script = FixScript(diagnosis, fixCommand: source.commandLine)
+    let text = index.map(script.plan) ?? script.text
+    var answer = ToolAnswer(sections: [
+      .init(text: text, more: "the command logtriage fix prints all")
+    ])
+    if !answer.isWhole {
+      // A part of a repair may lose data, so only its comments stay.
+      let steps = ToolAnswer.lines(of: text).filter { $0.hasPrefix("# ") }
+      answer.sections[0].items = steps
+      answer.notes = [
+        "This is only an outline, since the plan is too long. Run no step from it: the command "
+          + "logtriage fix prints the whole script."
+      ]
+    } else if let index, call.options.has("--allow-fix") {
+      let plan = ShownPlan(target: target.operand, diagnosis.assessment.remedies[index])
+      answer.notes = ["apply_fix carries out exactly this, with plan: \(try plan.save(for: call))"]
+    } else if index != nil {
+      answer.notes = ["This server changes nothing. The user can run: logtriage fix --apply"]
+    } else if !diagnosis.assessment.remedies.isEmpty {
+      answer.notes = [
+        diagnosis.containers.isEmpty
+          ? "No containers run from these files, so nothing can be applied."
+          : "This cannot be applied automatically: a step or a decision is the user's."
+      ]
+    }
+    return answer
+  }
+
+  static let applyFix = MCPTool(
+    name: "apply_fix",
+    description: "Carries out the plan that plan_fix showed: edits files, recreates or restarts "
+      + "containers, and waits up to five minutes for the result. It refuses if the plan has "
+      + "changed since, or if data would be lost. Show the plan to the user first.",
+    parameters: [Parameter(name: "plan", isRequired: true, description: "The id from plan_fix.")],
+    isReadOnly: false
+  ) { call in
+    let plan = try ShownPlan.take(call["plan"] ?? "", for: call)
+    let source = try call.fixSource(try ToolTarget(plan.target, call))
+    var (questions, isAgreed) = (0, false)
+    var session = FixSession(
+      source: source, commandContext: call.commandContext, needsConfirmation: true, timeout: nil)
+    session.agreement = { remedy in
+      questions += 1
+      let isCancelled = FileSystem.kind(of: "\(call.folder)/\(ToolProcess.cancelledFile)") != nil
+      guard questions == 1, !isCancelled else { return false }
+      isAgreed = plan == ShownPlan(target: plan.target, remedy)
+      return isAgreed
+    }
+    let outcome = session.apply(try source.diagnose(isReviewed: true))
+    var answer = ToolAnswer(sections: [
+      .init(text: outcome.output + outcome.errors, keeps: .last, more: "plan_fix showed them")
+    ])
+    answer.isError = outcome.status != 0 && questions < 2
+    if questions > 1 {
+      answer.notes = ["The plan was carried out. Call plan_fix for the next fault."]
+    } else if !isAgreed {
+      answer.notes = ["The plan no longer fits the stack, so nothing was changed. Call plan_fix."]
+    }
+    return answer
+  }
+}
+
+extension ToolCall {
+  /// The input of `fix`, without any of the options that override a refusal.
+  fileprivate func fixSource(_ target: ToolTarget) throws -> FixSource {
+    guard target.isInsideFolders else {
+      throw Failure("the project's files are outside of the folders that the server may read")
+    }
+    let words =
+      options.all("--patterns").flatMap { ["--patterns", $0] } + ["--exec"].filter(options.has)
+      + ["--", target.operand]
+    return try FixSource(try CommandWords(words, of: FixCommand.syntax), commandContext.terminal)
+  }
+}
+
+/// A plan that `plan_fix` has shown; it is kept in the server's folder, and can be applied once.
+private struct ShownPlan: Codable, Equatable {
+  let target: String
+  /// A digest of all that the remedy does; it never leaves the server, since files hold secrets.
+  private let digest: UInt64
+
+  init(target: String, _ remedy: Remedy) {
+    self.target = target
+    let calls = ContainerOperation.calls(of: remedy.operations, isAbsolute: true) ?? []
+    let texts = [remedy.cause] + calls.flatMap { $0 + [""] } + remedy.files.map(\.path)
+    let parts = texts.map { Array($0.utf8) } + remedy.files.flatMap { [$0.before, $0.after] }
+    digest = parts.map { FNV.hash($0) }.reduce(FNV.offsetBasis, FNV.combine)
+  }
+
+  /// Saves the plan and returns its id.
+  func save(for call: ToolCall) throws -> String {
+    let id = UUID().uuidString.prefix(8).lowercased()
+    try FileSystem.createPrivateFile(Self.path(id, call), Array(try JSONEncoder().encode(self)))
+    return id
+  }
+
+  static func take(_ id: String, for call: ToolCall) throws -> ShownPlan {
+    guard id.allSatisfy(\.isHexDigit),
+      let data = FileManager.default.contents(atPath: path(id, call))
+    else { throw ToolCall.Failure("this plan was not shown, or has been used; call plan_fix") }
+    try FileManager.default.removeItem(atPath: path(id, call))
+    return try JSONDecoder().decode(Self.self, from: data)
+  }
+
+  private static func path(_ id: String, _ call: ToolCall) -> String {
+    "\(call.folder.folderPrefix)plan-\(id)"
+  }
+}

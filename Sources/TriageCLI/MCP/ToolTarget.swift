@@ -1,0 +1,104 @@
+import Analysis
+import Basics
+import Live
+import Monitoring
+import Platform
+import Redaction
+import ReportModel
+import Rules
+
+/// The argument `target` of a call: a path inside the server's folders, or a name of containers.
+struct ToolTarget {
+  /// One analysis of the target.
+  struct Reading {
+    /// With its secrets; its files can be read only until `read` returns.
+    let bundle: BundleReading
+    /// Without secrets.
+    let report: TriageReport
+    /// What limits the analysis, without secrets.
+    let warnings: [String]
+    let isRunning: Bool
+    /// It has redacted the report first, so that all tools number the placeholders alike.
+    var redactor: Redactor
+  }
+
+  /// An absolute path, or the name.
+  let operand: String
+  private let stack: RunningStack?
+  private let call: ToolCall
+
+  init(_ word: String?, _ call: ToolCall) throws {
+    self.call = call
+    let environment = call.commandContext.environment
+    let limit = ReadableFolders(environment)
+    let folders = limit.paths ?? []
+    let word = word ?? "."
+    let candidates = word.hasPrefix("/") ? [word] : folders.map { "\($0)/\(word)" }
+    if let path = candidates.first(where: { limit.contains($0) && FileSystem.kind(of: $0) != nil })
+    {
+      operand = ReadableFolders.resolved(path)
+      guard [.file, .folder].contains(FileSystem.kind(of: operand)) else {
+        throw ToolCall.Failure("`\(word)` is neither a file nor a folder")
+      }
+      stack = nil
+    } else if !word.hasPrefix("-"), AnalyzeInput.mayBeName(word),
+      let named = try RunningStack(named: word, environment)
+    {
+      (operand, stack) = (word, named)
+    } else {
+      // The same words whether or not a file outside exists.
+      throw ToolCall.Failure(
+        "`\(word)` is no container, service or project, and no path in \(folders.listed(max: 5))")
+    }
+  }
+
+  /// Whether the server may read the compose files of the named containers.
+  var isInsideFolders: Bool {
+    (stack?.composeFolders ?? []).allSatisfy(
+      ReadableFolders(call.commandContext.environment).contains)
+  }
+
+  /// Analyses the target as `analyze` does; the folder of a project means its containers, if any.
+  func read(_ body: (inout Reading) throws -> ToolAnswer) throws -> ToolAnswer {
+    let terminal = call.commandContext.terminal
+    let knowledge = try TriageKnowledge(
+      terminal.environment, adding: call.options.all("--patterns"),
+      inputs: stack?.composeFolders ?? [operand])
+    var warnings = knowledge.problems
+    if !isInsideFolders {
+      warnings.append("the project's files are outside of the server's folders and were not read")
+    }
+    func answer(_ path: String, _ live: RunningStack.TemporaryBundle?) throws -> ToolAnswer {
+      var options = AnalysisOptions()
+      options.streamedLogs = live?.streamedLogs ?? []
+      var bundle = try knowledge.analyze([path], options, terminal: terminal)
+      if let live {
+        bundle.outcome.report.markIncomplete(by: live.problems.filter { $0.hasPrefix("logs/") })
+        if isInsideFolders { bundle.reviewRemedies(terminal.environment, isStrict: false) }
+      }
+      var redactor = Redactor(keeping: bundle.outcome.report.meaningfulNames)
+      bundle.learn(into: &redactor)
+      let report = bundle.outcome.report.redacted(by: &redactor)
+      let all = warnings + (live?.problems ?? []) + bundle.outcome.problems + bundle.outcome.notices
+      let shown = all.map { redactor.redact($0) }
+      var reading = Reading(
+        bundle: bundle, report: report, warnings: shown, isRunning: live != nil, redactor: redactor)
+      return try body(&reading)
+    }
+    let project =
+      FolderProject.isProject(operand) ? RunningStack(folder: operand, terminal.environment) : nil
+    guard var running = stack ?? project else { return try answer(operand, nil) }
+    running.allowsExec = call.options.has("--exec")
+    let result: Result<ToolAnswer, any Error>
+    do {
+      result = try running.withBundle(analysingBy: knowledge.index) { bundle in
+        Result { try answer(bundle.path, bundle) }
+      }
+    } catch {
+      guard stack == nil else { throw error }
+      warnings.append("only files were read: the engine shows no container of this folder")
+      return try answer(operand, nil)
+    }
+    return try result.get()
+  }
+}
