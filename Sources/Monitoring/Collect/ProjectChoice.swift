@@ -90,7 +90,8 @@ package struct ProjectChoice: Equatable, Sendable {
       files: options.files, environment: environment.filter { $0.key != "COMPOSE_FILE" },
       profiles: options.profiles,
       environmentFiles: options.environmentFiles.isEmpty ? nil : options.environmentFiles,
-      folder: folder.lastPathPart, readFile: read)
+      folder: folder.lastPathPart,
+      readFile: { ReadableFolders(environment).contains(path($0)) ? read($0) : nil })
   }
 
   private func read(_ file: String) -> [UInt8]? {

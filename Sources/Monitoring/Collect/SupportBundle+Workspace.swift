@@ -10,7 +10,8 @@ extension SupportBundle {
   ) -> [Member] {
     var workspace = start
     if let project = evidence.writtenProject, Set(inspections.map(\.project)).count <= 1,
-      let folder = source.projectFiles(inspections)?.folder
+      let folder = source.projectFiles(inspections)?.folder,
+      ReadableFolders(source.environment).contains(folder.isEmpty ? "." : folder)
     {
       let folder = ProjectFolder(folder.isEmpty ? "." : folder)
       let all = listed ?? ListedContainer.list((try? source.program.query(.list(.init()))) ?? [])

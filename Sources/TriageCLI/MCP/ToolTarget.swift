@@ -25,6 +25,8 @@ struct ToolTarget {
   /// An absolute path, or the name.
   let operand: String
   private let stack: RunningStack?
+  /// Whether the call names no target; a project is then described even without containers.
+  private let isDefault: Bool
   private let call: ToolCall
 
   init(_ word: String?, _ call: ToolCall) throws {
@@ -32,7 +34,16 @@ struct ToolTarget {
     let environment = call.commandContext.environment
     let limit = ReadableFolders(environment)
     let folders = limit.paths ?? []
+    isDefault = word == nil
     let word = word ?? "."
+    var project = folders.first.flatMap {
+      FolderProject.isProject($0) ? ProjectChoice(folder: $0) : nil
+    }
+    if AnalyzeInput.isService(word, of: project, call.commandContext.terminal) {
+      project?.service = word
+      (operand, stack) = (word, project.map { RunningStack($0, environment) })
+      return
+    }
     let candidates = word.hasPrefix("/") ? [word] : folders.map { "\($0)/\(word)" }
     if let path = candidates.first(where: { limit.contains($0) && FileSystem.kind(of: $0) != nil })
     {
@@ -76,6 +87,7 @@ struct ToolTarget {
         bundle.outcome.report.markIncomplete(by: live.problems.filter { $0.hasPrefix("logs/") })
         if isInsideFolders { bundle.reviewRemedies(terminal.environment, isStrict: false) }
       }
+      bundle.outcome.report.noteFolder()
       var redactor = Redactor(keeping: bundle.outcome.report.meaningfulNames)
       bundle.learn(into: &redactor)
       let report = bundle.outcome.report.redacted(by: &redactor)
@@ -88,7 +100,7 @@ struct ToolTarget {
     let project =
       FolderProject.isProject(operand) ? RunningStack(folder: operand, terminal.environment) : nil
     guard var running = stack ?? project else { return try answer(operand, nil) }
-    running.allowsExec = call.options.has("--exec")
+    (running.allowsExec, running.acceptsUnstarted) = (call.options.has("--exec"), isDefault)
     let result: Result<ToolAnswer, any Error>
     do {
       result = try running.withBundle(analysingBy: knowledge.index) { bundle in
