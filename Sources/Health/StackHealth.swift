@@ -144,17 +144,15 @@ package struct StackHealth: Equatable, Sendable {
     }
     // Error lines that end with failed requests share the status of those requests.
     for requests in all where requests.symptom.kind == .failedRequests {
-      let status = SymptomTable.row(for: requests).result
+      let status = SymptomTable.decision(for: requests).status
       for index in all.indices where all[index].symptom.level > .note {
         let apart = all[index].symptom.last.seconds(since: requests.symptom.last).map(abs)
         if apart ?? .infinity <= HealthPolicy.sameEvent { all[index].requestsBeside = status }
       }
     }
-    let decisions = all.map(SymptomTable.row).map {
-      SymptomDecision(status: $0.result, rule: $0.name)
-    }
+    let decisions = all.map(SymptomTable.decision)
     return ServiceFacts(
-      timeline: timeline, now: activity.now, hasCrashed: hasCrashed, symptomFacts: all,
+      timeline: timeline, stack: activity, hasCrashed: hasCrashed, symptomFacts: all,
       decisions: decisions)
   }
 }

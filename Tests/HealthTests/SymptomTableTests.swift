@@ -45,37 +45,38 @@ import Testing
 
   static let time: [Case] = [
     Case("a job succeeds at its second try", job(startedAt: 16), at: 20, .past, "earlier-run"),
-    Case("a job ends after its error", job(startedAt: 0), at: 20, .current, "stuck-at-start"),
+    Case("a job ends after its error", job(startedAt: 0), at: 20, .current, "cannot-go-on"),
     Case(
       "successes after the peer's restart", slow.logs(.success, every: 1, 411...413),
       .running("db", since: 410), at: 413, .past, "served-since-restart"),
-    Case("the restart alone", slow, .running("db", since: 410), at: 413, .current, "dominates"),
+    Case("the restart alone", slow, .running("db", since: 410), at: 413, .current, "repeats"),
     Case(
       "a logged state stays", server.logs(down, at: [9]).logs(.work, every: 1, 10...99), at: 99,
-      .minor, "stored"),
+      .minor, "stored-state"),
     Case(
       "until the next run", .running(since: 50).logs(down, at: [9]).logs(.ready, at: [51]), at: 99,
       .past, "earlier-run"),
-    Case("a series that goes on", failing, at: 131, .current, "dominates"),
+    Case("a series that goes on", failing, at: 131, .current, "repeats"),
     Case(
       "one that stopped, with work since", failing.logs(.work, every: 1, 131...140), at: 140, .past,
       "stopped"),
     Case(
       "two seconds are too few", failing.logs(.work, every: 0.2, 131...132), at: 132, .current,
-      "dominates"),
+      "repeats"),
     Case(
-      "a ready line ends it at once", failing.logs(.ready, at: [131]), at: 131, .past, "ready-since"
+      "a ready line ends it at once", failing.logs(.ready, at: [131]), at: 131, .past,
+      "before-ready"
     ),
-    Case("silence alone does not", failing, at: 200, .unconfirmed, "silent-since"),
+    Case("silence alone does not", failing, at: 200, .unconfirmed, "error-at-end"),
     Case(
       "silence after a restart does", failing, .running("db", since: 130), at: 200, .past, "stopped"
     ),
     Case(
       "not where nothing shows that time passed", .logAlone().logs(.error, every: 1, 0...30),
-      at: 200, .current, "dominates"),
+      at: 200, .current, "repeats"),
     Case(
       "a slow series needs a longer silence", server.logs(.error, every: 60, 100...700), at: 760,
-      .current, "dominates"),
+      .current, "repeats"),
     Case(
       "retries before the ready line",
       .running().logs(.error, every: 1, 0...4).logs(.ready, at: [5]), at: 5, .startup,
@@ -88,7 +89,7 @@ import Testing
       "a rule ends it", server.logs(ended, every: 1, 100...104), at: 104, .past, "ended-by-rule"),
     Case(
       "unless it keeps coming", server.logs(ended, every: 1, 100...140), at: 140, .current,
-      "dominates"),
+      "repeats"),
     Case(
       "an error of the run before",
       .running(since: 50).logs(.error, at: [20]).logs(.ready, at: [51]), at: 60, .past,
@@ -96,13 +97,14 @@ import Testing
     Case(
       "with no sign of work since",
       .running(since: 50).logs(.ready, at: [1]).logs(.error, at: [20]), at: 60,
-      .awaitingRetry, "not-seen-since-restart"),
+      .awaitingRetry, "not-retried"),
     Case(
       "damage is logged once and stays",
-      server.logs(damage, at: [9]).logs(.work, every: 60, 10...day), at: day, .minor, "stored"),
+      server.logs(damage, at: [9]).logs(.work, every: 60, 10...day), at: day, .minor, "stored-state"
+    ),
     Case(
       "any other error does not", server.logs(.error, at: [9]).logs(.work, every: 60, 10...day),
-      at: day, .background, "worked-on"),
+      at: day, .background, "followed-by-work"),
     Case(
       "what precedes a crash", crashed.logs(.error, at: [9]).logs(.work, every: 1, 10...20),
       at: day, .current, "before-crash"),
@@ -115,32 +117,32 @@ import Testing
     Case(
       "one login refused long after a series",
       server.logs(login, every: 1, 100...130).logs(login, at: [200]), at: 200, .background,
-      "stranger"),
+      "outside-client"),
     Case(
       "every two minutes beside much work",
       server.logs(.work, every: 5, 1...1500).logs(.error, every: 120, 900...1500), at: 1500,
-      .background, "now-and-then"),
+      .background, "rare"),
     Case(
       "a login refused every two minutes", server.logs(login, every: 120, 300...900), at: 900,
-      .background, "stranger"),
+      .background, "outside-client"),
     Case(
       "one refused while requests succeed", server.logs(login, every: 20, 840...900),
       MadeTimeline.running("web").logs(.success, every: 1, 800...900), at: 900, .background,
-      "stranger"),
+      "outside-client"),
     Case(
       "hourly beside work",
       server.logs(.work, every: 300, 1...day).logs(.error, every: 3600, 5...day), at: day,
-      .background, "now-and-then"),
+      .background, "rare"),
     Case(
       "hourly and nothing else", server.logs(.error, every: 3600, 5...day), at: day, .current,
-      "dominates"),
+      "repeats"),
     Case(
       "hourly, and now each second",
       server.logs(.work, every: 300, 1...day).logs(.error, every: 3600, 5...day - 99).logs(
-        .error, every: 1, day - 20...day), at: day, .current, "dominates"),
+        .error, every: 1, day - 20...day), at: day, .current, "repeats"),
     Case(
       "all along beside work", server.logs(.work, every: 1, 1...60).logs(.error, every: 6, 3...60),
-      at: 60, .background, "all-along"),
+      at: 60, .background, "outweighed-by-work"),
     Case(
       "the same from the middle on",
       server.logs(.work, every: 1, 1...160).logs(.error, every: 6, 103...160), at: 160, .current,
@@ -152,20 +154,20 @@ import Testing
     Case(
       "a few among many successes",
       server.logs(.success, every: 1, 1...160).logs(.error, every: 6, 103...160), at: 160,
-      .background, "among-successes"),
+      .background, "outweighed-by-work"),
     Case(
       "a stranger's logins for a day", server.logs(login, every: 30, 5...day), at: day, .background,
-      "turns-client-away"),
+      "outside-client"),
     Case(
       "logins that began to fail now", server.logs(login, every: 2, day - 30...day), at: day,
-      .current, "dominates"),
+      .current, "repeats"),
     Case(
       "a routine line that fills the log", server.logs(routine, every: 1, 100...130), at: 130,
-      .current, "dominates"),
-    Case("one such line", server.logs(routine, at: [130]), at: 130, .minor, "routine"),
+      .current, "repeats"),
+    Case("one such line", server.logs(routine, at: [130]), at: 130, .minor, "single"),
     Case(
       "one error of a running server", server.logs(.error, at: [130]), at: 130, .minor, "single"),
-    Case("a fatal one", server.logs(.fatal, at: [130]), at: 130, .current, "fatal-last-words"),
+    Case("a fatal one", server.logs(.fatal, at: [130]), at: 130, .current, "cannot-go-on"),
   ]
 
   static let requests: [Case] = [
@@ -190,11 +192,11 @@ import Testing
   static let withoutTimes: [Case] = [
     Case(
       "errors to the end", .logAlone().withoutTimes.logs(.error, every: 1, 0...5), at: 0, .current,
-      "dominates"),
+      "repeats"),
     Case(
       "errors, then work",
       .logAlone().withoutTimes.logs(.error, every: 1, 0...5).logs(.work, every: 1, 6...30), at: 0,
-      .startup, "stopped-at-start"),
+      .startup, "stopped"),
     Case(
       "one error in an excerpt",
       .logAlone().withoutTimes.logs(.error, at: [0]).logs(.work, every: 1, 6...30), at: 0,
@@ -229,14 +231,14 @@ import Testing
       "before-crash"),
     Case(
       "the reason of a crash shows again", secondRun.logs(noTable, at: [30]), at: 31, .current,
-      "came-back"),
+      "before-crash"),
     Case("another error does not", secondRun.logs(.error, at: [30]), at: 31, .past, "earlier-run"),
     Case(
       "a login of a client that was replaced", server.logs(login, at: [100]), restarted, at: 300,
-      .past, "earlier-run-of-client"),
+      .past, "earlier-run"),
     Case(
       "two logins just before the client's restart", server.logs(login, at: [99, 100]),
-      client(endedAt: 100.1), at: 300, .past, "earlier-run-of-client"),
+      client(endedAt: 100.1), at: 300, .past, "earlier-run"),
     Case(
       "a login of the restarted client", server.logs(login, at: [100]), client(endedAt: 99.9),
       at: 300, .minor, "single"),
@@ -245,25 +247,65 @@ import Testing
       .current, "with-failing-requests"),
     Case(
       "and a restart since", requests500.logs(.error, at: [99.9, 102]), restarted, at: 300,
-      .awaitingRetry, "with-requests-not-retried"),
+      .awaitingRetry, "not-retried"),
     Case(
       "a few errors until a restart", server.logs(.error, every: 1, 195...199), restarted, at: 300,
-      .awaitingRetry, "stopped-at-restart"),
+      .awaitingRetry, "not-retried"),
     Case(
       "a supervisor gives up", server.logs(.bad("gave up") { $0.kind = .gaveUp }, at: [9]), at: 10,
       .current, "gave-up"),
     Case(
       "an error and its retry", server.logs(.error, at: [99, 100]), at: 100, .unconfirmed,
-      "twice-at-the-end"),
+      "error-at-end"),
     Case(
       "a full disk", server.logs(.bad("no space", .error, .diskFull), at: [99]), at: 100,
-      .unconfirmed, "lasting"),
+      .unconfirmed, "error-at-end"),
     Case(
       "a refusal before the peer was ready", server.logs(.refused(by: "db"), at: [30]),
-      MadeTimeline.running("db").logs(.ready, at: [31]), at: 100, .startup, "peer-came-up"),
+      MadeTimeline.running("db").logs(.ready, at: [31]), at: 100, .startup, "before-peer-ready"),
   ]
 
-  @Test(arguments: runs + time + proportion + requests + withoutTimes)
+  private static let excerpt = MadeTimeline.logAlone()
+
+  static let others: [Case] = [
+    Case(
+      "the user accepts it", server.logs(.bad("x") { $0.isIgnored = true }, every: 1, 9...30),
+      at: 30, .ignored, "ignored"),
+    Case(
+      "requests that failed only at the start",
+      server.logs(.requests(.failedRequests), every: 1, 1...4).logs(.success, every: 1, 5...30),
+      at: 30, .startup, "requests-stopped"),
+    Case(
+      "many that failed until a restart",
+      server.logs(.requests(.failedRequests), every: 1, 180...199), restarted, at: 300, .past,
+      "requests-stopped"),
+    Case(
+      "damage that was logged until a restart", server.logs(damage, every: 1, 100...199), restarted,
+      at: 300, .past, "stored-and-repaired"),
+    Case(
+      "damage in a program that never got ready", excerpt.logs(damage, at: [9]), at: 9,
+      .unconfirmed, "stored-fault"),
+    Case(
+      "a listener on loopback",
+      excerpt.logs(.bad("on loopback", .note, .listensElsewhere), at: [1]),
+      at: 1, .unconfirmed, "listens-on-loopback"),
+    Case(
+      "a warning before the ready line",
+      .running().logs(.bad("no overcommit", .warning), at: [1]).logs(.ready, at: [2]), at: 99,
+      .minor, "holds-for-this-run"),
+    Case(
+      "an error near the end of an excerpt",
+      excerpt.logs(.error, at: [0]).logs(.work, every: 1, 1...7), at: 7, .current, "ends-excerpt"),
+  ]
+
+  static let all: [Case] = runs + time + proportion + requests + withoutTimes + others
+
+  @Test func eachRowDecidesACase() {
+    let names = (SymptomTable.rows + [SymptomTable.otherwise]).map(\.name)
+    #expect(Set(Self.all.map(\.expected.rule)) == Set(names))
+  }
+
+  @Test(arguments: all)
   func theFirstRowThatHoldsDecides(_ row: Case) {
     let health = MadeTimeline.health(row.services, at: row.now)
     #expect(health.services["api"]?.symptoms.first == row.expected)

@@ -18,8 +18,20 @@ struct ServiceNotes {
     let fresh = errors.map(\.0).filter(Self.isFreshFailure)
     // The exception says more than the status of the request that it ended.
     let exceptions = fresh.filter { $0.symptom.kind == .line }
-    return ((exceptions.isEmpty ? fresh : exceptions) + (series + tail).map(\.0))
+    let failures = [exceptions, fresh, loneRequest].first { !$0.isEmpty } ?? []
+    return (failures + (series + tail).map(\.0))
       .distinct(by: \.symptom.last.record).prefix(Self.maxNotes).map(Self.note)
+  }
+
+  /// A fresh server error among successes, unless a start came with it or after it.
+  private var loneRequest: [SymptomFacts] {
+    guard let request = facts.timeline.log.lastServerError, !facts.hasCrashed,
+      !facts.has(.current)
+    else { return [] }
+    let lone = SymptomFacts(request, of: facts.timeline, in: facts.stack, hasCrashed: false)
+    let sinceStart = lone.seconds(from: facts.stack.lastStart, to: request.last.time)
+    return sinceStart ?? .infinity > HealthPolicy.sameEvent && Self.isFreshFailure(lone)
+      ? [lone] : []
   }
 
   /// Whether it is a failed request or an exception of the last minutes.

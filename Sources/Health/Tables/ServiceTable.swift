@@ -55,7 +55,7 @@ enum ServiceTable {
 /// The conditions of the service table, for one service.
 struct ServiceFacts {
   let timeline: ServiceTimeline
-  let now: Timestamp?
+  let stack: StackActivity
   let hasCrashed: Bool
   /// One for each symptom of the timeline.
   let symptomFacts: [SymptomFacts]
@@ -63,7 +63,7 @@ struct ServiceFacts {
 
   var container: ContainerTimeline? { timeline.container }
 
-  var runs: ServiceRuns { ServiceRuns(timeline, at: now) }
+  var runs: ServiceRuns { ServiceRuns(timeline, at: stack.now) }
 
   var startError: String? {
     if case .startFailed(let error) = container?.phase { error } else { nil }

@@ -16,9 +16,23 @@ extension SymptomFacts {
     symptom.level == .fatal && isInLogTail && service.container?.probe != .passing
   }
 
+  /// Whether the log ends with it, and it is fatal or the program never got past it.
+  var endsProgram: Bool {
+    !symptom.isRoutine && (isFatalAtEnd || isStuck && !isBeforePeerReady)
+  }
+
+  /// Whether it is an error among the last records that is more than one failed attempt.
+  ///
+  /// Any error counts at the end of an excerpt, even one that a rule calls harmless.
+  var isUnresolvedAtEnd: Bool {
+    guard isError, isInLogTail else { return false }
+    if endsLogTwice { return true }
+    return symptom.isRoutine ? !isEstablished : hasStopped || lastsForRun || isBeforePeerReady
+  }
+
   /// Whether the log ends with an error and its retry, and nothing has succeeded since.
-  var endsLogTwice: Bool {
-    isError && symptom.count > 1 && recordsSince <= 1 && isEstablished && !precedesAnySuccess
+  private var endsLogTwice: Bool {
+    symptom.count > 1 && recordsSince <= 1 && isEstablished && !precedesAnySuccess
       && !isRare
       && (symptom.isAboutPeer || !symptom.isRoutine && !symptom.isAboutClient)
       && secondsSince ?? 0 < HealthPolicy.longTime
@@ -79,21 +93,8 @@ extension SymptomFacts {
     }
   }
 
-  var isErrorAtEndOfExcerpt: Bool {
-    !isEstablished && isError && isInLogTail
-  }
-
   /// Whether it is a warning or a peer error of a server that got ready.
   var isToleratedByServer: Bool {
     log.ready != nil && (symptom.isAboutPeer || symptom.level < .error)
-  }
-
-  /// Whether it precedes, and so may explain, the error that ends an excerpt.
-  var precedesEndOfExcerpt: Bool {
-    !isEstablished && !isFarBack
-      && service.symptoms.contains { other in
-        other.level >= .error && !other.isRoutine && !other.isEnded
-          && log.end.record - other.last.record < HealthPolicy.lastRecords
-      }
   }
 }

@@ -33,34 +33,38 @@ extension SymptomFacts {
     return delay <= max(HealthPolicy.minQuiet, HealthPolicy.quietGaps * gap)
   }
 
-  /// Whether it can be noise: a fatal or lasting error, or one that names a peer, cannot.
-  var mayBeBackground: Bool {
-    isEstablished && symptom.level < .fatal && symptom.persistence == .attempt
-      && symptom.peers.isEmpty
+  /// Whether it is an error, or a harmless error or known warning that fills the log.
+  var isSeriousSeries: Bool {
+    isError && !symptom.isRoutine || dominates && (isError || symptom.level == .warning && isKnown)
   }
 
-  var isOutweighedByWork: Bool {
+  /// Whether successes outweigh it, or ordinary records have done so since the start.
+  ///
+  /// A fatal or lasting error is never outweighed, and one that names a peer only by successes.
+  var isOutweighed: Bool {
+    guard symptom.level < .fatal, symptom.persistence == .attempt else { return false }
+    if successes >= HealthPolicy.workPerError * (occurrences - 1) { return true }
     let errors = log.end.record - (cadence?.from ?? symptom.first).record - ordinaryRecords
-    return mayBeBackground
+    return isAllAlong && isEstablished && symptom.peers.isEmpty
       && ordinaryRecords >= HealthPolicy.workPerError * max(errors, occurrences - 1)
   }
 
-  var isOutweighedBySuccesses: Bool {
-    symptom.level < .fatal && symptom.persistence == .attempt
-      && successes >= HealthPolicy.workPerError * (occurrences - 1)
-  }
+  /// Whether a working server rejects a client that the stack does not need.
+  var isAboutOutsideClient: Bool { isAboutExternalClient || isRoutineRefusal }
 
-  /// Whether a ready server rejects its own health check, or the same client for hours.
-  var isRoutineRefusal: Bool {
-    (symptom.isAboutClient || symptom.isRoutine && !symptom.isAboutPeer) && log.ready != nil
-      && isAllAlong
+  /// Whether a ready server keeps rejecting its own health check, or the same client for hours.
+  private var isRoutineRefusal: Bool {
+    guard goesOn, isAllAlong, log.ready != nil, !isBeforeReady, !isStored, !isRequests,
+      requestsBeside != .current
+    else { return false }
+    return (symptom.isAboutClient || symptom.isRoutine && !symptom.isAboutPeer)
       && (symptom.isPeriodic && isEstablished || hasRunForLong)
   }
 
   /// Whether a server rejects a client from outside the stack.
   ///
   /// Such a client retries less than once a minute, or while the stack's requests succeed.
-  var isAboutExternalClient: Bool {
+  private var isAboutExternalClient: Bool {
     guard let cadence, isAboutUnknownClient, log.ready != nil, isEstablished else { return false }
     // A web application logs such errors as the client of its database.
     guard log.successes.isEmpty else { return false }

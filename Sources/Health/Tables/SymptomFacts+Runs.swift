@@ -4,9 +4,21 @@ import Findings
 extension SymptomFacts {
   /// Whether the crashed run did not write it, or went on for long afterwards.
   var isUnrelatedToCrash: Bool {
-    if runs.isBeforeCrashedRun(symptom.last) { return true }
+    if runs.isBeforeCrashedRun(symptom.last) || isReplacedByNewError { return true }
     return isFarBack && !isStored
       && !runs.isJustBeforeCrash(symptom.last, within: HealthPolicy.shutdownPeriod)
+  }
+
+  /// Whether the program began anew after it, and that run ends with an error of another kind.
+  ///
+  /// A repeated banner alone proves no repair: the log may end before the error comes again.
+  var isReplacedByNewError: Bool {
+    guard let banner = log.lastBanner, symptom.last.record < banner, !isStored else { return false }
+    return service.symptoms.contains { other in
+      other.level >= .error && !other.isRoutine && !other.isSummary && other.first.record > banner
+        && log.end.record - other.last.record < HealthPolicy.lastRecords
+        && (!isKnown || other.failureClass != symptom.failureClass)
+    }
   }
 
   /// Whether a run got ready in spite of it, and the crashed run has an error of its own.

@@ -90,8 +90,23 @@ extension SymptomFacts {
         >= (cadence == nil ? HealthPolicy.lastRecords : HealthPolicy.minRepeats)
   }
 
-  /// Whether failed requests are obsolete: long past, or steady until a restart.
-  var hasMovedOn: Bool {
+  /// Whether the service has worked since a single line that says nothing about its whole run.
+  var isLeftBehind: Bool {
+    isEstablished && !symptom.isRoutine && !lastsForRun && (isFollowedByWork || isFarBack)
+  }
+
+  /// Whether a restart may have repaired it, which only the next attempt can show.
+  var awaitsRetry: Bool {
+    if requestsBeside == .awaitingRetry { return true }
+    guard isError else { return false }
+    return isOfEarlierRun || hasStopped && followsRestart
+      || isStuck && isBeforeRestartByHand && !goesOn && !isBeforePeerReady
+  }
+
+  /// Whether failed requests are obsolete: of the start, long past, or steady until a restart.
+  var areRequestsOver: Bool {
+    if isOfStart, isFollowedByWork { return true }
+    guard hasStopped else { return false }
     if isFarBack { return service.successes(after: symptom.last.record) > 0 }
     // A client such as `curl --fail` logs no success.
     return followsRestart

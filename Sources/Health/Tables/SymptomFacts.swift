@@ -23,7 +23,6 @@ struct SymptomFacts {
 
   var isError: Bool { symptom.level >= .error }
   var isKnown: Bool { symptom.failureClass != nil }
-  var isKnownWarning: Bool { symptom.level == .warning && isKnown }
   var isRequests: Bool { symptom.kind == .failedRequests || symptom.kind == .refusedRequests }
   var isStored: Bool {
     symptom.persistence == .stored || symptom.persistence == .state && !isOfEarlierRun
@@ -31,9 +30,14 @@ struct SymptomFacts {
   var lastsForRun: Bool { symptom.persistence == .run }
 
   var isAboutListener: Bool { symptom.failureClass == .listensElsewhere }
-  var isUnknownLineOfServer: Bool { !isKnown && log.ready != nil && !(isError && isNearEnd) }
   var isErrorWithoutSignOfWork: Bool { isError && !isEstablished && log.ready == nil }
   var isStoredAndSilent: Bool { isStored && !goesOn && !isFatalAtEnd }
+
+  /// Whether it shows no fault even in an excerpt: a harmless line, or an unknown one of a server.
+  var isWeak: Bool {
+    symptom.isRoutine || symptom.level == .note
+      || !isKnown && log.ready != nil && !(isError && isNearEnd)
+  }
 
   /// Whether it is about a rejected client, in a service that calls no other.
   var isAboutUnknownClient: Bool {

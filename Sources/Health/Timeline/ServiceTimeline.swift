@@ -12,6 +12,8 @@ package struct ServiceTimeline: Equatable, Sendable {
     package var starts = 0
     /// The last requests that succeeded, oldest first.
     package var successes: [Moment] = []
+    /// The last request that got a server error, even if others have succeeded since.
+    package var lastServerError: Symptom?
     /// The failing exit status that the log reports.
     package var exitCode: Int?
     /// The number of starts, if the log shows a restart loop.
@@ -20,6 +22,8 @@ package struct ServiceTimeline: Equatable, Sendable {
     package var earlierRunEnd: Int?
     /// The last record before the crashed run, by compose's exit lines or a repeated banner.
     package var endBeforeCrashedRun: Int?
+    /// The record at which a log without the engine's data repeats its first line for the last time.
+    package var lastBanner: Int?
     /// The text of the last record.
     package var lastLine: String?
 

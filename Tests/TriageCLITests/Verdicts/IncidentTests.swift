@@ -97,6 +97,6 @@ import Testing
   @Test func explainPrintsTheRowsThatDecided() throws {
     let lines = try Self.twoFaults().report("--explain", "db").split(separator: "\n")
     #expect(lines.first?.hasPrefix("db: failing [errors-go-on]") == true)
-    #expect(lines.dropFirst().first?.hasPrefix("  current [dominates]") == true)
+    #expect(lines.dropFirst().first?.hasPrefix("  current [repeats]") == true)
   }
 }
