@@ -3,6 +3,11 @@ title: A module or library is missing
 rules:
   - class: module-missing
     match:
+      - '{name} package is required'
+      - 'requires the {name} package'
+      - 'requires cgo to work'
+      - 'executable {name} not found'
+      - 'You need to install {name}'
       - 'ImportError: cannot import name ''{name}'' from ''{module}'' ({path})'
       - 'ImportError: libGL.so.1: cannot open shared object file: No such file or directory'
       - 'Error loading psycopg2 or psycopg module'

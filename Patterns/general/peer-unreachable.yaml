@@ -3,6 +3,7 @@ title: A peer does not respond
 rules:
   - class: peer-unreachable
     match:
+      - 'Timed out waiting for connection to'
       - 'connect ETIMEDOUT {ip}:{port}'
       - 'connect ENETUNREACH {ip}:{port} - Local ({})'
       - 'read ECONNRESET'

@@ -3,6 +3,9 @@ title: A setting is invalid
 rules:
   - class: setting-invalid
     match:
+      - 'invalid option -- {option}'
+      - 'bad user name {name}'
+      - 'bad group name {name}'
       - 'unknown flag: --{name}'
       - 'flag provided but not defined: -{name}'
       - 'invalid value "{value}" for flag -{name}: {cause}'

@@ -3,6 +3,7 @@ title: A required setting is missing
 rules:
   - class: setting-missing
     match:
+      - 'file is required when'
       - '{VARIABLE}: unbound variable'
       - '{VARIABLE}: parameter not set'
       - 'Error: Database is uninitialized and superuser password is not specified.'

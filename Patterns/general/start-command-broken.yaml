@@ -23,8 +23,6 @@ rules:
       - '\r’: No such file or directory'
       - '\r'': No such file or directory'
       - '\r: not found'
-      - 'sh: {name}: not found'
-      - '{name}: command not found'
       - 'cannot create directory {path}: File exists'
       - 'failed to create symbolic link ''{path}'': File exists'
       - 'Command "{name}" not found'
@@ -34,7 +32,6 @@ rules:
       - 'usermod: user ''{user}'' does not exist'
       - 'bash: -: invalid option'
       - 'sh: {}: Syntax error: {cause}'
-      - 'exec: {name}: not found'
       - '^^M: bad interpreter'
       - 'entrypoint.sh: Permission denied'
       - 'entrypoint.sh: No such file or directory'
@@ -47,6 +44,14 @@ rules:
       - 'Running as root without --no-sandbox is not supported'
       - 'unable to spawn ./run'
       - 'exec user process caused "permission denied"'
+  - class: start-command-broken
+    title: A command is not found
+    match:
+      - 'sh: {name}: not found'
+      - '{name}: command not found'
+      - 'exec: {name}: not found'
+      - 'Failed to spawn: `{name}`'
+    fix: Install the command in the image, or correct its name or PATH. A mount over the folder of the command hides it.
   - role: hint
     class: start-command-broken
     match:

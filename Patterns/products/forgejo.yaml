@@ -14,11 +14,17 @@ rules:
     meaning: The image is older than the data.
     fix: Use at least the version that wrote the data.
     source: seen in public reports
-  - match: 'ORM engine initialization attempt #{}/{} failed. Error: {cause}'
+  - match: 'ORM engine initialization attempt #{}/{} failed. Error: dial tcp {}: connect: connection refused'
     class: connection-refused
     object: FORGEJO__database__HOST
-    meaning: The database does not answer or refuses the login.
-    fix: Use the service name and port, and equal credentials.
+    meaning: Nothing listens at the address of the database.
+    fix: Use the database's service name and container port in FORGEJO__database__HOST.
+    source: seen in public reports
+  - match: 'ORM engine initialization attempt #{}/{} failed. Error: unable to open database file'
+    class: path-not-permitted
+    object: FORGEJO__database__PATH
+    meaning: SQLite cannot open or create its file.
+    fix: Check that the folder of FORGEJO__database__PATH exists, and that the container's user may write to it.
     source: seen in public reports
   - match: 'Forgejo is not supposed to be run as root. Sorry.'
     class: path-not-permitted

@@ -27,11 +27,17 @@ rules:
     meaning: One step of the schema change failed.
     fix: Read the reason in the line, and back up the database before you change it.
     source: go-gitea/gitea models/migrations/migrations.go @001808a182e8
-  - match: 'ORM engine initialization attempt #{}/{} failed. Error: {cause}'
+  - match: 'ORM engine initialization attempt #{}/{} failed. Error: dial tcp {}: connect: connection refused'
     class: connection-refused
     object: GITEA__database__HOST
-    meaning: The database does not answer or refuses the login.
-    fix: Use the service name and port in GITEA__database__HOST, and equal credentials on both sides.
+    meaning: Nothing listens at the address of the database.
+    fix: Use the database's service name and container port in GITEA__database__HOST.
+    source: go-gitea/gitea routers/common/db.go @093150dada4e
+  - match: 'ORM engine initialization attempt #{}/{} failed. Error: unable to open database file'
+    class: path-not-permitted
+    object: GITEA__database__PATH
+    meaning: SQLite cannot open or create its file.
+    fix: Check that the folder of GITEA__database__PATH exists, and that the container's user may write to it.
     source: go-gitea/gitea routers/common/db.go @093150dada4e
   - match: '"database.AUTO_MIGRATION" is disabled, but current database version {version} is not equal to the expected version {expected}.'
     class: data-version

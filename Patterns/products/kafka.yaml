@@ -31,7 +31,7 @@ rules:
     class: setting-invalid
     object: KAFKA_ADVERTISED_LISTENERS
     meaning: Clients are told this address, so it must be one that they can reach.
-    fix: Keep 0.0.0.0 in KAFKA_LISTENERS and advertise the service name (and localhost on a second listener for the host).
+    fix: Advertise the service name (and localhost on a second listener for the host). In KAFKA_LISTENERS, write the controller's listener without 0.0.0.0, as CONTROLLER://:9093, since 3.9.0 advertises it too.
     source: apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala @1eb76443
   - match: 'advertised.listeners listener names must be equal to or a subset of the ones defined in listeners.'
     class: setting-invalid

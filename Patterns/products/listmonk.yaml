@@ -7,13 +7,13 @@ rules:
     class: database-not-prepared
     object: '--install'
     meaning: The tables were never made.
-    fix: 'Check that it points to the right database: the installation drops existing listmonk tables. Only on an empty one, run once: `docker compose -f {compose-file} run --rm {service} ./listmonk --install --idempotent --yes --config ''''`'
+    fix: 'Check that it points to the right database: the installation drops existing listmonk tables. Only on an empty one, run once: `docker compose -f {compose-file} run --rm {service} ./listmonk --install --idempotent --yes`'
     source: knadh/listmonk cmd/main.go @911e0b77
   - match: 'there are {count} pending database upgrade(s)'
     class: data-version
     object: '--upgrade'
     meaning: The database is of an older version.
-    fix: "Back up the database, then run once: `docker compose -f {compose-file} run --rm {service} ./listmonk --upgrade --yes --config ''`"
+    fix: "Back up the database, then run once: `docker compose -f {compose-file} run --rm {service} ./listmonk --upgrade --yes`"
     source: knadh/listmonk cmd/upgrade.go @911e0b77
   - match: 'error connecting to DB: {cause}'
     class: connection-refused

@@ -7,6 +7,12 @@ rules:
     meaning: The database does not answer.
     fix: Set DATABASE_URL=postgresql://USER:PASSWORD@db:5432/litellm with the name of the database service.
     source: prisma/prisma
+  - match: No DB Connected
+    class: setting-missing
+    object: DATABASE_URL
+    meaning: Keys, users and stored settings need a database, and the proxy was started without one.
+    fix: Set DATABASE_URL to a PostgreSQL database.
+    source: BerriAI/litellm litellm/proxy/auth/auth_checks.py
   - match: 'LiteLLM: Proxy initialized with Config'
     role: noise
     meaning: Ordinary at the start.

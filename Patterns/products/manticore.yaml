@@ -14,8 +14,8 @@ rules:
   - match: "failed to lock pid file '{file}': {cause} (searchd already running?)"
     class: data-locked
     object: '{file}'
-    meaning: Another searchd uses the same folders.
-    fix: Run one container on this volume.
+    meaning: Another searchd runs in the same container.
+    fix: Start searchd only once. The image starts it by itself, so take a second start out of the command or script.
     source: manticoresoftware/manticoresearch src/searchd.cpp @e790cb57
   - match: "'searchd' config section not found in '{file}'"
     class: setting-missing

@@ -652,6 +652,21 @@ rules:
       no-match:
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
 
+  - id: postgres/already-exists
+    title: 'A statement creates what already exists'
+    severity: neutral
+    in: text
+    match:
+      - '] ERROR:  {:word} "{name}" already exists'
+      - '] ERROR:  column "{name}" of relation "{}" already exists'
+    source: 'postgres/postgres src/backend/catalog/heap.c; many programs create their tables at each start'
+    examples:
+      match:
+        - '2026-01-05 10:00:00.000 UTC [52] ERROR:  relation "orders" already exists'
+        - '2026-01-05 10:00:00.000 UTC [52] ERROR:  column "paid" of relation "orders" already exists'
+      no-match:
+        - 'psql:/m/1.sql:1: ERROR:  relation "orders" already exists'
+
   - id: postgres/role-missing
     title: "A client's role does not exist in PostgreSQL"
     severity: error

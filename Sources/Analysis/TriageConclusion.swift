@@ -64,6 +64,7 @@ package struct TriageConclusion {
     notices += unchecked.prefix(4).map { "\($0.what) was not observable; --exec may decide" }
     notices += product.complete(&assessment)
     notices += completeRemedies(of: &assessment, evidence, base, causes)
+    assessment.remedies.removeAll(where: \.isEmpty)
     let untrusted = knowledge.untrustedCauses(in: assessment)
     for (index, remedy) in assessment.remedies.enumerated() where untrusted.contains(remedy.cause) {
       assessment.remedies[index].isAutomatic = false

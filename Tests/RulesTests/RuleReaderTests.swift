@@ -139,7 +139,6 @@ import Testing
     ("{match: till is jammed}", "class is missing"),
     ("{match: a till, role: loud}", "role: \"loud\" is none of"),
     ("{match: a till, role: noise, unless: open}", "unless: only a rule with an id"),
-    ("{match: a till, class: tls, fix: Oil it.}", "meaning and fix need an id, or a product"),
   ])
   func saysWhatIsWrongWithARuleWithoutAnID(rule: String, message: String) {
     let problems = Self.read("rules: [\(rule)]", id: "mine").problems

@@ -14,5 +14,5 @@ evidence:
 remedy:
   title: 'Create what is missing in the database'
   steps:
-    - do: 'Run the migration or the setup script that creates what is missing'
+    - do: 'Check the name of the database in the client''s settings, then run the application''s migrations or setup script'
 source: the words that programs use for this kind of fault

@@ -14,7 +14,7 @@ evidence:
 remedy:
   title: 'Pass the device to the container'
   steps:
-    - do: 'Pass the device to {service} under devices:, with its path on the host'
+    - do: 'Pass the device to {service} under devices:, or a GPU under gpus:. The host needs its driver'
     - do: 'Recreate {service}'
       operation: recreate
 source: the words that programs use for this kind of fault

@@ -14,5 +14,5 @@ evidence:
 remedy:
   title: 'Free disk space'
   steps:
-    - do: 'Free space on the disk or volume that is full, or enlarge it. Do not delete files of a database by hand'
+    - do: 'Find the full disk with `df -h` and `docker system df`, and free or enlarge it. Do not delete files of a database by hand'
 source: the words that programs use for this kind of fault

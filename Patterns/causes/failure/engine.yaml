@@ -13,6 +13,5 @@ evidence:
     strength: usually
 remedy:
   title: 'Fix the error that Docker reports'
-  steps:
-    - do: 'Correct what Docker''s message names'
+  steps: []
 source: the words that programs use for this kind of fault

@@ -14,7 +14,8 @@ evidence:
 remedy:
   title: 'Add the missing file, or correct the path'
   steps:
-    - do: 'Add the file, or correct its path in the mount or in the settings of {service}'
+    - do: 'Mount {found.path} or copy it into the image, and check that no other mount hides it'
+      otherwise: []
     - do: 'Recreate {service}'
       operation: recreate
 source: the words that programs use for this kind of fault

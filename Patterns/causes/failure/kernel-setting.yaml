@@ -13,8 +13,5 @@ evidence:
     strength: usually
 remedy:
   title: 'Raise the limit or grant the privilege in the error message'
-  steps:
-    - do: 'Raise the limit or grant the privilege that the error names'
-    - do: 'Recreate {service}'
-      operation: recreate
+  steps: []
 source: the words that programs use for this kind of fault

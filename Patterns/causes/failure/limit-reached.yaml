@@ -13,8 +13,5 @@ evidence:
     strength: usually
 remedy:
   title: 'Raise the limit in the error message, or reduce usage'
-  steps:
-    - do: 'Raise the limit that the error names, or reduce the usage'
-    - do: 'Recreate {service}'
-      operation: recreate
+  steps: []
 source: the words that programs use for this kind of fault

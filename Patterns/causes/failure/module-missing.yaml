@@ -14,7 +14,8 @@ evidence:
 remedy:
   title: 'Use an image that has the module, or install it in yours'
   steps:
-    - do: 'Install the module in the image, or use an image that has it'
+    - do: 'Add {found.object} to the image, and check that no mount hides it'
+      otherwise: []
     - do: 'Build and start {service}'
       operation: rebuild
 source: the words that programs use for this kind of fault

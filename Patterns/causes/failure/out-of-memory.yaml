@@ -14,7 +14,7 @@ evidence:
 remedy:
   title: 'Give it more memory, or let it use less'
   steps:
-    - do: 'Give {service} a higher memory limit, or let it use less'
+    - do: 'Raise the memory limit of {service}. If it has none, the host or Docker''s virtual machine needs more free memory'
     - do: 'Recreate {service}'
       operation: recreate
 source: the words that programs use for this kind of fault

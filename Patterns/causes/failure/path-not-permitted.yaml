@@ -20,7 +20,7 @@ remedy:
       otherwise:
         - do: 'Let {writer} write to {closed-mounts}'
           operation: make-writable
-        - do: 'Make the user that {service} runs as the owner of the path'
+        - do: 'Give the container''s user access to {found.path}, and check that its mount is not read-only'
     - do: 'Restart {service}'
       operation: restart
 source: the words that programs use for this kind of fault

@@ -13,8 +13,5 @@ evidence:
     strength: usually
 remedy:
   title: 'Use a version without this bug'
-  steps:
-    - do: 'Run a version of the image that does not have this bug'
-    - do: 'Recreate {service}'
-      operation: recreate
+  steps: []
 source: the words that programs use for this kind of fault

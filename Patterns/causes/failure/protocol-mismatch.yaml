@@ -13,8 +13,5 @@ evidence:
     strength: usually
 remedy:
   title: 'Use the same protocol and version on both sides'
-  steps:
-    - do: 'Use the same protocol and version on both sides'
-    - do: 'Recreate {service}'
-      operation: recreate
+  steps: []
 source: the words that programs use for this kind of fault

@@ -13,8 +13,5 @@ evidence:
     strength: usually
 remedy:
   title: 'Change the rule to allow the request'
-  steps:
-    - do: 'Change the rule that the error names, so that it allows the request'
-    - do: 'Recreate {service}'
-      operation: recreate
+  steps: []
 source: the words that programs use for this kind of fault

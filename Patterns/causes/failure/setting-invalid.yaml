@@ -14,7 +14,8 @@ evidence:
 remedy:
   title: 'Correct the setting that is refused'
   steps:
-    - do: 'Correct the setting that {service} refuses'
+    - do: 'Correct or remove {found.setting} in the compose file or its env file'
+      otherwise: []
     - do: 'Recreate {service}'
       operation: force-recreate
 source: the words that programs use for this kind of fault

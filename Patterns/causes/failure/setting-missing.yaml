@@ -14,7 +14,8 @@ evidence:
 remedy:
   title: 'Add the missing setting'
   steps:
-    - do: 'Give {service} the setting that the error names'
+    - do: 'Set {found.setting} in the compose file or its env file'
+      otherwise: []
     - do: 'Recreate {service}'
       operation: recreate
 source: the words that programs use for this kind of fault

@@ -13,8 +13,5 @@ evidence:
     strength: usually
 remedy:
   title: 'Correct the start command'
-  steps:
-    - do: 'Correct the entrypoint or command, in the compose file or the Dockerfile'
-    - do: 'Build and start {service}'
-      operation: rebuild
+  steps: []
 source: the words that programs use for this kind of fault

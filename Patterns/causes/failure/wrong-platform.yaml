@@ -14,7 +14,7 @@ evidence:
 remedy:
   title: 'Use an image for this CPU architecture'
   steps:
-    - do: 'Use an image for the host''s CPU architecture'
+    - do: 'Use an image that is built for the host''s CPU, which `uname -m` names. In a virtual machine, pass the CPU''s features through'
     - do: 'Recreate {service}'
       operation: recreate
 source: the words that programs use for this kind of fault

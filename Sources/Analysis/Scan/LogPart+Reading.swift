@@ -110,7 +110,7 @@ extension LogPart {
     let paths = files.map(\.path)
     func path(_ file: Int) -> String { paths[min(file, paths.count - 1)] }
     func receive(_ record: Record) {
-      if isCombined, takeEnd(record, path: path(record.file)) { return }
+      if takeEnd(record, path: path(record.file)) { return }
       let container = isCombined ? record.container ?? "unknown" : Self.unnamed
       if let decision = choice?.decision(record, container: container) {
         guard decision == .isAnalysed else {

@@ -25,6 +25,7 @@ extension StackFacts {
         service.mounts = service.mounts.map(storage.described)
         service.names["user"] =
           service.names["user"] ?? storage.defaultUser(ofProduct: service.product).map { [$0] }
+        service.isNamed = !unnamedLogs.contains(name)
         service.keepsDataInMemory =
           written[name].flatMap { project?.keepsDataInMemory($0) } ?? false
         service.dependencies = Self.dependencies(of: name, in: written)

@@ -11,6 +11,8 @@ package struct StackFacts {
   /// The services of the stack with their aliases.
   package let services: [ServiceIdentity]
   var checks: [ContainerCheck] = []
+  /// The logs that are named after their input: the only file, or lines without a prefix.
+  let unnamedLogs: Set<String>
 
   init(
     project: ComposeProject?, inspections: [ContainerInspection], logs: [ServiceLog],
@@ -38,6 +40,9 @@ package struct StackFacts {
       byName[node.service]?.endpoint = node.endpoint
     }
     services = byName.values.sorted { $0.service < $1.service }
+    let files =
+      logs.count == 1 ? logs[0].sources.compactMap(\.lastPathPart).map(LogChoice.stem) : []
+    unnamedLogs = Set(files + ["stdin", "unknown"]).filter { byName[$0]?.knownBy == ["log"] }
   }
 
   /// The service for each alias of a container: its own name, compose's, and the service's.

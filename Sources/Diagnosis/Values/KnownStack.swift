@@ -7,6 +7,8 @@ package struct KnownService: Equatable, Sendable {
   package var container: String?
   /// Whether a compose file or a label defines the service under this name.
   package var isComposed = false
+  /// Whether `service` is a name of the stack, and not merely that of a file.
+  package var isNamed = true
   package var product: String?
   package var image: String?
   /// The image that its container was made from, by name.

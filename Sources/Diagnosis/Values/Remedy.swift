@@ -58,6 +58,9 @@ package struct Remedy: Equatable, Sendable {
     }
   }
 
+  /// The start of the ids of causes that stand for a whole class of failures.
+  package static let classPrefix: String = "failure/"
+
   /// The id of the cause that it removes.
   package var cause: String
   package var title: String
@@ -98,6 +101,9 @@ package struct Remedy: Equatable, Sendable {
     get { isApplicable && obstacles.isEmpty }
     set { isApplicable = newValue }
   }
+
+  /// Whether it is that of a class of failures, and neither a rule nor an editor gave it a step.
+  package var isEmpty: Bool { steps.isEmpty && cause.hasPrefix(Self.classPrefix) }
 
   /// The warnings of the obstacles, and then the caution; nil if there is none.
   package var danger: String? {

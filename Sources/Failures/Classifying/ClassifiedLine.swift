@@ -36,7 +36,7 @@ struct ClassifiedLine: Sendable {
   var weights: [(failureClass: FailureClass, weight: Double)] = []
   /// Whether its class outweighs all others clearly.
   var isClear = false
-  /// The product's rule that matched, if its advice applies.
+  /// The rule that matched, if it has advice and that applies.
   var knownError: Rule?
   /// The most similar known message, if the class is a guess.
   var example: String?

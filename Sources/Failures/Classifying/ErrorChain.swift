@@ -29,7 +29,9 @@ enum ErrorChain {
       let depth = indent(of: record[header])
       return record[(header + 1)...].firstIndex { indent(of: $0) <= depth && !$0.isFrame }
     }
-    if let cause = record.lastIndex(where: namesCause) { return cause }
+    let causes = record.indices.filter { namesCause(record[$0]) }
+    let known = causes.last { record[$0].quality >= .knownMessage }
+    if let cause = known ?? causes.last { return cause }
     let panic = record.dropLast().firstIndex { line in
       line.endsWithColon && line.messageText.contains("panicked at")
     }

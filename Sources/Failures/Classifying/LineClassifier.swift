@@ -1,7 +1,6 @@
 import Findings
 import Health
 import Redaction
-import Matching
 import Rules
 import YAML
 
@@ -14,16 +13,6 @@ struct LineClassifier {
   /// The images of the service, whose tags give the versions of the products.
   var images: [String] = []
 
-  /// The weight of one matched letter, by the kind of match.
-  private enum Weight {
-    static let knownMessage = 1.2
-    static let hint = 0.8
-    static let withoutReason = 0.4
-    static let ownKnownError = 2.0
-  }
-
-  /// The minimum length at which a known error of another product counts.
-  private static let minForeignLetters = 18
   /// A class is clear if it has this many times the weight of the next.
   private static let minClearRatio = 1.3
 
@@ -78,7 +67,7 @@ struct LineClassifier {
   {
     let form = LineForm(text)
     let line = String(text)
-    let matches = Matches(in: line, library: library, products: products, images: images)
+    let matches = LineMatches(in: line, library: library, products: products, images: images)
     let names = NamedObjects.all(in: line)
     let level = Self.level(of: candidate.recordLevel, text)
     let isPlain = matches.mark != .failure && matches.knownLetters == 0 && level == 0
@@ -189,6 +178,7 @@ struct LineClassifier {
     }
     // `hs_err_pid7.log` is no error.
     let words = text.prefix(120).split { !$0.isLetter && !$0.isNumber && !"_./-".contains($0) }
+    if words.first?.lowercased() == "exception" { score = 3 }
     for word in words.prefix(20) {
       switch word.lowercased() {
       case "fatal", "panic", "emerg", "critical", "crit", "ftl", "crt", "alert": return 5
@@ -198,170 +188,5 @@ struct LineClassifier {
       }
     }
     return score
-  }
-}
-
-extension LineClassifier {
-  /// The combined matches of all rules in a line.
-  private struct Matches {
-    struct ClassWeight {
-      var failureClass: FailureClass
-      var weight: Double
-      var quality: ClassifiedLine.MatchQuality
-    }
-
-    var classes: [ClassWeight] = []
-    /// The letters of the longest known message.
-    var knownLetters = 0
-    var knownError: Rule?
-    var objects: [String] = []
-    var isPointer = false
-    var isSummary = false
-    var isGivenUp = false
-    var isHarmless = false
-    var mark: Keywords.Mark?
-    /// The text of the heaviest match.
-    var focus = ""
-
-    private typealias Hit = (
-      weight: Double, match: LooseMatch, failureClass: FailureClass,
-      quality: ClassifiedLine.MatchQuality, letters: Int, knownError: Rule?, leavesReason: Bool
-    )
-
-    init(in line: String, library: RuleLibrary, products: Set<String>, images: [String]) {
-      mark = Array(line.utf8).withUnsafeBytes { Keywords.mark(in: $0) }
-      var hits: [Hit] = []
-      var noiseLetters = 0
-      let text = FoldedText(line)
-      let found = library.index.messageHits(in: text)
-      let reason = text.startOfReason
-      // Products that name different things for it may log the same words.
-      let knownErrors = found.filter { $0.rule.role == .failure && !$0.rule.product.isEmpty }
-      let isShared = Set(knownErrors.map { $0.rule.object ?? "" }).count > 1
-      for hit in found {
-        let (rule, template, match) = (hit.rule, hit.template, hit.match)
-        // `ENOTFOUND` must not match within `NamespaceNotFound`.
-        if text.endsCamelWord(at: match.range.lowerBound) { continue }
-        let letters = template.letterCount
-        let isOwn = products.contains(rule.product)
-        let isSpecific = isOwn || letters >= LineClassifier.minForeignLetters
-        var leavesReason = template.leavesReason || match.range.upperBound <= reason
-        func add(_ factor: Double, _ quality: ClassifiedLine.MatchQuality) {
-          guard let failureClass = rule.failureClass else { return }
-          let weight = Double(letters) * (leavesReason ? Weight.withoutReason : factor)
-          let advice = quality == .knownError ? rule : nil
-          hits.append((weight, match, failureClass, quality, letters, advice, leavesReason))
-        }
-        switch rule.role {
-        case .hint: if rule.isGeneral || isOwn { add(Weight.hint, .hint) }
-        case .failure:
-          if rule.isGeneral {
-            add(Weight.knownMessage, template.leavesReason ? .hint : .knownMessage)
-          }
-          guard !rule.product.isEmpty, isSpecific else { continue }
-          leavesReason = leavesReason || text.hasReason(after: match.range.upperBound)
-          // Any program may log `Failed to start server: …` before its own reason.
-          if !isOwn, template.leavesReason {
-            add(Weight.hint, .hint)
-            continue
-          }
-          // The advice of another product does harm.
-          let applies =
-            (isOwn || products.isEmpty && !isShared) && library.isForVersion(rule, of: images)
-          add(isOwn ? Weight.ownKnownError : 1, applies ? .knownError : .knownMessage)
-        case .noise:
-          if rule.isGeneral || isSpecific, text.beginsWord(at: match.range.lowerBound) {
-            noiseLetters = max(noiseLetters, letters)
-          }
-        case .pointer where rule.isGeneral || isOwn: (isSummary, isPointer) = (true, true)
-        case .summary where rule.isGeneral || isOwn:
-          // `Unhandled exception: no such table` has its reason after the colon.
-          if !text.hasReason(after: match.range.upperBound) { isSummary = true }
-        case .givenUp where rule.isGeneral || isOwn: isGivenUp = true
-        default: break
-        }
-      }
-      hits = Self.withLastReason(hits, in: text)
-      hits.sort { ($1.weight, $0.match.range.lowerBound) < ($0.weight, $1.match.range.lowerBound) }
-      sum(hits)
-      // Advice for another kind of fault does harm.
-      if knownError?.failureClass != classes.first?.failureClass { knownError = nil }
-      focus =
-        hits.first.map { String(text.text($0.match.range).prefix(40).prefix { $0 != "\"" }) } ?? ""
-      isHarmless = noiseLetters > 0 && noiseLetters >= knownLetters
-    }
-
-    /// Lets a system error at the end outweigh earlier matches:
-    /// `cannot load the settings: open x: permission denied`.
-    private static func withLastReason(_ hits: [Hit], in text: FoldedText) -> [Hit] {
-      let ending = hits.filter { text.endsWords(at: $0.match.range.upperBound) && !$0.leavesReason }
-      guard let reason = ending.max(by: { $0.letters < $1.letters }),
-        unambiguous.contains(reason.failureClass)
-      else { return hits }
-      return hits.map { hit in
-        guard hit.failureClass != reason.failureClass,
-          hit.failureClass == .settingInvalid || hit.leavesReason
-        else { return hit }
-        var hit = hit
-        (hit.weight, hit.leavesReason) = (
-          min(hit.weight, reason.weight * Weight.withoutReason), true
-        )
-        return hit
-      }
-    }
-
-    /// The classes of system errors that mean the same for any operation; `no such file` does not.
-    private static let unambiguous: Set<FailureClass> = [
-      .pathNotPermitted, .diskFull, .portTaken, .connectionRefused, .nameNotResolved, .outOfMemory,
-    ]
-
-    /// Sums the weights by class, ignoring a match that lies within a heavier one.
-    private mutating func sum(_ hits: [Hit]) {
-      var taken: [Range<Int>] = []
-      for hit in hits {
-        let range = hit.match.range
-        if !hit.leavesReason {
-          if taken.contains(where: {
-            $0.lowerBound <= range.lowerBound && range.upperBound <= $0.upperBound
-          }) {
-            continue
-          }
-          taken.append(range)
-          if hit.quality > .hint { knownLetters = max(knownLetters, hit.letters) }
-        }
-        if knownError == nil, let rule = hit.knownError {
-          knownError = rule.filled(with: hit.match.values)
-          objects += Self.object(of: rule, hit.match)
-        }
-        objects += hit.match.values.filter { $0.name != "cause" }.map {
-          NamedObjects.name(in: $0.text)
-        }
-        if let index = classes.firstIndex(where: { $0.failureClass == hit.failureClass }) {
-          classes[index].weight += hit.weight
-          classes[index].quality = max(classes[index].quality, hit.quality)
-        } else {
-          classes.append(
-            ClassWeight(failureClass: hit.failureClass, weight: hit.weight, quality: hit.quality))
-        }
-      }
-      classes.sort {
-        ($1.weight, $0.failureClass.rawValue) < ($0.weight, $1.failureClass.rawValue)
-      }
-    }
-
-    /// The object that a known error names: a literal, or the value of a placeholder.
-    private static func object(of knownError: Rule, _ match: LooseMatch) -> [String] {
-      guard var object = knownError.object else { return [] }
-      for value in match.values { object = object.replacing("{\(value.name)}", with: value.text) }
-      guard !object.contains("{") else { return [] }
-      // The product's usual folder is not meant where the line names another one.
-      let paths = match.values.flatMap { NamedObjects.all(in: $0.text) }.filter {
-        $0.hasPrefix("/")
-      }
-      let isElsewhere =
-        object.hasPrefix("/") && !paths.isEmpty
-        && !paths.contains { $0.hasPrefix(object) || object.hasPrefix($0) }
-      return isElsewhere ? [] : [object]
-    }
   }
 }

@@ -32,14 +32,19 @@ struct LineRanking {
   private static let maxRunnersUp = 2
 
   /// The lines that score nearly as well as the best one; `first` is always included.
+  ///
+  /// Those of the same class come first, since they bear out the answer.
   static func runnersUp(_ ranked: [ClassifiedLine], first: ClassifiedLine? = nil)
     -> [ClassifiedLine]
   {
     guard let best = ranked.first else { return [] }
     var shown = [best] + [first].compactMap { $0 }
-    for line in ranked.dropFirst() {
-      guard line.score > best.score - maxScoreGap, shown.count <= maxRunnersUp
-      else { break }
+    let near = ranked.dropFirst().prefix { $0.score > best.score - maxScoreGap }
+    let agrees = { (line: ClassifiedLine) in
+      line.quality >= .knownMessage && line.failureClass == best.failureClass
+    }
+    for line in near.filter(agrees) + near.filter({ !agrees($0) }) {
+      guard shown.count <= maxRunnersUp else { break }
       if !line.isPlain, !shown.contains(where: { startAlike($0, line) }) { shown.append(line) }
     }
     return Array(shown.dropFirst())
@@ -54,6 +59,14 @@ struct LineRanking {
         && other.recordLevel != .quiet
         && !other.objects.isEmpty
     }
+  }
+
+  /// The first line of a record, if it names what a later line with a bare reason is about.
+  ///
+  /// `error: cannot open "a.db"` goes before `Caused by: No such file or directory`.
+  static func subject(of line: ClassifiedLine, in ranked: [ClassifiedLine]) -> ClassifiedLine? {
+    guard line.offset > 0, line.objects.isEmpty else { return nil }
+    return ranked.first { $0.first == line.first && $0.offset == 0 && !$0.objects.isEmpty }
   }
 
   /// Whether two lines begin with the same letters, ignoring numbers and punctuation.

@@ -14,15 +14,22 @@ enum RestartLoop {
       if isSupervisorRestart(line), tally.records - line.last <= HealthPolicy.recordsAfterExit {
         return true
       }
-      guard !isEngineKnown, line.first <= HealthPolicy.firstRecords,
-        line.count >= HealthPolicy.minLoopStarts, !line.isSteady,
-        isStartLine(line.messageText),
+      guard !isEngineKnown, isBanner(line), line.count >= HealthPolicy.minLoopStarts,
         Double(line.gaps?.upperBound ?? 0) / 1e9 <= HealthPolicy.maxLoopRun
       else { return false }
       // The loop goes on if the present run is not much longer than the others.
       let run = (line.last - line.first) / (line.count - 1)
       return run > 1 && tally.records - line.last <= 2 * run
     }
+  }
+
+  /// The record with which the last of several runs begins, however few they are.
+  static func lastStart(of tally: FailureTally) -> Int? {
+    (tally.readyLines + tally.suspects).filter { $0.count > 1 && isBanner($0) }.map(\.last).min()
+  }
+
+  private static func isBanner(_ line: CandidateLine) -> Bool {
+    line.first <= HealthPolicy.firstRecords && !line.isSteady && isStartLine(line.messageText)
   }
 
   /// A record before the last two runs, of which the last may not have reached its error yet.

@@ -16,10 +16,14 @@ extension CandidateLine {
     let hasReason =
       !reasons.isEmpty || recordLevel == .quiet && !message.isEmpty
       || Keywords.mark(in: message) == .failure
-    let (front, end) = (hasReason ? message : text).ends(maxLength)
-    line.messageText = end.map { front + "\n" + $0 } ?? front
+    let body = hasReason ? message : text
+    let (front, end) = body.ends(maxLength)
+    let causes = end == nil ? [] : body.causes(between: maxLength / 2)
+    line.messageText = ([front] + causes.map(\.text) + [end].compactMap { $0 })
+      .joined(separator: "\n")
     // The lines of the front count from the record's start, and those of the end from its end.
     var offsets = (0...front.lineBreaks).map { lineOffsets.prefix($0 + 1).last ?? 0 }
+    offsets += causes.map { lineOffsets.prefix($0.index + 1).last ?? 0 }
     if let end {
       offsets += (0...end.lineBreaks).reversed().map { lineOffsets.suffix($0 + 1).first ?? 0 }
     }
@@ -43,6 +47,24 @@ extension UnsafeRawBufferPointer {
   func bounded(_ maxBytes: Int, joint: String = "\n") -> String {
     let (front, end) = ends(maxBytes)
     return end.map { front + joint + $0 } ?? front
+  }
+
+  /// The last `Caused by` lines that `ends` cuts or leaves out, with their numbers from 0.
+  ///
+  /// The frames below the innermost cause of a Java trace alone are longer than the kept end.
+  fileprivate func causes(between margin: Int) -> [(index: Int, text: String)] {
+    let (maxCauses, maxLength) = (3, 300)
+    var found: [(index: Int, range: Range<Int>)] = []
+    var (start, index) = (0, 0)
+    while start < count - margin {
+      let rest = ByteText(self).dropping(start)
+      let length = rest.firstIndex(of: 0x0A) ?? rest.count
+      if start + length > margin, rest.hasPrefix("Caused by: ") {
+        found.append((index, start..<(start + Swift.min(length, maxLength))))
+      }
+      (start, index) = (start + length + 1, index + 1)
+    }
+    return found.suffix(maxCauses).map { ($0.index, SecretCut.text(self, keeping: $0.range)) }
   }
 
   /// The two parts of `bounded`; a text that fits has no `end`.

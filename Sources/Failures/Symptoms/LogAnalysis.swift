@@ -62,8 +62,10 @@ package struct LogAnalysis: Sendable {
     log.ready = ready.map { Moment(record: $0.last, time: $0.lastTime) }
     log.starts = ready?.count ?? 0
     log.successes = requests.successes
+    log.lastServerError = requests.lastServerError
     log.exitCode = EndStatus.errorStatus(of: tally)
     log.loopStarts = loop?.count
+    log.lastBanner = service.isRunning == nil ? RestartLoop.lastStart(of: tally) : nil
     log.endBeforeCrashedRun =
       EndStatus.endBeforeCrashedRun(of: tally) ?? loop.flatMap(RestartLoop.endBeforeLastRuns)
     log.lastLine = (suspects + tally.readyLines).first { $0.last == tally.records }

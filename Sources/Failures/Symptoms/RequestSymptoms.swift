@@ -6,10 +6,16 @@ struct RequestSymptoms {
   /// At most one for server errors and one for client errors, each with its last line.
   private(set) var symptoms: [(symptom: Symptom, line: Evidence?)] = []
   let successes: [Moment]
+  /// The last request with a server error, whatever came after it.
+  private(set) var lastServerError: Symptom?
 
   init(_ tally: RequestTally) {
     let all = tally.requests.items
     successes = all.filter(\.isSuccess).map(\.moment)
+    if let request = all.last(where: \.isServerError), let line = tally.lastFailure {
+      lastServerError = Symptom(.error, line.text, first: request.moment)
+      lastServerError?.kind = .failedRequests
+    }
     var unresolved: [UInt64: [RequestTally.Request]] = [:]
     for request in all {
       if request.isSuccess {

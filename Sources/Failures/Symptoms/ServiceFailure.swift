@@ -48,7 +48,8 @@ package struct ServiceFailure: Sendable {
       line.objects.removeAll { $0.allSatisfy(\.isNumber) }
     }
     (self.analysis, self.line, status) = (analysis, line, best.status)
-    others = LineRanking.runnersUp([best.line] + ranked, first: earlier)
+    others = LineRanking.runnersUp(
+      [best.line] + ranked, first: earlier ?? LineRanking.subject(of: best.line, in: ranked))
   }
 
   /// Whether the line is a known message that is not merely about an unreachable peer.
@@ -133,7 +134,8 @@ package struct ServiceFailure: Sendable {
   }
 
   private func title(_ known: FailureClass) -> String {
-    let kind = analysis.classifier.library.classTitles[known] ?? known.rawValue
+    let own = line.knownError.flatMap { $0.title.isEmpty ? nil : $0.title }
+    let kind = own ?? analysis.classifier.library.classTitles[known] ?? known.rawValue
     guard let object = line.objects.first(where: Self.isName) else { return kind }
     // A version or an address in the line is not the name of a setting.
     if known == .settingInvalid || known == .settingMissing, !object.contains(where: \.isLetter) {

@@ -50,20 +50,12 @@ enum PasteLine {
     let text = line.dropping(start)
     guard var prefix = ComposePrefix.parse(text, blanks: 1) else { return nil }
     let name = text[prefix.name]
-    guard isExpected ? LevelWord.level(name) == nil : isReplica(name) else { return nil }
+    guard isExpected ? LevelWord.level(name) == nil : ComposePrefix.isReplica(name) else {
+      return nil
+    }
     prefix.name = (start + prefix.name.lowerBound)..<(start + prefix.name.upperBound)
     prefix.payload += start
     return prefix
-  }
-
-  /// Whether a name is one that compose or swarm gives a container: `web-1`, `shop_web_1`.
-  static func isReplica(_ name: ByteText) -> Bool {
-    var end = name.count
-    while name.byte(end - 1).isDigit { end -= 1 }
-    let isNumbered =
-      (1...3).contains(name.count - end)
-      && "-_".utf8.contains(name.byte(end - 1))
-    return name.byte(0).isLetter && (isNumbered || name.contains("@"))
   }
 
   /// Whether it is compose's `web-1 exited with code 1`.
@@ -90,6 +82,6 @@ enum PasteLine {
 
   /// The container that wrote a line of the journal through the engine's journald driver.
   static func journalContainer(_ line: ByteText, _ tag: SyslogHeader.Tag) -> ByteText? {
-    tag.isFromEngine || isReplica(line[tag.name]) ? line[tag.name] : nil
+    tag.isFromEngine || ComposePrefix.isReplica(line[tag.name]) ? line[tag.name] : nil
   }
 }

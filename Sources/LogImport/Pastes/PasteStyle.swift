@@ -139,7 +139,8 @@ package struct PasteStyle: Equatable, Sendable {
     }
     let isCredible = zip(lines[start...], prefixes).contains { line, prefix in
       guard let prefix else { return false }
-      return PasteLine.isReplica(line[prefix.name]) && prefix.payload - prefix.name.upperBound > 3
+      return ComposePrefix.isReplica(line[prefix.name])
+        && prefix.payload - prefix.name.upperBound > 3
         || PasteLine.isLog(line.dropping(prefix.payload))
     }
     guard isCredible, count * 2 > others.count * 3 else { return false }

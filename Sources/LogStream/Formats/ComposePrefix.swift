@@ -59,6 +59,16 @@ package struct ComposePrefix {
     return hasNumber && name.byte(at - 1) == UInt8(ascii: "_") ? .composeV1 : .composeV2
   }
 
+  /// Whether a name is one that compose or swarm gives a container: `web-1`, `shop_web_1`.
+  package static func isReplica(_ name: ByteText) -> Bool {
+    var end = name.count
+    while name.byte(end - 1).isDigit { end -= 1 }
+    let isNumbered =
+      (1...3).contains(name.count - end)
+      && "-_".utf8.contains(name.byte(end - 1))
+    return name.byte(0).isLetter && (isNumbered || name.contains("@"))
+  }
+
   package static func isNameByte(_ byte: UInt8) -> Bool {
     byte.isAlphanumeric || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_")
       || byte == UInt8(ascii: ".") || byte == UInt8(ascii: "@")

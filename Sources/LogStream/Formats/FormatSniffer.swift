@@ -78,6 +78,8 @@ private struct LineTally {
   /// Lines with a prefix of the usual form, and those with one blank or more before the bar.
   var prefixed = 0
   var narrow = 0
+  /// Those whose name ends in the number of a replica, which tables and log formats do not have.
+  var numbered = 0
   /// The wrapper that most lines have.
   var wrapper: ContainerFormat? {
     wrappers.first { $0.value * 10 >= candidates * 6 }?.key
@@ -95,19 +97,20 @@ private struct LineTally {
       return
     }
     candidates += 1
-    if ComposePrefix.parse(line, blanks: 1) != nil {
+    if let prefix = ComposePrefix.parse(line, blanks: 1) {
       narrow += 1
+      if ComposePrefix.isReplica(line[prefix.name]) { numbered += 1 }
       if ComposePrefix.parse(line, blanks: 2) != nil { prefixed += 1 }
     }
     addDetails(line)
     if let wrapper = WrappedJSON.detect(line) { wrappers[wrapper, default: 0] += 1 }
   }
 
-  /// Whether most lines have a prefix such as `web-1  | `, or nearly all have one with a single
-  /// blank.
+  /// Whether most lines have a prefix such as `web-1  | `, or `web-1 | `, or nearly all have any
+  /// name and a single blank.
   var isCompose: Bool {
     guard narrow > 0 else { return false }
-    return prefixed * 10 >= candidates * 6
+    return max(prefixed, numbered) * 10 >= candidates * 6
       || (candidates >= 5 && narrow * 10 >= candidates * 9)
       || (hasComposeMessage && narrow * 10 >= candidates * 6)
   }

@@ -35,6 +35,13 @@ final class ContainerDirectory {
     return added
   }
 
+  /// The container of a line without a prefix between prefixed ones.
+  ///
+  /// A carriage return in a shell's error makes a terminal write `: not found` over the prefix.
+  func owner(ofBare line: ByteText) -> ContainerLines {
+    line.hasPrefix(": ") ? last ?? unnamed : unnamed
+  }
+
   private func isSame(_ container: ContainerLines, _ name: ByteText) -> Bool {
     container.nameBytes.withUnsafeBytes { ByteText($0).equals(name) }
   }

@@ -36,13 +36,16 @@ package struct RemedyWriter: AdviceWriter {
     }
     if changes.isEmpty { steps = Self.keepingNewOwners(steps, scope.stack) }
     var title = text.filled(plan.title)
-    // The product's own fix is more specific than the steps of the failure class.
-    if let fix = scope.found["fix"]?.first,
-      plan.steps.isEmpty && plan.fixesOf.isEmpty
-        || score.id.hasPrefix("failure/") && steps.contains(where: { $0.kind == .manual })
-    {
+    let isOfClass = score.id.hasPrefix(Remedy.classPrefix)
+    // Where the change cannot be named, the restart after it repairs nothing.
+    if isOfClass, steps.count < plan.steps.count { steps = [] }
+    let isAdvice = isOfClass && (steps.first?.kind ?? .manual) == .manual
+    // The fix of a rule is more specific than the steps of the failure class.
+    if let fix = scope.found["fix"]?.first, plan.steps.isEmpty && plan.fixesOf.isEmpty || isAdvice {
       steps = [ProductFix(fix).step(scope)]
       title = steps[0].action
+    } else if isAdvice, let first = steps.first {
+      title = first.action
     }
     let unsaved = UnsavedData(text)
     steps = unsaved.saved(steps, &changes)

@@ -55,7 +55,7 @@ package struct StepScope {
   }
 
   private subscript(name: String, of service: KnownService) -> ShellPiece? {
-    if name == "service" { return .words([service.service]) }
+    if name == "service" { return service.isNamed ? .words([service.service]) : nil }
     if let words = service.names[name] { return piece(words) }
     if name == "closed-mounts" { return piece(ClosedMounts(of: service, self).paths) }
     if name.hasPrefix("mount-") || name == "file-source" {

@@ -10,7 +10,7 @@ extension StepText {
       case .text(let text): return text
       case .name(let name):
         if case .words(let words) = scope[name] { return words.joined(separator: ", ") }
-        if name.hasSuffix("container"), let service = scope.service(as: nil) {
+        if name.hasSuffix("container"), let service = scope.service(as: nil), service.isNamed {
           return service.container ?? service.service
         }
         return "the \(UnknownName(name: name).lastPart.replacing("-", with: " "))"

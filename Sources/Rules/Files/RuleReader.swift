@@ -73,6 +73,7 @@ struct RuleReader {
     switch key {
     case .match: readMatch(node, into: &rule)
     case .class: rule.failureClass = failureClass(node)
+    case .title: rule.title = title(node)
     case .meaning: rule.meaning = sentence(node, "meaning", "what went wrong")
     case .fix: rule.fix = sentence(node, "fix", "what to do")
     case .mode:
@@ -136,8 +137,6 @@ struct RuleReader {
     guard rule.role == .failure || rule.role == .hint else { return true }
     if rule.failureClass == nil {
       report(rule.line, "class is missing; a rule with an id needs none")
-    } else if product.isEmpty, rule.meaning != nil || rule.fix != nil {
-      report(rule.line, "meaning and fix need an id, or a product at the top of the file")
     }
     if rule.isGeneral, rule.meaning == nil { rule.product = "" }
     return rule.failureClass != nil
@@ -149,7 +148,6 @@ struct RuleReader {
     let name = key.rawValue
     switch key {
     case .id: if node.text != rule.id { report(node.line, "id: a file of one rule has its path") }
-    case .title: rule.title = title(node)
     case .severity:
       rule.severity = choice(node, name, of: [.error, .warning, .info, .neutral]) ?? .warning
     case .in: rule.scope = choice(node, name, of: Rule.Scope.allCases) ?? .message

@@ -85,6 +85,8 @@ package struct Rule: Sendable {
   package var failureClass: FailureClass?
   /// What the fault is about: a literal, or the name of a placeholder in braces.
   package var object: String?
+  /// The title of its finding; a rule without an id has that of its class by default.
+  package var title = ""
   package var meaning: String?
   package var fix: String?
   /// The change of mode that the program demands for the object, as chmod takes it: `go-rwx`.
@@ -95,7 +97,6 @@ package struct Rule: Sendable {
 
   // MARK: Signatures only
 
-  package var title = ""
   package var severity = Severity.error
   package var proves = ""
   package var provesNot = ""
