@@ -266,6 +266,18 @@ rules:
       no-match:
         - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
 
+  - id: redis/cannot-exit
+    title: 'Redis did not exit because it could not save'
+    severity: info
+    match:
+      - 'Error trying to save the DB, can''t exit'
+    source: 'redis/redis src/server.c, and a recording of 7.0'
+    examples:
+      match:
+        - '1:M 05 Jan 2026 10:00:00.000 # Error trying to save the DB, can''t exit.'
+      no-match:
+        - '1:M 05 Jan 2026 10:00:00.000 * Saving the final RDB snapshot before exiting.'
+
   - id: redis/cluster-down
     title: 'The Redis cluster is down'
     severity: error

@@ -34,7 +34,7 @@ struct AssessmentWriter {
     let accepted = result.causes.filter(\.isAccepted)
     let past = diagnoses.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
-    result.recovered = episodes(of: past, result.services)
+    result.recovered = episodes(of: past.withStopsLast, result.services)
     result.risks = (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
     result.ruledOut = diagnoses.flatMap(ruledOut).distinct(by: \.id)
       .filter { other in !result.causes.contains { $0.id == other.id } }
@@ -105,7 +105,9 @@ struct AssessmentWriter {
   ///
   /// The errors of clients outlast the crash of their server, and only echo it.
   private func episodes(of past: [CauseScore], _ services: [ServiceStatus]) -> [RecoveredEpisode] {
-    guard let latest = past.first else { return services.compactMap(episode) }
+    guard let latest = past.first, !latest.isAboutStop else {
+      return services.compactMap(episode) + past.map(episode)
+    }
     guard latest.failureClass?.isAboutPeer == true else { return past.map(episode) }
     let clients = services.filter { latest.subjects.contains(.service($0.name)) }
     let server = services.first { server in
@@ -116,7 +118,9 @@ struct AssessmentWriter {
       return onset.seconds(since: crash) < HealthPolicy.repairDelay
     }
     guard let server else { return past.map(episode) }
-    let own = past.first { $0.subjects.contains(.service(server.name)) }
+    let own = past.first {
+      $0.subjects.contains(.service(server.name)) && $0.failureClass?.isAboutPeer != true
+    }
     return ([own.map(episode) ?? episode(server)].compactMap { $0 } + past.map(episode))
       .distinct(by: \.id)
   }

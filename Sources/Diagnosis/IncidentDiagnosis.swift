@@ -39,7 +39,7 @@ struct IncidentDiagnosis {
     let all = scorer.withoutConsequences(own) + scorer.withoutConsequences(hidden)
     guesses = all.filter(isGuess)
     causes =
-      withOwnEvidence(all.filter(\.isAccepted))
+      withOwnEvidence(all.filter(\.isAccepted)).withStopsLast
       + all.filter { $0.confidence == .possible && !isGuess($0) }.prefix(Self.maxPossible)
     past = scorer.scores(sorting.past, observations.includingEnded, scope.base)
       .filter(\.isAccepted)
@@ -135,4 +135,15 @@ struct IncidentDiagnosis {
     let isAbsent = scope.base.inputs.contains("inspect") && scope.base.health.services[name] == nil
     return isPeerNode || isAbsent ? name : nil
   }
+}
+
+extension CauseScore {
+  /// Whether it rests on the kill at the end of a stop.
+  ///
+  /// People stop or restart a service because of a fault, so such a kill is not where it began.
+  var isAboutStop: Bool { supporting.contains("container/stop-timeout") }
+}
+
+extension [CauseScore] {
+  var withStopsLast: [CauseScore] { filter { !$0.isAboutStop } + filter(\.isAboutStop) }
 }

@@ -20,6 +20,8 @@ requires:
 refuted-by:
   - finding: container/oom-killed
     because: 'the kernel killed it for lack of memory'
+  - finding: redis/cannot-exit
+    because: 'Redis got the signal, and kept running because it could not save its data'
 over-when:
   - container/running
 risk-when:

@@ -95,6 +95,7 @@ struct Answer {
     }
     let pending = report.assessment.risks.filter(\.isPending).map(remark)
     var remarks = capped(pending + others.map { Remark(label: .note, text: $0.sentence) })
+    if let over = StaleErrors.note(in: report) { remarks.append(Remark(label: .note, text: over)) }
     if faults.allSatisfy({ $0.cause == nil && $0.check == nil }), LookedAt(report).isLogsOnly {
       remarks.append(
         Remark(

@@ -41,9 +41,11 @@ struct MadeStack {
   }
 
   mutating func event(
-    _ action: String, _ service: String, id: String, at second: Int, exitCode: Int? = nil
+    _ action: String, _ service: String, id: String, at second: Int, exitCode: Int? = nil,
+    signal: Int? = nil
   ) {
-    let code = exitCode.map { #""exitCode":"\#($0)","# } ?? ""
+    let code =
+      exitCode.map { #""exitCode":"\#($0)","# } ?? signal.map { #""signal":"\#($0)","# } ?? ""
     files["events.jsonl", default: ""] += """
       {"Type":"container","Action":"\(action)","Actor":{"ID":"\(id)","Attributes":{"name":"\(id)",\
       \(code)"com.docker.compose.service":"\(service)"}},"time":\(1_767_261_600 + second)}
